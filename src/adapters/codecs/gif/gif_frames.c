@@ -4,9 +4,7 @@
 
 #include "base/memory.h"
 
-/* ---- Blocks ---- */
-
-/* The blocks of a GIF (GIF89a specification, 17 to 27). */
+/* ---- Blocks (GIF89a specification, sections 17 to 27) ---------------------------------------- */
 
 #define HEADER_BYTES       13
 #define FRAME_BYTES        10
@@ -151,7 +149,7 @@ uint32_t ica_gif_find_row(const struct ica_gif_frame *frame, uint32_t y)
     return y;
 }
 
-/* ---- LZW decompression for GIF ---- */
+/* ---- LZW decompression ----------------------------------------------------------------------- */
 
 /* LZW with variable-length codes (GIF89a, appendix F). A code's string ("text") has always been
  * output before: it is an earlier code's string plus the following pixel. So the table holds ranges

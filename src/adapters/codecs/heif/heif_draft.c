@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Fast "draft" decoding of 8-bit 4:2:0 HEVC tiles that will be downscaled: a libheif plugin that
+ * skips the loop filters, and conversion to RGB at half size. */
 #include "adapters/codecs/heif/heif_draft.h"
 
 #include <limits.h>
@@ -14,7 +16,7 @@
 
 /* ---- The plugin ---- */
 
-static struct heif_error outcome(bool is_good)
+static struct heif_error make_error(bool is_good)
 {
     return (struct heif_error){is_good ? heif_error_Ok : heif_error_Decoder_plugin_error,
                                heif_suberror_Unspecified, ""};
@@ -37,7 +39,7 @@ static struct heif_error new_decoder(void **decoder)
         de265_set_parameter_bool(*decoder, DE265_DECODER_PARAM_DISABLE_DEBLOCKING, 1);
         de265_set_parameter_bool(*decoder, DE265_DECODER_PARAM_DISABLE_SAO, 1);
     }
-    return outcome(*decoder != NULL);
+    return make_error(*decoder != NULL);
 }
 
 static struct heif_error new_limited_decoder(void **decoder,
@@ -68,12 +70,12 @@ static struct heif_error push(void *decoder, const void *data, size_t size)
         at += LENGTH_BYTES + length;
         size -= LENGTH_BYTES + length;
     }
-    return outcome(size == 0);
+    return make_error(size == 0);
 }
 
 static struct heif_error flush(void *decoder)
 {
-    return outcome(!de265_flush_data(decoder));
+    return make_error(!de265_flush_data(decoder));
 }
 
 static bool copy_plane(const struct de265_image *from, int plane, struct heif_image *to)
@@ -105,7 +107,7 @@ static struct heif_error decode(void *decoder, struct heif_image **out)
         heif_image_create(de265_get_image_width(picture, 0), de265_get_image_height(picture, 0),
                           heif_colorspace_YCbCr, heif_chroma_420, out)
             .code) {
-        return outcome(false);
+        return make_error(false);
     }
     const struct heif_color_profile_nclx colours = {
         .version = 1,
@@ -123,7 +125,7 @@ static struct heif_error decode(void *decoder, struct heif_image **out)
         heif_image_release(*out);
         *out = NULL;
     }
-    return outcome(is_good);
+    return make_error(is_good);
 }
 
 const struct heif_decoder_plugin ica_heif_draft_plugin = {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Decodes HEIC and AVIF files with libheif, whole or one row of tiles at a time. */
 #include "adapters/codecs/heif/heif_file.h"
 
 #include <pthread.h>
@@ -44,7 +45,7 @@ static enum ica_status fail(struct heif_error error, struct ica_error *err)
 }
 
 /* Without the plugin, drafts fail and pictures are decoded as usual. */
-static void start_library(void)
+static void init_library(void)
 {
     (void)heif_init(NULL);
     (void)heif_register_decoder_plugin(&ica_heif_draft_plugin);
@@ -60,7 +61,7 @@ enum ica_status ica_heif_open(const uint8_t *bytes, size_t size, struct ica_heif
                               struct ica_error *err)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
-    (void)pthread_once(&once, start_library);
+    (void)pthread_once(&once, init_library);
     *file = (struct ica_heif_file){.context = heif_context_alloc()};
     if (!file->context) {
         return ica_error_nomem(err, "a HEIC or AVIF image");
@@ -75,7 +76,7 @@ enum ica_status ica_heif_open(const uint8_t *bytes, size_t size, struct ica_heif
 }
 
 /* Make an ICC profile from an nclx colour description, which libheif does not apply. */
-static void read_numbers(const struct heif_image_handle *image, struct ica_raster_sink *sink)
+static void profile_from_nclx(const struct heif_image_handle *image, struct ica_raster_sink *sink)
 {
     uint8_t icc[ICA_NUMBERED_PROFILE_BYTES];
     struct heif_color_profile_nclx *numbers = NULL;
@@ -90,7 +91,7 @@ void ica_heif_read_profile(const struct heif_image_handle *image, struct ica_ras
 {
     size_t size = heif_image_handle_get_raw_color_profile_size(image);
     if (size == 0) {
-        read_numbers(image, sink);
+        profile_from_nclx(image, sink);
         return;
     }
     if (size > ICA_MAX_ICC_BYTES) {
@@ -275,7 +276,8 @@ static enum ica_status decode_by_tiles(const struct heif_image_handle *image,
     return status ? status : ica_orientation_apply(&sink->raster, layout->orientation, err);
 }
 
-static bool suits_tiles(const struct heif_image_handle *image, const struct ica_heif_layout *layout)
+static bool can_decode_by_tiles(const struct heif_image_handle *image,
+                                const struct ica_heif_layout *layout)
 {
     return layout->tiling.num_rows > 1 && !layout->is_cropped &&
            !heif_image_handle_has_alpha_channel(image);
@@ -286,8 +288,8 @@ enum ica_status ica_heif_decode(const struct ica_heif_file *file,
                                 struct ica_error *err)
 {
     struct ica_heif_layout layout = ica_heif_layout(file, image);
-    return suits_tiles(image, &layout) ? decode_by_tiles(image, &layout, false, sink, err)
-                                       : decode_at_once(image, sink, err);
+    return can_decode_by_tiles(image, &layout) ? decode_by_tiles(image, &layout, false, sink, err)
+                                               : decode_at_once(image, sink, err);
 }
 
 /* Opens the file for itself, because libheif keeps the decoder that it first used for a tile. */
@@ -298,7 +300,7 @@ bool ica_heif_decode_draft(const uint8_t *bytes, size_t size, struct ica_raster_
     if (!ica_heif_open(bytes, size, &file, NULL)) {
         struct ica_heif_layout layout = ica_heif_layout(&file, file.image);
         const struct heif_image_tiling *tiling = &layout.tiling;
-        is_decoded = suits_tiles(file.image, &layout) && tiling->tile_width % 2 == 0 &&
+        is_decoded = can_decode_by_tiles(file.image, &layout) && tiling->tile_width % 2 == 0 &&
                      tiling->tile_height % 2 == 0 &&
                      ica_shrink_factor(tiling->image_width, tiling->image_height,
                                        sink->wanted_short_side) >= MIN_DRAFT_SHRINK &&

@@ -8,9 +8,7 @@
 #include "domain/image/raster_sink.h"
 #include "ports/codec.h"
 
-/* ---- heif_file.c ---- */
-
-/* A HEIC or AVIF file that is open in libheif, and the decoding of its images. */
+/* ---- Opening and decoding (heif_file.c) ------------------------------------------------------ */
 
 struct ica_heif_file {
     struct heif_context *context;
@@ -60,9 +58,7 @@ enum ica_status ica_heif_decode_tile(const struct heif_image_handle *image,
                                      struct ica_heif_tile tile, struct ica_pixels *strip,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- heif_thumbnail.c ---- */
-
-/* The embedded thumbnail of a HEIC or AVIF file as a stand-in for its primary image. */
+/* ---- The thumbnail as a stand-in for the primary image (heif_thumbnail.c) -------------------- */
 
 /* The codec's `decode_preview`. */
 bool ica_heif_decode_thumbnail(const uint8_t *bytes, size_t size, const struct ica_image_info *info,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A thumbnail must agree with the primary image in shape, orientation and colour space. Cameras
- * store that image as a grid of tiles, so one tile is decoded to see whether the thumbnail is
- * stale. An image in one piece has no part that is cheap to decode. */
+/* Decodes a HEIC or AVIF thumbnail in place of the primary image, if both agree in shape,
+ * orientation and colour space. Cameras store the primary image as a grid of tiles, so one tile is
+ * decoded to detect a stale thumbnail. An untiled image has no part that is cheap to decode. */
 #include "adapters/codecs/heif/heif_file.h"
 
 #include <string.h>
@@ -11,10 +11,8 @@
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8
-#define MIN_TILES      6 /* Checking one of fewer tiles saves too little time. */
-#define MIN_UNCROPPED                                                                              \
-    0.99 /* share of stored pixels that a crop must keep; encoders crop padding                    \
-          */
+#define MIN_TILES      6    /* Checking one of fewer tiles saves too little time. */
+#define MIN_UNCROPPED  0.99 /* fraction of pixels that a crop must keep; encoders crop padding */
 
 #define BOX_HEAD      8  /* bytes: size and type */
 #define LONG_BOX_HEAD 16 /* a size of 1 says that the real one follows, in 64 bits */

@@ -228,7 +228,7 @@ static bool read_rows(struct decoder *decoder, struct ica_raster_sink *sink)
 }
 
 /* Grey, or YCbCr as 4:4:4, 4:2:2, 4:4:0 or 4:2:0, in a single Huffman-coded scan. */
-static bool is_usual(const struct jpeg_decompress_struct *jpeg)
+static bool is_supported(const struct jpeg_decompress_struct *jpeg)
 {
     bool is_colour = jpeg->jpeg_color_space == JCS_YCbCr;
     if (jpeg->progressive_mode || jpeg->arith_code || jpeg->data_precision != BITS_IN_JSAMPLE ||
@@ -296,8 +296,8 @@ bool ica_jpeg_decode_eighth(const struct jpeg_decompress_struct *jpeg, struct ic
     uint32_t height = (jpeg->image_height + DCTSIZE - 1) / DCTSIZE;
     size_t stride = (size_t)width + 1; /* the last MCU may overhang */
     struct decoder *decoder =
-        is_usual(jpeg) ? ica_array_new(1, sizeof *decoder + stride * MAX_SAMPLING * MAX_PLANES)
-                       : NULL;
+        is_supported(jpeg) ? ica_array_new(1, sizeof *decoder + stride * MAX_SAMPLING * MAX_PLANES)
+                           : NULL;
     bool is_decoded = false;
     if (decoder) {
         decoder->stride = stride;

@@ -71,9 +71,6 @@ ICA_HOT void ica_bits_drop(struct ica_bits *bits, unsigned n)
 
 /* ---- Huffman codes ---- */
 
-/* The Huffman codes of sequential JPEG: decoding one symbol, and skipping the AC coefficients of a
- * block several symbols at a time. */
-
 #define ICA_HUFFMAN_MAX_BITS    16
 #define ICA_HUFFMAN_MAX_SYMBOLS 256
 #define ICA_HUFFMAN_LOOKUP_BITS 10

@@ -16,8 +16,7 @@
 
 /* ---- Segments ---- */
 
-/* What the segments before a JPEG's first scan hold or point to. Results lie within `file`; their
- * `bytes` are NULL if there is none. */
+/* A byte range within the file; `bytes` is NULL if nothing was found. */
 
 struct span {
     const uint8_t *bytes;
@@ -95,7 +94,8 @@ static struct span find_mpf_preview(struct span file, unsigned i)
     if (!find_mp_entries(file, &index, &entries)) {
         return (struct span){0};
     }
-    size_t room = file.size - (size_t)(index.bytes - file.bytes); /* offsets count from the index */
+    size_t available =
+        file.size - (size_t)(index.bytes - file.bytes);           /* offsets count from the index */
     for (size_t n = 1; n < entries.count / MP_ENTRY_BYTES; n++) { /* 0 is the main image */
         size_t at = entries.value + n * MP_ENTRY_BYTES;
         uint32_t attributes;
@@ -106,8 +106,8 @@ static struct span find_mpf_preview(struct span file, unsigned i)
             !ica_tiff_block_uint(&index, at + 8, 4, &offset)) {
             break;
         }
-        if ((attributes & MP_KIND_MASK) == LARGE_THUMBNAIL && offset <= room &&
-            size <= room - offset && i-- == 0) {
+        if ((attributes & MP_KIND_MASK) == LARGE_THUMBNAIL && offset <= available &&
+            size <= available - offset && i-- == 0) {
             return (struct span){index.bytes + offset, size};
         }
     }

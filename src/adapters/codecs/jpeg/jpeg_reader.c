@@ -24,8 +24,8 @@
 
 /* ---- Scan filter ---- */
 
-/* Leaves out the scans of a progressive JPEG that have no effect at 1/8 scale: the AC scans of
- * every component whose blocks become single pixels. They are most of the file. */
+/* Most of a progressive JPEG has no effect at 1/8 scale and can be dropped: the AC scans of every
+ * component whose blocks become single pixels. */
 
 struct jpeg_decompress_struct;
 

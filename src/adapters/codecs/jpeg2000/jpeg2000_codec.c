@@ -18,7 +18,7 @@
 
 /* ---- The file ---- */
 
-/* Opens an in-memory JPEG 2000 file with OpenJPEG, and finds metadata in its boxes. */
+/* An in-memory file that is open in OpenJPEG. */
 
 struct jpeg2000_file {
     const uint8_t *bytes; /* borrowed */
@@ -83,7 +83,7 @@ static OPJ_BOOL seek(OPJ_OFF_T position, void *context)
     return OPJ_TRUE;
 }
 
-static void note(const char *message, void *context)
+static void log_message(const char *message, void *context)
 {
     (void)context;
     ica_log(ICA_LOG_DEBUG, "jpeg2000", "%.*s", (int)strcspn(message, "\n"), message);
@@ -104,8 +104,8 @@ static opj_stream_t *open_stream(struct jpeg2000_file *file)
     return stream;
 }
 
-/* Fill the all-zero `file`, which must stay where it is, and read its header. ICA_ECORRUPT,
- * ICA_ENOMEM. To be closed whatever is returned. */
+/* Read the header into the zeroed `file`, which must not move afterwards. Close it even on failure.
+ * Fails with ICA_ECORRUPT or ICA_ENOMEM. */
 static enum ica_status jpeg2000_open(struct jpeg2000_file *file, const uint8_t *bytes, size_t size,
                                      struct ica_error *err)
 {
@@ -119,8 +119,8 @@ static enum ica_status jpeg2000_open(struct jpeg2000_file *file, const uint8_t *
     if (!file->stream || !file->codec || !opj_setup_decoder(file->codec, &parameters)) {
         return ica_error_nomem(err, "a JPEG 2000 image");
     }
-    (void)opj_set_warning_handler(file->codec, note, NULL);
-    (void)opj_set_error_handler(file->codec, note, NULL);
+    (void)opj_set_warning_handler(file->codec, log_message, NULL);
+    (void)opj_set_error_handler(file->codec, log_message, NULL);
     return opj_read_header(file->stream, file->codec, &file->image)
                ? ICA_OK
                : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 data is damaged or truncated.");
@@ -205,10 +205,8 @@ static const uint8_t *jpeg2000_xmp(const uint8_t *bytes, size_t size, size_t *le
     return find_extension(bytes, size, uuid, length);
 }
 
-/* Whether the codestream has its end marker.
- *
- * Search only the codestream: a marker's bytes cannot occur in pixel data, but can in earlier
- * boxes. */
+/* Whether the codestream has its end marker. Only the codestream is searched: a marker's bytes
+ * cannot occur in pixel data, but can in earlier boxes. */
 static bool jpeg2000_is_complete(const uint8_t *bytes, size_t size)
 {
     const uint8_t *begin = memmem(bytes, size, codestream, sizeof codestream);
@@ -220,8 +218,8 @@ static bool jpeg2000_is_complete(const uint8_t *bytes, size_t size)
 #define SAMPLE_BYTES 4u /* memory per decoded sample */
 #define PIXEL_BYTES  2u /* additional working memory per pixel */
 
-/* Converts OpenJPEG's component planes to pixel rows. Each plane has its own bit depth, and chroma
- * may be subsampled. Extra planes are used only if the file marks them as alpha. */
+/* OpenJPEG returns one plane per component. Each has its own bit depth, and chroma may be
+ * subsampled. Extra planes are used only if the file marks them as alpha. */
 
 #define MAX_DEPTH        31
 #define MAX_PLANES       4
@@ -231,7 +229,7 @@ enum colours {
     COLOURS_GREY,
     COLOURS_RGB,
     COLOURS_YCC,
-    COLOURS_INKS,
+    COLOURS_CMYK,
 };
 
 struct planes {
@@ -254,7 +252,7 @@ static enum colours find_colours(const opj_image_t *image)
         return COLOURS_GREY;
     }
     if (image->numcomps > 3 && (image->color_space == OPJ_CLRSPC_CMYK || has_cmyk_profile(image))) {
-        return COLOURS_INKS;
+        return COLOURS_CMYK;
     }
     bool coarse = planes[1].dx > planes[0].dx && planes[2].dx > planes[0].dx;
     return image->color_space == OPJ_CLRSPC_SYCC || image->color_space == OPJ_CLRSPC_EYCC || coarse
@@ -265,7 +263,7 @@ static enum colours find_colours(const opj_image_t *image)
 static struct planes choose_planes(const opj_image_t *image)
 {
     static const size_t n_colours[] = {
-        [COLOURS_GREY] = 1, [COLOURS_RGB] = 3, [COLOURS_YCC] = 3, [COLOURS_INKS] = 4};
+        [COLOURS_GREY] = 1, [COLOURS_RGB] = 3, [COLOURS_YCC] = 3, [COLOURS_CMYK] = 4};
     struct planes planes = {.colours = find_colours(image)};
     for (size_t n = n_colours[planes.colours]; planes.n < n; planes.n++) {
         planes.plane[planes.n] = &image->comps[planes.n];
@@ -367,10 +365,10 @@ static enum ica_status jpeg2000_put_rows(const opj_image_t *image, struct ica_ra
     uint32_t height = planes.plane[0]->h;
     ica_raster_sink_profile(sink, image->icc_profile_buf, image->icc_profile_len);
     enum ica_status status =
-        planes.colours == COLOURS_INKS
+        planes.colours == COLOURS_CMYK
             ? ica_raster_sink_begin(sink, width, height, ICA_PIXELS_CMYK, err)
             : ica_raster_sink_begin_rgba(sink, width, height, planes.transparent, err);
-    size_t samples = planes.transparent || planes.colours == COLOURS_INKS ? 4 : ICA_PIXELS_RGB;
+    size_t samples = planes.transparent || planes.colours == COLOURS_CMYK ? 4 : ICA_PIXELS_RGB;
     uint8_t *row = ica_array_new(width, samples);
     if (!row && !status) {
         status = ica_error_nomem(err, "a row of pixels");
@@ -397,13 +395,13 @@ static bool sniff(const uint8_t *bytes, size_t size)
 static unsigned count_halvings(opj_codec_t *codec, uint32_t n_planes)
 {
     unsigned least = 0;
-    opj_codestream_info_v2_t *facts = opj_get_cstr_info(codec);
-    const opj_tccp_info_t *planes = facts ? facts->m_default_tile_info.tccp_info : NULL;
+    opj_codestream_info_v2_t *stream_info = opj_get_cstr_info(codec);
+    const opj_tccp_info_t *planes = stream_info ? stream_info->m_default_tile_info.tccp_info : NULL;
     for (uint32_t i = 0; planes && i < n_planes; i++) {
         unsigned halvings = planes[i].numresolutions > 0 ? planes[i].numresolutions - 1 : 0;
         least = i == 0 || halvings < least ? halvings : least;
     }
-    opj_destroy_cstr_info(&facts);
+    opj_destroy_cstr_info(&stream_info);
     return least;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The parts of a PNG that are read without libspng. */
+/* Finds and repairs the chunks of a PNG, and extracts its XMP, without libspng. */
 #include "adapters/codecs/png/png_chunks.h"
 
 #include <stdbool.h>
@@ -100,7 +100,7 @@ static bool next(const uint8_t *bytes, size_t size, struct chunk *chunk)
     return true;
 }
 
-static bool is_right(const uint8_t *bytes, size_t size)
+static bool is_well_formed(const uint8_t *bytes, size_t size)
 {
     struct chunk chunk = {0};
     enum rank before = FIRST;
@@ -128,7 +128,7 @@ static size_t put(const struct chunk *chunk, uint8_t *to)
 
 uint8_t *ica_png_mend(const uint8_t *bytes, size_t size, size_t *mended_size)
 {
-    if (size < ICA_PNG_SIGNATURE_BYTES || is_right(bytes, size)) {
+    if (size < ICA_PNG_SIGNATURE_BYTES || is_well_formed(bytes, size)) {
         return NULL;
     }
     uint8_t *mended = malloc(size + CHECKSUM_BYTES);
@@ -148,7 +148,7 @@ uint8_t *ica_png_mend(const uint8_t *bytes, size_t size, size_t *mended_size)
     return mended;
 }
 
-/* ---- The XMP packet of a PNG ---- */
+/* ---- XMP ------------------------------------------------------------------------------------- */
 
 /* PNG stores XMP in an iTXt chunk: keyword, compression flag and method, language, translated
  * keyword, text. */
@@ -156,7 +156,7 @@ uint8_t *ica_png_mend(const uint8_t *bytes, size_t size, size_t *mended_size)
 #define PIECE_BYTES 16384
 
 /* Inflate into `packet`; appends nothing if the data is damaged or too large. */
-static void unpack(const uint8_t *bytes, uint32_t size, struct ica_buffer *packet)
+static void inflate_packet(const uint8_t *bytes, uint32_t size, struct ica_buffer *packet)
 {
     z_stream stream = {.next_in = (z_const Bytef *)bytes, .avail_in = size};
     uint8_t piece[PIECE_BYTES];
@@ -176,7 +176,7 @@ static void unpack(const uint8_t *bytes, uint32_t size, struct ica_buffer *packe
 }
 
 /* What follows the next 0; NULL if there is none. */
-static const uint8_t *after_text(const uint8_t *from, const uint8_t *end)
+static const uint8_t *skip_string(const uint8_t *from, const uint8_t *end)
 {
     const uint8_t *zero = from ? memchr(from, 0, (size_t)(end - from)) : NULL;
     return zero ? zero + 1 : NULL;
@@ -193,9 +193,9 @@ void ica_png_find_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *pack
             continue;
         }
         bool is_packed = data[sizeof name];
-        const uint8_t *text = after_text(after_text(data + sizeof name + 2, end), end);
+        const uint8_t *text = skip_string(skip_string(data + sizeof name + 2, end), end);
         if (text && is_packed) {
-            unpack(text, (uint32_t)(end - text), packet);
+            inflate_packet(text, (uint32_t)(end - text), packet);
         } else if (text) {
             (void)!ica_buffer_append(packet, text, (size_t)(end - text), NULL);
         }

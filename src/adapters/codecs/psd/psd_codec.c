@@ -12,7 +12,7 @@
 #include "base/memory.h"
 #include "domain/image/exif.h"
 
-/* ---- Conversions to sRGB that need no ICC profile: from linear light and from CIELAB ---- */
+/* ---- Linear light and CIELAB to sRGB --------------------------------------------------------- */
 
 #define PSD_CURVE_STEPS 4096
 
@@ -38,7 +38,7 @@ static uint8_t psd_encode(const struct psd_curve *curve, double light)
 }
 
 /* The inverse of CIELAB's f(t), a cube root that is linear near black (CIE 15). */
-static double unroot(double f)
+static double lab_f_inverse(double f)
 {
     return f > 6.0 / 29 ? f * f * f : 3 * (6.0 / 29) * (6.0 / 29) * (f - 4.0 / 29);
 }
@@ -53,9 +53,9 @@ static void psd_lab_to_rgb(const struct psd_curve *curve, uint8_t pixel[3])
         {0.0693711, -0.2289914, 1.1596203},
     };
     double y = (pixel[0] * 100 / 255.0 + 16) / 116;
-    double x = unroot(y + (pixel[1] - 128) / 500.0);
-    double z = unroot(y - (pixel[2] - 128) / 200.0);
-    y = unroot(y);
+    double x = lab_f_inverse(y + (pixel[1] - 128) / 500.0);
+    double z = lab_f_inverse(y - (pixel[2] - 128) / 200.0);
+    y = lab_f_inverse(y);
     for (size_t i = 0; i < 3; i++) {
         pixel[i] = psd_encode(curve, matrix[i][0] * x + matrix[i][1] * y + matrix[i][2] * z);
     }
@@ -86,7 +86,7 @@ enum compression {
     PACK_BITS, /* preceded by a table of row lengths */
 };
 
-static enum ica_status ends_early(struct ica_error *err)
+static enum ica_status fail_truncated(struct ica_error *err)
 {
     return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's image data is truncated.");
 }
@@ -128,9 +128,8 @@ static bool find_channels(struct psd_rows *rows)
     return offset <= size;
 }
 
-/* Begin with the first row of the first `n` channels; to be cleared whatever is returned.
- * ICA_ECORRUPT, ICA_EUNAVAILABLE (a compression that Photoshop itself does not use here),
- * ICA_ENOMEM. */
+/* Start at the first row of the first `n` channels. Clear the rows even on failure. Fails with
+ * ICA_ECORRUPT, ICA_ENOMEM or ICA_EUNAVAILABLE (a compression that Photoshop does not use here). */
 static enum ica_status psd_rows_init(struct psd_rows *rows, const struct ica_psd *psd, uint32_t n,
                                      struct ica_error *err)
 {
@@ -143,7 +142,7 @@ static enum ica_status psd_rows_init(struct psd_rows *rows, const struct ica_psd
                              psd->compression);
     }
     if (!find_channels(rows)) {
-        return ends_early(err);
+        return fail_truncated(err);
     }
     rows->unpacked = ica_array_new(rows->row_bytes, 1);
     return rows->unpacked ? ICA_OK : ica_error_nomem(err, "a row of pixels");
@@ -156,9 +155,9 @@ static void psd_rows_clear(struct psd_rows *rows)
 }
 
 /* Decompress a PackBits row: runs (a count, one byte) and literals (a count, the bytes). */
-static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t room)
+static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t capacity)
 {
-    while (room > 0 && size > 1) {
+    while (capacity > 0 && size > 1) {
         int8_t count = (int8_t)*from++;
         size--;
         if (count == -128) { /* no-op */
@@ -166,7 +165,7 @@ static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t room)
         }
         size_t length = (size_t)(count < 0 ? 1 - count : 1 + count);
         size_t taken = count < 0 ? 1 : length;
-        if (length > room || taken > size) {
+        if (length > capacity || taken > size) {
             return false;
         }
         if (count < 0) {
@@ -177,9 +176,9 @@ static bool unpack(const uint8_t *from, size_t size, uint8_t *to, size_t room)
         from += taken;
         size -= taken;
         to += length;
-        room -= length;
+        capacity -= length;
     }
-    return room == 0;
+    return capacity == 0;
 }
 
 /* The bytes of the next row of a channel; NULL if they are damaged. */
@@ -300,7 +299,7 @@ static void convert_colours(const struct psd_rows *rows, const uint8_t *from, ui
 }
 
 /* Photoshop composites a transparent picture over white: subtract that white. */
-static void unlay_white(uint8_t *rgba)
+static void remove_white_matte(uint8_t *rgba)
 {
     for (size_t s = 0; s < 3; s++) {
         int level = rgba[s] - (255 - rgba[3]);
@@ -321,7 +320,7 @@ static void convert_row(const struct psd_rows *rows, const uint8_t *from, uint8_
         convert_colours(rows, from, to);
         if (psd->transparent) {
             to[3] = from[rows->n - 1];
-            unlay_white(to);
+            remove_white_matte(to);
         }
         to += psd->transparent ? RGBA_BYTES : ICA_PIXELS_RGB;
     }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the header and sections of a Photoshop file, up to its merged (composite) picture. */
 #include "adapters/codecs/psd/psd_file.h"
 
 #include <string.h>
@@ -81,7 +82,7 @@ static bool take_resource(struct ica_psd_part *rest, unsigned *id, struct ica_ps
 }
 
 /* Whether one of the channels beside the colours is transparency: its identifier is 0. */
-static bool has_zero(const struct ica_psd_part *identifiers)
+static bool has_transparency_id(const struct ica_psd_part *identifiers)
 {
     for (size_t at = 0; at + 4 <= identifiers->size; at += 4) {
         if (ica_psd_number(identifiers->bytes + at, 4) == 0) {
@@ -164,7 +165,7 @@ enum ica_status ica_psd_open(struct ica_psd *psd, const uint8_t *bytes, size_t s
     psd->transparent =
         psd->channels > ica_psd_colours(psd) && psd->mode != ICA_PSD_MULTICHANNEL &&
         psd->mode != ICA_PSD_CMYK && /* merged on white paper */
-        (identifiers.size > 0 ? has_zero(&identifiers) : count_layers(psd, layers) <= 0);
+        (identifiers.size > 0 ? has_transparency_id(&identifiers) : count_layers(psd, layers) <= 0);
     if (psd->width == 0 || psd->height == 0 || psd->channels < ica_psd_colours(psd) ||
         psd->channels == 0) {
         return ica_error_set(err, ICA_ECORRUPT, "The Photoshop file's header is damaged.");

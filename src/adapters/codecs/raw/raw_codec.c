@@ -8,8 +8,8 @@
 #include "domain/image/raw_photo.h"
 #include "domain/image/tiff_block.h"
 
-#define TAG_XMP      700
-#define FIRST_TURNED 5 /* EXIF orientations from this one on swap width and height */
+#define TAG_XMP          700
+#define FIRST_TRANSPOSED 5 /* EXIF orientations from this one on swap width and height */
 
 static bool sniff(const uint8_t *bytes, size_t size)
 {
@@ -17,7 +17,7 @@ static bool sniff(const uint8_t *bytes, size_t size)
     return ica_raw_photo_read(bytes, size, &photo);
 }
 
-static void exchange_sides(struct ica_image_info *info)
+static void swap_dimensions(struct ica_image_info *info)
 {
     uint32_t width = info->width;
     info->width = info->height;
@@ -30,21 +30,21 @@ static void use_preview(const struct ica_raw_photo *photo, struct ica_image_info
 {
     inner->bytes = photo->preview.bytes;
     inner->size = photo->preview.size;
-    if (info->orientation >= FIRST_TURNED && photo->width &&
+    if (info->orientation >= FIRST_TRANSPOSED && photo->width &&
         (photo->width > photo->height) != (photo->preview.width > photo->preview.height)) {
         info->orientation = ICA_ORIENTATION_UPRIGHT;
-        exchange_sides(info);
+        swap_dimensions(info);
     }
 }
 
 /* The helper gives a JPEG with its orientation, or pixels that are upright. */
-static void use_made(struct ica_image_info *info, struct ica_inner_file *inner)
+static void use_helper_output(struct ica_image_info *info, struct ica_inner_file *inner)
 {
     static const uint8_t jpeg = 0xff;
     inner->bytes = inner->made.data;
     inner->size = inner->made.size;
-    if (inner->size && *inner->bytes != jpeg && info->orientation >= FIRST_TURNED) {
-        exchange_sides(info);
+    if (inner->size && *inner->bytes != jpeg && info->orientation >= FIRST_TRANSPOSED) {
+        swap_dimensions(info);
     }
     info->orientation = 0;
 }
@@ -71,7 +71,7 @@ static enum ica_status unwrap(const uint8_t *bytes, size_t size, struct ica_imag
     }
     enum ica_status status = ica_helper_run("develop-raw", bytes, size, &inner->made, err);
     if (!status) {
-        use_made(info, inner);
+        use_helper_output(info, inner);
     } else if (photo.preview.bytes) {
         use_preview(&photo, info, inner);
         status = ICA_OK;

@@ -79,7 +79,7 @@ static size_t skip_doctype(const struct text *text, size_t at)
 }
 
 /* Whether the first element, whatever its prefix, is <svg>. */
-static bool is_drawing(const struct text *text)
+static bool has_svg_root(const struct text *text)
 {
     size_t at = skip_space(text, 0);
     while (has(text, at, "<?") || has(text, at, "<!")) {
@@ -101,12 +101,12 @@ static bool is_drawing(const struct text *text)
 }
 
 /* Decompress the beginning of a gzip file (.svgz); returns the output size. */
-static size_t unpack(const uint8_t *bytes, size_t size, uint8_t *to, size_t room)
+static size_t gunzip_head(const uint8_t *bytes, size_t size, uint8_t *to, size_t capacity)
 {
     z_stream stream = {.next_in = (uint8_t *)(uintptr_t)bytes,
-                       .avail_in = size < room ? (uInt)size : (uInt)room,
+                       .avail_in = size < capacity ? (uInt)size : (uInt)capacity,
                        .next_out = to,
-                       .avail_out = (uInt)room};
+                       .avail_out = (uInt)capacity};
     if (inflateInit2(&stream, MAX_WBITS + GZIP_ONLY) != Z_OK) {
         return 0;
     }
@@ -119,11 +119,11 @@ static bool sniff(const uint8_t *bytes, size_t size)
 {
     uint8_t head[HEAD_BYTES];
     if (size >= 2 && memcmp(bytes, "\x1f\x8b", 2) == 0) {
-        size = unpack(bytes, size, head, sizeof head);
+        size = gunzip_head(bytes, size, head, sizeof head);
         bytes = head;
     }
     struct text text = read_encoding(bytes, size < HEAD_BYTES ? size : HEAD_BYTES);
-    return is_drawing(&text);
+    return has_svg_root(&text);
 }
 
 static enum ica_status unwrap(const uint8_t *bytes, size_t size, struct ica_image_info *info,

@@ -90,7 +90,7 @@ static bool is_reduced_or_mask(TIFF *tiff)
     return (kind & (FILETYPE_REDUCEDIMAGE | FILETYPE_MASK)) || old_kind == OFILETYPE_REDUCEDIMAGE;
 }
 
-static bool go_to_picture(TIFF *tiff)
+static bool select_main_image(TIFF *tiff)
 {
     for (int i = 0; i < MAX_DIRECTORIES && is_reduced_or_mask(tiff); i++) {
         if (!TIFFReadDirectory(tiff)) {
@@ -106,7 +106,7 @@ TIFF *ica_tiff_open(struct ica_tiff_source *source, struct ica_error *err)
     (void)pthread_once(&once, set_handlers);
     TIFF *tiff = TIFFClientOpen("image", "r", source, read_bytes, write_nothing, seek,
                                 close_nothing, get_size, map, unmap);
-    if (tiff && !go_to_picture(tiff)) {
+    if (tiff && !select_main_image(tiff)) {
         TIFFClose(tiff);
         tiff = NULL;
     }

@@ -10,7 +10,7 @@
 #include "base/error.h"
 #include "domain/image/raster_sink.h"
 
-/* ---- Opens an in-memory TIFF at its main image (tiff_memory.c) ---- */
+/* ---- Opening a file in memory (tiff_memory.c) ------------------------------------------------ */
 
 struct ica_tiff_source {
     const uint8_t *bytes;

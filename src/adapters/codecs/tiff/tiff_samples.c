@@ -31,7 +31,7 @@ struct samples {
 struct range {
     double low;
     double high;
-    double nothing; /* the no-data value; NaN if there is none */
+    double no_data; /* the no-data value; NaN if there is none */
 };
 
 static uint16_t get_short(TIFF *tiff, uint32_t tag)
@@ -115,7 +115,8 @@ uint64_t ica_tiff_samples_bytes(TIFF *tiff)
 }
 
 /* Bring the channels of a block, whose first one is `channel`, to their place in the band. */
-static void place(const struct samples *samples, uint32_t left, uint32_t rows, size_t channel)
+static void copy_to_band(const struct samples *samples, uint32_t left, uint32_t rows,
+                         size_t channel)
 {
     size_t size = samples->sample_bytes;
     size_t count = samples->planar ? 1 : samples->channels;
@@ -154,7 +155,7 @@ static uint32_t read_band(const struct samples *samples, uint32_t top)
             if (got < wanted) {
                 return 0;
             }
-            place(samples, left, rows, plane);
+            copy_to_band(samples, left, rows, plane);
         }
     }
     return rows;
@@ -179,20 +180,20 @@ static double number_at(const struct samples *samples, const uint8_t *sample)
     return samples->sample_bytes == sizeof value.int16 ? value.int16 : value.int32;
 }
 
-static bool is_measured(const struct range *range, double number)
+static bool is_valid_sample(const struct range *range, double number)
 {
-    return isfinite(number) && number != range->nothing;
+    return isfinite(number) && number != range->no_data;
 }
 
 static struct range find_range(const struct samples *samples)
 {
-    struct range range = {.low = INFINITY, .high = -INFINITY, .nothing = NAN};
+    struct range range = {.low = INFINITY, .high = -INFINITY, .no_data = NAN};
     uint32_t length = 0;
-    const char *nothing = NULL;
-    if (TIFFGetField(samples->tiff, TAG_GDAL_NODATA, &length, &nothing) && length && nothing &&
-        nothing[length - 1] == '\0') {
-        double number = strtod(nothing, NULL);
-        range.nothing =
+    const char *no_data = NULL;
+    if (TIFFGetField(samples->tiff, TAG_GDAL_NODATA, &length, &no_data) && length && no_data &&
+        no_data[length - 1] == '\0') {
+        double number = strtod(no_data, NULL);
+        range.no_data =
             samples->sample_bytes == sizeof(float) && samples->format == SAMPLEFORMAT_IEEEFP
                 ? (double)(float)number
                 : number;
@@ -202,7 +203,7 @@ static struct range find_range(const struct samples *samples)
         size_t n = (size_t)rows * samples->width * samples->channels;
         for (size_t i = 0; i < n; i++) {
             double number = number_at(samples, samples->band + i * samples->sample_bytes);
-            if (is_measured(&range, number)) {
+            if (is_valid_sample(&range, number)) {
                 range.low = fmin(range.low, number);
                 range.high = fmax(range.high, number);
             }
@@ -220,7 +221,7 @@ static void convert_numbers(const struct samples *samples, const struct range *r
         for (size_t s = 0; s < ICA_PIXELS_RGB; s++) {
             size_t channel = samples->channels == 1 ? 0 : s;
             double number = number_at(samples, from + channel * samples->sample_bytes);
-            double level = is_measured(range, number) ? (number - range->low) * scale : 0;
+            double level = is_valid_sample(range, number) ? (number - range->low) * scale : 0;
             *to++ = (uint8_t)lround(inverted ? 255 - level : level);
         }
         from += samples->channels * samples->sample_bytes;

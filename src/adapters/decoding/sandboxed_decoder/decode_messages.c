@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Serialises decoded images between a sandboxed worker process and the program, which validates all
+ * that it receives. A miniature is a tiny copy for comparing near-duplicates; notes are a photo's
+ * title and keywords. */
 #include "adapters/decoding/sandboxed_decoder/decode_messages.h"
 
 #include <errno.h>
@@ -111,7 +114,7 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
 }
 
 /* Sanitise the worker's values just like metadata read from a file. */
-static void take_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
+static void read_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
 {
     char format[sizeof flat->format];
     ica_photo_text(flat->format, sizeof flat->format, format, sizeof format);
@@ -140,7 +143,7 @@ static enum ica_status fail_forged(struct ica_error *err)
                          "The file is damaged: the decoder returned invalid data.");
 }
 
-static enum ica_status take_pixels(struct ica_decode_memory *shared, struct ica_side_lengths sides,
+static enum ica_status read_pixels(struct ica_decode_memory *shared, struct ica_side_lengths sides,
                                    uint32_t max_width, uint32_t max_height,
                                    struct ica_pixels *pixels, struct ica_error *err)
 {
@@ -160,7 +163,7 @@ static enum ica_status take_pixels(struct ica_decode_memory *shared, struct ica_
     return status;
 }
 
-static enum ica_status take_miniature(struct ica_decode_memory *shared,
+static enum ica_status read_miniature(struct ica_decode_memory *shared,
                                       const struct ica_flat_decoded *flat, uint32_t n_pixels,
                                       struct ica_miniature *miniature, struct ica_error *err)
 {
@@ -189,7 +192,7 @@ static enum ica_status take_miniature(struct ica_decode_memory *shared,
 
 /* Whether the text has the format of photo notes (photo_notes.h): lines without control
  * characters. */
-static bool are_notes(const char *text, size_t size)
+static bool are_valid_notes(const char *text, size_t size)
 {
     for (size_t i = 0; i < size; i++) {
         unsigned char c = (unsigned char)text[i];
@@ -201,7 +204,7 @@ static bool are_notes(const char *text, size_t size)
 }
 
 /* Copy the notes before validating them, because the worker could still change them. */
-static enum ica_status take_notes(struct ica_decode_memory *shared, uint64_t size, char **notes,
+static enum ica_status read_notes(struct ica_decode_memory *shared, uint64_t size, char **notes,
                                   struct ica_error *err)
 {
     const uint8_t *bytes = size <= MAX_NOTES_BYTES ? take_bytes(shared, (size_t)size) : NULL;
@@ -213,7 +216,7 @@ static enum ica_status take_notes(struct ica_decode_memory *shared, uint64_t siz
         return ica_error_nomem(err, "a photo's metadata");
     }
     memcpy(text, bytes, (size_t)size);
-    if (!are_notes(text, (size_t)size)) {
+    if (!are_valid_notes(text, (size_t)size)) {
         free(text);
         return fail_forged(err);
     }
@@ -221,7 +224,7 @@ static enum ica_status take_notes(struct ica_decode_memory *shared, uint64_t siz
     return ICA_OK;
 }
 
-static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
+static enum ica_status read_pictures(const struct ica_flat_decoded *flat,
                                      const struct ica_decode_request *request,
                                      struct ica_decode_memory *shared, struct ica_decoded *out,
                                      struct ica_error *err)
@@ -231,13 +234,13 @@ static enum ica_status take_pictures(const struct ica_flat_decoded *flat,
         return fail_forged(err);
     }
     enum ica_status status =
-        take_pixels(shared, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
+        read_pixels(shared, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
     if (!status && flat->thumbnail.width) {
         uint32_t longest = ica_cut_thumbnail_side(request->thumbnail_side, ICA_MAX_SIDE, 1);
-        status = take_pixels(shared, flat->thumbnail, longest, longest, &out->thumbnail, err);
+        status = read_pixels(shared, flat->thumbnail, longest, longest, &out->thumbnail, err);
     }
     if (!status && request->miniature_pixels) {
-        status = take_miniature(shared, flat, request->miniature_pixels, &out->miniature, err);
+        status = read_miniature(shared, flat, request->miniature_pixels, &out->miniature, err);
     }
     if (request->assesses_quality) {
         out->quality = ica_quality_from_bytes(flat->quality_scores);
@@ -251,7 +254,7 @@ enum ica_status ica_decoded_take(const struct ica_worker_message *message,
                                  struct ica_error *err)
 {
     const struct ica_flat_decoded *flat = &message->decoded;
-    take_info(flat, &out->info);
+    read_info(flat, &out->info);
     out->is_from_preview = flat->is_from_preview;
     if (message->status) {
         char reason[ICA_MAX_ERROR_TEXT];
@@ -262,9 +265,9 @@ enum ica_status ica_decoded_take(const struct ica_worker_message *message,
     }
     enum ica_status status = request->header_only || request->metadata_only
                                  ? ICA_OK
-                                 : take_pictures(flat, request, &shared, out, err);
+                                 : read_pictures(flat, request, &shared, out, err);
     if (!status && flat->notes_bytes) {
-        status = take_notes(&shared, flat->notes_bytes, &out->notes, err);
+        status = read_notes(&shared, flat->notes_bytes, &out->notes, err);
     }
     return status;
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Starts and supervises a child process that decodes one image at a time. Requests go through a
+ * socket, files and pixels through shared memory. */
 #include "adapters/decoding/sandboxed_decoder/decode_worker.h"
 
 #include <errno.h>
@@ -14,8 +16,9 @@
 #include "base/helper.h"
 #include "base/log.h"
 
-#define MAX_SILENCE 120 /* socket timeout in seconds; the processor time limit is reached first */
-#define KEPT_BYTES  (8u << 20) /* shared memory that stays allocated between images */
+#define SOCKET_TIMEOUT_S                                                                           \
+    120 /* socket timeout in seconds; the processor time limit is reached first */
+#define KEPT_BYTES (8u << 20) /* shared memory that stays allocated between images */
 
 static size_t shared_size(const struct ica_sandbox_config *config)
 {
@@ -49,7 +52,7 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
                                         const struct ica_sandbox_config *config,
                                         struct ica_error *err)
 {
-    static const struct timeval silence = {.tv_sec = MAX_SILENCE};
+    static const struct timeval silence = {.tv_sec = SOCKET_TIMEOUT_S};
     int ends[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends)) {
         return ica_error_set_errno(err, errno);
@@ -113,9 +116,9 @@ bool ica_decode_worker_is_alive(struct ica_decode_worker *worker)
 static enum ica_status fail_with_dead_worker(struct ica_decode_worker *worker,
                                              struct ica_error *err)
 {
-    static atomic_long told;
+    static atomic_long last_warning;
     int end = kill_and_reap(worker);
-    if (ica_log_is_due(&told)) {
+    if (ica_log_is_due(&last_warning)) {
         ica_log(ICA_LOG_WARNING, "decode",
                 "the decoder exited while reading an image (%s %d); restarting it",
                 WIFSIGNALED(end) ? "signal" : "status",
@@ -175,9 +178,10 @@ static bool is_helper(const struct ica_worker_message *message)
            strspn(message->text, "abcdefghijklmnopqrstuvwxyz-") == length;
 }
 
-static bool converse(const struct ica_decode_worker *worker,
-                     const struct ica_sandbox_config *config,
-                     const struct ica_decode_request *request, struct ica_worker_message *message)
+static bool exchange_messages(const struct ica_decode_worker *worker,
+                              const struct ica_sandbox_config *config,
+                              const struct ica_decode_request *request,
+                              struct ica_worker_message *message)
 {
     if (!ica_message_send(worker->socket, request, sizeof *request) ||
         !ica_message_receive(worker->socket, message, sizeof *message)) {
@@ -201,7 +205,7 @@ enum ica_status ica_decode_worker_decode(struct ica_decode_worker *worker,
         memcpy(worker->shared.bytes, request->bytes, request->size_bytes);
     }
     limit_time(worker, config->max_seconds);
-    if (!converse(worker, config, request, &message)) {
+    if (!exchange_messages(worker, config, request, &message)) {
         return fail_with_dead_worker(worker, err);
     }
     enum ica_status status = ica_decoded_take(&message, request, worker->shared, out, err);

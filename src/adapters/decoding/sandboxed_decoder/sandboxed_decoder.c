@@ -15,31 +15,31 @@ struct sandboxed_decoder {
     struct ica_decode_worker **free; /* stack of idle workers */
     size_t n_free;
     pthread_mutex_t lock;
-    pthread_cond_t one_is_free;
+    pthread_cond_t worker_available;
 };
 
-static struct ica_decode_worker *take_worker(struct sandboxed_decoder *decoder)
+static struct ica_decode_worker *acquire_worker(struct sandboxed_decoder *decoder)
 {
     (void)pthread_mutex_lock(&decoder->lock);
     while (decoder->n_free == 0) {
-        (void)pthread_cond_wait(&decoder->one_is_free, &decoder->lock);
+        (void)pthread_cond_wait(&decoder->worker_available, &decoder->lock);
     }
     struct ica_decode_worker *worker = decoder->free[--decoder->n_free];
     (void)pthread_mutex_unlock(&decoder->lock);
     return worker;
 }
 
-static void give_back(struct sandboxed_decoder *decoder, struct ica_decode_worker *worker)
+static void release_worker(struct sandboxed_decoder *decoder, struct ica_decode_worker *worker)
 {
     (void)pthread_mutex_lock(&decoder->lock);
     decoder->free[decoder->n_free++] = worker;
-    (void)pthread_cond_signal(&decoder->one_is_free);
+    (void)pthread_cond_signal(&decoder->worker_available);
     (void)pthread_mutex_unlock(&decoder->lock);
 }
 
 /* Restart a worker that has died. */
-static enum ica_status replace(struct sandboxed_decoder *decoder, struct ica_decode_worker *worker,
-                               struct ica_error *err)
+static enum ica_status restart_worker(struct sandboxed_decoder *decoder,
+                                      struct ica_decode_worker *worker, struct ica_error *err)
 {
     bool is_sandboxed; /* ignored: it is sandboxed like the other workers */
     enum ica_status status = ica_decode_worker_start(worker, &decoder->config, err);
@@ -54,13 +54,13 @@ static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_
         return ica_error_set(err, ICA_ETOOLARGE, "The file is larger than %zu bytes.",
                              decoder->config.max_file_bytes);
     }
-    struct ica_decode_worker *worker = take_worker(decoder);
+    struct ica_decode_worker *worker = acquire_worker(decoder);
     enum ica_status status =
-        ica_decode_worker_is_alive(worker) ? ICA_OK : replace(decoder, worker, err);
+        ica_decode_worker_is_alive(worker) ? ICA_OK : restart_worker(decoder, worker, err);
     if (!status) {
         status = ica_decode_worker_decode(worker, &decoder->config, request, out, err);
     }
-    give_back(decoder, worker);
+    release_worker(decoder, worker);
     return status;
 }
 
@@ -70,7 +70,7 @@ static void destroy(struct ica_decoder *self)
     for (size_t i = 0; decoder->workers && i < decoder->config.n_workers; i++) {
         ica_decode_worker_stop(&decoder->workers[i]);
     }
-    (void)pthread_cond_destroy(&decoder->one_is_free);
+    (void)pthread_cond_destroy(&decoder->worker_available);
     (void)pthread_mutex_destroy(&decoder->lock);
     free(decoder->workers);
     free(decoder->free);
@@ -105,7 +105,7 @@ enum ica_status ica_sandboxed_decoder_open(struct ica_decoder **out, bool *is_sa
     decoder->base.ops = &ops;
     decoder->config = *config;
     (void)pthread_mutex_init(&decoder->lock, NULL);
-    (void)pthread_cond_init(&decoder->one_is_free, NULL);
+    (void)pthread_cond_init(&decoder->worker_available, NULL);
     decoder->workers = ica_array_new(config->n_workers, sizeof *decoder->workers);
     decoder->free = ica_array_new(config->n_workers, sizeof(struct ica_decode_worker *));
     enum ica_status status = decoder->workers && decoder->free

@@ -18,7 +18,7 @@ struct blip_model {
     const struct ica_captioner_config *config;
     struct ica_token_list vocabulary;
     struct ica_blip_graphs graphs;
-    struct ica_blip_sight sight; /* vision encoder output for the current batch */
+    struct ica_blip_sight vision_output; /* vision encoder output for the current batch */
     struct ica_text_decoder decoder;
 };
 
@@ -48,17 +48,17 @@ static enum ica_status read_vocabulary(struct blip_model *model, struct ica_erro
     return status;
 }
 
-static void forget(struct ica_captioning_model *self)
+static void clear_batch(struct ica_captioning_model *self)
 {
     struct blip_model *model = (struct blip_model *)self;
     ica_text_decoder_clear(&model->decoder);
-    ica_blip_sight_clear(&model->sight);
+    ica_blip_sight_clear(&model->vision_output);
 }
 
 static void close_model(struct ica_captioning_model *self)
 {
     struct blip_model *model = (struct blip_model *)self;
-    forget(self);
+    clear_batch(self);
     ica_blip_graphs_close(&model->graphs);
     ica_token_list_clear(&model->vocabulary);
     free(model);
@@ -94,7 +94,11 @@ static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
     size_t n_parts = 2 * shape->n_layers;
     size_t n_rows = decoder->n_rows;
     struct ica_tensor inputs[N_OWN + ICA_MAX_BLIP_CROSS] = {
-        {"ids", ICA_ELEMENT_I64, 2, {model->sight.n, decoder->config.n_beams}, decoder->tokens},
+        {"ids",
+         ICA_ELEMENT_I64,
+         2,
+         {model->vision_output.n, decoder->config.n_beams},
+         decoder->tokens},
         {"position", ICA_ELEMENT_I64, 1, {1}, &decoder->position},
         {"mask", ICA_ELEMENT_F32, 1, {decoder->cache.n_slots}, decoder->mask},
         ica_kv_cache_tensor(&decoder->cache, "past"),
@@ -107,14 +111,15 @@ static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
          decoder->fresh},
         {"logits", ICA_ELEMENT_F32, 2, {n_rows, shape->n_tokens}, decoder->logits},
     };
-    ica_blip_graphs_list_cross(&model->graphs, &model->sight, 0, model->sight.n, inputs + N_OWN);
+    ica_blip_graphs_list_cross(&model->graphs, &model->vision_output, 0, model->vision_output.n,
+                               inputs + N_OWN);
     return ica_network_run(model->graphs.decoder, N_OWN + n_parts, inputs, 2, outputs, err);
 }
 
-static enum ica_status look(struct ica_captioning_model *self, size_t n,
-                            const struct ica_pixels pictures[], size_t n_beams,
-                            const struct ica_monitor *monitor, struct ica_token_model **out,
-                            struct ica_error *err)
+static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
+                                    const struct ica_pixels pictures[], size_t n_beams,
+                                    const struct ica_monitor *monitor, struct ica_token_model **out,
+                                    struct ica_error *err)
 {
     struct blip_model *model = (struct blip_model *)self;
     const struct ica_text_decoder_config config = {
@@ -127,7 +132,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
         .context = model,
     };
     enum ica_status status =
-        ica_blip_graphs_look(&model->graphs, n, pictures, monitor, &model->sight, err);
+        ica_blip_graphs_look(&model->graphs, n, pictures, monitor, &model->vision_output, err);
     *out = &model->decoder.base;
     return status ? status : ica_text_decoder_init(&model->decoder, &config, err);
 }
@@ -145,8 +150,8 @@ static enum ica_status read_text(struct ica_captioning_model *self,
 const struct ica_captioning_ops ica_blip_model = {
     .architecture = "blip",
     .open = open_model,
-    .look = look,
-    .forget = forget,
+    .look = encode_batch,
+    .forget = clear_batch,
     .read = read_text,
     .close = close_model,
 };

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Functions shared by the captioning models: loading graphs and tokenizers, encoding a picture, and
+ * turning tokens into text. */
 #include "adapters/describers/captioning/captioning_model.h"
 
 #include <stdlib.h>

@@ -26,9 +26,10 @@ struct florence_decoder {
     size_t n_encoder_tokens;       /* length of the encoder's output */
     /* Owned */
     struct ica_text_decoder text;
-    struct ica_kv_cache memory; /* cross-attention cache of n_seen slots; the caller fills it */
-    int64_t *mask;              /* cross-attention mask: all ones */
-    float *embeddings;          /* one per current token */
+    /* cross-attention cache, a slot per encoder token; the caller fills it */
+    struct ica_kv_cache memory;
+    int64_t *mask;     /* cross-attention mask: all ones */
+    float *embeddings; /* one per current token */
     /* tensor names: past, memory, present */
     char names[3][ICA_MAX_CACHE_PARTS][ICA_MAX_CACHE_NAME];
 };
@@ -136,7 +137,7 @@ struct florence_model {
     struct ica_captioning_model base;
     const struct ica_captioner_config *config;
     struct ica_tokenizer *tokenizer;
-    /* Valid from look() to forget() */
+    /* Valid from encode_batch() to clear_batch() */
     struct ica_network *embedding;
     struct ica_network *encoder;
     struct ica_network *memory;
@@ -151,7 +152,7 @@ struct florence_model {
     struct florence_decoder steps; /* decoding state of the current batch */
 };
 
-static void forget(struct ica_captioning_model *self)
+static void clear_batch(struct ica_captioning_model *self)
 {
     struct florence_model *model = (struct florence_model *)self;
     florence_decoder_clear(&model->steps);
@@ -165,7 +166,7 @@ static void forget(struct ica_captioning_model *self)
 static void close_model(struct ica_captioning_model *self)
 {
     struct florence_model *model = (struct florence_model *)self;
-    forget(self);
+    clear_batch(self);
     ica_tokenizer_destroy(model->tokenizer);
     free(model->encoder_input);
     free(model->encoder_output);
@@ -252,8 +253,9 @@ static size_t patches_size(const struct florence_model *model)
     return model->config->model->caption.n_patches * model->width;
 }
 
-static enum ica_status see(struct florence_model *model, struct ica_network *vision,
-                           const struct ica_pixels *picture, float out[], struct ica_error *err)
+static enum ica_status run_vision(struct florence_model *model, struct ica_network *vision,
+                                  const struct ica_pixels *picture, float out[],
+                                  struct ica_error *err)
 {
     size_t n_patches = model->config->model->caption.n_patches;
     const struct ica_tensor patches = {
@@ -262,17 +264,17 @@ static enum ica_status see(struct florence_model *model, struct ica_network *vis
 }
 
 /* Run the vision encoder on each picture, storing the embeddings consecutively in `patches`. */
-static enum ica_status see_all(struct florence_model *model, size_t n,
-                               const struct ica_pixels pictures[],
-                               const struct ica_monitor *monitor, float patches[],
-                               struct ica_error *err)
+static enum ica_status run_vision_batch(struct florence_model *model, size_t n,
+                                        const struct ica_pixels pictures[],
+                                        const struct ica_monitor *monitor, float patches[],
+                                        struct ica_error *err)
 {
     const struct ica_network_config how = {.n_streams = 1};
     struct ica_network *vision = NULL;
     enum ica_status status = ica_captioning_open_network(
         model->config, model->config->package->graph, how, &vision, err);
     for (size_t i = 0; i < n && !status; i++) {
-        status = see(model, vision, &pictures[i], patches + i * patches_size(model), err);
+        status = run_vision(model, vision, &pictures[i], patches + i * patches_size(model), err);
         status = status ? status : ica_captioning_report(monitor, i + 1, n, err);
     }
     ica_network_destroy(vision);
@@ -345,14 +347,14 @@ static enum ica_status fill_cross_cache(struct florence_model *model, size_t row
     return status;
 }
 
-static enum ica_status look(struct ica_captioning_model *self, size_t n,
-                            const struct ica_pixels pictures[], size_t n_beams,
-                            const struct ica_monitor *monitor, struct ica_token_model **out,
-                            struct ica_error *err)
+static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
+                                    const struct ica_pixels pictures[], size_t n_beams,
+                                    const struct ica_monitor *monitor, struct ica_token_model **out,
+                                    struct ica_error *err)
 {
     struct florence_model *model = (struct florence_model *)self;
     float *patches = ica_array_new(n, patches_size(model) * sizeof *patches);
-    enum ica_status status = patches ? see_all(model, n, pictures, monitor, patches, err)
+    enum ica_status status = patches ? run_vision_batch(model, n, pictures, monitor, patches, err)
                                      : ica_error_nomem(err, "the captions");
     status = status ? status : open_text_graphs(model, err);
     status = status ? status : embed_prompt(model, err);
@@ -388,8 +390,8 @@ const struct ica_captioning_ops ica_florence_model = {
     .architecture = "florence",
     .takes_floats = true,
     .open = open_model,
-    .look = look,
-    .forget = forget,
+    .look = encode_batch,
+    .forget = clear_batch,
     .read = read_text,
     .close = close_model,
 };

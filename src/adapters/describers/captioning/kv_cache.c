@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The KV cache of a text decoder. Each layer has two "parts", keys and values, of shape [rows,
+ * heads, slots, head size]; a slot holds one token. */
 #include "adapters/describers/captioning/kv_cache.h"
 
 #include <assert.h>

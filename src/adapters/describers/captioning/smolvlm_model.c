@@ -112,7 +112,7 @@ struct smolvlm_model {
     struct smolvlm_prompt prompt;
     struct text_run prefill;     /* owns its arrays, except `ids` */
     struct ica_kv_cache no_past; /* one masked slot, as the graph needs at least one */
-    /* Valid from look() to forget() */
+    /* Valid from encode_batch() to clear_batch() */
     struct ica_text_decoder decoder;
     float *no_image; /* image_embeds of a decoding step: zeros */
 };
@@ -182,10 +182,10 @@ static enum ica_status prefill(struct smolvlm_model *model, const struct ica_pix
     return status;
 }
 
-static enum ica_status look(struct ica_captioning_model *self, size_t n,
-                            const struct ica_pixels pictures[], size_t n_beams,
-                            const struct ica_monitor *monitor, struct ica_token_model **out,
-                            struct ica_error *err)
+static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
+                                    const struct ica_pixels pictures[], size_t n_beams,
+                                    const struct ica_monitor *monitor, struct ica_token_model **out,
+                                    struct ica_error *err)
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
     const struct ica_text_decoder_config config = {
@@ -210,7 +210,7 @@ static enum ica_status look(struct ica_captioning_model *self, size_t n,
     return status;
 }
 
-static void forget(struct ica_captioning_model *self)
+static void clear_batch(struct ica_captioning_model *self)
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
     ica_text_decoder_clear(&model->decoder);
@@ -234,7 +234,7 @@ static enum ica_status read_text(struct ica_captioning_model *self,
 static void close_model(struct ica_captioning_model *self)
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
-    forget(self);
+    clear_batch(self);
     free(model->prefill.image_embeds);
     free(model->prefill.positions);
     free(model->prefill.mask);
@@ -319,8 +319,8 @@ const struct ica_captioning_ops ica_smolvlm_model = {
     .architecture = "smolvlm",
     .takes_floats = true,
     .open = open_model,
-    .look = look,
-    .forget = forget,
+    .look = encode_batch,
+    .forget = clear_batch,
     .read = read_text,
     .close = close_model,
 };

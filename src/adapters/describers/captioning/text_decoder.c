@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The decoding step shared by the captioning models: reorders the KV cache to follow the beams,
+ * runs the model's graph, and caches the new token. */
 #include "adapters/describers/captioning/text_decoder.h"
 
 #include <stdlib.h>

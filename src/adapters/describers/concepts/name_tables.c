@@ -30,8 +30,10 @@ static enum ica_status take_row(struct ica_name_tree *tree, const struct ica_nam
 }
 
 /* Make name `i` a broader name of the names below it, and hand its flags down to them. */
-static enum ica_status link_down(struct ica_name_tree *tree, const struct ica_concept_graph *graph,
-                                 const struct ica_name_row *row, uint16_t i, struct ica_error *err)
+static enum ica_status link_descendants(struct ica_name_tree *tree,
+                                        const struct ica_concept_graph *graph,
+                                        const struct ica_name_row *row, uint16_t i,
+                                        struct ica_error *err)
 {
     const uint64_t *set = ica_concept_graph_set(graph, i);
     for (size_t word = graph->first_phrase / 64; word < graph->words; word++) {
@@ -92,7 +94,7 @@ static enum ica_status take_graph(void *context, const struct ica_concept_graph 
         status = take_row(tree, &rows[i], i, err);
     }
     for (uint16_t i = 0; i < n && !status; i++) {
-        status = link_down(tree, graph, &rows[i], i, err);
+        status = link_descendants(tree, graph, &rows[i], i, err);
     }
     link_classes(tree, graph);
     return status;
@@ -141,7 +143,8 @@ static enum ica_status read_language(struct ica_name_tree *tree, const char *dat
                  : ica_error_nomem(err, "the modifiers");
 }
 
-/* A breed, a particular dish, or a fine kind of a fine kind: "show jumping" below "horse rider". */
+/* Whether a name is very specific: a breed, a particular dish, or a subtype of a subtype ("show
+ * jumping" below "horse rider"). */
 static bool is_variety(const struct ica_name_tree *tree, const struct ica_name *name, uint16_t food)
 {
     size_t n_fine = 0;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tables of text search: its phrases, from the tables of names, modifiers and
- * words.LANGUAGE.tsv, and imagenet.weights.tsv. */
+/* Reads the tables of text search: phrases from the tables of names and modifiers and from
+ * words.LANGUAGE.tsv, and the weights in imagenet.weights.tsv. */
 #include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <stdio.h>

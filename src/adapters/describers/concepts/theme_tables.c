@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
+/* Reads themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which documents its
+ * columns. A theme is a broad category of names; a scene is a subject with a phrase, such as
+ * "children in a pool". */
 #include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <math.h>

@@ -8,9 +8,7 @@
 #include "domain/search/search_tables.h"
 #include "ports/vector_cache.h"
 
-/* ---- theme_tables.c ---- */
-
-/* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
+/* ---- Themes, conditions, scenes and aspects (theme_tables.c) --------------------------------- */
 
 #define ICA_MAX_SCENES 512
 
@@ -20,10 +18,7 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
                                       struct ica_vector_cache *embeddings,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- name_tables.c ---- */
-
-/* Reads the name tree (the hierarchy of labels and themes) from the concept tables of all languages
- * and the theme tables. */
+/* ---- The name tree: the hierarchy of labels and themes (name_tables.c) ----------------------- */
 
 /* Fill the all-zero `*tree`. It borrows `vocabulary`, which must come from the same tables.
  * `embeddings` supplies the scenes' text embeddings. Fails like ica_concept_tables_read(), leaving
@@ -33,10 +28,7 @@ enum ica_status ica_name_tables_read(struct ica_name_tree *tree,
                                      struct ica_vector_cache *embeddings,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- term_tables.c ---- */
-
-/* The tables of text search: its phrases, from the tables of names, modifiers and
- * words.LANGUAGE.tsv, and imagenet.weights.tsv. */
+/* ---- Phrases and weights for text search (term_tables.c) ------------------------------------- */
 
 /* Fill the all-zero `tables` for the vocabulary that was read from the same `data_dir`. They stay
  * all zero on failure: ICA_EMODEL (a table is missing or wrong), ICA_ENOMEM. */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Lazily loads the vocabulary for zero-shot classification from TSV files: names and modifiers,
+ * with their prompts, biases and precomputed embeddings. */
 #include "adapters/describers/concepts/vocabulary_tables.h"
 
 #include <pthread.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads a linear layer from a TSV file. The first line identifies the model; each further line has
+ * a name, a bias, a scale and int8 weights in base64. */
 #include "adapters/describers/concepts/weight_table.h"
 
 #include <stdio.h>

@@ -18,7 +18,7 @@
 #include "base/log.h"
 #include "base/sha256.h"
 
-/* ---- Checks the files of a graph against the hashes in its package ---- */
+/* ---- Verifying file hashes ------------------------------------------------------------------- */
 
 #define SMALL_FILE_BYTES ((size_t)16 << 20)
 
@@ -170,7 +170,7 @@ static bool is_sealed(const struct ica_graph_cache *cache)
     return is_whole;
 }
 
-static void empty(const char *folder, const char *reason)
+static void clear_folder(const char *folder, const char *reason)
 {
     struct dirent **names = NULL;
     int n = scandir(folder, &names, is_file, NULL);
@@ -198,13 +198,13 @@ static void evict_unused(const char *cache_dir)
     struct dirent **names = NULL;
     int n = scandir(cache_dir, &names, is_graph_folder, NULL);
     for (int i = 0; i < n; i++) {
-        struct stat facts;
+        struct stat st;
         char *folder = ica_file_path(cache_dir, names[i]->d_name);
         int lock = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
         if (lock >= 0) {
-            if (fstat(lock, &facts) == 0 && facts.st_mtime < time(NULL) - UNUSED_S &&
+            if (fstat(lock, &st) == 0 && st.st_mtime < time(NULL) - UNUSED_S &&
                 flock(lock, LOCK_EX | LOCK_NB) == 0) {
-                empty(folder, "was removed: unused for a month");
+                clear_folder(folder, "was removed: unused for a month");
             }
             (void)close(lock);
         }
@@ -246,7 +246,7 @@ struct ica_graph_cache ica_graph_cache_open(const struct ica_network_config *con
     }
     (void)flock(cache.lock, LOCK_EX);
     if (!is_sealed(&cache)) { /* no other process has filled it meanwhile */
-        empty(cache.folder, "is damaged: rebuilding it");
+        clear_folder(cache.folder, "is damaged: rebuilding it");
         evict_unused(config->cache_dir);
     }
     return cache;

@@ -16,9 +16,7 @@
  * ICA_EMODEL. */
 enum ica_status ica_openvino_error(struct ica_error *err, const char *what, ov_status_e code);
 
-/* ---- Tensors (openvino_tensor.c) ---- */
-
-/* Converts between the inference port's tensors and OpenVINO's. */
+/* ---- Tensor conversion (openvino_tensor.c) --------------------------------------------------- */
 
 /* ICA_ELEMENT_OTHER for types that the port does not support. */
 enum ica_element ica_openvino_element(ov_element_type_e type);
@@ -40,9 +38,7 @@ enum ica_status ica_openvino_tensor_shape(const ov_infer_request_t *request, con
                                           size_t *rank, size_t sides[ICA_MAX_TENSOR_RANK],
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Graphs (openvino_graph.c) ---- */
-
-/* Describes a graph's inputs and outputs in the types of the inference port. */
+/* ---- A graph's inputs and outputs (openvino_graph.c) ----------------------------------------- */
 
 /* Fill `*out`. ICA_EMODEL (more inputs or outputs than the port carries). */
 enum ica_status ica_openvino_graph_read(const ov_model_t *model, struct ica_graph_info *out,
@@ -52,7 +48,7 @@ enum ica_status ica_openvino_graph_read(const ov_model_t *model, struct ica_grap
  * Returns ICA_EMODEL. */
 enum ica_status ica_openvino_graph_error(const char *path, struct ica_error *err);
 
-/* ---- A compiled graph: the network of the inference port (openvino_network.c) ---- */
+/* ---- Compiled graphs (openvino_network.c) ---------------------------------------------------- */
 
 /* Takes ownership of `compiled`, even on failure. Allows `n_streams` > 0 concurrent runs.
  * `cache_folder` is where the graph was loaded from, or NULL. Fails with ICA_EMODEL or
@@ -61,10 +57,7 @@ enum ica_status ica_openvino_network_open(struct ica_network **out, ov_compiled_
                                           size_t n_streams, const char *cache_folder,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- stream_check.c ---- */
-
-/* OpenVINO 2026.4 sets up the streams of a graph in parallel, and now and then one of them computes
- * garbage from then on, without an error: in up to one load of five for ViT-B in float32. */
+/* ---- Detecting faulty streams (stream_check.c) ----------------------------------------------- */
 
 /* Run one input on all streams at once; false if their outputs differ. True where that cannot be
  * tried: for a graph with dynamic input shapes, or one that fails, which its first use reports. */

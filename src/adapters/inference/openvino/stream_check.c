@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* OpenVINO 2026.4 sets up the streams of a graph in parallel, and now and then one of them computes
- * garbage from then on, without an error: in up to one load of five for ViT-B in float32. */
+/* Checks that all streams of a compiled graph give the same output. OpenVINO 2026.4 sets them up in
+ * parallel, and occasionally one then computes garbage without an error: in up to one load of five
+ * for ViT-B in float32. */
 #include "adapters/inference/openvino/openvino_internal.h"
 
 #include <stdint.h>

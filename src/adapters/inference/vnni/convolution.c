@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Matches a convolution in an OpenVINO IR graph, with the layers that are fused into it: bias,
+ * residual, ReLU6 and quantization. */
 #include "adapters/inference/vnni/convolution.h"
 
 #include <math.h>
 #include <stdint.h>
 #include <string.h>
 
-static bool has(const struct ica_ir_layer *layer, const char *attribute, const char *value)
+static bool has_attribute(const struct ica_ir_layer *layer, const char *attribute,
+                          const char *value)
 {
     return strcmp(ica_ir_attribute(layer, attribute), value) == 0;
 }
@@ -24,7 +27,7 @@ static bool match_quantization(struct ica_convolution *out, const struct ica_ir_
 {
     struct ica_ir_constant low;
     struct ica_ir_constant high;
-    if (!has(layer, "levels", "256") || layer->inputs[1] != layer->inputs[3] ||
+    if (!has_attribute(layer, "levels", "256") || layer->inputs[1] != layer->inputs[3] ||
         layer->inputs[2] != layer->inputs[4] ||
         !ica_ir_constant(graph, layer->inputs[1], "f32", &low) || low.count != 1 ||
         !ica_ir_constant(graph, layer->inputs[2], "f32", &high) || high.count != 1) {
@@ -49,7 +52,7 @@ static bool match_weights(struct ica_convolution *out, const struct ica_ir_graph
     size_t rank = out->is_depthwise ? 5 : 4;
     if (!ica_ir_constant(graph, layer, "f32", &weights)) {
         const struct ica_ir_layer *converted = ica_ir_input(layer, "Multiply", 0);
-        if (!has(converted, "destination_type", "f32") ||
+        if (!has_attribute(converted, "destination_type", "f32") ||
             !ica_ir_constant(graph, ica_ir_input(converted, "Convert", 0), "i8", &weights) ||
             !ica_ir_constant(graph, layer->inputs[1], "f32", &scales) || scales.rank != rank ||
             scales.count != weights.shape[0] || scales.count != scales.shape[0]) {
@@ -74,8 +77,9 @@ static bool match_kernel(struct ica_convolution *out, const struct ica_ir_graph 
         return false;
     }
     out->input = layer->inputs[0];
-    return has(layer, "auto_pad", "explicit") && read_pair(layer, "dilations", &dilation) &&
-           dilation == 1 && read_pair(layer, "strides", &out->stride) &&
+    return has_attribute(layer, "auto_pad", "explicit") &&
+           read_pair(layer, "dilations", &dilation) && dilation == 1 &&
+           read_pair(layer, "strides", &out->stride) &&
            read_pair(layer, "pads_begin", &out->padding_before) &&
            read_pair(layer, "pads_end", &out->padding_after) &&
            match_weights(out, graph, layer->inputs[1]);
@@ -93,7 +97,8 @@ bool ica_convolution_match(struct ica_convolution *out, const struct ica_ir_grap
         }
         layer = layer->inputs[0];
     }
-    if (ica_ir_is(layer, "Clamp") && has(layer, "min", "0") && has(layer, "max", "6")) {
+    if (ica_ir_is(layer, "Clamp") && has_attribute(layer, "min", "0") &&
+        has_attribute(layer, "max", "6")) {
         out->has_relu6 = true;
         layer = layer->inputs[0];
     }

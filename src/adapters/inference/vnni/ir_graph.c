@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses a graph in OpenVINO IR: the layers in NAME.xml, and their constants in NAME.bin. */
 #include "adapters/inference/vnni/ir_graph.h"
 
 #include <expat.h>
@@ -55,11 +56,11 @@ static bool add_layer(struct reader *reader, const char **attributes)
 
 static bool set_attributes(struct ica_ir_layer *layer, const char **attributes)
 {
-    const size_t room = sizeof layer->attributes - 1;
+    const size_t max_length = sizeof layer->attributes - 1;
     size_t used = 0;
     memset(layer->attributes, 0, sizeof layer->attributes);
     for (; *attributes; attributes++) {
-        if (!copy_text(layer->attributes + used, room - used, *attributes)) {
+        if (!copy_text(layer->attributes + used, max_length - used, *attributes)) {
             return false;
         }
         used += strlen(*attributes) + 1;

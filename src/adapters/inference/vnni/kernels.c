@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A vector holds the 16 channels of one group. The loops over a tile have constant bounds and are
- * unrolled, so that its sums stay in registers. */
+/* AVX-512 VNNI kernels for int8 convolutions. A level is a quantized value, and a quad is four of
+ * them. A vector holds the 16 channels of one group. The loops over a tile have constant bounds and
+ * are unrolled, so that its sums stay in registers. */
 #include "adapters/inference/vnni/kernels.h"
 
 #if defined(__x86_64__)

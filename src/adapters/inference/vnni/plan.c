@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The graph is matched from its outputs back to its input; the steps are then built front to back.
- * Every size that a kernel relies on is checked here. */
+/* Compiles an OpenVINO IR graph into a plan: a list of steps for the VNNI kernels. The graph is
+ * matched from its outputs back to its input; the steps are then built front to back. Every size
+ * that a kernel relies on is checked here. */
 #include "adapters/inference/vnni/plan.h"
 
 #include <stdint.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A missing or damaged file is not reported here: the general engine gets it, and says what is
- * wrong. */
+/* Runs supported graphs on the built-in VNNI kernels, and passes all others to a general engine.
+ * That engine also gets missing or damaged files, and reports their errors. */
 #include "adapters/inference/vnni/vnni_inference.h"
 
 #include <limits.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Runs a network on the built-in VNNI kernels, in the calling thread. */
 #include "adapters/inference/vnni/vnni_network.h"
 
 #include <pthread.h>
@@ -42,7 +43,7 @@ static size_t count_output_vectors(const struct ica_vnni_step *step)
     return (is_float ? pixels : pixels / sizeof(float)) + 1;
 }
 
-static size_t larger(size_t a, size_t b)
+static size_t max_size(size_t a, size_t b)
 {
     return a > b ? a : b;
 }
@@ -52,8 +53,9 @@ static bool allocate(struct ica_network_run *run, const struct ica_vnni_plan *pl
     size_t sizes[N_TENSORS] = {0}; /* in vectors */
     size_t scratch = 0;
     for (size_t i = 0; i < plan->n_steps; i++) {
-        sizes[i % N_TENSORS] = larger(sizes[i % N_TENSORS], count_output_vectors(&plan->steps[i]));
-        scratch = larger(scratch, ica_vnni_scratch_vectors(&plan->steps[i]));
+        sizes[i % N_TENSORS] =
+            max_size(sizes[i % N_TENSORS], count_output_vectors(&plan->steps[i]));
+        scratch = max_size(scratch, ica_vnni_scratch_vectors(&plan->steps[i]));
     }
     size_t total = scratch + ica_vnni_groups(head_of(plan)->channels);
     for (size_t i = 0; i < N_TENSORS; i++) {
@@ -74,7 +76,7 @@ static bool allocate(struct ica_network_run *run, const struct ica_vnni_plan *pl
 }
 
 /* The first idle run, so that no more memory is allocated than the callers keep busy. */
-static struct ica_network_run *take_run(struct vnni_network *network)
+static struct ica_network_run *acquire_run(struct vnni_network *network)
 {
     size_t i = 0;
     (void)pthread_mutex_lock(&network->mutex);
@@ -183,7 +185,7 @@ static enum ica_status begin(struct ica_network *self, size_t n_inputs,
     if (status) {
         return status;
     }
-    struct ica_network_run *run = take_run(network);
+    struct ica_network_run *run = acquire_run(network);
     if (!run->memory && !allocate(run, &network->plan)) {
         release_run(network, run);
         return ica_error_nomem(err, "the model");

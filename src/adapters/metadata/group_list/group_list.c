@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port for lists of groups: tables with a column of paths and one of groups, and JSON as this
- * program, COCO and FiftyOne (classification) write it. */
+/* Reads lists that assign images to groups: tables with a column of paths and one of groups, and
+ * JSON as this program, COCO and FiftyOne (classification) write it. */
 #include "adapters/metadata/group_list/group_list.h"
 
 #include <ctype.h>
@@ -11,7 +11,7 @@
 
 #include "adapters/metadata/group_list/list_kinds.h"
 
-/* ---- What the columns of a table, or the members of a record, mean ---- */
+/* ---- Recognising columns --------------------------------------------------------------------- */
 
 #define MAX_DIGITS 18
 
@@ -110,7 +110,7 @@ enum ica_status ica_list_visit(const struct ica_list_reading *reading,
     return *image.path ? reading->visit(reading->context, &image, err) : ICA_OK;
 }
 
-/* ---- The port ---- */
+/* ---- Detecting the format -------------------------------------------------------------------- */
 
 static const char *skip_blanks(const char *text)
 {

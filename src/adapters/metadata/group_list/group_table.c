@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tables as spreadsheets save them: fields between commas, semicolons, tabs or bars, in quotes
- * where they need them. A header, perhaps below a few lines of other text, says which column is
- * which; without one, the first two are meant. */
+/* Reads image-to-group lists from CSV, delimited by commas, semicolons, tabs or bars. A header,
+ * perhaps below a few lines of other text, identifies the columns; without one, the first two are
+ * used. */
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -80,7 +80,7 @@ static bool read_row(struct table *table)
 }
 
 /* Text that a spreadsheet might take for a formula has an apostrophe before it: csv_report.c. */
-static const char *without_guard(const char *text)
+static const char *strip_formula_guard(const char *text)
 {
     return *text == '\'' && text[1] && strchr("=+-@\t\r\n", text[1]) ? text + 1 : text;
 }
@@ -93,7 +93,7 @@ static enum ica_status visit_rows(struct table *table, const struct ica_list_rea
         const char *values[ICA_N_LIST_COLUMNS];
         for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
             size_t i = table->columns[c];
-            values[c] = i < table->n_fields ? without_guard(table->fields[i]) : "";
+            values[c] = i < table->n_fields ? strip_formula_guard(table->fields[i]) : "";
         }
         status = table->has_open_quote
                      ? ica_error_set(err, ICA_EINVALID, "Unclosed quote in the row for \"%.80s\".",

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads a photo's metadata from its Google Takeout JSON file. */
 #include "adapters/metadata/takeout/takeout_json.h"
 
 #include <jansson.h>
@@ -7,7 +8,7 @@
 
 #include "domain/image/photo_facts.h"
 
-static void take_text(const json_t *value, char out[ICA_MAX_NOTE_BYTES])
+static void read_text(const json_t *value, char out[ICA_MAX_NOTE_BYTES])
 {
     ica_photo_text(json_string_value(value), json_string_length(value), out, ICA_MAX_NOTE_BYTES);
 }
@@ -23,7 +24,7 @@ static int64_t seconds_of(const json_t *value)
     return *end ? 0 : seconds;
 }
 
-static bool take_place(const json_t *place, struct ica_takeout_facts *out)
+static bool read_position(const json_t *place, struct ica_takeout_facts *out)
 {
     out->latitude = json_number_value(json_object_get(place, "latitude"));
     out->longitude = json_number_value(json_object_get(place, "longitude"));
@@ -37,8 +38,8 @@ bool ica_takeout_json_read(const uint8_t *bytes, size_t size, struct ica_takeout
                        : NULL;
     const json_t *taken = json_object_get(root, "photoTakenTime");
     *out = (struct ica_takeout_facts){.taken_s = seconds_of(json_object_get(taken, "timestamp"))};
-    bool has_place = take_place(json_object_get(root, "geoData"), out) ||
-                     take_place(json_object_get(root, "geoDataExif"), out);
+    bool has_place = read_position(json_object_get(root, "geoData"), out) ||
+                     read_position(json_object_get(root, "geoDataExif"), out);
     const json_t *people = json_object_get(root, "people");
     for (size_t i = 0; i < json_array_size(people); i++) {
         const json_t *name = json_object_get(json_array_get(people, i), "name");
@@ -46,8 +47,8 @@ bool ica_takeout_json_read(const uint8_t *bytes, size_t size, struct ica_takeout
     }
     bool is_favourite = json_is_true(json_object_get(root, "favorited"));
     bool is_of_photo = taken || has_place || is_favourite;
-    take_text(json_object_get(root, "title"), out->file_name);
-    take_text(json_object_get(root, "description"), out->description);
+    read_text(json_object_get(root, "title"), out->file_name);
+    read_text(json_object_get(root, "description"), out->description);
     bool is_described = ica_photo_caption_is_personal(out->description) || out->people.size > 0;
     out->traits =
         (is_favourite ? ICA_TRAIT_CHOSEN : 0U) | (is_described ? ICA_TRAIT_DESCRIBED : 0U);

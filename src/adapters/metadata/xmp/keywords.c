@@ -17,7 +17,7 @@ struct path {
 };
 
 /* Swap bars and slashes, which converts a path between the two hierarchical lists. */
-static struct path exchange(const char *text)
+static struct path swap_separators(const char *text)
 {
     struct path path = {.size = strnlen(text, MAX_PATH_BYTES - 1)};
     for (size_t i = 0; i < path.size; i++) {
@@ -87,7 +87,7 @@ enum ica_status ica_keywords_keep(const struct ica_text_set from[ICA_N_KEYWORD_L
     enum ica_status status = ICA_OK;
     ica_text_set_init(&gone);
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_SLASHES], item))) {
-        struct path path = exchange(item);
+        struct path path = swap_separators(item);
         status = keep_path(path.text, added, top, &to[ICA_LIST_BARS], &gone, err);
     }
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_BARS], item))) {
@@ -158,7 +158,7 @@ enum ica_status ica_keywords_add(const struct ica_keyword_change *change,
         status = status ? status : add_recorded(lists, ICA_LIST_FLAT, last_level(path.text), err);
     }
     while (!status && (item = ica_text_set_next(&lists[ICA_LIST_BARS], item))) {
-        struct path path = exchange(item);
+        struct path path = swap_separators(item);
         status = add(&lists[ICA_LIST_SLASHES], path.text, err);
     }
     return status;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A property's element is copied byte for byte, into a description that declares all namespaces
- * that were in scope around it. */
+/* Copies XMP properties between packets, or erases them. An element is copied byte for byte, into
+ * an rdf:Description that declares all namespaces that were in scope around it. */
 #include "adapters/metadata/xmp/properties.h"
 
 #include <stdlib.h>
@@ -14,7 +14,7 @@
 #define RDF            "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
 #define MAX_NAMESPACES 256
 
-/* How deep elements stand below rdf:RDF. */
+/* Nesting depth below rdf:RDF. */
 enum depth { OUTSIDE = -1, DESCRIPTION = 1, PROPERTY };
 
 struct walk {
@@ -84,7 +84,7 @@ static bool has_any(const struct ica_text_set *names, bool (*is_wanted)(const ch
 
 /* Keywords are merged elsewhere. An orientation in XMP is often stale, and would override EXIF's.
  */
-static bool is_left_out(const struct walk *walk, const char *name)
+static bool is_excluded(const struct walk *walk, const char *name)
 {
     return is_property(name, ICA_XMP_SUBJECT) || is_property(name, ICA_XMP_HIERARCHICAL_SUBJECT) ||
            is_property(name, ICA_XMP_TAGS_LIST) || is_property(name, ICA_XMP_ADDED_KEYWORDS) ||
@@ -94,13 +94,13 @@ static bool is_left_out(const struct walk *walk, const char *name)
 }
 
 /* Note a property, and say whether it is to be copied or erased. */
-static bool take(struct walk *walk, const char *name)
+static bool select_property(struct walk *walk, const char *name)
 {
     if (walk->unwanted) {
         return ica_text_set_has(walk->unwanted, name, key_length(name));
     }
     size_t n_before = walk->names->n;
-    if (walk->status || (walk->is_copying && is_left_out(walk, name))) {
+    if (walk->status || (walk->is_copying && is_excluded(walk, name))) {
         return false;
     }
     walk->status = ica_text_set_add(walk->names, name, key_length(name), walk->err);
@@ -195,7 +195,7 @@ static void begin_description(struct walk *walk, const char **attributes)
             properties->about.size == 0 && !walk->status) {
             walk->status = ica_buffer_append_text(&properties->about, attributes[1], walk->err);
         }
-        if (name[length] && strncmp(name, RDF, strlen(RDF)) != 0 && take(walk, name)) {
+        if (name[length] && strncmp(name, RDF, strlen(RDF)) != 0 && select_property(walk, name)) {
             const char *local = strchr(name, SEPARATOR) + 1;
             if (walk->unwanted) {
                 erase_attribute(walk, name + length + 1, local, (size_t)(name + length - local));
@@ -215,7 +215,8 @@ static void on_start(void *context, const char *name, const char **attributes)
     } else if (++walk->depth == DESCRIPTION) {
         begin_description(walk, attributes);
     } else if (walk->depth == PROPERTY) {
-        walk->property_at = take(walk, name) ? (size_t)XML_GetCurrentByteIndex(walk->parser) : 0;
+        walk->property_at =
+            select_property(walk, name) ? (size_t)XML_GetCurrentByteIndex(walk->parser) : 0;
     }
 }
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A set of strings in insertion order, such as the keywords of one photo. */
 #include "adapters/metadata/xmp/text_set.h"
 
 #include <string.h>

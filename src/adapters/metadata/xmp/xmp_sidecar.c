@@ -23,14 +23,15 @@
 #include "support/xmp/xml_text.h"
 #include "support/xmp/xmp_visit.h"
 
-/* ---- Place names as the IPTC Core properties that Lightroom, digiKam and darktable show ---- */
+/* ---- Place names ----------------------------------------------------------------------------- */
 
 #define PHOTOSHOP "http://ns.adobe.com/photoshop/1.0/"
 #define IPTC_CORE "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/"
 
-/* Append a description with city, state, country and country code to `properties->copied`, unless
- * the target or a source has one of them: a mix of theirs and ours could be contradictory. With
- * `replaces`, the caller erases the old names and these are always added. */
+/* Append city, state, country and country code to `properties->copied`, as the IPTC Core properties
+ * that Lightroom, digiKam and darktable show. Skipped if the target or a source has one of them,
+ * since a mix could be contradictory. With `replaces`, the caller erases the old names and these
+ * are always added. */
 static enum ica_status add_place_names(struct ica_xmp_properties *properties,
                                        const struct ica_location *location, bool replaces,
                                        struct ica_error *err)
@@ -68,7 +69,7 @@ static enum ica_status add_place_names(struct ica_xmp_properties *properties,
     return status ? status : ica_buffer_append_text(out, "/>\n ", err);
 }
 
-/* ---- Writes a corrected date and position into a sidecar ---- */
+/* ---- Corrected dates and positions ----------------------------------------------------------- */
 
 #define EXIF          "http://ns.adobe.com/exif/1.0/"
 #define SAME_PLACE_KM 0.001
@@ -137,21 +138,21 @@ static enum ica_status write_corrections(struct ica_xmp_properties *properties,
                                          struct ica_buffer *out, struct ica_error *err)
 {
     const struct ica_photo_facts *at = &corrected->facts;
-    struct ica_image_info said = {0};
+    struct ica_image_info recorded = {0};
     char *notes = NULL;
-    ica_xmp_read(packet.data, packet.size, &said, &notes);
+    ica_xmp_read(packet.data, packet.size, &recorded, &notes);
     free(notes);
     struct ica_text_set replaced;
     ica_text_set_init(&replaced);
     enum ica_status status = ICA_OK;
-    if (*corrected->taken_at && (said.facts.date_kind != ICA_DATE_TAKEN ||
-                                 strcmp(said.taken_at, corrected->taken_at) != 0)) {
+    if (*corrected->taken_at && (recorded.facts.date_kind != ICA_DATE_TAKEN ||
+                                 strcmp(recorded.taken_at, corrected->taken_at) != 0)) {
         status = add_keys(&replaced, date_keys, err);
         status = status ? status : add_keys(&properties->names, date_keys, err);
         status = status ? status : add_date(properties, corrected, err);
     }
     if (at->has_place &&
-        ica_photo_distance_km(&said.facts, at->latitude, at->longitude) > SAME_PLACE_KM) {
+        ica_photo_distance_km(&recorded.facts, at->latitude, at->longitude) > SAME_PLACE_KM) {
         status = status ? status : add_keys(&replaced, place_keys, err);
         status = status ? status : add_keys(&properties->names, place_keys, err);
         status = status ? status : add_position(properties, at, err);
@@ -162,7 +163,7 @@ static enum ica_status write_corrections(struct ica_xmp_properties *properties,
     return status;
 }
 
-/* ---- The port ---- */
+/* ---- Reading and writing sidecars ------------------------------------------------------------ */
 
 /* marks sidecars from before ICA_LIST_ADDED */
 #define EARLIER_TOOLKIT "x:xmptk=\"Image Cluster AI\""
@@ -202,16 +203,16 @@ struct sidecar {
 
 static void read(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes)
 {
-    struct ica_image_info said = {0};
-    char *said_notes = NULL;
-    ica_xmp_read(bytes, size, &said, &said_notes);
-    ica_photo_complete(&said, info);
-    memcpy(info->taken_at, said.taken_at, sizeof info->taken_at);
-    info->facts = said.facts;
-    if (said_notes) {
-        ica_notes_complete(&said_notes, *notes);
+    struct ica_image_info recorded = {0};
+    char *recorded_notes = NULL;
+    ica_xmp_read(bytes, size, &recorded, &recorded_notes);
+    ica_photo_complete(&recorded, info);
+    memcpy(info->taken_at, recorded.taken_at, sizeof info->taken_at);
+    info->facts = recorded.facts;
+    if (recorded_notes) {
+        ica_notes_complete(&recorded_notes, *notes);
         free(*notes);
-        *notes = said_notes;
+        *notes = recorded_notes;
     }
 }
 
@@ -382,8 +383,8 @@ static enum ica_status append_new_lists(const struct sidecar *sidecar, struct ic
                               : status;
 }
 
-static enum ica_status put_together(const struct sidecar *sidecar, struct ica_buffer *out,
-                                    struct ica_error *err)
+static enum ica_status assemble(const struct sidecar *sidecar, struct ica_buffer *out,
+                                struct ica_error *err)
 {
     size_t at = 0;
     size_t list;
@@ -445,7 +446,7 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
         status = add_place_names(&sidecar.properties, change->location, false, err);
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
-    status = status ? status : put_together(&sidecar, out, err);
+    status = status ? status : assemble(&sidecar, out, err);
     clear_sidecar(&sidecar);
     ica_buffer_clear(&erased);
     ica_buffer_clear(&made);

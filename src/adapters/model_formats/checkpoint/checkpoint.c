@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the config and weights of a Hugging Face checkpoint. Errors are sticky: after the first
+ * failure, calls return harmless values, so the caller checks only once. */
 #include "adapters/model_formats/checkpoint/checkpoint.h"
 
 #include <stdarg.h>

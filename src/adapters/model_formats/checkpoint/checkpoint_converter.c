@@ -12,9 +12,7 @@
 #include "ports/checkpoint.h"
 #include "support/json/json_members.h"
 
-/* ---- Preprocessor ---- */
-
-/* How a checkpoint wants its images prepared: the settings of transformers' image processors. */
+/* ---- Settings of transformers' image processors ---------------------------------------------- */
 
 #define PILLOW_BILINEAR 2 /* the other filters in use, bicubic and Lanczos, become bicubic */
 #define MAX_FACTOR      1e3
@@ -142,7 +140,7 @@ static enum ica_status read_preprocessor(const char *folder, struct ica_model *m
                : status;
 }
 
-/* ---- Conversion ---- */
+/* ---- Architectures --------------------------------------------------------------------------- */
 
 #define N_GRAPH_FILES 6 /* at most: for image and text, a float graph, an int8 one and its data */
 
@@ -162,8 +160,6 @@ static const struct architecture architectures[] = {
     {"idefics3", "smolvlm", "siglip", ica_siglip_side, ica_smolvlm_image, ica_smolvlm_text},
     {"smolvlm", "smolvlm", "siglip", ica_siglip_side, ica_smolvlm_image, ica_smolvlm_text},
 };
-
-/* ---- Which architecture ---- */
 
 /* A classifier keeps the config of the whole model, but not its text encoder. */
 static bool is_classifier(const json_t *config)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Field numbers are those of onnx.proto. */
+/* Builds an ONNX graph in the protobuf wire format. Field numbers are those of onnx.proto. */
 #include "adapters/model_formats/checkpoint/graph_builder.h"
 
 #include <errno.h>

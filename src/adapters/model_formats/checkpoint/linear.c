@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Int8 needs no calibration images, so it works for any fine-tune (docs/adr/0025-checkpoints.md):
+/* Builds linear and embedding layers as ONNX nodes, in float or int8.
+ *
+ * Int8 needs no calibration images, so it works for any fine-tune (docs/adr/0025-checkpoints.md):
  *
  * - Transformers have a few channels with huge activations, which would leave the others only a few
  *   levels. Activations and weights are therefore multiplied by the same orthogonal Hadamard

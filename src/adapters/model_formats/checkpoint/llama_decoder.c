@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The cache is only read: queries attend to it and to the new tokens separately, and only the
- * scores are joined. The queries that share a key head are stacked, so that keys are not repeated.
- */
+/* Builds the ONNX graph of a Llama decoder. The KV cache is only read: queries attend to it and to
+ * the new tokens separately, and only the scores are joined. The queries that share a key head are
+ * stacked, so that keys are not repeated. */
 #include "adapters/model_formats/checkpoint/transformer.h"
 
 #include <math.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads safetensors files: an 8-byte length, a JSON header with each tensor's type, shape and
+ * offsets, then the data. */
 #include "adapters/model_formats/checkpoint/safetensors.h"
 
 #include <errno.h>
@@ -13,7 +15,7 @@
 #include "base/memory.h"
 
 #define LENGTH_BYTES 8
-#define LFS_POINTER  "version " /* how a file begins that git cloned without Git LFS */
+#define LFS_POINTER  "version " /* start of a file that was cloned without Git LFS */
 
 static const struct {
     const char *name;
@@ -95,7 +97,7 @@ static enum ica_status read_entry(const json_t *entry, uint64_t data_offset, uin
     return ICA_OK;
 }
 
-static int by_offset(const void *a, const void *b)
+static int compare_offsets(const void *a, const void *b)
 {
     const struct ica_weight *one = a;
     const struct ica_weight *other = b;
@@ -103,7 +105,7 @@ static int by_offset(const void *a, const void *b)
                                         : (one->bytes > other->bytes) - (one->bytes < other->bytes);
 }
 
-static int by_name(const void *a, const void *b)
+static int compare_names(const void *a, const void *b)
 {
     return strcmp(((const struct ica_weight *)a)->name, ((const struct ica_weight *)b)->name);
 }
@@ -111,7 +113,7 @@ static int by_name(const void *a, const void *b)
 /* With overlaps, a small file could describe a model of any size. */
 static enum ica_status check_overlaps(struct ica_safetensors *file, struct ica_error *err)
 {
-    qsort(file->weights, file->n_weights, sizeof *file->weights, by_offset);
+    qsort(file->weights, file->n_weights, sizeof *file->weights, compare_offsets);
     for (size_t i = 1; i < file->n_weights; i++) {
         const struct ica_weight *before = &file->weights[i - 1];
         if (before->offset + before->bytes > file->weights[i].offset) {
@@ -133,7 +135,7 @@ static enum ica_status read_entries(struct ica_safetensors *file, uint64_t data_
         status = read_entry(json_object_iter_value(at), data_offset, file_bytes, weight, err);
     }
     status = status ? status : check_overlaps(file, err);
-    qsort(file->weights, file->n_weights, sizeof *file->weights, by_name);
+    qsort(file->weights, file->n_weights, sizeof *file->weights, compare_names);
     return status;
 }
 
@@ -237,7 +239,7 @@ void ica_safetensors_close(struct ica_safetensors *file)
 const struct ica_weight *ica_safetensors_find(const struct ica_safetensors *file, const char *name)
 {
     const struct ica_weight key = {.name = name};
-    return bsearch(&key, file->weights, file->n_weights, sizeof key, by_name);
+    return bsearch(&key, file->weights, file->n_weights, sizeof key, compare_names);
 }
 
 /* ---- Tensors ---- */

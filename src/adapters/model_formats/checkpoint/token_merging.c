@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* As in ToMe (Bolya et al., 2023), a merged token counts in attention as all of its patches. Unlike
- * there, the choice depends on the attention that a token receives: a few tokens that look like
- * background collect what is known about the whole image, and must survive. */
+/* Merges similar tokens in an image encoder, to speed up its later layers. As in ToMe (Bolya et
+ * al., 2023), a merged token counts in attention as all of its patches. Unlike there, the choice
+ * depends on the attention that a token receives: a few tokens that look like background collect
+ * global information, and must survive. */
 #include "adapters/model_formats/checkpoint/transformer.h"
 
 #include "base/memory.h"

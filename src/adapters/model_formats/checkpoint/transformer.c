@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds transformer blocks as ONNX nodes: patch embedding, norms, attention, MLPs and encoders. */
 #include "adapters/model_formats/checkpoint/transformer.h"
 
 #include <math.h>

@@ -41,11 +41,10 @@ ica_value ica_linear(struct ica_graph_builder *graph, struct ica_linear linear, 
 /* The rows of `table` that `ids` name: torch.nn.Embedding. */
 ica_value ica_embedding(struct ica_graph_builder *graph, struct ica_weight table, ica_value ids);
 
-/* ---- token_merging.c ---- */
+/* ---- Token merging (token_merging.c) --------------------------------------------------------- */
 
-/* Token merging: an image encoder averages similar patches as it goes, so that its later layers
- * have less to do (docs/adr/0025-checkpoints.md). It needs no weights, and all shapes stay static.
- */
+/* An image encoder averages similar patches as it goes, so that its later layers have less to do
+ * (docs/adr/0025-checkpoints.md). This needs no weights, and all shapes stay static. */
 
 struct ica_tokens {
     ica_value values; /* [1, tokens, width] */
@@ -69,8 +68,7 @@ struct ica_tokens ica_tokens_merge(struct ica_graph_builder *graph, struct ica_t
 
 /* ---- Blocks (transformer.c) ---- */
 
-/* The blocks that transformers share. Activations are [batch, tokens, width]; tensor names are
- * relative to the checkpoint's scope. */
+/* Activations are [batch, tokens, width]; tensor names are relative to the checkpoint's scope. */
 
 #define ICA_IMAGE_INPUT  "pixel_values"
 #define ICA_IMAGE_OUTPUT "image_embeds"
@@ -132,7 +130,7 @@ struct ica_tokens ica_encoder(struct ica_graph_builder *graph, const struct ica_
                               const char *prefix, const struct ica_encoder_names *names,
                               ica_value x, int64_t n_mergeable);
 
-/* ---- llama_decoder.c ---- */
+/* ---- Llama decoder (llama_decoder.c) --------------------------------------------------------- */
 
 /* The layers of a Llama decoder: rotary positions, grouped-query attention and a KV cache that
  * belongs to the caller. A run takes n new tokens for each of its rows; rows, n and slots are open.

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads and writes the JSON manifests of models. */
+/* Reads and writes the JSON manifests of models; models/README.md gives the format. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_MANIFEST_H
 #define ICA_ADAPTERS_MODEL_FORMATS_MANIFEST_MANIFEST_H
 
@@ -12,8 +12,6 @@
 
 /* ---- Reading (manifest_reader.c) ---- */
 
-/* A JSON manifest as a model and its package (models/README.md gives the format). */
-
 #define ICA_MAX_MANIFEST_BYTES 65536
 #define ICA_MANIFEST_FORMAT    1 /* raised when an older program would misread what is new */
 
@@ -24,7 +22,7 @@ enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
                                   struct ica_model_package *package,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- A model and its package as a JSON manifest (manifest_writer.c) ---- */
+/* ---- Writing (manifest_writer.c) ------------------------------------------------------------- */
 
 /* Append the manifest; the inverse of ica_manifest_read(). Fails with ICA_ENOMEM or
  * ICA_ETOOLARGE. */
@@ -32,7 +30,7 @@ enum ica_status ica_manifest_write(const struct ica_model *model,
                                    const struct ica_model_package *package, struct ica_buffer *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Reads a manifest's image preprocessing settings (manifest_pixels.c) ---- */
+/* ---- Image preprocessing (manifest_pixels.c) ------------------------------------------------- */
 
 /* Both fail with ICA_EINVALID. */
 enum ica_status ica_manifest_read_crop(const struct ica_json_document *manifest,
@@ -40,9 +38,7 @@ enum ica_status ica_manifest_read_crop(const struct ica_json_document *manifest,
 enum ica_status ica_manifest_read_input(const struct ica_json_document *manifest,
                                         struct ica_model_input *input) ICA_MUST_CHECK;
 
-/* ---- Captioners (manifest_captioner.c) ---- */
-
-/* The member "captioner" of a manifest: a model that writes captions instead of giving vectors. */
+/* ---- Captioning models: the member "captioner" (manifest_captioner.c) ------------------------ */
 
 /* The legacy manifest of earlier versions of tools/export_blip.py. */
 #define ICA_OLDER_CAPTIONER_MANIFEST "blip.json"
@@ -61,8 +57,6 @@ int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
 int ica_manifest_renew_captioner(json_t *root);
 
 /* ---- Enum names (manifest_words.c) ---- */
-
-/* The words of a manifest that stand for values of enums, for its reader and its writer. */
 
 extern const struct ica_choice ica_manifest_layouts[];
 extern const struct ica_choice ica_manifest_id_types[];       /* is_32_bit */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The member "captioner" of a manifest: a model that writes captions instead of giving vectors. */
+/* Reads and writes the manifest member "captioner", which describes a captioning model. Its
+ * "question" graphs are those that encode a text prompt. */
 #include "adapters/model_formats/manifest/manifest.h"
 
 #include "base/memory.h"

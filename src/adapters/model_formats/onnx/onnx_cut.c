@@ -60,7 +60,7 @@ static bool is_needed(const struct cut *cut, struct ica_onnx_span name)
 }
 
 /* An empty name is an omitted optional input. */
-static enum ica_status need(struct cut *cut, struct ica_onnx_span name)
+static enum ica_status mark_needed(struct cut *cut, struct ica_onnx_span name)
 {
     if (name.at == name.end || is_needed(cut, name)) {
         return ICA_OK;
@@ -99,7 +99,7 @@ static enum ica_status need_attribute(struct cut *cut, struct ica_onnx_span attr
             /* A subgraph's output may directly name a value of an outer graph. */
             status = node.number == ICA_ONNX_GRAPH_NODE ? need_inputs(cut, node.content, depth + 1)
                      : node.number == GRAPH_OUTPUT
-                         ? need(cut, ica_onnx_find(node.content, VALUE_NAME))
+                         ? mark_needed(cut, ica_onnx_find(node.content, VALUE_NAME))
                          : ICA_OK;
         }
     }
@@ -118,7 +118,7 @@ static enum ica_status need_inputs(struct cut *cut, struct ica_onnx_span node, u
             return damaged(cut->err);
         }
         if (field.number == ICA_ONNX_NODE_INPUT) {
-            status = need(cut, field.content);
+            status = mark_needed(cut, field.content);
         } else if (field.number == ICA_ONNX_NODE_ATTRIBUTE) {
             status = need_attribute(cut, field.content, depth);
         }
@@ -128,7 +128,7 @@ static enum ica_status need_inputs(struct cut *cut, struct ica_onnx_span node, u
 
 /* ---- Choosing -------------------------------------------------------------------------------- */
 
-static bool makes_needed(const struct cut *cut, struct ica_onnx_span node)
+static bool has_needed_output(const struct cut *cut, struct ica_onnx_span node)
 {
     struct ica_onnx_field field;
     while (node.at < node.end && ica_onnx_read_field(&node, &field)) {
@@ -144,7 +144,8 @@ static enum ica_status choose_nodes(struct cut *cut)
     enum ica_status status = ICA_OK;
     for (size_t i = cut->n_items; i-- > 0 && !status;) {
         struct item *item = &cut->items[i];
-        if (item->field.number == ICA_ONNX_GRAPH_NODE && makes_needed(cut, item->field.content)) {
+        if (item->field.number == ICA_ONNX_GRAPH_NODE &&
+            has_needed_output(cut, item->field.content)) {
             item->is_kept = true;
             status = need_inputs(cut, item->field.content, 0);
         }
@@ -248,7 +249,7 @@ static enum ica_status need_output(struct cut *cut, const char *name)
         const struct ica_onnx_field *field = &cut->items[i].field;
         struct ica_onnx_span other = ica_onnx_find(field->content, VALUE_NAME);
         if (field->number == GRAPH_OUTPUT && ica_onnx_is_called(other, name)) {
-            return need(cut, other);
+            return mark_needed(cut, other);
         }
     }
     return ica_error_set(cut->err, ICA_EMODEL, "The ONNX graph has no output %.80s.", name);

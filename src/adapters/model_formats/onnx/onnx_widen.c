@@ -16,7 +16,7 @@
 /* The attributes to = FLOAT, value_float = 1 and value_float = 0, as AttributeProto. */
 #define TO_FLOAT "\x0A\x02to\x18\x01\xA0\x01\x02"
 #define ONE      "\x0A\x0Bvalue_float\x15\x00\x00\x80\x3F\xA0\x01\x01"
-#define NOTHING  "\x0A\x0Bvalue_float\x15\x00\x00\x00\x00\xA0\x01\x01"
+#define ZERO     "\x0A\x0Bvalue_float\x15\x00\x00\x00\x00\xA0\x01\x01"
 
 /* The name of a graph value, or of a value derived from it. */
 struct name {
@@ -120,8 +120,8 @@ enum ica_status ica_onnx_widen(const struct ica_onnx_field *node, struct ica_buf
                    none, NULL, 0);
         write_node(&writer, "Constant", (struct name){outputs[1], ""}, none, none, ONE,
                    sizeof ONE - 1);
-        write_node(&writer, "Constant", (struct name){outputs[2], ""}, none, none, NOTHING,
-                   sizeof NOTHING - 1);
+        write_node(&writer, "Constant", (struct name){outputs[2], ""}, none, none, ZERO,
+                   sizeof ZERO - 1);
         return writer.status;
     }
     if (ica_onnx_is_called(type, "MatMulInteger")) {

@@ -59,7 +59,7 @@ bool ica_pattern_read_literal(struct ica_pattern *pattern, const char *text, siz
 bool ica_pattern_find(const struct ica_pattern *pattern, const char *text, size_t size, size_t from,
                       size_t *start, size_t *end, size_t *steps_left);
 
-/* ---- Reads a "pattern" of a tokenizer.json and replaces its matches (replacing.c) ---- */
+/* ---- Reading and replacing (replacing.c) ----------------------------------------------------- */
 
 /* Read {"String": ...} or {"Regex": ...} in the member "pattern" of `step`. ICA_EINVALID,
  * ICA_EUNAVAILABLE. */

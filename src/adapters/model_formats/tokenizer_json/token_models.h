@@ -31,7 +31,7 @@ static inline void ica_token_ids_add(struct ica_token_ids *ids, uint32_t id)
     }
 }
 
-/* ---- vocabulary.c ---- */
+/* ---- Vocabulary (vocabulary.c) --------------------------------------------------------------- */
 
 /* The vocabulary of a BPE or Unigram model: token ids, the unknown token and byte fallback tokens.
  * Thread-safe once read. */
@@ -58,7 +58,7 @@ bool ica_token_vocabulary_has_bytes(const struct ica_token_vocabulary *vocabular
 enum ica_status ica_token_vocabulary_refuse(const struct ica_json_document *reader,
                                             enum ica_status status);
 
-/* ---- byte_pairs.c ---- */
+/* ---- BPE (byte_pairs.c) ---------------------------------------------------------------------- */
 
 /* Byte-pair encoding: a piece's characters are joined pair by pair, the pair that was learnt first
  * before the others. Source: R. Sennrich et al., "Neural Machine Translation of Rare Words with
@@ -91,7 +91,7 @@ enum ica_status ica_byte_pairs_encode(const struct ica_byte_pairs *model, const 
                                       size_t size, struct ica_token_ids *ids,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- unigram.c ---- */
+/* ---- Unigram (unigram.c) --------------------------------------------------------------------- */
 
 /* The unigram model: splits a piece of text into the tokens with the highest total score (log
  * probability). Source: T. Kudo, "Subword Regularization", 2018. Scores are added in the order of

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Waiting before another request to a server that reported a temporary failure. */
+/* Waits before retrying a request that failed temporarily. */
 #include "adapters/network/download/transfer.h"
 
 #include <time.h>

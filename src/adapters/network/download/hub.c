@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the Hugging Face hub's settings as the huggingface_hub library does, and parses and builds
+ * the hub's file URLs. */
 #include "adapters/network/download/hub.h"
 
 #include <stdio.h>
@@ -13,7 +15,7 @@
 #define BLANKS " \t\r\n"
 
 /* The first of two variables that is set and not empty, or NULL. `older` may be NULL. */
-static const char *variable(const char *name, const char *older)
+static const char *get_env(const char *name, const char *older)
 {
     const char *value = getenv(name);
     if (!(value && *value) && older) {
@@ -57,14 +59,14 @@ static void set_token(struct ica_hub *hub, const char *text, const char *setting
 
 static void read_token(struct ica_hub *hub, const char *home)
 {
-    const char *token = variable("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN");
+    const char *token = get_env("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN");
     if (token) {
         set_token(hub, token, "HF_TOKEN");
         return;
     }
     char path[PATH_MAX];
     struct ica_buffer text;
-    choose_path(path, variable("HF_TOKEN_PATH", NULL), home, "token");
+    choose_path(path, get_env("HF_TOKEN_PATH", NULL), home, "token");
     ica_buffer_init(&text, ICA_HUB_MAX_TOKEN);
     if (ica_file_read(path, &text, NULL) == ICA_OK) {
         set_token(hub, ica_buffer_text(&text), "The Hugging Face token file");
@@ -74,7 +76,7 @@ static void read_token(struct ica_hub *hub, const char *home)
 
 static void read_endpoint(struct ica_hub *hub)
 {
-    const char *endpoint = variable("HF_ENDPOINT", NULL);
+    const char *endpoint = get_env("HF_ENDPOINT", NULL);
     if (!endpoint) {
         return;
     }
@@ -101,15 +103,15 @@ void ica_hub_read_environment(struct ica_hub *hub)
     char user_cache[PATH_MAX];
     char home[PATH_MAX];
     *hub = (struct ica_hub){
-        .is_offline = is_true(variable("HF_HUB_OFFLINE", "TRANSFORMERS_OFFLINE")),
+        .is_offline = is_true(get_env("HF_HUB_OFFLINE", "TRANSFORMERS_OFFLINE")),
     };
     if (!ica_user_folder_find(ICA_USER_CACHE, user_cache, sizeof user_cache)) {
         user_cache[0] = 0;
     }
-    choose_path(home, variable("HF_HOME", NULL), user_cache, "huggingface");
-    choose_path(hub->cache, variable("HF_HUB_CACHE", "HUGGINGFACE_HUB_CACHE"), home, "hub");
+    choose_path(home, get_env("HF_HOME", NULL), user_cache, "huggingface");
+    choose_path(hub->cache, get_env("HF_HUB_CACHE", "HUGGINGFACE_HUB_CACHE"), home, "hub");
     read_endpoint(hub);
-    if (!is_true(variable("HF_HUB_DISABLE_IMPLICIT_TOKEN", NULL))) {
+    if (!is_true(get_env("HF_HUB_DISABLE_IMPLICIT_TOKEN", NULL))) {
         read_token(hub, home);
     }
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds files in the cache of the huggingface_hub library, and copies them out of it. Its layout is
+ * models--OWNER--NAME/{refs,snapshots,blobs}. */
 #include "adapters/network/download/hub_cache.h"
 
 #include <fcntl.h>

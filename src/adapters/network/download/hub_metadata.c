@@ -22,7 +22,7 @@ struct headers {
 };
 
 /* If `line` is the header `name`, copy its value without blanks and quotes. */
-static void take_header(const char *line, size_t size, const char *name, char value[MAX_VALUE])
+static void match_header(const char *line, size_t size, const char *name, char value[MAX_VALUE])
 {
     size_t from = strlen(name);
     if (size <= from || strncasecmp(line, name, from) != 0) {
@@ -41,11 +41,11 @@ static size_t read_header(char *line, size_t unit, size_t count, void *context)
 {
     struct headers *headers = context;
     size_t size = unit * count;
-    take_header(line, size, "x-repo-commit:", headers->commit);
-    take_header(line, size, "etag:", headers->etag);
-    take_header(line, size, "x-linked-etag:", headers->linked_etag);
-    take_header(line, size, "content-length:", headers->length);
-    take_header(line, size, "x-linked-size:", headers->linked_size);
+    match_header(line, size, "x-repo-commit:", headers->commit);
+    match_header(line, size, "etag:", headers->etag);
+    match_header(line, size, "x-linked-etag:", headers->linked_etag);
+    match_header(line, size, "content-length:", headers->length);
+    match_header(line, size, "x-linked-size:", headers->linked_size);
     return size;
 }
 
@@ -77,7 +77,8 @@ static CURLcode send_head(struct ica_transfer *transfer, struct headers *headers
     return code ? code : curl_easy_perform(curl);
 }
 
-static enum ica_status explain(struct ica_transfer *transfer, CURLcode code, struct ica_error *err)
+static enum ica_status report_error(struct ica_transfer *transfer, CURLcode code,
+                                    struct ica_error *err)
 {
     enum ica_status status = ica_transfer_explain(transfer, code, err);
     if (transfer->http_status == 401 || transfer->http_status == 403) {
@@ -92,13 +93,13 @@ static enum ica_status explain(struct ica_transfer *transfer, CURLcode code, str
 }
 
 /* Sets `*moved` and `transfer->url` if the hub redirects to itself, as for a renamed repository. */
-static enum ica_status ask_once(struct ica_transfer *transfer, const struct ica_hub_file *parts,
-                                struct ica_model_file *file, bool *moved, struct ica_error *err)
+static enum ica_status request_once(struct ica_transfer *transfer, const struct ica_hub_file *parts,
+                                    struct ica_model_file *file, bool *moved, struct ica_error *err)
 {
     struct headers headers = {0};
     char *next = NULL;
     CURLcode code = send_head(transfer, &headers);
-    enum ica_status status = code ? explain(transfer, code, err) : ICA_OK;
+    enum ica_status status = code ? report_error(transfer, code, err) : ICA_OK;
     if (!status) {
         (void)curl_easy_getinfo(transfer->curl, CURLINFO_REDIRECT_URL, &next);
         describe_file(&headers, next != NULL, parts, file);
@@ -118,7 +119,7 @@ enum ica_status ica_hub_ask_metadata(struct ica_transfer *transfer,
 {
     for (int i = 0; i <= MAX_REDIRECTS; i++) {
         bool moved = false;
-        enum ica_status status = ask_once(transfer, parts, file, &moved, err);
+        enum ica_status status = request_once(transfer, parts, file, &moved, err);
         if (status || !moved) {
             return status;
         }

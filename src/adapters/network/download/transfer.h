@@ -11,7 +11,7 @@
 
 /* ---- One transfer (transfer.c) ---- */
 
-/* One HTTP transfer: requests the rest of a partial download and appends the response to it. */
+/* A transfer requests the rest of a partial download and appends the response to it. */
 
 struct ica_transfer {
     const struct ica_curl_downloader_config *config;
@@ -50,9 +50,7 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
 enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- backoff.c ---- */
-
-/* Waiting before another request to a server that reported a temporary failure. */
+/* ---- Waiting before a retry (backoff.c) ------------------------------------------------------ */
 
 /* If the last request of `transfer` should be repeated, wait and return true. Returns false at once
  * for any other outcome, when the retries are used up, or when the server asks for more than
@@ -60,9 +58,7 @@ enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
 bool ica_backoff_wait(struct ica_transfer *transfer, const struct ica_monitor *monitor,
                       enum ica_status *status, struct ica_error *err);
 
-/* ---- hub_metadata.c ---- */
-
-/* Asks the Hugging Face hub for a file's size, hash and commit with HEAD requests. */
+/* ---- A file's size, hash and commit on the Hugging Face hub (hub_metadata.c) ----------------- */
 
 /* One attempt of the port's `describe`, with its statuses. `transfer->url` follows redirects within
  * the hub; `parts` are those of `file->url`. */

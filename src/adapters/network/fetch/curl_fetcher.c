@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The fetcher port on libcurl.
- *
- * Fetches several images concurrently and delivers them in order: an early one waits in its
- * slot. */
+/* Fetches images concurrently with libcurl, and delivers them in order: one that finishes early
+ * waits in its slot. */
 #include "adapters/network/fetch/curl_fetcher.h"
 
 #include <arpa/inet.h>
@@ -93,7 +91,7 @@ static void set_address(struct image_transfer *transfer, const char *url)
 }
 
 /* Whether the allow list names this IP address explicitly. */
-static bool is_named(const struct ica_host_list *hosts, const struct sockaddr *address)
+static bool is_listed_address(const struct ica_host_list *hosts, const struct sockaddr *address)
 {
     char host[INET6_ADDRSTRLEN] = "";
     uint16_t port = 0;
@@ -116,7 +114,8 @@ static curl_socket_t open_socket(void *context, curlsocktype purpose, struct cur
 {
     struct image_transfer *transfer = context;
     (void)purpose;
-    if (!ica_is_public_address(&address->addr) && !is_named(transfer->hosts, &address->addr)) {
+    if (!ica_is_public_address(&address->addr) &&
+        !is_listed_address(transfer->hosts, &address->addr)) {
         transfer->was_refused = true;
         return CURL_SOCKET_BAD;
     }
@@ -177,9 +176,9 @@ static enum ica_status image_transfer_begin(struct image_transfer *transfer,
     return ICA_OK;
 }
 
-/* ---- The answer ---- */
+/* ---- The response ---------------------------------------------------------------------------- */
 
-static const char *explain(const struct image_transfer *transfer, CURLcode outcome)
+static const char *error_message(const struct image_transfer *transfer, CURLcode outcome)
 {
     if (transfer->was_refused) {
         return "The host does not resolve to a public address.";
@@ -199,7 +198,7 @@ static const char *explain(const struct image_transfer *transfer, CURLcode outco
 }
 
 /* Follow a redirect. */
-static bool send_on(struct image_transfer *transfer, const char *url)
+static bool prepare_redirect(struct image_transfer *transfer, const char *url)
 {
     ica_buffer_clear(&transfer->content);
     if (++transfer->n_redirects > MAX_REDIRECTS) {
@@ -226,9 +225,9 @@ static bool image_transfer_follow_redirect(struct image_transfer *transfer, CURL
         ica_error_set(&transfer->failure, ICA_ETOOLARGE, "The download is larger than %zu bytes.",
                       transfer->content.max_bytes);
     } else if (outcome) {
-        ica_error_set(&transfer->failure, ICA_EINVALID, "%s", explain(transfer, outcome));
+        ica_error_set(&transfer->failure, ICA_EINVALID, "%s", error_message(transfer, outcome));
     } else if (next) {
-        return send_on(transfer, next);
+        return prepare_redirect(transfer, next);
     } else if (status != 200) {
         ica_error_set(&transfer->failure, ICA_EINVALID, "The host returned status %ld.", status);
     }
@@ -258,7 +257,7 @@ struct run {
     CURLM *multi;
     struct slot slots[N_SLOTS]; /* URL i uses slot i % N_SLOTS */
     size_t n_begun;
-    size_t n_taken;
+    size_t n_delivered;
     size_t n_running;
     double clock_s; /* timeout clock; paused while the caller works or waits for memory */
 };
@@ -291,7 +290,7 @@ static enum ica_status begin(struct run *run, struct slot *slot, const char *url
     return status || slot->transfer.failure.status ? status : start(run, slot, err);
 }
 
-static void stop_if_late(struct run *run, struct slot *slot)
+static void stop_if_timed_out(struct run *run, struct slot *slot)
 {
     uint32_t timeout_s = run->fetcher->config.timeout_s;
     if (slot->is_running && run->clock_s - slot->began_s > timeout_s) {
@@ -306,7 +305,8 @@ static void stop_if_late(struct run *run, struct slot *slot)
 static enum ica_status begin_next(struct run *run, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    while (!status && run->n_begun < run->fetch->n_urls && run->n_begun - run->n_taken < N_SLOTS) {
+    while (!status && run->n_begun < run->fetch->n_urls &&
+           run->n_begun - run->n_delivered < N_SLOTS) {
         struct slot *slot = &run->slots[run->n_begun % N_SLOTS];
         status = begin(run, slot, run->fetch->urls[run->n_begun], err);
         run->n_begun++;
@@ -332,7 +332,7 @@ static enum ica_status read_outcomes(struct run *run, struct ica_error *err)
 }
 
 /* Wait briefly for network activity, then advance the transfers. */
-static enum ica_status work(struct run *run, struct ica_error *err)
+static enum ica_status poll_transfers(struct run *run, struct ica_error *err)
 {
     int n;
     double before_s = ica_now_s();
@@ -342,30 +342,30 @@ static enum ica_status work(struct run *run, struct ica_error *err)
     (void)curl_multi_perform(run->multi, &n);
     run->clock_s += ica_now_s() - before_s;
     for (size_t i = 0; i < N_SLOTS; i++) {
-        stop_if_late(run, &run->slots[i]);
+        stop_if_timed_out(run, &run->slots[i]);
     }
     return read_outcomes(run, err);
 }
 
 /* Deliver finished images, up to the first unfinished one. */
-static enum ica_status hand_out(struct run *run, struct ica_error *err)
+static enum ica_status deliver_finished(struct run *run, struct ica_error *err)
 {
     const struct ica_fetch *fetch = run->fetch;
     enum ica_status status = ICA_OK;
-    while (!status && run->n_taken < run->n_begun) {
-        struct slot *slot = &run->slots[run->n_taken % N_SLOTS];
+    while (!status && run->n_delivered < run->n_begun) {
+        struct slot *slot = &run->slots[run->n_delivered % N_SLOTS];
         if (slot->is_running) {
             break;
         }
-        status = fetch->take(fetch->context, fetch->urls[run->n_taken], &slot->transfer.content,
+        status = fetch->take(fetch->context, fetch->urls[run->n_delivered], &slot->transfer.content,
                              &slot->transfer.failure, err);
         image_transfer_end(&slot->transfer);
-        run->n_taken++;
+        run->n_delivered++;
     }
     return status;
 }
 
-static bool may_go_on(const struct run *run)
+static bool should_continue(const struct run *run)
 {
     size_t bytes = 0;
     for (size_t i = 0; i < N_SLOTS; i++) {
@@ -377,16 +377,16 @@ static bool may_go_on(const struct run *run)
 static enum ica_status fetch_all(struct run *run, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    while (!status && run->n_taken < run->fetch->n_urls) {
-        if (!may_go_on(run)) {
+    while (!status && run->n_delivered < run->fetch->n_urls) {
+        if (!should_continue(run)) {
             return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         status = begin_next(run, err);
         if (!status) {
-            status = work(run, err);
+            status = poll_transfers(run, err);
         }
         if (!status) {
-            status = hand_out(run, err);
+            status = deliver_finished(run, err);
         }
     }
     return status;

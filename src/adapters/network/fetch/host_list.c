@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses and matches the allow list of hosts from which images may be fetched. */
 #include "adapters/network/fetch/host_list.h"
 
 #include <stdio.h>
@@ -76,7 +77,7 @@ static size_t name_length(const char *host)
     return length - (length > 0 && host[length - 1] == '.');
 }
 
-static bool fits(const struct ica_host_rule *rule, const char *host, uint16_t port)
+static bool rule_matches(const struct ica_host_rule *rule, const char *host, uint16_t port)
 {
     size_t length = name_length(host);
     size_t known = name_length(rule->host);
@@ -88,7 +89,7 @@ static bool fits(const struct ica_host_rule *rule, const char *host, uint16_t po
 bool ica_host_list_has(const struct ica_host_list *list, const char *host, uint16_t port)
 {
     size_t i = 0;
-    while (i < list->n && !fits(&list->rules[i], host, port)) {
+    while (i < list->n && !rule_matches(&list->rules[i], host, port)) {
         i++;
     }
     return i < list->n;
@@ -97,7 +98,8 @@ bool ica_host_list_has(const struct ica_host_list *list, const char *host, uint1
 bool ica_host_list_names(const struct ica_host_list *list, const char *host, uint16_t port)
 {
     size_t i = 0;
-    while (i < list->n && (list->rules[i].is_pattern || !fits(&list->rules[i], host, port))) {
+    while (i < list->n &&
+           (list->rules[i].is_pattern || !rule_matches(&list->rules[i], host, port))) {
         i++;
     }
     return i < list->n;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The tracer port: sends spans to an OpenTelemetry collector, as JSON over HTTP.
- *
- * https://opentelemetry.io/docs/specs/otlp/#otlphttp. Spans are kept as the JSON that is sent. */
+/* Sends trace spans to an OpenTelemetry collector, as JSON over HTTP
+ * (https://opentelemetry.io/docs/specs/otlp/#otlphttp). Pending spans are buffered as JSON. */
 #include "adapters/network/otlp/otlp_tracer.h"
 
 #include <curl/curl.h>
@@ -23,8 +22,7 @@
 
 /* ---- Messages ---- */
 
-/* What is sent to a collector: ExportTraceServiceRequest as JSON. A message is its head, spans with
- * a comma between them, and OTLP_END. */
+/* A message is an ExportTraceServiceRequest: a head, comma-separated spans, and OTLP_END. */
 
 #define MAX_OTLP_BYTES ((size_t)1 << 20) /* a message holds about 3,000 spans */
 #define OTLP_END       "]}]}]}"
@@ -116,7 +114,7 @@ static enum ica_status append_request(struct ica_buffer *out, const struct ica_s
         span->method, span->route, span->status);
 }
 
-/* Append a span with a comma behind it. ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Append a span and a trailing comma. Fails with ICA_ETOOLARGE or ICA_ENOMEM. */
 static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica_span *span)
 {
     const struct ica_trace *trace = span->trace;
@@ -137,10 +135,10 @@ static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica
     return status ? status : ica_buffer_append_text(out, "},", NULL);
 }
 
-/* ---- The port ---- */
+/* ---- Recording ------------------------------------------------------------------------------- */
 
 #define AREA            "otlp"
-#define MANY_BYTES      (MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
+#define FLUSH_BYTES     (MAX_OTLP_BYTES / 4) /* a batch of this size is sent without delay */
 #define LAST_TIMEOUT_MS 2000                 /* timeout for sending at shutdown */
 #define MAX_ATTEMPTS    5
 #define FIRST_RETRY_S   1.0
@@ -184,7 +182,7 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
     if (otlp_append_span(&self->spans, span)) {
         self->spans.size = size; /* the buffer is full: drop this span */
     }
-    if (self->spans.size > MANY_BYTES) {
+    if (self->spans.size > FLUSH_BYTES) {
         (void)pthread_cond_signal(&self->changed);
     }
     (void)pthread_mutex_unlock(&self->mutex);
@@ -193,20 +191,20 @@ static void record(struct ica_tracer *tracer, const struct ica_span *span)
 /* ---- Sending ---- */
 
 /* Discard the response body; only the status matters. */
-static size_t ignore(char *bytes, size_t unit, size_t count, void *context)
+static size_t discard_body(char *bytes, size_t unit, size_t count, void *context)
 {
     (void)bytes;
     (void)context;
     return unit * count;
 }
 
-struct answer {
+struct response {
     long status; /* HTTP status; 0 if there was no response */
     curl_off_t retry_after_s;
 };
 
 static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *body,
-                     uint32_t timeout_ms, struct answer *answer)
+                     uint32_t timeout_ms, struct response *response)
 {
     CURL *curl = curl_easy_init();
     if (!curl) {
@@ -214,25 +212,25 @@ static CURLcode post(const struct otlp_tracer *self, const struct ica_buffer *bo
     }
     (void)curl_easy_setopt(curl, CURLOPT_FAILONERROR, 1L);
     (void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)timeout_ms);
-    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, ignore);
+    (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, discard_body);
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, self->headers);
     (void)curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)body->size);
     CURLcode code = ica_curl_set_defaults(curl, ica_curl_is_near(self->url));
     code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, self->url);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_POSTFIELDS, ica_buffer_text(body));
     code = code ? code : curl_easy_perform(curl);
-    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &answer->status);
-    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &answer->retry_after_s);
+    (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &response->status);
+    (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &response->retry_after_s);
     curl_easy_cleanup(curl);
     return code;
 }
 
-static bool is_retryable(CURLcode code, const struct answer *answer)
+static bool is_retryable(CURLcode code, const struct response *response)
 {
-    long status = answer->status;
+    long status = response->status;
     return code == CURLE_COULDNT_CONNECT || code == CURLE_GOT_NOTHING ||
            ((status == 429 || status == 502 || status == 503 || status == 504) &&
-            (double)answer->retry_after_s <= ICA_MAX_RETRY_AFTER_S);
+            (double)response->retry_after_s <= ICA_MAX_RETRY_AFTER_S);
 }
 
 /* False if the program ends meanwhile. */
@@ -243,20 +241,20 @@ static bool pause_for(struct otlp_tracer *self, double seconds)
     while (!self->is_closing &&
            pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
     }
-    bool goes_on = !self->is_closing;
+    bool is_running = !self->is_closing;
     (void)pthread_mutex_unlock(&self->mutex);
-    return goes_on;
+    return is_running;
 }
 
 static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buffer *body,
                                   uint32_t timeout_ms)
 {
     for (size_t attempt = 1;; attempt++) {
-        struct answer answer = {0};
-        CURLcode code = post(self, body, timeout_ms, &answer);
-        if (!is_retryable(code, &answer) || attempt == MAX_ATTEMPTS ||
+        struct response response = {0};
+        CURLcode code = post(self, body, timeout_ms, &response);
+        if (!is_retryable(code, &response) || attempt == MAX_ATTEMPTS ||
             !pause_for(self, ica_retry_delay_s(FIRST_RETRY_S, attempt, body->size,
-                                               (double)answer.retry_after_s))) {
+                                               (double)response.retry_after_s))) {
             return code;
         }
     }
@@ -264,7 +262,7 @@ static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buf
 
 static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint32_t timeout_ms)
 {
-    static atomic_long told;
+    static atomic_long last_warning;
     struct ica_buffer body;
     ica_buffer_init(&body, 2 * MAX_OTLP_BYTES);
     spans->size--; /* the last comma */
@@ -272,7 +270,7 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
                                       ica_buffer_text(spans))
                         ? CURLE_OUT_OF_MEMORY
                         : post_with_retries(self, &body, timeout_ms);
-    if (code && ica_log_is_due(&told)) {
+    if (code && ica_log_is_due(&last_warning)) {
         ica_log(ICA_LOG_WARNING, AREA, "dropping spans: cannot send them to the collector: %s",
                 curl_easy_strerror(code));
     }
@@ -280,7 +278,7 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
     ica_buffer_clear(spans);
 }
 
-static void *work(void *argument)
+static void *sender_main(void *argument)
 {
     struct otlp_tracer *self = argument;
     struct ica_buffer spans;
@@ -288,7 +286,7 @@ static void *work(void *argument)
     (void)pthread_mutex_lock(&self->mutex);
     for (bool is_last = false; !is_last;) {
         const struct timespec deadline = ica_deadline_after(self->delay_ms);
-        while (!self->is_closing && self->spans.size <= MANY_BYTES &&
+        while (!self->is_closing && self->spans.size <= FLUSH_BYTES &&
                pthread_cond_timedwait(&self->changed, &self->mutex, &deadline) == 0) {
         }
         is_last = self->is_closing;
@@ -362,7 +360,7 @@ enum ica_status ica_otlp_tracer_open(struct ica_tracer **out, const struct ica_o
     bool good = self->url && self->head &&
                 add_header(&self->headers, "Content-Type", "application/json") &&
                 otlp_read_pairs(config->headers, add_header, &self->headers);
-    self->has_thread = good && pthread_create(&self->thread, NULL, work, self) == 0;
+    self->has_thread = good && pthread_create(&self->thread, NULL, sender_main, self) == 0;
     if (!self->has_thread) {
         destroy(&self->base);
         return ica_error_set(err, ICA_EINVALID,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A JSON client for another server's HTTP API, on one reused libcurl connection. */
 #include "adapters/network/remote_collections/api_client.h"
 
 #include <curl/curl.h>
@@ -10,9 +11,9 @@
 #include "base/text.h"
 #include "support/curl/defaults.h"
 
-#define MAX_ANSWER_BYTES   ((size_t)1 << 30)
+#define MAX_RESPONSE_BYTES ((size_t)1 << 30)
 #define CONNECT_TIMEOUT_MS 10000L
-#define SILENCE_S          60L /* a request fails after this long without data */
+#define STALL_TIMEOUT_S    60L /* a request fails after this long without data */
 #define HTTP_BAD_REQUEST   400
 
 struct ica_api_client {
@@ -56,7 +57,7 @@ static void set_options(CURL *curl, const char *url, const char *method, const c
     (void)ica_curl_set_defaults(curl, false);
     (void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, CONNECT_TIMEOUT_MS);
     (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
-    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, SILENCE_S);
+    (void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, STALL_TIMEOUT_S);
     (void)curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
     (void)curl_easy_setopt(curl, CURLOPT_WRITEDATA, answer);
@@ -66,7 +67,7 @@ static void set_options(CURL *curl, const char *url, const char *method, const c
     (void)curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, method);
 }
 
-static enum ica_status status_of(long http)
+static enum ica_status status_from_http(long http)
 {
     switch (http) {
     case 404:
@@ -86,15 +87,15 @@ static enum ica_status status_of(long http)
 }
 
 /* Turn an error response into a status and a message. */
-static enum ica_status refuse(const struct ica_api_client *client, long http,
-                              const struct ica_buffer *answer, struct ica_error *err)
+static enum ica_status error_from_response(const struct ica_api_client *client, long http,
+                                           const struct ica_buffer *answer, struct ica_error *err)
 {
     json_t *problem = json_loadb(ica_buffer_text(answer), answer->size, 0, NULL);
     const char *detail = json_string_value(json_object_get(problem, "detail"));
     enum ica_status status =
-        detail ? ica_error_set(err, status_of(http), "%s", detail)
+        detail ? ica_error_set(err, status_from_http(http), "%s", detail)
                : ica_error_set(
-                     err, status_of(http),
+                     err, status_from_http(http),
                      "%.200s returned status %ld: check that it is an Image Cluster AI server.",
                      client->url, http);
     json_decref(problem);
@@ -127,7 +128,7 @@ static enum ica_status perform(struct ica_api_client *client, const struct ica_a
         return ica_error_set(err, ICA_EBUSY, "Cannot reach %.200s: %s.", client->url,
                              curl_easy_strerror(code));
     }
-    return http >= HTTP_BAD_REQUEST ? refuse(client, http, answer, err) : ICA_OK;
+    return http >= HTTP_BAD_REQUEST ? error_from_response(client, http, answer, err) : ICA_OK;
 }
 
 enum ica_status ica_api_client_ask(struct ica_api_client *client,
@@ -135,7 +136,7 @@ enum ica_status ica_api_client_ask(struct ica_api_client *client,
                                    struct ica_error *err)
 {
     struct ica_buffer answer;
-    ica_buffer_init(&answer, MAX_ANSWER_BYTES);
+    ica_buffer_init(&answer, MAX_RESPONSE_BYTES);
     enum ica_status status = perform(client, request, &answer, err);
     if (!status && json) {
         *json = json_loadb(ica_buffer_text(&answer), answer.size, 0, NULL);

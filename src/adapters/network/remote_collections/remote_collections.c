@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Manages another server's collections through its HTTP API, for commands run with --server. A
+ * decision is a user's edit; a grouping is one clustering of a collection. */
 #include "adapters/network/remote_collections/remote_collections.h"
 
 #include <stdio.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Sends requests about a remote server's collections, follows pagination, and parses the JSON
+ * responses. A grant gives an API key access to a collection. */
 #include "adapters/network/remote_collections/remote_json.h"
 
 #include <stdio.h>

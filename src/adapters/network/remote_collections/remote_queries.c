@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Queries about a collection of another server. */
+/* Reads and searches a collection on another server. */
 #include "adapters/network/remote_collections/remote_queries.h"
 
 #include <stdio.h>
@@ -12,7 +12,7 @@
 #include "domain/image/photo_date.h"
 #include "support/json/domain_json.h"
 
-/* ---- One collection of a server, read page by page ---- */
+/* ---- Paginated lists ------------------------------------------------------------------------- */
 
 struct remote_reader {
     struct ica_collection_reader base;
@@ -226,7 +226,7 @@ enum ica_status ica_remote_reader_open(struct ica_collection_reader **out,
     return ICA_OK;
 }
 
-/* ---- The bursts of a server's collection ---- */
+/* ---- Bursts: photos taken in quick succession ------------------------------------------------ */
 
 static bool has_number(const json_t *list, int64_t number)
 {
@@ -292,7 +292,7 @@ enum ica_status ica_remote_bursts(struct ica_api_client *api, const char *id,
     return status;
 }
 
-/* ---- Searching a collection of a server ---- */
+/* ---- Search ---------------------------------------------------------------------------------- */
 
 #define MAX_PATH_BYTES 8192
 

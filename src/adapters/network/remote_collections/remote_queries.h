@@ -8,20 +8,15 @@
 #include "ports/collection_reader.h"
 #include "ports/collection_search.h"
 
-/* ---- One collection of a server, read page by page ---- */
-
-/* Borrows the client, and fails like it. */
+/* Open a reader that fetches one collection page by page. It borrows the client, and returns the
+ * client's errors. */
 enum ica_status ica_remote_reader_open(struct ica_collection_reader **out,
                                        struct ica_api_client *api, const char *id,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The bursts of a server's collection ---- */
-
 /* As `bursts` of ports/collection_client.h. */
 enum ica_status ica_remote_bursts(struct ica_api_client *api, const char *id,
                                   struct ica_bursts *out, struct ica_error *err) ICA_MUST_CHECK;
-
-/* ---- Searching a collection of a server ---- */
 
 /* The collection client's `search`, by text or by images. */
 enum ica_status ica_remote_search(struct ica_api_client *api, const char *id,

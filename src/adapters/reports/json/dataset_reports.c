@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images that are in no group have no class. Only one element at a time is built as a JSON value:
- * there may be a million. */
+/* Writes a result as a COCO or FiftyOne dataset, with groups as classes; ungrouped images have no
+ * class. Only one element at a time is built as a JSON value: there may be a million. */
 #include "adapters/reports/json/json_report.h"
 
 #include <dirent.h>
@@ -14,7 +14,7 @@
 #include "domain/places/photo_place.h"
 #include "support/json/domain_json.h"
 
-#define FIRST_TURNED 5 /* from this EXIF orientation on, width and height swap */
+#define FIRST_TRANSPOSED 5 /* from this EXIF orientation on, width and height swap */
 
 struct writer {
     const struct ica_result *result;
@@ -39,7 +39,7 @@ static void begin_list(struct writer *writer, const char *before)
 }
 
 /* Takes `json`, which may be NULL for lack of memory. */
-static void element(struct writer *writer, json_t *json)
+static void write_element(struct writer *writer, json_t *json)
 {
     text(writer, writer->has_element ? "," : "");
     writer->has_element = true;
@@ -53,7 +53,7 @@ static void element(struct writer *writer, json_t *json)
 /* Takes `key`; the value follows as an element. */
 static void begin_member(struct writer *writer, json_t *key)
 {
-    element(writer, key);
+    write_element(writer, key);
     begin_list(writer, ":");
 }
 
@@ -79,8 +79,8 @@ struct size {
 
 static struct size upright_size(const struct ica_image_info *info)
 {
-    return info->orientation >= FIRST_TURNED ? (struct size){info->height, info->width}
-                                             : (struct size){info->width, info->height};
+    return info->orientation >= FIRST_TRANSPOSED ? (struct size){info->height, info->width}
+                                                 : (struct size){info->width, info->height};
 }
 
 static json_t *coco_image(const struct writer *writer, size_t i)
@@ -112,21 +112,21 @@ static enum ica_status write_coco(const struct ica_result *result,
         &writer,
         "{\"info\":{\"description\":\"Groups of Image Cluster AI\"},\"licenses\":[],\"images\":[");
     for (size_t i = 0; i < result->n_images; i++) {
-        element(&writer, coco_image(&writer, i));
+        write_element(&writer, coco_image(&writer, i));
     }
     begin_list(&writer, "],\"annotations\":[");
     for (size_t i = 0; i < result->n_images; i++) {
         if (class_of(result, i) >= 0) {
-            element(&writer, coco_annotation(result, i));
+            write_element(&writer, coco_annotation(result, i));
         }
     }
     begin_list(&writer, "],\"categories\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (!result->clustering.clusters[c].unclustered) {
             const char *theme = result->descriptions[c].theme;
-            element(&writer, json_pack("{s:I, s:s, s:s}", "id", (json_int_t)c + 1, "name",
-                                       result->descriptions[c].text, "supercategory",
-                                       *theme ? theme : "group"));
+            write_element(&writer, json_pack("{s:I, s:s, s:s}", "id", (json_int_t)c + 1, "name",
+                                             result->descriptions[c].text, "supercategory",
+                                             *theme ? theme : "group"));
         }
     }
     text(&writer, "]}\n");
@@ -150,7 +150,7 @@ static size_t stem_length(const char *name)
 }
 
 /* `stems` maps a stem to its only file, or to true if there are several. */
-static void note_file(json_t *stems, const char *name)
+static void index_file(json_t *stems, const char *name)
 {
     char *stem = strndup(name, stem_length(name));
     const json_t *known = stem ? json_object_get(stems, stem) : NULL;
@@ -163,14 +163,14 @@ static void note_file(json_t *stems, const char *name)
 }
 
 /* `inner` is "" or a subfolder with its slash. */
-static void note_folder(json_t *stems, const char *root, const char *inner)
+static void index_folder(json_t *stems, const char *root, const char *inner)
 {
     char *path = ica_file_path(root, inner);
     DIR *folder = path ? opendir(path) : NULL;
     for (const struct dirent *entry; folder && (entry = readdir(folder));) {
         char *name = NULL;
         if (entry->d_type != DT_DIR && asprintf(&name, "%s%s", inner, entry->d_name) >= 0) {
-            note_file(stems, name);
+            index_file(stems, name);
             free(name);
         }
     }
@@ -188,10 +188,10 @@ static json_t *find_stems(const struct writer *writer)
         const char *name = name_of(writer, i);
         const char *slash = strrchr(name, '/');
         char *inner = strndup(name, slash ? (size_t)(slash + 1 - name) : 0);
-        note_file(stems, name);
+        index_file(stems, name);
         if (writer->options->folder && inner && !json_object_get(folders, inner)) {
             (void)json_object_set_new(folders, inner, json_true());
-            note_folder(stems, writer->options->folder, inner);
+            index_folder(stems, writer->options->folder, inner);
         }
         free(inner);
     }
@@ -228,9 +228,9 @@ static void list_attributes(struct writer *writer, const json_t *stems)
         bool has_place = ica_photo_locate(&image->info.facts, result->language, &location);
         if (has_place || ica_quality_flags(&image->quality)) {
             begin_member(writer, key_of(writer, stems, i, false));
-            element(writer, json_pack("{s:o, s:o}", "place",
-                                      has_place ? ica_json_location(&location) : json_null(),
-                                      "quality", ica_json_quality(&image->quality)));
+            write_element(writer, json_pack("{s:o, s:o}", "place",
+                                            has_place ? ica_json_location(&location) : json_null(),
+                                            "quality", ica_json_quality(&image->quality)));
         }
     }
 }
@@ -243,7 +243,7 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
     begin_list(&writer, "{\"classes\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (!result->clustering.clusters[c].unclustered) { /* unclustered groups come last */
-            element(&writer, json_string(result->descriptions[c].text));
+            write_element(&writer, json_string(result->descriptions[c].text));
         }
     }
     begin_list(&writer, "],\"labels\":{");
@@ -251,7 +251,7 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
     for (size_t i = 0; i < result->n_images; i++) {
         begin_member(&writer, key_of(&writer, stems, i, true));
         if (class_of(result, i) >= 0) {
-            element(&writer, json_integer(class_of(result, i)));
+            write_element(&writer, json_integer(class_of(result, i)));
         } else {
             text(&writer, "null");
             writer.has_element = true;

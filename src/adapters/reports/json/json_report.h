@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The report ports in JSON. */
+/* JSON output formats. Groups and search results each have two: the API's document, and one line
+ * per image. */
 #ifndef ICA_ADAPTERS_REPORTS_JSON_JSON_REPORT_H
 #define ICA_ADAPTERS_REPORTS_JSON_JSON_REPORT_H
 
@@ -7,21 +8,15 @@
 
 /* ---- Groups (json_report.c) ---- */
 
-/* The report port in JSON: the API's document, and one line per image. */
-
 extern const struct ica_report ica_json_report;   /* "json" */
 extern const struct ica_report ica_ndjson_report; /* "ndjson" */
 
 /* ---- Search results (json_search_report.c) ---- */
 
-/* The search report port in JSON: the API's document, and one line per image. */
-
 extern const struct ica_search_report ica_json_search_report;   /* "json" */
 extern const struct ica_search_report ica_ndjson_search_report; /* "ndjson" */
 
-/* ---- Datasets (dataset_reports.c) ---- */
-
-/* The report port in the forms that tools for training data read: groups are classes. */
+/* ---- Training datasets, with groups as classes (dataset_reports.c) --------------------------- */
 
 /* "coco" (cocodataset.org/#format-data): each image has one annotation, of its group, with the
  * whole image for its box. */

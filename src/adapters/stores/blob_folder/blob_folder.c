@@ -16,11 +16,11 @@
 
 #include "base/file_io.h"
 
-#define MAX_PATH  4096
-#define MAX_INNER 128 /* length of a path within the store's folder */
-#define NEW_FILE  ".new-"
-#define OLD_S     86400 /* age at which a temporary file counts as abandoned */
-#define NAME_SIZE (ICA_SHA256_TEXT_SIZE - 1)
+#define MAX_PATH    4096
+#define MAX_INNER   128 /* length of a path within the store's folder */
+#define NEW_FILE    ".new-"
+#define ABANDONED_S 86400 /* age at which a temporary file counts as abandoned */
+#define NAME_SIZE   (ICA_SHA256_TEXT_SIZE - 1)
 
 struct blob_folder {
     struct ica_blob_store base;
@@ -37,7 +37,7 @@ static void write_path(struct ica_blob_store *self, const char *sha256, char pat
     (void)snprintf(path, MAX_PATH, "%s/%.2s/%s", folder_of(self), sha256, sha256);
 }
 
-static enum ica_status say(struct ica_error *err, int error_number, const char *path)
+static enum ica_status path_error(struct ica_error *err, int error_number, const char *path)
 {
     enum ica_status status = ica_error_set_errno(err, error_number);
     return ica_error_prefix(err, status, "%.200s: ", path);
@@ -64,12 +64,12 @@ static enum ica_status write_file(const char *folder, const char *path, const vo
     }
     int fd = mkostemp(fresh, O_CLOEXEC);
     if (fd < 0) {
-        return say(err, errno, folder);
+        return path_error(err, errno, folder);
     }
     enum ica_status status = ica_file_write_all(fd, bytes, size, err);
     (void)close(fd);
     if (!status && rename(fresh, path)) {
-        status = say(err, errno, path);
+        status = path_error(err, errno, path);
     }
     if (status) {
         (void)unlink(fresh);
@@ -78,7 +78,7 @@ static enum ica_status write_file(const char *folder, const char *path, const vo
 }
 
 /* Whether the file is there with that content. */
-static bool is_whole(const char *path, const char *sha256)
+static bool has_content(const char *path, const char *sha256)
 {
     char found[ICA_SHA256_TEXT_SIZE];
     return !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
@@ -99,10 +99,10 @@ static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_
     if (fd < 0) {
         return errno == ENOENT
                    ? ica_error_set(err, ICA_EDENIED, "Cannot create the folder %.200s.", folder)
-                   : say(err, errno, folder);
+                   : path_error(err, errno, folder);
     }
     /* Touch an existing file to show that it is still needed. */
-    enum ica_status status = is_whole(path, sha256) && utimensat(AT_FDCWD, path, NULL, 0) == 0
+    enum ica_status status = has_content(path, sha256) && utimensat(AT_FDCWD, path, NULL, 0) == 0
                                  ? ICA_OK
                                  : write_file(folder, path, bytes, size, err);
     (void)close(fd);
@@ -114,7 +114,7 @@ static enum ica_status sync_all(struct ica_blob_store *self, struct ica_error *e
 {
     const char *path = folder_of(self);
     int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    enum ica_status status = fd < 0 || syncfs(fd) ? say(err, errno, path) : ICA_OK;
+    enum ica_status status = fd < 0 || syncfs(fd) ? path_error(err, errno, path) : ICA_OK;
     if (fd >= 0) {
         (void)close(fd);
     }
@@ -145,12 +145,12 @@ static enum ica_status size_of(struct ica_blob_store *self, const char *sha256,
                                uint64_t *size_bytes, struct ica_error *err)
 {
     char path[MAX_PATH];
-    struct stat facts;
+    struct stat st;
     write_path(self, sha256, path);
-    if (stat(path, &facts)) {
-        return say(err, errno, path);
+    if (stat(path, &st)) {
+        return path_error(err, errno, path);
     }
-    *size_bytes = (uint64_t)facts.st_size;
+    *size_bytes = (uint64_t)st.st_size;
     return ICA_OK;
 }
 
@@ -162,16 +162,16 @@ static enum ica_status list_folder(const char *folder, ica_visit_blob *visit, vo
     DIR *directory = opendir(folder);
     struct dirent *entry;
     while (directory && !status && (entry = readdir(directory))) {
-        struct stat facts;
-        if (fstatat(dirfd(directory), entry->d_name, &facts, AT_SYMLINK_NOFOLLOW) ||
-            !S_ISREG(facts.st_mode)) {
+        struct stat st;
+        if (fstatat(dirfd(directory), entry->d_name, &st, AT_SYMLINK_NOFOLLOW) ||
+            !S_ISREG(st.st_mode)) {
             continue;
         }
         bool is_new = strncmp(entry->d_name, NEW_FILE, strlen(NEW_FILE)) == 0;
-        if (is_new && time(NULL) - facts.st_mtime > OLD_S) {
+        if (is_new && time(NULL) - st.st_mtime > ABANDONED_S) {
             (void)unlinkat(dirfd(directory), entry->d_name, 0);
         } else if (!is_new && strlen(entry->d_name) == NAME_SIZE) {
-            status = visit(context, entry->d_name, (uint64_t)facts.st_size, facts.st_mtime, err);
+            status = visit(context, entry->d_name, (uint64_t)st.st_size, st.st_mtime, err);
         }
     }
     if (directory) {
@@ -197,11 +197,11 @@ static enum ica_status remove_blob(struct ica_blob_store *self, const char *sha2
 {
     char path[MAX_PATH];
     char folder[MAX_PATH];
-    struct stat facts;
+    struct stat st;
     write_path(self, sha256, path);
     int fd = lock_folder(path, folder);
-    bool is_old = fd >= 0 && stat(path, &facts) == 0 && facts.st_mtime <= until_s;
-    enum ica_status status = is_old && unlink(path) ? say(err, errno, path) : ICA_OK;
+    bool is_old = fd >= 0 && stat(path, &st) == 0 && st.st_mtime <= until_s;
+    enum ica_status status = is_old && unlink(path) ? path_error(err, errno, path) : ICA_OK;
     if (fd >= 0) {
         (void)close(fd);
     }

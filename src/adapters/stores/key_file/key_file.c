@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* {"format": 1, "keys": [{"id": ..., "name": ..., "sha256": ..., "rights": "write", "max_requests":
- * 0, "max_images": 0, "created": ...}]} */
+/* Stores API keys in a JSON file: {"format": 1, "keys": [{"id": ..., "name": ..., "sha256": ...,
+ * "rights": "write", "max_requests": 0, "max_images": 0, "created": ...}]} */
 #include "adapters/stores/key_file/key_file.h"
 
 #include <errno.h>
@@ -36,7 +36,7 @@ static char *folder_of(const char *path)
 
 /* Root often manages the keys of a service, which must still be able to read them. They belong to
  * the file's owner or, if that is root, to the folder's. */
-static uid_t rightful_owner(const char *path)
+static uid_t intended_owner(const char *path)
 {
     struct stat info;
     if (!stat(path, &info) && info.st_uid != 0) {
@@ -50,7 +50,7 @@ static uid_t rightful_owner(const char *path)
 
 /* Change the file's owner, if running as root. Links are not followed: the folder may be another
  * user's. */
-static void give_to(const char *path, uid_t owner)
+static void change_owner(const char *path, uid_t owner)
 {
     struct stat info;
     int fd = geteuid() == 0 && owner != 0
@@ -72,7 +72,7 @@ static void make_private(const char *path)
     if (stat(path, &info) || !(info.st_mode & (S_IRWXG | S_IRWXO))) {
         return;
     }
-    give_to(path, rightful_owner(path));
+    change_owner(path, intended_owner(path));
     if (chmod(path, info.st_mode & S_IRWXU) && info.st_mode & S_IRWXO) {
         ica_log(ICA_LOG_WARNING, "keys",
                 "%.200s is accessible to other users, and its permissions cannot be changed", path);
@@ -194,10 +194,10 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
     if (!text) {
         return ica_error_nomem(err, "the API keys");
     }
-    uid_t owner = rightful_owner(file->path);
+    uid_t owner = intended_owner(file->path);
     enum ica_status status = ica_file_replace_private(file->path, text, strlen(text), err);
     if (!status) {
-        give_to(file->path, owner);
+        change_owner(file->path, owner);
     }
     free(text);
     return status

@@ -13,7 +13,7 @@
 #include "base/deadline.h"
 #include "base/log.h"
 
-/* ---- PostgreSQL's errors as statuses and messages ---- */
+/* ---- Errors ---------------------------------------------------------------------------------- */
 
 /* SQLSTATEs, or their classes (postgresql.org/docs/current/errcodes-appendix.html). */
 static const struct error_kind {
@@ -71,7 +71,7 @@ static enum ica_status postgres_error(struct ica_postgres_connection *connection
                          (int)strcspn(reason, "\n"), reason);
 }
 
-/* ---- The connection ---- */
+/* ---- Connecting ------------------------------------------------------------------------------ */
 
 #define OLDEST_SERVER 140000
 #define MAX_PIPELINED 1024
@@ -82,10 +82,8 @@ static enum ica_status postgres_error(struct ica_postgres_connection *connection
 
 /* The server ends a write transaction whose client has been silent for this long, so a stopped
  * process loses its locks before those who wait for them give up. */
-#define SILENCE_MS      "15000"
+#define IDLE_TIMEOUT_MS "15000"
 #define LOCK_TIMEOUT_MS 30000
-
-/* ---- Connecting ---- */
 
 static void log_notice(void *context, const char *message)
 {
@@ -278,7 +276,7 @@ enum ica_status ica_postgres_send(struct ica_postgres_connection *connection,
                                               query->sizes, query->formats, 1)
                         : PQsendQueryParams(libpq, query->sql, query->n_parameters, query->types,
                                             query->values, query->sizes, query->formats, 1));
-    /* A sync after each statement, because only then does the server time our silence. */
+    /* Sync after each statement, because only then does the server's idle timeout run. */
     if (!is_sent || !PQpipelineSync(libpq)) {
         enum ica_status status = drain(connection, err);
         return status ? status : postgres_error(connection, NULL, true, err);
@@ -381,8 +379,8 @@ enum ica_status ica_postgres_begin(const struct ica_database *database, struct i
     char sql[256];
     (void)snprintf(sql, sizeof sql,
                    "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL jit = off;"
-                   "SET LOCAL idle_in_transaction_session_timeout = " SILENCE_MS ";"
-                   "SET LOCAL tcp_user_timeout = " SILENCE_MS "; SET LOCAL lock_timeout = %d",
+                   "SET LOCAL idle_in_transaction_session_timeout = " IDLE_TIMEOUT_MS ";"
+                   "SET LOCAL tcp_user_timeout = " IDLE_TIMEOUT_MS "; SET LOCAL lock_timeout = %d",
                    connection->lock_timeout_ms ? connection->lock_timeout_ms : LOCK_TIMEOUT_MS);
     enum ica_status status = run(connection, sql, true, err);
     status = status ? status : ica_job_lease_check(database, err);

@@ -105,7 +105,7 @@ static double postgres_double(const PGresult *result, int row, int column)
     return (double)read_number(result, row, column);
 }
 
-/* ---- The driver ---- */
+/* ---- Statements ------------------------------------------------------------------------------ */
 
 #define MAX_PARAMETERS  64
 #define MAX_VALUE_BYTES (((size_t)1 << 30) - ((size_t)1 << 20)) /* a message holds under 1 GiB */
@@ -129,20 +129,20 @@ struct statement {
 
     PGresult *result; /* NULL: it has not run */
     int row;
-    int n_asked; /* rows requested by the last fetch */
+    int n_requested; /* rows requested by the last fetch */
     bool is_streamed;
     uint64_t cursor;      /* 0: none is open */
     uint64_t transaction; /* the transaction that owns the cursor */
 };
 
-static struct statement *own(struct ica_statement *statement)
+static struct statement *as_statement(struct ica_statement *statement)
 {
     return (struct statement *)statement;
 }
 
 /* ---- Parameters ---- */
 
-static void forget_parse(struct statement *statement)
+static void invalidate_parse(struct statement *statement)
 {
     if (statement->connection->parsed == statement) {
         statement->connection->parsed = NULL;
@@ -162,7 +162,7 @@ static bool bind_value(struct statement *statement, int parameter, Oid type, con
         return false;
     }
     if (statement->types[i] != type) {
-        forget_parse(statement);
+        invalidate_parse(statement);
     }
     free(statement->repaired[i]);
     statement->repaired[i] = NULL;
@@ -182,24 +182,24 @@ static void bind_bits(struct statement *statement, int parameter, Oid type, uint
 
 static void bind_int(struct ica_statement *self, int parameter, int64_t value)
 {
-    bind_bits(own(self), parameter, POSTGRES_INT8, (uint64_t)value);
+    bind_bits(as_statement(self), parameter, POSTGRES_INT8, (uint64_t)value);
 }
 
 static void bind_bool(struct ica_statement *self, int parameter, bool value)
 {
-    (void)bind_value(own(self), parameter, POSTGRES_BOOL, value ? "\1" : "", 1);
+    (void)bind_value(as_statement(self), parameter, POSTGRES_BOOL, value ? "\1" : "", 1);
 }
 
 static void bind_double(struct ica_statement *self, int parameter, double value)
 {
     uint64_t bits;
     memcpy(&bits, &value, sizeof bits);
-    bind_bits(own(self), parameter, POSTGRES_FLOAT8, bits);
+    bind_bits(as_statement(self), parameter, POSTGRES_FLOAT8, bits);
 }
 
 static void bind_text(struct ica_statement *self, int parameter, const char *text)
 {
-    struct statement *statement = own(self);
+    struct statement *statement = as_statement(self);
     size_t size = text ? strlen(text) : 0;
     if (size == 0 || ica_text_is_utf8(text, size)) {
         (void)bind_value(statement, parameter, POSTGRES_TEXT, text, size);
@@ -217,20 +217,20 @@ static void bind_text(struct ica_statement *self, int parameter, const char *tex
 
 static void bind_blob(struct ica_statement *self, int parameter, const void *bytes, size_t size)
 {
-    (void)bind_value(own(self), parameter, POSTGRES_BYTEA, bytes, size);
+    (void)bind_value(as_statement(self), parameter, POSTGRES_BYTEA, bytes, size);
 }
 
 void ica_postgres_bind_binary(struct ica_statement *statement, int parameter, const void *bytes,
                               size_t size)
 {
-    (void)bind_value(own(statement), parameter, POSTGRES_INFERRED, bytes, size);
+    (void)bind_value(as_statement(statement), parameter, POSTGRES_INFERRED, bytes, size);
 }
 
 static void bind_clear(struct ica_statement *self)
 {
-    own(self)->bind_status = ICA_OK;
-    for (int i = 1; i <= own(self)->n_parameters; i++) {
-        (void)bind_value(own(self), i, POSTGRES_INFERRED, NULL, 0);
+    as_statement(self)->bind_status = ICA_OK;
+    for (int i = 1; i <= as_statement(self)->n_parameters; i++) {
+        (void)bind_value(as_statement(self), i, POSTGRES_INFERRED, NULL, 0);
     }
 }
 
@@ -264,7 +264,7 @@ static bool number_parameters(struct statement *statement)
 
 static void reset(struct ica_statement *self)
 {
-    struct statement *statement = own(self);
+    struct statement *statement = as_statement(self);
     struct ica_postgres_connection *connection = statement->connection;
     PQclear(statement->result);
     statement->result = NULL;
@@ -281,8 +281,8 @@ static void destroy(struct ica_statement *self)
 {
     reset(self);
     bind_clear(self);
-    forget_parse(own(self));
-    free(own(self)->sql);
+    invalidate_parse(as_statement(self));
+    free(as_statement(self)->sql);
     free(self);
 }
 
@@ -332,7 +332,7 @@ static enum ica_status fetch(struct statement *statement, int n_rows, struct ica
     char sql[48];
     const struct ica_postgres_query query = {.sql = sql};
     (void)snprintf(sql, sizeof sql, "FETCH %d FROM c%" PRIu64, n_rows, statement->cursor);
-    statement->n_asked = n_rows;
+    statement->n_requested = n_rows;
     PQclear(statement->result);
     statement->row = 0;
     return ica_postgres_query(statement->connection, &query, &statement->result, err);
@@ -375,12 +375,12 @@ static enum ica_status start(struct statement *statement, struct ica_error *err)
 static enum ica_status step(const struct ica_database *database, struct ica_statement *self,
                             bool *row, struct ica_error *err)
 {
-    struct statement *statement = own(self);
+    struct statement *statement = as_statement(self);
     enum ica_status status = ICA_OK;
     (void)database;
     if (!statement->result) {
         status = start(statement, err);
-    } else if (++statement->row == statement->n_asked && statement->cursor) {
+    } else if (++statement->row == statement->n_requested && statement->cursor) {
         status = fetch(statement, LATER_FETCH, err);
     }
     *row = !status && statement->row < PQntuples(statement->result);
@@ -393,7 +393,7 @@ static enum ica_status step(const struct ica_database *database, struct ica_stat
 static enum ica_status enqueue(const struct ica_database *database, struct ica_statement *self,
                                struct ica_error *err)
 {
-    struct statement *statement = own(self);
+    struct statement *statement = as_statement(self);
     const struct ica_postgres_query query = as_query(statement);
     if (!ica_postgres_in_transaction(database)) { /* no commit would report a failure */
         return ica_database_execute(database, self, err);
@@ -404,37 +404,41 @@ static enum ica_status enqueue(const struct ica_database *database, struct ica_s
 
 static void stream(struct ica_statement *self)
 {
-    own(self)->is_streamed = true;
+    as_statement(self)->is_streamed = true;
 }
 
 /* ---- Columns ---- */
 
 static int column_count(struct ica_statement *row)
 {
-    return PQnfields(own(row)->result);
+    return PQnfields(as_statement(row)->result);
 }
 
 static bool column_is_null(struct ica_statement *row, int column)
 {
-    return PQgetisnull(own(row)->result, own(row)->row, column);
+    return PQgetisnull(as_statement(row)->result, as_statement(row)->row, column);
 }
 
 static int64_t column_int64(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column) ? 0
-                                       : postgres_int64(own(row)->result, own(row)->row, column);
+    return column_is_null(row, column)
+               ? 0
+               : postgres_int64(as_statement(row)->result, as_statement(row)->row, column);
 }
 
 static double column_double(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column) ? 0
-                                       : postgres_double(own(row)->result, own(row)->row, column);
+    return column_is_null(row, column)
+               ? 0
+               : postgres_double(as_statement(row)->result, as_statement(row)->row, column);
 }
 
 /* libpq ends binary values with a 0 too. */
 static const char *column_string(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column) ? NULL : PQgetvalue(own(row)->result, own(row)->row, column);
+    return column_is_null(row, column)
+               ? NULL
+               : PQgetvalue(as_statement(row)->result, as_statement(row)->row, column);
 }
 
 static const void *column_blob(struct ica_statement *row, int column)
@@ -444,7 +448,7 @@ static const void *column_blob(struct ica_statement *row, int column)
 
 static size_t column_size(struct ica_statement *row, int column)
 {
-    return (size_t)PQgetlength(own(row)->result, own(row)->row, column);
+    return (size_t)PQgetlength(as_statement(row)->result, as_statement(row)->row, column);
 }
 
 /* ---- The connection ---- */

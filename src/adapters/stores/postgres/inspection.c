@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reports the state of a PostgreSQL database without changing it. */
 #include "adapters/stores/postgres/inspection.h"
 
 #include "adapters/stores/postgres/connection.h"
@@ -7,8 +8,8 @@
 #include "adapters/stores/sql/migration/target.h"
 #include "support/sql/statement.h"
 
-static enum ica_status read_facts(const struct ica_database *database,
-                                  struct ica_postgres_facts *out, struct ica_error *err)
+static enum ica_status read_database_info(const struct ica_database *database,
+                                          struct ica_postgres_facts *out, struct ica_error *err)
 {
     static const char sql[] =
         "SELECT split_part(current_setting('server_version'), ' ', 1),"
@@ -48,7 +49,7 @@ enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts 
     enum ica_status status = ica_postgres_url_name(url, out->name, err);
     status = status ? status : ica_postgres_connect(&connection, url, out->name, err);
     status = status ? status : ica_postgres_read_format(&connection.database, &out->format, err);
-    status = status ? status : read_facts(&connection.database, out, err);
+    status = status ? status : read_database_info(&connection.database, out, err);
     /* Every server and worker takes these two steps when it starts. */
     status = status ? status : ica_migration_check_finished(&connection.database, err);
     status = status ? status : ica_sql_database_identity(&connection.database, identity, err);

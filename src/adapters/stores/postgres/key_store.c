@@ -73,8 +73,8 @@ static uint64_t version(struct ica_key_store *self)
 
 /* ---- Writing ---- */
 
-static enum ica_status add_within(const struct ica_database *database, void *context,
-                                  struct ica_error *err)
+static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
+                                          struct ica_error *err)
 {
     static const char sql[] =
         "INSERT INTO access_keys (" COLUMNS ") SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7"
@@ -105,7 +105,7 @@ static enum ica_status add(struct ica_key_store *self, const struct ica_access_k
                            struct ica_error *err)
 {
     struct ica_access_key copy = *key;
-    return ica_pool_write(pool_of(self), add_within, &copy, err);
+    return ica_pool_write(pool_of(self), add_in_transaction, &copy, err);
 }
 
 struct edit {
@@ -114,8 +114,8 @@ struct edit {
     const char *sha256; /* ?2 */
 };
 
-static enum ica_status edit_within(const struct ica_database *database, void *context,
-                                   struct ica_error *err)
+static enum ica_status edit_in_transaction(const struct ica_database *database, void *context,
+                                           struct ica_error *err)
 {
     const struct edit *edit = context;
     struct ica_statement *statement = NULL;
@@ -134,14 +134,14 @@ static enum ica_status edit_within(const struct ica_database *database, void *co
 static enum ica_status remove_key(struct ica_key_store *self, const char *id, struct ica_error *err)
 {
     struct edit edit = {.sql = "DELETE FROM access_keys WHERE id = ?1", .id = id};
-    return ica_pool_write(pool_of(self), edit_within, &edit, err);
+    return ica_pool_write(pool_of(self), edit_in_transaction, &edit, err);
 }
 
 static enum ica_status set_secret(struct ica_key_store *self, const char *id, const char *sha256,
                                   struct ica_error *err)
 {
     struct edit edit = {"UPDATE access_keys SET sha256 = ?2 WHERE id = ?1", id, sha256};
-    return ica_pool_write(pool_of(self), edit_within, &edit, err);
+    return ica_pool_write(pool_of(self), edit_in_transaction, &edit, err);
 }
 
 /* ---- Opening ---- */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A pool of PostgreSQL connections, which are opened on demand, replaced when lost, and closed when
+ * idle for long. */
 #include "adapters/stores/postgres/pool.h"
 
 #include <pthread.h>
@@ -41,7 +43,7 @@ struct pool {
     size_t size;
     size_t n_granted; /* replaces the size until `full_until_s` */
     double full_until_s;
-    atomic_long told_full;
+    atomic_long full_warning;
     struct ica_error outage; /* why the last attempt to connect failed; ICA_OK if it did not */
     double outage_start_s;
 };
@@ -114,7 +116,7 @@ static void close_idle(struct pool *pool, double now_s)
 
 /* Log each new cause of an outage, and its end; `cause` is NULL after a success. Returns whether it
  * is recent enough to be a restart. */
-static bool note_attempt(struct pool *pool, const struct ica_error *cause, double start_s)
+static bool record_attempt(struct pool *pool, const struct ica_error *cause, double start_s)
 {
     (void)pthread_mutex_lock(&pool->mutex);
     if (!pool->outage.status) {
@@ -141,17 +143,17 @@ static enum ica_status reconnect(struct pool *pool, struct ica_postgres_connecti
     for (long pause_ms = FIRST_PAUSE_MS;; pause_ms *= pause_ms < MAX_PAUSE_MS ? 2 : 1) {
         ica_postgres_disconnect(connection);
         if (!ica_postgres_connect(connection, pool->url, pool->name, &cause)) {
-            (void)note_attempt(pool, NULL, start_s);
+            (void)record_attempt(pool, NULL, start_s);
             return ICA_OK;
         }
         if (ica_postgres_is_full(connection)) {
-            if (ica_log_is_due(&pool->told_full)) {
+            if (ica_log_is_due(&pool->full_warning)) {
                 ica_log(ICA_LOG_WARNING, AREA, "%s Lower --database-connections.", cause.text);
             }
             ica_postgres_disconnect(connection);
             return ICA_EQUOTA;
         }
-        if (!note_attempt(pool, &cause, start_s)) {
+        if (!record_attempt(pool, &cause, start_s)) {
             ica_postgres_disconnect(connection);
             return ica_error_set(
                 err, ICA_EBUSY, "The database %.200s is unreachable: try again later.", pool->name);
@@ -204,8 +206,8 @@ static void stop_growing(struct pool *pool)
     (void)pthread_mutex_unlock(&pool->mutex);
 }
 
-static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use use,
-                            const struct ica_database **out, struct ica_error *err)
+static enum ica_status acquire_connection(struct ica_sql_pool *self, enum ica_connection_use use,
+                                          const struct ica_database **out, struct ica_error *err)
 {
     struct pool *pool = (struct pool *)self;
     const struct timespec deadline = ica_deadline_after(MAX_WAIT_MS);
@@ -240,7 +242,7 @@ static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use u
                          pool->name);
 }
 
-static void give_back(struct ica_sql_pool *self, const struct ica_database *database)
+static void release_connection(struct ica_sql_pool *self, const struct ica_database *database)
 {
     release((struct pool *)self, database->handle);
 }
@@ -261,7 +263,7 @@ static void destroy(struct ica_sql_pool *self)
 }
 
 static const struct ica_sql_pool_ops ops = {
-    .take = take, .give_back = give_back, .destroy = destroy};
+    .take = acquire_connection, .give_back = release_connection, .destroy = destroy};
 
 /* Without retries: a wrong URL should fail at once, with its cause. */
 static enum ica_status connect_first(struct pool *pool, const char *url, struct ica_error *err)

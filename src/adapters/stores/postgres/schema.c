@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the schema version ("format") of a PostgreSQL store, and applies missing migrations. */
 #include "adapters/stores/postgres/schema.h"
 
 #include "support/sql/statement.h"

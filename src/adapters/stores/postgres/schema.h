@@ -5,7 +5,7 @@
 
 #include "support/sql/database.h"
 
-/* ---- The tables and triggers of a store in PostgreSQL, as numbered migrations (tables.c) ---- */
+/* ---- Numbered migrations (tables.c) ---------------------------------------------------------- */
 
 #define ICA_POSTGRES_FORMAT 4
 
@@ -22,8 +22,6 @@ struct ica_postgres_migration {
 extern const struct ica_postgres_migration ica_postgres_migrations[];
 
 /* ---- Upgrades (schema.c) ---- */
-
-/* Bringing a database to the format that this program knows. */
 
 /* The database's format; 0 if it has no store yet. ICA_EUNAVAILABLE if a newer version of the
  * program wrote it. */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the SQL collection store on PostgreSQL. */
 #include "adapters/stores/postgres/stores.h"
 
 #include "adapters/stores/postgres/pgvector/pgvector_index.h"

@@ -10,14 +10,12 @@
 
 /* ---- Collections (stores.c) ---- */
 
-/* The SQL stores that need PostgreSQL-specific code. */
-
 /* Keeps a reference to `pool`, which must be a PostgreSQL pool. Fails with ICA_ENOMEM. */
 enum ica_status ica_postgres_collection_store_open(struct ica_collection_store **out,
                                                    struct ica_sql_pool *pool,
                                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- event_log.c ---- */
+/* ---- Events (event_log.c) -------------------------------------------------------------------- */
 
 /* The SQL event log, woken by LISTEN/NOTIFY on a connection of its own. Behind a pooler, and while
  * that connection is lost, it polls. */
@@ -26,9 +24,7 @@ enum ica_status ica_postgres_collection_store_open(struct ica_collection_store *
 enum ica_status ica_postgres_event_log_open(struct ica_event_log **out, struct ica_sql_pool *pool,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- key_store.c ---- */
-
-/* The key store port in PostgreSQL, where all servers of the store see the same keys. */
+/* ---- API keys, shared by all servers of the store (key_store.c) ------------------------------ */
 
 /* Keeps a reference to the pool. ICA_ENOMEM. */
 enum ica_status ica_postgres_key_store_open(struct ica_key_store **out, struct ica_sql_pool *pool,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tables and columns have the names and meanings of SQLite's (sqlite/collection_schema.c). Paths
- * are bytea because they need not be UTF-8, and texts sort bytewise, as they do there. */
+/* The PostgreSQL schema, as numbered migrations. Tables and columns have the names and meanings of
+ * SQLite's (collection_schema.c). Paths are bytea because they need not be UTF-8, and texts sort
+ * bytewise, as they do there. */
 #include "adapters/stores/postgres/schema.h"
 
 #include <stddef.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Validates a PostgreSQL URL, and derives a name for messages that omits the password. */
 #include "adapters/stores/postgres/url.h"
 
 #include <libpq-fe.h>

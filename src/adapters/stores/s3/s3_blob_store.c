@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* S3 has no portable conditional delete, and a process can be paused between its check and its
- * DELETE. So no key is ever used twice: each put writes a new copy, ab/SHA256.VERSION, and a DELETE
- * names a copy that was listed earlier. However late it arrives, it cannot hit a later put. The
- * price is a listing before each request. Objects with other names are not ours, and are ignored.
- */
+/* A blob store in S3. S3 has no portable conditional delete, and a process can be paused between
+ * its check and its DELETE. So no key is ever used twice: each put writes a new copy,
+ * ab/SHA256.VERSION, and a DELETE names a copy that was listed earlier. However late it arrives, it
+ * cannot hit a later put. The price is a listing before each request. Objects with other names are
+ * ignored. */
 #include "adapters/stores/s3/s3_blob_store.h"
 
 #include <inttypes.h>

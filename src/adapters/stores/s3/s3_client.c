@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* An S3 client for put, get, delete and list. Requests are signed by libcurl, reuse connections,
+ * and are retried with back-off. */
 #include "adapters/stores/s3/s3_client.h"
 
 #include <assert.h>
@@ -41,10 +43,11 @@ struct ica_s3_client {
     atomic_bool is_stalled; /* The last request timed out. */
     atomic_size_t n_active;
     atomic_size_t n_requests; /* varies the back-off */
-    atomic_bool is_down;   /* retries have not helped: do without until the server answers again */
-    pthread_mutex_t mutex; /* guards what follows */
+    atomic_bool is_down;      /* retries failed, and are skipped until the server responds again */
+    pthread_mutex_t mutex;    /* guards what follows */
     enum ica_status outage;
-    const char *denied; /* If the outage is a missing right, only this operation can end it. */
+    /* If a missing permission caused the outage, only this operation can end it. */
+    const char *denied;
     CURL *idle[MAX_IDLE_HANDLES]; /* Each keeps its connection. */
     size_t n_idle;
 };
@@ -71,7 +74,7 @@ struct attempt {
     curl_off_t retry_after_s;
 };
 
-static CURL *take_handle(struct ica_s3_client *client)
+static CURL *acquire_handle(struct ica_s3_client *client)
 {
     (void)pthread_mutex_lock(&client->mutex);
     CURL *curl = client->n_idle ? client->idle[--client->n_idle] : NULL;
@@ -79,7 +82,7 @@ static CURL *take_handle(struct ica_s3_client *client)
     return curl ? curl : curl_easy_init();
 }
 
-static void return_handle(struct ica_s3_client *client, CURL *curl)
+static void release_handle(struct ica_s3_client *client, CURL *curl)
 {
     curl_easy_reset(curl);
     (void)pthread_mutex_lock(&client->mutex);
@@ -213,7 +216,7 @@ static bool is_transient(CURLcode code)
 
 /* ICA_EBUSY is temporary. ICA_EDENIED and ICA_EIO are faults of the configuration, as is every
  * unknown error: a job that waits loses nothing. Other statuses are about one object. */
-static enum ica_status status_of(long http_status, const char *code)
+static enum ica_status status_from_http(long http_status, const char *code)
 {
     if (ica_retry_status(http_status) || strcmp(code, "RequestTimeout") == 0 ||
         strcmp(code, "BadDigest") == 0) {
@@ -234,7 +237,7 @@ static enum ica_status status_of(long http_status, const char *code)
     return http_status == 401 || http_status == 403 ? ICA_EDENIED : ICA_EIO;
 }
 
-static enum ica_status explain(const struct attempt *attempt, struct ica_error *err)
+static enum ica_status describe_failure(const struct attempt *attempt, struct ica_error *err)
 {
     if (attempt->write_error.status) {
         return ica_error_set(err, attempt->write_error.status, "%s", attempt->write_error.text);
@@ -247,9 +250,9 @@ static enum ica_status explain(const struct attempt *attempt, struct ica_error *
         return ICA_OK;
     }
     const struct ica_s3_failure failure = ica_s3_parse_failure(&attempt->failure);
-    return ica_error_set(err, status_of(attempt->http_status, failure.code), "HTTP %ld %s%s%s%s",
-                         attempt->http_status, failure.code, *failure.message ? ": " : "",
-                         failure.message,
+    return ica_error_set(err, status_from_http(attempt->http_status, failure.code),
+                         "HTTP %ld %s%s%s%s", attempt->http_status, failure.code,
+                         *failure.message ? ": " : "", failure.message,
                          attempt->http_status / 100 == 3 ? " Check AWS_REGION." : "");
 }
 
@@ -263,7 +266,7 @@ static enum ica_status try_once(struct attempt *attempt, struct ica_error *err)
     attempt->code = code ? code : curl_easy_perform(curl);
     (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &attempt->http_status);
     (void)curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &attempt->retry_after_s);
-    enum ica_status status = explain(attempt, err);
+    enum ica_status status = describe_failure(attempt, err);
     if (status && attempt->out && attempt->out->data) {
         attempt->out->size = size_before;
         attempt->out->data[size_before] = 0;
@@ -297,7 +300,7 @@ static enum ica_status send_signed(struct ica_s3_client *client, const struct ic
 {
     struct ica_buffer url;
     struct curl_slist *headers = NULL;
-    CURL *curl = take_handle(client);
+    CURL *curl = acquire_handle(client);
     ica_buffer_init(&url, MAX_URL_BYTES);
     bool is_ready = write_url(&url, &client->address, request) &&
                     write_headers(&headers, key->token, request) &&
@@ -305,7 +308,7 @@ static enum ica_status send_signed(struct ica_s3_client *client, const struct ic
     enum ica_status status = is_ready ? try_with_retries(client, curl, request->out, err)
                                       : ica_error_nomem(err, "an S3 request");
     if (curl) {
-        return_handle(client, curl);
+        release_handle(client, curl);
     }
     curl_slist_free_all(headers);
     ica_buffer_clear(&url);
@@ -328,8 +331,8 @@ static enum ica_status send_with_current_key(struct ica_s3_client *client,
 }
 
 /* Log the start of an outage, a change of its kind, and its end. `cause` is NULL if S3 worked. */
-static void note_outcome(struct ica_s3_client *client, const char *operation,
-                         const struct ica_error *cause)
+static void record_outcome(struct ica_s3_client *client, const char *operation,
+                           const struct ica_error *cause)
 {
     (void)pthread_mutex_lock(&client->mutex);
     if (cause && cause->status != client->outage) {
@@ -356,7 +359,7 @@ static enum ica_status report(struct ica_s3_client *client, const char *operatio
                                       client->address.endpoint, cause->text)
                       : ICA_OK;
     }
-    note_outcome(client, operation, is_outage ? cause : NULL);
+    record_outcome(client, operation, is_outage ? cause : NULL);
     if (is_outage) {
         return ica_error_set(err, ICA_EBUSY, "The file store is unavailable: try again later.");
     }

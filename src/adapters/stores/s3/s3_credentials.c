@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds and renews the S3 credentials (the "key"): from the environment, an AWS profile, a web
+ * identity token or a container's agent. */
 #include "adapters/stores/s3/s3_credentials.h"
 
 #include <jansson.h>
@@ -53,8 +55,9 @@ static size_t receive(char *bytes, size_t size, size_t n, void *response)
 }
 
 /* POST the `form`, or GET if it is NULL. */
-static enum ica_status ask(struct lookup *lookup, const char *url, bool is_direct,
-                           struct curl_slist *headers, const char *form, struct ica_error *err)
+static enum ica_status send_request(struct lookup *lookup, const char *url, bool is_direct,
+                                    struct curl_slist *headers, const char *form,
+                                    struct ica_error *err)
 {
     long http_status = 0;
     CURL *curl = curl_easy_init();
@@ -118,7 +121,8 @@ static enum ica_status from_web_identity(struct lookup *lookup, const char *role
     status = status ? status
                     : add_field(form, "&WebIdentityToken", ica_buffer_text(&lookup->token), err);
     status =
-        status ? status : ask(lookup, url, ica_curl_is_near(url), NULL, ica_buffer_text(form), err);
+        status ? status
+               : send_request(lookup, url, ica_curl_is_near(url), NULL, ica_buffer_text(form), err);
     ica_s3_parse_key(&lookup->response, &lookup->key);
     return status;
 }
@@ -146,7 +150,7 @@ static enum ica_status from_container(struct lookup *lookup, const char *url, st
                     : ica_buffer_printf(&lookup->request, err, "Authorization: %.*s",
                                         (int)strcspn(token, "\r\n"), token);
     struct curl_slist header = {.data = (char *)lookup->request.data};
-    status = status ? status : ask(lookup, url, is_local_agent(url), &header, NULL, err);
+    status = status ? status : send_request(lookup, url, is_local_agent(url), &header, NULL, err);
     parse_json(lookup);
     return status;
 }

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "base/text_file.h"
 
-/* ---- The settings that AWS tools share: variables, and a profile in two INI files ---- */
+/* ---- Environment variables and profiles ------------------------------------------------------ */
 
 #define MAX_FILE_BYTES ((size_t)4 << 20)
 #define BLANKS         " \t"
@@ -89,7 +89,7 @@ void ica_s3_profile_clear(struct ica_s3_profile *profile)
     ica_buffer_clear(&profile->credentials);
 }
 
-/* ---- Where a bucket is: from s3://BUCKET/PREFIX and the AWS_* variables ---- */
+/* ---- The bucket's address -------------------------------------------------------------------- */
 
 #define SCHEME     "s3://"
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_"

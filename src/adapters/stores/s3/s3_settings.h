@@ -6,7 +6,7 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
-/* ---- The settings that AWS tools share: variables, and a profile in two INI files ---- */
+/* ---- Environment variables and profiles ------------------------------------------------------ */
 
 /* An empty variable counts as unset. */
 const char *ica_s3_variable(const char *name, const char *fallback);
@@ -31,7 +31,7 @@ void ica_s3_profile_clear(struct ica_s3_profile *profile);
 /* Add the settings of the section [name] or [profile name]. Writes to `text`. */
 void ica_s3_profile_parse(struct ica_s3_profile *profile, char *text, const char *name);
 
-/* ---- Where a bucket is: from s3://BUCKET/PREFIX and the AWS_* variables ---- */
+/* ---- The bucket's address -------------------------------------------------------------------- */
 
 #define ICA_S3_MAX_PREFIX 768 /* leaves room for our names within the 1,024 bytes of a key */
 

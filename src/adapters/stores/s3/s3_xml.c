@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the XML responses of S3 and STS: a page of ListObjectsV2, an error, and temporary
+ * credentials. */
 #include "adapters/stores/s3/s3_xml.h"
 
 #include <expat.h>
@@ -28,8 +30,8 @@ static void on_start(void *context, const char *name, const char **attributes)
 static void on_text(void *context, const char *text, int length)
 {
     struct reader *reader = context;
-    size_t room = sizeof reader->text - 1 - reader->length;
-    size_t n = (size_t)length < room ? (size_t)length : room;
+    size_t available = sizeof reader->text - 1 - reader->length;
+    size_t n = (size_t)length < available ? (size_t)length : available;
     memcpy(reader->text + reader->length, text, n);
     reader->length += n;
 }

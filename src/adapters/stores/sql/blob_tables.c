@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The tables that record an external blob store's id and the previews in it. In SQLite they are
+ * created only when needed. */
 #include "adapters/stores/sql/blob_tables.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What keeps the processes of one database in step: its clock and its locks. */
+/* The database's clock and advisory locks, which coordinate the processes that share it. */
 #ifndef ICA_ADAPTERS_STORES_SQL_COORDINATION_H
 #define ICA_ADAPTERS_STORES_SQL_COORDINATION_H
 

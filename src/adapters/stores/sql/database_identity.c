@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Computes an identity that distinguishes a database from its copies, from properties of its file
+ * or its server. */
 #include "adapters/stores/sql/database_identity.h"
 
 #include <errno.h>
@@ -18,14 +20,14 @@ static enum ica_status identify_file(const char *path, char out[ICA_DATABASE_IDE
                                      struct ica_error *err)
 {
     char real[PATH_MAX];
-    struct statx facts;
-    if (!realpath(path, real) || statx(AT_FDCWD, real, 0, STATX_INO | STATX_BTIME, &facts)) {
+    struct statx st;
+    if (!realpath(path, real) || statx(AT_FDCWD, real, 0, STATX_INO | STATX_BTIME, &st)) {
         return ica_error_prefix(err, ica_error_set_errno(err, errno), "%.200s: ", path);
     }
     const struct statx_timestamp created =
-        facts.stx_mask & STATX_BTIME ? facts.stx_btime : (struct statx_timestamp){0};
+        st.stx_mask & STATX_BTIME ? st.stx_btime : (struct statx_timestamp){0};
     (void)snprintf(out, ICA_DATABASE_IDENTITY_SIZE, "%.900s (inode %llu, created %lld.%09u)", real,
-                   (unsigned long long)facts.stx_ino, (long long)created.tv_sec, created.tv_nsec);
+                   (unsigned long long)st.stx_ino, (long long)created.tv_sec, created.tv_nsec);
     return ICA_OK;
 }
 

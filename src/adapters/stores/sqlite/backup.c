@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The snapshot is taken first and named last, so a folder with a database has all its files. A
- * restore is a backup of the backup into a hidden folder of the store, followed by a swap. */
+/* Backs up, restores and checks a SQLite store. The database snapshot is taken first and renamed
+ * last, so a folder with a database has all its files. A restore copies the backup into a hidden
+ * folder of the store, then swaps it in. */
 #include "adapters/stores/sqlite/backup.h"
 
 #include <errno.h>
@@ -172,7 +173,7 @@ static enum ica_status count(const struct ica_database *database,
 }
 
 /* Count what the database at `path` holds, and copy or look for its uploads. */
-static enum ica_status take_stock(struct copy *copy, char *path, struct ica_error *err)
+static enum ica_status count_and_copy_uploads(struct copy *copy, char *path, struct ica_error *err)
 {
     struct ica_database database = {
         .path = path, .driver = &ica_sqlite_driver, .schema = &ica_collection_schema};
@@ -237,7 +238,7 @@ static enum ica_status copy_store(struct copy *copy, struct ica_error *err)
     enum ica_status status = begin_snapshot(&copy->to, err);
     status = status ? status : write_snapshot(copy, path, err);
     status = status ? status : ica_sqlite_check_collections(path, err);
-    status = status ? status : take_stock(copy, path, err);
+    status = status ? status : count_and_copy_uploads(copy, path, err);
     return status ? status : copy->to_files->ops->sync(copy->to_files, err);
 }
 
@@ -265,7 +266,7 @@ static bool is_unused_backup(const char *path)
     return is_unused;
 }
 
-/* Only a backup that nobody has used since may be replaced: anything else has work of its own. */
+/* Only an unused backup may be replaced: any other store may have changes that would be lost. */
 static enum ica_status check_replaceable(const struct ica_store_folder *to, bool force,
                                          struct ica_error *err)
 {
@@ -307,9 +308,9 @@ enum ica_status ica_sqlite_back_up(const struct ica_sqlite_store *store,
 
 /* ---- Restoring ---- */
 
-static int remove_entry(const char *path, const struct stat *facts, int kind, struct FTW *place)
+static int remove_entry(const char *path, const struct stat *st, int kind, struct FTW *place)
 {
-    (void)facts;
+    (void)st;
     (void)kind;
     (void)place;
     return remove(path);
@@ -368,7 +369,7 @@ enum ica_status ica_sqlite_check_store(const struct ica_sqlite_store *store, str
     enum ica_status status = open_source(&copy, store, store->folder, "collection store", err);
     status = status ? status : ica_store_folder_verify(&copy.from, err);
     status = status ? status : ica_sqlite_check_collections(copy.from.database, err);
-    status = status ? status : take_stock(&copy, copy.from.database, err);
+    status = status ? status : count_and_copy_uploads(&copy, copy.from.database, err);
     close_copy(&copy);
     return status ? status
                   : report_missing(&summary, "Upload them again, or restore a backup.", err);

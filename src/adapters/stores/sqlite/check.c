@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Runs SQLite's integrity check on the search index or the database of collections. */
 #include "adapters/stores/sqlite/check.h"
 
 #include <stdint.h>
@@ -9,8 +10,8 @@
 #include "adapters/stores/sqlite/index/index_schema.h"
 
 /* SQLite returns "ok" or the first problem. */
-static enum ica_status read_all(const struct ica_database *database, const char *remedy,
-                                struct ica_error *err)
+static enum ica_status check_integrity(const struct ica_database *database, const char *remedy,
+                                       struct ica_error *err)
 {
     struct ica_statement *statement = NULL;
     bool row = false;
@@ -35,7 +36,7 @@ static enum ica_status check(const struct ica_schema *schema, const char *path, 
         .path = (char *)(uintptr_t)path, .driver = &ica_sqlite_driver, .schema = schema};
     enum ica_status status = ica_database_open_to_read(&database, err);
     if (!status) {
-        status = read_all(&database, remedy, err);
+        status = check_integrity(&database, remedy, err);
     }
     ica_database_close(&database);
     return status;

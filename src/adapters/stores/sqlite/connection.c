@@ -19,7 +19,7 @@
 #include "base/memory.h"
 
 #define MAX_NAME_BYTES  ((size_t)16 << 10)
-#define LOG_INDEX_BYTES ((size_t)64 << 10) /* the first block of the WAL index, plus a margin */
+#define WAL_INDEX_BYTES ((size_t)64 << 10) /* the first block of the WAL index, plus a margin */
 #define EXCLUSIVE_VFS   "unix-excl"
 
 /* What is done with the schema of a database that was just opened. */
@@ -37,8 +37,8 @@ static enum ica_status open_as(struct ica_database *database, const char *name, 
 }
 
 /* Open as file:PATH?immutable=1, with the path percent-encoded (RFC 3986). */
-static enum ica_status open_unchanging(struct ica_database *database, schema_step *begin,
-                                       struct ica_error *err)
+static enum ica_status open_immutable(struct ica_database *database, schema_step *begin,
+                                      struct ica_error *err)
 {
     struct ica_buffer name;
     ica_buffer_init(&name, MAX_NAME_BYTES);
@@ -62,7 +62,7 @@ static enum ica_status open_unchanging(struct ica_database *database, schema_ste
 static enum ica_status open_on_full_disk(struct ica_database *database, int flags,
                                          schema_step *begin, struct ica_error *err)
 {
-    enum ica_status status = ica_reserve_release(database->path, LOG_INDEX_BYTES)
+    enum ica_status status = ica_reserve_release(database->path, WAL_INDEX_BYTES)
                                  ? open_as(database, database->path, flags, NULL, begin, err)
                                  : ICA_EFULL;
     if (status == ICA_EFULL) { /* only a connection that may write gets the exclusive lock */
@@ -85,7 +85,7 @@ static enum ica_status open_with(struct ica_database *database, int flags, schem
         return open_on_full_disk(database, flags, begin, err);
     }
     return status == ICA_EDENIED && access(database->path, R_OK) == 0
-               ? open_unchanging(database, begin, err)
+               ? open_immutable(database, begin, err)
                : status;
 }
 
@@ -96,9 +96,9 @@ static void make_private(const struct ica_database *database)
     static const char *const suffixes[] = {"", "-wal", "-shm"};
     for (size_t i = 0; i < ICA_ARRAY_LEN(suffixes); i++) {
         char path[PATH_MAX];
-        struct stat facts;
+        struct stat st;
         (void)snprintf(path, sizeof path, "%s%s", database->path, suffixes[i]);
-        if (stat(path, &facts) == 0 && (facts.st_mode & ACCESSPERMS) == 0644) {
+        if (stat(path, &st) == 0 && (st.st_mode & ACCESSPERMS) == 0644) {
             (void)chmod(path, 0600);
         }
     }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The SQL driver for SQLite: connections, transactions, statements and error mapping. */
 #include "adapters/stores/sqlite/driver.h"
 
 #include <errno.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A row holds an image's features in their in-memory layout: the key ensures that only the same
+/* An LRU cache of image features in a SQLite file.
+ *
+ * A row holds an image's features in their in-memory layout: the key ensures that only the same
  * program reads them back. The miniature (a tiny copy for comparing near-duplicates) is most of the
  * row, and is read only on demand.
  *
@@ -23,7 +25,7 @@
 #include "domain/image/format.h"
 
 #define VERSION     1
-#define MAX_WAITING 64
+#define MAX_PENDING 64
 #define KEEP_SHARE  0.9 /* eviction shrinks the cache to this share of its limit */
 #define DAY_S       86400
 
@@ -46,19 +48,19 @@ static const char schema[] =
 
 static const struct ica_schema words = {.what = "cache", .option = "--cache-dir"};
 
-enum question { FIND, READ_MINIATURE, KEEP, TOUCH, N_QUESTIONS };
+enum statement_id { FIND, READ_MINIATURE, INSERT, TOUCH, N_STATEMENTS };
 
-static const char *const questions[N_QUESTIONS] = {
+static const char *const questions[N_STATEMENTS] = {
     [FIND] = "SELECT id, day, checksum, facts FROM images WHERE key = ?1",
     [READ_MINIATURE] = "SELECT miniature_checksum, miniature FROM images WHERE id = ?1",
-    [KEEP] = "INSERT OR REPLACE INTO images"
-             " (key, day, checksum, facts, miniature_checksum, miniature)"
-             " VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+    [INSERT] = "INSERT OR REPLACE INTO images"
+               " (key, day, checksum, facts, miniature_checksum, miniature)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
     [TOUCH] = "UPDATE images SET day = ?2 WHERE id = ?1",
 };
 
 /* Header of a row's `facts` blob; the model's output follows, then the notes, if any. */
-struct facts {
+struct row_header {
     struct ica_image_features features; /* without pointers */
     char format[16];
 };
@@ -77,9 +79,9 @@ struct feature_cache {
     struct ica_locked_file locked;
     uint64_t max_bytes;
     pthread_mutex_t mutex; /* guards the members below */
-    sqlite3_stmt *statements[N_QUESTIONS];
-    struct row waiting[MAX_WAITING];
-    size_t n_waiting;
+    sqlite3_stmt *statements[N_STATEMENTS];
+    struct row pending[MAX_PENDING];
+    size_t n_pending;
     bool is_damaged;
 };
 
@@ -94,9 +96,9 @@ static int64_t today(void)
 }
 
 /* Step a prepared query; true if it returned a row. The caller resets the statement. */
-static bool ask(struct feature_cache *cache, enum question question)
+static bool step_query(struct feature_cache *cache, enum statement_id statement_id)
 {
-    int code = sqlite3_step(cache->statements[question]);
+    int code = sqlite3_step(cache->statements[statement_id]);
     cache->is_damaged |= code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
     return code == SQLITE_ROW;
 }
@@ -104,30 +106,32 @@ static bool ask(struct feature_cache *cache, enum question question)
 /* ---- Lookup ---------------------------------------------------------------------------------- */
 
 /* A column's bytes if their size and checksum match, else NULL. */
-static const void *sound_column(sqlite3_stmt *statement, int column, uint32_t expected, size_t size)
+static const void *verified_column(sqlite3_stmt *statement, int column, uint32_t expected,
+                                   size_t size)
 {
     const void *bytes = sqlite3_column_blob(statement, column);
-    bool is_sound = bytes && (size_t)sqlite3_column_bytes(statement, column) == size &&
-                    checksum(bytes, size) == expected;
-    return is_sound ? bytes : NULL;
+    bool is_intact = bytes && (size_t)sqlite3_column_bytes(statement, column) == size &&
+                     checksum(bytes, size) == expected;
+    return is_intact ? bytes : NULL;
 }
 
-static bool take_row(struct feature_cache *cache, size_t n_numbers, struct ica_image_features *out)
+static bool unpack_row(struct feature_cache *cache, size_t n_numbers,
+                       struct ica_image_features *out)
 {
     sqlite3_stmt *row = cache->statements[FIND];
-    struct facts facts;
+    struct row_header header;
     size_t n_bytes = n_numbers * sizeof(float);
     size_t size = (size_t)sqlite3_column_bytes(row, 3);
-    const uint8_t *bytes = sound_column(row, 3, (uint32_t)sqlite3_column_int64(row, 2), size);
-    if (!bytes || size < sizeof facts + n_bytes) {
+    const uint8_t *bytes = verified_column(row, 3, (uint32_t)sqlite3_column_int64(row, 2), size);
+    if (!bytes || size < sizeof header + n_bytes) {
         return false;
     }
-    memcpy(&facts, bytes, sizeof facts);
-    if (facts.features.n_numbers != n_numbers) {
+    memcpy(&header, bytes, sizeof header);
+    if (header.features.n_numbers != n_numbers) {
         return false;
     }
-    *out = facts.features;
-    const struct ica_format *format = ica_format_find(facts.format);
+    *out = header.features;
+    const struct ica_format *format = ica_format_find(header.format);
     out->numbers = malloc(n_bytes);
     if (!out->numbers) {
         *out = (struct ica_image_features){0};
@@ -135,9 +139,9 @@ static bool take_row(struct feature_cache *cache, size_t n_numbers, struct ica_i
     }
     /* The format table's string outlives the row. A second model's row has no format. */
     out->info.format = format ? format->name : NULL;
-    memcpy(out->numbers, bytes + sizeof facts, n_bytes);
-    if (size > sizeof facts + n_bytes) {
-        out->notes = ica_text_copy((const char *)bytes + sizeof facts + n_bytes);
+    memcpy(out->numbers, bytes + sizeof header, n_bytes);
+    if (size > sizeof header + n_bytes) {
+        out->notes = ica_text_copy((const char *)bytes + sizeof header + n_bytes);
     }
     out->miniature.shelf = &cache->shelf;
     out->miniature.place = (uint64_t)sqlite3_column_int64(row, 0);
@@ -152,7 +156,7 @@ static void touch(struct feature_cache *cache)
     if (sqlite3_column_int64(row, 1) < today()) {
         (void)sqlite3_bind_int64(statement, 1, sqlite3_column_int64(row, 0));
         (void)sqlite3_bind_int64(statement, 2, today());
-        (void)ask(cache, TOUCH);
+        (void)step_query(cache, TOUCH);
         (void)sqlite3_reset(statement);
     }
 }
@@ -163,7 +167,7 @@ static bool find(struct ica_feature_cache *self, const struct ica_feature_key *k
     struct feature_cache *cache = (struct feature_cache *)self;
     (void)pthread_mutex_lock(&cache->mutex);
     (void)sqlite3_bind_text(cache->statements[FIND], 1, key->text, -1, SQLITE_STATIC);
-    bool found = ask(cache, FIND) && take_row(cache, n_numbers, out);
+    bool found = step_query(cache, FIND) && unpack_row(cache, n_numbers, out);
     if (found) {
         touch(cache);
     }
@@ -181,8 +185,8 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
     const void *found = NULL;
     (void)pthread_mutex_lock(&cache->mutex);
     (void)sqlite3_bind_int64(row, 1, (sqlite3_int64)place);
-    if (ask(cache, READ_MINIATURE)) {
-        found = sound_column(row, 1, (uint32_t)sqlite3_column_int64(row, 0), size);
+    if (step_query(cache, READ_MINIATURE)) {
+        found = verified_column(row, 1, (uint32_t)sqlite3_column_int64(row, 0), size);
     }
     if (found) {
         memcpy(samples, found, size);
@@ -196,7 +200,7 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
 
 static void write_row(struct feature_cache *cache, const struct row *row)
 {
-    sqlite3_stmt *statement = cache->statements[KEEP];
+    sqlite3_stmt *statement = cache->statements[INSERT];
     const uint8_t *samples = row->facts + row->n_facts;
     (void)sqlite3_bind_text(statement, 1, row->key.text, -1, SQLITE_STATIC);
     (void)sqlite3_bind_int64(statement, 2, today());
@@ -204,15 +208,16 @@ static void write_row(struct feature_cache *cache, const struct row *row)
     (void)sqlite3_bind_blob64(statement, 4, row->facts, row->n_facts, SQLITE_STATIC);
     (void)sqlite3_bind_int64(statement, 5, checksum(samples, row->n_samples));
     (void)sqlite3_bind_blob64(statement, 6, samples, row->n_samples, SQLITE_STATIC);
-    (void)ask(cache, KEEP);
+    (void)step_query(cache, INSERT);
     (void)sqlite3_reset(statement);
 }
 
-static int64_t read_number(struct feature_cache *cache, const char *question)
+static int64_t read_number(struct feature_cache *cache, const char *statement_id)
 {
     sqlite3_stmt *statement = NULL;
     int64_t number = 0;
-    if (sqlite3_prepare_v2(cache->database.handle, question, -1, &statement, NULL) == SQLITE_OK &&
+    if (sqlite3_prepare_v2(cache->database.handle, statement_id, -1, &statement, NULL) ==
+            SQLITE_OK &&
         sqlite3_step(statement) == SQLITE_ROW) {
         number = sqlite3_column_int64(statement, 0);
     }
@@ -222,7 +227,7 @@ static int64_t read_number(struct feature_cache *cache, const char *question)
 
 /* Evict the least recently used rows if needed; returns whether there is room. Rows used today
  * stay: a run may still read their miniatures. */
-static bool make_room(struct feature_cache *cache)
+static bool evict_if_full(struct feature_cache *cache)
 {
     char command[240];
     double pages = (double)read_number(cache, "PRAGMA page_count") -
@@ -244,17 +249,17 @@ static bool make_room(struct feature_cache *cache)
 }
 
 /* Write the buffered rows, unless another process is writing. Call with the mutex held. */
-static void write_waiting(struct feature_cache *cache)
+static void write_pending(struct feature_cache *cache)
 {
     bool may_write =
-        cache->n_waiting > 0 && make_room(cache) && !ica_database_begin(&cache->database, NULL);
-    for (size_t i = 0; i < cache->n_waiting; i++) {
+        cache->n_pending > 0 && evict_if_full(cache) && !ica_database_begin(&cache->database, NULL);
+    for (size_t i = 0; i < cache->n_pending; i++) {
         if (may_write) {
-            write_row(cache, &cache->waiting[i]);
+            write_row(cache, &cache->pending[i]);
         }
-        free(cache->waiting[i].facts);
+        free(cache->pending[i].facts);
     }
-    cache->n_waiting = 0;
+    cache->n_pending = 0;
     if (may_write) {
         (void)!ica_database_end(&cache->database, ICA_OK, NULL);
     }
@@ -265,25 +270,25 @@ static bool pack(struct row *row, const struct ica_image_features *features)
 {
     size_t n_bytes = features->n_numbers * sizeof(float);
     size_t n_notes = features->notes ? strlen(features->notes) + 1 : 0;
-    struct facts facts;
-    memset(&facts, 0, sizeof facts); /* zeroes the padding too */
-    facts.features = *features;
-    facts.features.numbers = NULL;
-    facts.features.notes = NULL;
-    facts.features.info.format = NULL;
-    facts.features.miniature.samples = NULL;
-    (void)snprintf(facts.format, sizeof facts.format, "%s",
+    struct row_header header;
+    memset(&header, 0, sizeof header); /* zeroes the padding too */
+    header.features = *features;
+    header.features.numbers = NULL;
+    header.features.notes = NULL;
+    header.features.info.format = NULL;
+    header.features.miniature.samples = NULL;
+    (void)snprintf(header.format, sizeof header.format, "%s",
                    features->info.format ? features->info.format : "");
-    row->n_facts = sizeof facts + n_bytes + n_notes;
+    row->n_facts = sizeof header + n_bytes + n_notes;
     row->n_samples = ica_miniature_size(&features->miniature);
     row->facts = malloc(row->n_facts + row->n_samples);
     if (!row->facts) {
         return false;
     }
-    memcpy(row->facts, &facts, sizeof facts);
-    memcpy(row->facts + sizeof facts, features->numbers, n_bytes);
+    memcpy(row->facts, &header, sizeof header);
+    memcpy(row->facts + sizeof header, features->numbers, n_bytes);
     if (n_notes) {
-        memcpy(row->facts + sizeof facts + n_bytes, features->notes, n_notes);
+        memcpy(row->facts + sizeof header + n_bytes, features->notes, n_notes);
     }
     if (row->n_samples) {
         memcpy(row->facts + row->n_facts, features->miniature.samples, row->n_samples);
@@ -291,8 +296,8 @@ static bool pack(struct row *row, const struct ica_image_features *features)
     return true;
 }
 
-static void keep(struct ica_feature_cache *self, const struct ica_feature_key *key,
-                 const struct ica_image_features *features)
+static void insert(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                   const struct ica_image_features *features)
 {
     struct feature_cache *cache = (struct feature_cache *)self;
     struct row row = {.key = *key};
@@ -300,9 +305,9 @@ static void keep(struct ica_feature_cache *self, const struct ica_feature_key *k
         return;
     }
     (void)pthread_mutex_lock(&cache->mutex);
-    cache->waiting[cache->n_waiting++] = row;
-    if (cache->n_waiting == MAX_WAITING) {
-        write_waiting(cache);
+    cache->pending[cache->n_pending++] = row;
+    if (cache->n_pending == MAX_PENDING) {
+        write_pending(cache);
     }
     (void)pthread_mutex_unlock(&cache->mutex);
 }
@@ -311,7 +316,7 @@ static void flush(struct ica_feature_cache *self)
 {
     struct feature_cache *cache = (struct feature_cache *)self;
     (void)pthread_mutex_lock(&cache->mutex);
-    write_waiting(cache);
+    write_pending(cache);
     (void)pthread_mutex_unlock(&cache->mutex);
 }
 
@@ -329,7 +334,7 @@ static void remove_files(const char *path)
 
 static void close_database(struct feature_cache *cache)
 {
-    for (size_t i = 0; i < N_QUESTIONS; i++) {
+    for (size_t i = 0; i < N_STATEMENTS; i++) {
         (void)sqlite3_finalize(cache->statements[i]);
         cache->statements[i] = NULL;
     }
@@ -340,7 +345,7 @@ static void close_database(struct feature_cache *cache)
 static void destroy(struct ica_feature_cache *self)
 {
     struct feature_cache *cache = (struct feature_cache *)self;
-    write_waiting(cache);
+    write_pending(cache);
     close_database(cache);
     if (cache->is_damaged) {
         remove_files(cache->database.path);
@@ -364,7 +369,7 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
     if (!status && version == 0) {
         status = ica_database_run(database, schema, err);
     }
-    for (size_t i = 0; i < N_QUESTIONS && !status; i++) {
+    for (size_t i = 0; i < N_STATEMENTS && !status; i++) {
         code = sqlite3_prepare_v2(database->handle, questions[i], -1, &cache->statements[i], NULL);
         status = code == SQLITE_OK ? ICA_OK : ica_database_error(database, err);
     }
@@ -381,7 +386,7 @@ static void make_file(const char *path)
 }
 
 static const struct ica_feature_cache_ops ops = {
-    .find = find, .keep = keep, .flush = flush, .destroy = destroy};
+    .find = find, .keep = insert, .flush = flush, .destroy = destroy};
 
 enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, const char *path,
                                               uint64_t max_bytes,

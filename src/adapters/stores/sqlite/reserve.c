@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reserves disk space in a file beside a database, to release when the disk is full: SQLite needs
+ * some space even to read or delete. */
 #include "adapters/stores/sqlite/reserve.h"
 
 #include <fcntl.h>
@@ -10,10 +12,10 @@
 static int open_reserve(const char *path, int flags, off_t *size)
 {
     char name[PATH_MAX];
-    struct stat facts;
+    struct stat st;
     bool fits = snprintf(name, sizeof name, "%s-reserve", path) < (int)sizeof name;
     int fd = fits ? open(name, O_WRONLY | O_NOFOLLOW | O_CLOEXEC | flags, 0600) : -1;
-    *size = fd >= 0 && fstat(fd, &facts) == 0 ? facts.st_size : 0;
+    *size = fd >= 0 && fstat(fd, &st) == 0 ? st.st_size : 0;
     return fd;
 }
 

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Locks the folder of a SQLite store or backup, swaps in a restored copy, and recovers from an
+ * interrupted swap. To "seal" a copy is to give its database a checksum and its final name. */
 #include "adapters/stores/sqlite/store_folder.h"
 
 #include <errno.h>
@@ -36,8 +38,8 @@ static void join(const struct ica_store_folder *folder, const char *name,
 
 bool ica_store_folder_has(const struct ica_store_folder *folder, const char *name)
 {
-    struct stat facts;
-    return folder->fd >= 0 && fstatat(folder->fd, name, &facts, AT_SYMLINK_NOFOLLOW) == 0;
+    struct stat st;
+    return folder->fd >= 0 && fstatat(folder->fd, name, &st, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
 /* A source that is missing has been moved already. */
@@ -143,7 +145,7 @@ static enum ica_status set_previous_aside(const struct ica_store_folder *folder,
 {
     static const char *const names[] = {
         ICA_STORE_DATABASE, ICA_STORE_LOG, ICA_STORE_LOG_INDEX, ICA_STORE_CHECKSUM, ICA_STORE_FILES,
-        /* Stored responses would name what is gone. */
+        /* Responses cached for idempotency keys would refer to data of the replaced store. */
         ICA_STORE_STATE, ICA_STORE_STATE "-wal", ICA_STORE_STATE "-shm"};
     enum ica_status status = mkdirat(folder->fd, PREVIOUS, 0700) == 0 || errno == EEXIST
                                  ? ICA_OK
@@ -203,7 +205,7 @@ static enum ica_status set_foreign_log_aside(const struct ica_store_folder *fold
     return status;
 }
 
-static bool is_unsettled(const struct ica_store_folder *folder)
+static bool needs_recovery(const struct ica_store_folder *folder)
 {
     return ica_store_folder_has(folder, STAGED(ICA_STORE_DATABASE)) ||
            (ica_store_folder_has(folder, ICA_STORE_CHECKSUM) &&
@@ -211,7 +213,7 @@ static bool is_unsettled(const struct ica_store_folder *folder)
 }
 
 /* Needs the exclusive lock. */
-static enum ica_status settle(const struct ica_store_folder *folder, struct ica_error *err)
+static enum ica_status recover(const struct ica_store_folder *folder, struct ica_error *err)
 {
     char replaced[ICA_MAX_COLLECTION_PATH];
     if (ica_store_folder_has(folder, STAGED(ICA_STORE_DATABASE))) {
@@ -219,7 +221,7 @@ static enum ica_status settle(const struct ica_store_folder *folder, struct ica_
                 folder->path);
         return ica_store_folder_swap(folder, replaced, err);
     }
-    return is_unsettled(folder) ? set_foreign_log_aside(folder, err) : ICA_OK;
+    return needs_recovery(folder) ? set_foreign_log_aside(folder, err) : ICA_OK;
 }
 
 /* Always succeeds on a file system without locks. */
@@ -240,16 +242,16 @@ static bool is_database_open(const struct ica_store_folder *folder)
     return is_open;
 }
 
-static enum ica_status lock_settled(const struct ica_store_folder *folder, int kind,
-                                    struct ica_error *err)
+static enum ica_status lock_and_recover(const struct ica_store_folder *folder, int kind,
+                                        struct ica_error *err)
 {
     for (double end_s = ica_now_s() + WAIT_S; ica_now_s() < end_s; (void)sqlite3_sleep(RETRY_MS)) {
-        bool is_exclusive = kind == LOCK_EX || is_unsettled(folder);
+        bool is_exclusive = kind == LOCK_EX || needs_recovery(folder);
         if (is_exclusive && (!try_lock(folder, LOCK_EX) || is_database_open(folder))) {
             continue;
         }
-        enum ica_status status = is_exclusive ? settle(folder, err) : ICA_OK;
-        if (status || (try_lock(folder, kind) && !is_unsettled(folder))) {
+        enum ica_status status = is_exclusive ? recover(folder, err) : ICA_OK;
+        if (status || (try_lock(folder, kind) && !needs_recovery(folder))) {
             return status;
         }
     }
@@ -283,7 +285,7 @@ enum ica_status ica_store_folder_open(struct ica_store_folder *folder, const cha
         return ICA_OK; /* opening the database says why */
     }
     enum ica_status status =
-        lock_settled(folder, access == ICA_STORE_REPLACE ? LOCK_EX : LOCK_SH, err);
+        lock_and_recover(folder, access == ICA_STORE_REPLACE ? LOCK_EX : LOCK_SH, err);
     if (!status && access != ICA_STORE_REPLACE &&
         !ica_store_folder_has(folder, ICA_STORE_DATABASE) &&
         ica_store_folder_has(folder, ICA_STORE_INCOMPLETE)) {

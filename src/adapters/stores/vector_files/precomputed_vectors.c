@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A file is little-endian: `struct head`; a float centre for each dimension; a float step for each;
- * then the rows, sorted by key. A row is its key (the first 16 hexadecimal digits of the text's
- * SHA-256) and one int8 level per dimension. A value is centre + level * step. */
+/* Looks up precomputed text embeddings. A file is little-endian: `struct head`; a float centre for
+ * each dimension; a float step for each; then the rows, sorted by key. A row is its key (the first
+ * 16 hexadecimal digits of the text's SHA-256) and one int8 level per dimension. A value is centre
+ * + level * step. */
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 
 #include <limits.h>

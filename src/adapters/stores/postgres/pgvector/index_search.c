@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* pgvector applies a filter after it has searched the graph, so a search may return too few rows.
- * Then it is repeated as an exact scan of the half-precision table. */
+/* Nearest-neighbour search on pgvector's HNSW graph. pgvector filters after searching the graph, so
+ * it may return too few rows; the search is then repeated as an exact scan of the half-precision
+ * table. */
 #include <stdio.h>
 #include <string.h>
 

@@ -69,10 +69,7 @@ enum ica_status ica_pgvector_search(const struct ica_database *database,
 enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_model *model,
                                     const atomic_bool *stop, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- halfvec.c ---- */
-
-/* The binary format of pgvector's type `halfvec` (halfvec_recv in its src/halfvec.c): the number of
- * dimensions, a zero, and IEEE 754 half-precision numbers, all of 16 bits and big-endian. */
+/* ---- The binary format of pgvector's `halfvec` (halfvec.c) ----------------------------------- */
 
 #define ICA_MAX_HALFVEC_DIM 4000 /* the most dimensions that HNSW can index */
 

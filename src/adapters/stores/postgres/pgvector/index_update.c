@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An index is updated in short transactions, each of which locks only its row of `vector_indexes`.
- * A new table is filled first and gets its graph at the end, which is several times faster than
- * growing the graph row by row. */
+/* Updates the pgvector indexes in short transactions, each of which locks only its row of
+ * `vector_indexes`. A new table is filled first and gets its HNSW graph at the end, which is
+ * several times faster than growing the graph row by row. */
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -20,7 +20,7 @@ struct update {
     ica_sql_transaction *step;
     const struct ica_model *model;
     const atomic_bool *stop;
-    bool has_worked; /* the last transaction made progress */
+    bool made_progress; /* the last transaction made progress */
 };
 
 struct index {
@@ -78,7 +78,7 @@ static enum ica_status create_extension(const struct ica_database *database, voi
     struct index needed;
     enum ica_status status =
         select_index(database, sql, update->model, ICA_MIN_INDEXED_IMAGES, &needed, err);
-    update->has_worked = false;
+    update->made_progress = false;
     return needed.id ? run(database, update, err,
                            "SELECT pg_advisory_xact_lock('vector_indexes'::regclass::bigint);"
                            "CREATE EXTENSION IF NOT EXISTS vector")
@@ -98,7 +98,7 @@ static enum ica_status drop_obsolete(const struct ica_database *database, void *
     struct update *update = context;
     struct index index;
     enum ica_status status = select_index(database, sql, update->model, 0, &index, err);
-    update->has_worked = index.id != 0;
+    update->made_progress = index.id != 0;
     return index.id
                ? run(database, update, err, "DROP TABLE IF EXISTS " ICA_PGVECTOR_TABLE, index.id)
                : status;
@@ -121,7 +121,7 @@ static enum ica_status create_missing(const struct ica_database *database, void 
     struct index index;
     enum ica_status status =
         select_index(database, sql, update->model, ICA_MIN_INDEXED_IMAGES, &index, err);
-    update->has_worked = index.id != 0;
+    update->made_progress = index.id != 0;
     return index.id ? run(database, update, err,
                           "CREATE TABLE " ICA_PGVECTOR_TABLE " (id bigint PRIMARY KEY,"
                           "  number bigint NOT NULL, embedding halfvec(%zu) NOT NULL);"
@@ -229,7 +229,7 @@ static enum ica_status advance(const struct ica_database *database, void *contex
     struct index index;
     size_t n_rows = 0;
     enum ica_status status = select_index(database, sql, update->model, 0, &index, err);
-    update->has_worked = index.id != 0;
+    update->made_progress = index.id != 0;
     if (!index.id) {
         return status;
     }
@@ -262,7 +262,7 @@ enum ica_status ica_pgvector_update(struct ica_sql_pool *pool, const struct ica_
             status = atomic_load(stop)
                          ? ica_error_set(err, ICA_ECANCELLED, "Indexing was cancelled.")
                          : ica_pool_write(pool, run_step, &update, err);
-        } while (!status && update.has_worked);
+        } while (!status && update.made_progress);
     }
     return status;
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A nearest-neighbour index on pgvector 0.7 or newer. Without the extension nothing is indexed. */
 #include "adapters/stores/postgres/pgvector/pgvector_index.h"
 
 #include <stdlib.h>

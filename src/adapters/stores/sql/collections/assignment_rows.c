@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Loads the image-to-group assignments of one grouping (a clustering of a collection), applies the
+ * user's edits ("decisions") in memory, and writes back the rows that changed. */
 #include "adapters/stores/sql/collections/assignment_rows.h"
 
 #include <stdlib.h>
@@ -192,8 +194,8 @@ struct dates {
     char last[ICA_TAKEN_AT_SIZE];
 };
 
-static struct dates dates_of_group(const struct ica_assignment_rows *rows,
-                                   const struct ica_decided_group *group)
+static struct dates group_date_range(const struct ica_assignment_rows *rows,
+                                     const struct ica_decided_group *group)
 {
     struct dates dates = {0};
     for (size_t m = 0; m < group->n_members; m++) {
@@ -209,8 +211,8 @@ static struct dates dates_of_group(const struct ica_assignment_rows *rows,
 }
 
 /* A photo from a camera with a wrong clock must not move its event to another year. */
-static struct dates dates_of_event(const struct ica_capture captures[],
-                                   const struct ica_decided_group *group)
+static struct dates event_date_range(const struct ica_capture captures[],
+                                     const struct ica_decided_group *group)
 {
     struct dates dates = {0};
     struct ica_period period;
@@ -260,7 +262,7 @@ static enum ica_status write_groups(const struct ica_assignment_rows *rows,
     for (size_t g = 0; g < outcome->n_groups && !status; g++) {
         const struct ica_decided_group *group = &outcome->items[g];
         const struct dates dates =
-            captures ? dates_of_event(captures, group) : dates_of_group(rows, group);
+            captures ? event_date_range(captures, group) : group_date_range(rows, group);
         ica_bind_int(statement, 3, group->id);
         ica_bind_int(statement, 4, (int64_t)group->n_members);
         ica_bind_text(statement, 5, dates.first);

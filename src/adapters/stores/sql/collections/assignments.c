@@ -209,7 +209,7 @@ static enum ica_status write_gathering(const struct update *update,
     return status;
 }
 
-/* Whether the decision refills an emptied group, whose name and the like only a replay knows. */
+/* Whether the decision refills an emptied group, whose attributes only a replay can restore. */
 static bool revives_group(const struct ica_assignment_rows *rows,
                           const struct ica_decision *decision, int64_t target)
 {

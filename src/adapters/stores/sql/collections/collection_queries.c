@@ -425,7 +425,7 @@ static enum ica_status all_decisions(struct ica_collection_reader *self, ica_vis
     return ica_collection_read_decisions(database_of(self), id_of(self), visit, context, err);
 }
 
-static enum ica_status take_history(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status read_history(void *context, struct ica_statement *row, struct ica_error *err)
 {
     (void)err;
     *(struct ica_collection_history *)context = (struct ica_collection_history){
@@ -447,7 +447,7 @@ static enum ica_status history(struct ica_collection_queries *self,
         "  (SELECT min(number) FROM decisions WHERE collection = ?1 AND is_undone = 1)",
         id_of(self),
         {0}};
-    return ica_sql_run(database_of(self), &sql, take_history, out, err);
+    return ica_sql_run(database_of(self), &sql, read_history, out, err);
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */
@@ -480,7 +480,7 @@ static const struct ica_collection_queries_ops ops = {
     .preview = preview,
 };
 
-static enum ica_status take_collection(void *context, const struct ica_collection *collection,
+static enum ica_status copy_collection(void *context, const struct ica_collection *collection,
                                        struct ica_error *err)
 {
     (void)err;
@@ -505,7 +505,7 @@ enum ica_status ica_sql_queries_open(struct ica_collection_queries **out, struct
     queries->base.reader.ops = &reader_ops;
     queries->base.ops = &ops;
     queries->pool = pool;
-    status = ica_collection_list(queries->database, id, take_collection, collection, err);
+    status = ica_collection_list(queries->database, id, copy_collection, collection, err);
     if (!status && !*collection->id) {
         status = ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }

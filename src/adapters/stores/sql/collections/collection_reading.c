@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reading one collection. */
+/* Reads a collection's rows: images, features, groupings (clusterings), the 2D map and decisions
+ * (user edits). A miniature is a tiny copy of an image for comparing near-duplicates, which a
+ * "shelf" loads on demand. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -58,7 +60,7 @@ struct image_visit {
 };
 
 /* Read the photo's metadata, from column 14 on. */
-static void read_facts(struct ica_statement *row, struct ica_photo_facts *facts)
+static void read_metadata(struct ica_statement *row, struct ica_photo_facts *facts)
 {
     facts->date_kind = (enum ica_date_kind)ica_column_int(row, 14);
     ica_row_copy_text(row, 15, facts->utc_offset, sizeof facts->utc_offset);
@@ -106,7 +108,7 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
         .quality = read_quality(row, 27),
         .is_embedded = ica_column_int(row, 29) != 0,
     };
-    read_facts(row, &image.info.facts);
+    read_metadata(row, &image.info.facts);
     ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);
     ica_row_copy_text(row, 23, image.sidecar.sha256, sizeof image.sidecar.sha256);
     ica_row_copy_text(row, 11, image.info.taken_at, sizeof image.info.taken_at);
@@ -487,7 +489,8 @@ static enum ica_status visit_decision(void *context, struct ica_statement *row,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
     int64_t *images = numbers_at(row, 8, &decision.n_images);
-    bool is_cull = decision.kind == ICA_DECISION_CULL; /* its `witnesses` hold `instead` */
+    /* the `witnesses` column holds its replacement images */
+    bool is_cull = decision.kind == ICA_DECISION_CULL;
     enum ica_status status;
     if (!witnesses || !images) {
         status = ica_error_nomem(err, "a decision");

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The collection store on SQLite or PostgreSQL: creates, reads, changes and removes collections on
+ * pooled connections. */
 #include "adapters/stores/sql/collections/collection_store.h"
 
 #include <stdlib.h>
@@ -65,7 +67,7 @@ static enum ica_status insert_collection(const struct ica_database *database,
     return status;
 }
 
-struct writing {
+struct write_args {
     const struct ica_collection *collection; /* to insert first; may be NULL */
     const char *id;
     int64_t expected_revision;
@@ -76,12 +78,12 @@ struct writing {
 static enum ica_status write_change(const struct ica_database *database, void *context,
                                     struct ica_error *err)
 {
-    struct writing *writing = context;
+    struct write_args *write_args = context;
     enum ica_status status =
-        writing->collection ? insert_collection(database, writing->collection, err) : ICA_OK;
+        write_args->collection ? insert_collection(database, write_args->collection, err) : ICA_OK;
     return status ? status
-                  : ica_collection_write(database, writing->id, writing->expected_revision,
-                                         writing->change, &writing->revision, err);
+                  : ica_collection_write(database, write_args->id, write_args->expected_revision,
+                                         write_args->change, &write_args->revision, err);
 }
 
 static enum ica_status create(struct ica_collection_store *self,
@@ -89,8 +91,9 @@ static enum ica_status create(struct ica_collection_store *self,
                               const struct ica_grouping *grouping, struct ica_error *err)
 {
     const struct ica_collection_change first = {.grouping = grouping};
-    struct writing writing = {.collection = collection, .id = collection->id, .change = &first};
-    return ica_pool_write(pool_of(self), write_change, &writing, err);
+    struct write_args write_args = {
+        .collection = collection, .id = collection->id, .change = &first};
+    return ica_pool_write(pool_of(self), write_change, &write_args, err);
 }
 
 #define GRACE_MS (ICA_FILE_GRACE_S * INT64_C(1000))
@@ -101,8 +104,8 @@ static enum ica_status create(struct ica_collection_store *self,
                  " ON CONFLICT (name) DO UPDATE SET lease_ms = excluded.lease_ms"
 
 /* Lease each file of the collection for the grace period, and drop the leases that have ended. */
-static enum ica_status hold_files(const struct ica_database *database, const char *id,
-                                  struct ica_error *err)
+static enum ica_status lease_files(const struct ica_database *database, const char *id,
+                                   struct ica_error *err)
 {
     int64_t now_ms = 0;
     enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
@@ -120,7 +123,7 @@ enum ica_status ica_collection_delete(const struct ica_database *database, const
                                       struct ica_error *err)
 {
     const struct ica_sql sql = {"DELETE FROM collections WHERE id = ?1", id, {0}};
-    enum ica_status status = hold_files(database, id, err);
+    enum ica_status status = lease_files(database, id, err);
     status = status ? status : ica_sql_run(database, &sql, NULL, NULL, err);
     return status || ica_database_changes(database) > 0
                ? status
@@ -130,8 +133,8 @@ enum ica_status ica_collection_delete(const struct ica_database *database, const
 static enum ica_status write_removal(const struct ica_database *database, void *context,
                                      struct ica_error *err)
 {
-    const struct writing *writing = context;
-    return ica_collection_delete(database, writing->id, err);
+    const struct write_args *write_args = context;
+    return ica_collection_delete(database, write_args->id, err);
 }
 
 static enum ica_status remove_collection(struct ica_collection_store *self, const char *id,
@@ -139,7 +142,7 @@ static enum ica_status remove_collection(struct ica_collection_store *self, cons
 {
     ica_collection_remover *remover = ((struct collection_store *)self)->remover;
     if (!remover) {
-        return ica_pool_write(pool_of(self), write_removal, &(struct writing){.id = id}, err);
+        return ica_pool_write(pool_of(self), write_removal, &(struct write_args){.id = id}, err);
     }
     const struct ica_database *database;
     enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_WRITE, &database, err);
@@ -200,10 +203,10 @@ static enum ica_status change(struct ica_collection_store *self, const char *id,
                               const struct ica_collection_change *wanted, int64_t *now,
                               struct ica_error *err)
 {
-    struct writing writing = {.id = id, .expected_revision = revision, .change = wanted};
-    enum ica_status status = ica_pool_write(pool_of(self), write_change, &writing, err);
+    struct write_args write_args = {.id = id, .expected_revision = revision, .change = wanted};
+    enum ica_status status = ica_pool_write(pool_of(self), write_change, &write_args, err);
     if (now) {
-        *now = writing.revision;
+        *now = write_args.revision;
     }
     return status;
 }

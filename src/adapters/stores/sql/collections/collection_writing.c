@@ -10,11 +10,11 @@
 #include "domain/collection/decision.h"
 #include "support/sql/statement.h"
 
-/* ---- Corrections ---- */
+/* ---- Corrected dates and places -------------------------------------------------------------- */
 
-/* Corrected dates and places. The ordinary columns of `images` hold the corrected values, so every
- * query follows them. The `own_` columns keep the earlier values for undo. Updates change neither
- * while a correction holds; otherwise an exported sidecar would have its date shifted again. */
+/* The ordinary columns of `images` hold the corrected values, so every query uses them. The `own_`
+ * columns keep the earlier values for undo. Updates change neither while a correction applies;
+ * otherwise an exported sidecar would have its date shifted again. */
 
 #define OF_IMAGE " WHERE collection = ?1 AND number = ?2"
 
@@ -51,7 +51,7 @@ static enum ica_status add_correction(void *context, const struct ica_decision *
                : ica_error_nomem(err, "a decision");
 }
 
-static enum ica_status take_date(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status read_date(void *context, struct ica_statement *row, struct ica_error *err)
 {
     const struct replay *replay = context;
     size_t i = ica_number_find(replay->changed->images, replay->changed->n_images,
@@ -117,7 +117,7 @@ static enum ica_status replay_images(struct replay *replay, struct ica_error *er
         write_images(replay, is_date ? restore_date : restore_place, false, err);
     if (!status && is_date) {
         status = ica_lookup_run(replay->database, &dates, 2, changed->images, changed->n_images,
-                                take_date, replay, err);
+                                read_date, replay, err);
     }
     status =
         status ? status : write_images(replay, is_date ? correct_date : correct_place, true, err);

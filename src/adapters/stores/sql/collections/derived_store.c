@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The store of derived results in the database of collections. */
+/* Caches results computed from a collection in its database, and evicts the oldest. */
 #include "adapters/stores/sql/collections/store_parts.h"
 
 #include "support/sql/rows.h"

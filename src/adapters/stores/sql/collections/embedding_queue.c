@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A row of `embedding_passes` says that a collection is to be embedded by a model. From then on,
- * triggers keep `embedding_queue` in step with its images (collection_schema.c). */
+/* The queue of images to embed in the background. A "pass", a row of `embedding_passes`, says that
+ * a collection is to be embedded by a model. From then on, triggers keep `embedding_queue` in step
+ * with its images (collection_schema.c). */
 #include "adapters/stores/sql/collections/store_parts.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Users' texts are bound as parameters; only fixed conditions go into the SQL. What SQL cannot test
- * (distances, place names, folded paths, a long list of exceptions) is tested in a first pass over
- * the index. */
+/* Turns an image filter into a SQL query. Users' texts are bound as parameters; only fixed
+ * conditions go into the SQL. What SQL cannot test (distances, place names, folded paths, a long
+ * list of exceptions) is tested in a first pass over the index. */
 #include "adapters/stores/sql/collections/image_filter.h"
 
 #include <stdio.h>
@@ -136,18 +136,18 @@ static void bind_filter(struct ica_statement *statement, const struct ica_image_
 struct page {
     ica_visit_row *visit;
     void *context;
-    size_t room;
+    size_t remaining;
     bool is_full; /* the lookups were cancelled because the page is full */
 };
 
 static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
 {
     struct page *page = context;
-    if (page->room == 0) {
+    if (page->remaining == 0) {
         page->is_full = true;
         return ICA_ECANCELLED;
     }
-    page->room--;
+    page->remaining--;
     return page->visit(page->context, row, err);
 }
 
@@ -200,7 +200,7 @@ static enum ica_status run_query(const struct ica_database *database, const char
     if (!status) {
         const struct ica_sql sql = {ica_buffer_text(&text),
                                     collection,
-                                    {query->grouping, query->after, (int64_t)page.room}};
+                                    {query->grouping, query->after, (int64_t)page.remaining}};
         status = filter->numbers ? ica_lookup_prepare(database, &sql, 5, &lookup, err)
                                  : ica_sql_prepare(database, &sql, &lookup.statement, err);
     }

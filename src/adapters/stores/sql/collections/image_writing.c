@@ -68,7 +68,7 @@ typedef enum ica_status image_step(struct image_writer *writer, size_t i, struct
 
 /* ---- Rows of `images` ------------------------------------------------------------------------ */
 
-static void bind_facts(struct ica_binder *binder, const struct ica_photo_facts *facts)
+static void bind_metadata(struct ica_binder *binder, const struct ica_photo_facts *facts)
 {
     ica_binder_int(binder, facts->date_kind);
     ica_binder_text(binder, facts->utc_offset);
@@ -90,7 +90,7 @@ static void bind_quality(struct ica_binder *binder, const struct ica_quality *qu
     ica_binder_int(binder, ica_quality_flags(quality));
 }
 
-/* Embeddings of all models go when the content changes, or can no longer be read. */
+/* Delete the embeddings of all models if the content has changed or become unreadable. */
 static enum ica_status drop_stale(struct image_writer *writer, size_t i, struct ica_error *err)
 {
     const struct ica_image_entry *entry = &writer->change->images[i];
@@ -121,7 +121,7 @@ static enum ica_status put_image(struct image_writer *writer, size_t i, struct i
     ica_binder_int(&binder, image->info.height);
     ica_binder_int(&binder, image->info.orientation);
     ica_binder_text(&binder, image->info.taken_at);
-    bind_facts(&binder, &image->info.facts);
+    bind_metadata(&binder, &image->info.facts);
     ica_binder_text(&binder, image->notes);
     ica_binder_double(&binder, image->sharpness);
     ica_binder_text(&binder, image->tags ? image->tags : "");
@@ -224,7 +224,7 @@ static bool needs_number(const struct ica_image_entry *entry)
 }
 
 /* New images without a number get the collection's next ones. */
-static enum ica_status take_numbers(struct image_writer *writer, struct ica_error *err)
+static enum ica_status assign_numbers(struct image_writer *writer, struct ica_error *err)
 {
     const struct ica_collection_change *change = writer->change;
     int64_t n = 0;
@@ -295,7 +295,7 @@ static enum ica_status write_rows(struct image_writer *writer, struct ica_error 
 {
     int64_t before = 0;
     int64_t after = 0;
-    enum ica_status status = take_numbers(writer, err);
+    enum ica_status status = assign_numbers(writer, err);
     status = status ? status : count_shown(writer, &before, err);
     status = status ? status : for_each_image(writer, drop_stale, err);
     status = status ? status : put_image_rows(writer, err);

@@ -12,15 +12,15 @@
 #include "ports/vector_store.h"
 #include "support/sql/pool.h"
 
-/* ---- collection_queries.c ---- */
+/* ---- Queries (collection_queries.c) ---------------------------------------------------------- */
 
-/* The queries of the collection store: each set is a read transaction on a pooled connection. */
+/* Each set of queries is one read transaction on a pooled connection. */
 
 /* Borrows the pool. ICA_ENOTFOUND, and what the store fails with. */
 enum ica_status ica_sql_queries_open(struct ica_collection_queries **out, struct ica_sql_pool *pool,
                                      const char *id, struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- The store of derived results in the database of collections (derived_store.c) ---- */
+/* ---- Derived results (derived_store.c) ------------------------------------------------------- */
 
 struct ica_sql_derived_store {
     struct ica_derived_store base;
@@ -29,7 +29,7 @@ struct ica_sql_derived_store {
 
 void ica_sql_derived_store_init(struct ica_sql_derived_store *store, struct ica_sql_pool *pool);
 
-/* ---- The embedding queue port in the database of collections (embedding_queue.c) ---- */
+/* ---- Embedding queue (embedding_queue.c) ----------------------------------------------------- */
 
 struct ica_sql_embedding_queue {
     struct ica_embedding_queue base;
@@ -38,7 +38,7 @@ struct ica_sql_embedding_queue {
 
 void ica_sql_embedding_queue_init(struct ica_sql_embedding_queue *queue, struct ica_sql_pool *pool);
 
-/* ---- The vector store port in the database of collections (vector_store.c) ---- */
+/* ---- Vector store (vector_store.c) ----------------------------------------------------------- */
 
 #define ICA_CACHED_MATRICES 2 /* a text search reads two models */
 

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Writes and deletes rows of embeddings for the collection and vector stores, within the caller's
+ * transaction. */
 #include "adapters/stores/sql/collections/vector_rows.h"
 
 #include "base/memory.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the nearest embeddings by reranking an index's candidates, or else by an exact scan. */
 #include "adapters/stores/sql/collections/vector_search.h"
 
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The vector store port in the database of collections. */
+/* Stores embeddings in the database of collections, with an LRU cache of their matrices. */
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,7 +62,7 @@ static enum ica_status select_all(const struct ica_database *database, const cha
     return status;
 }
 
-static enum ica_status take_number(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status read_number(void *context, struct ica_statement *row, struct ica_error *err)
 {
     (void)err;
     *(int64_t *)context = ica_column_int64(row, 0);
@@ -76,7 +76,7 @@ struct image_row {
     bool has_vector;
 };
 
-static enum ica_status take_image_row(void *context, struct ica_statement *row,
+static enum ica_status read_image_row(void *context, struct ica_statement *row,
                                       struct ica_error *err)
 {
     (void)err;
@@ -92,7 +92,7 @@ static enum ica_status put_entry(struct ica_vector_writer *writer, const char *i
     struct image_row row = {0};
     ica_bind_int(mark, 6, entry->image);
     ica_bind_text(mark, 7, entry->features->sha256);
-    enum ica_status status = ica_rows_visit(writer->database, mark, take_image_row, &row, err);
+    enum ica_status status = ica_rows_visit(writer->database, mark, read_image_row, &row, err);
     if (!status && row.id == 0) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "Image %lld was changed or removed while it was being embedded.",
@@ -126,7 +126,7 @@ static enum ica_status put_entries(const struct ica_database *database, const ch
     return status;
 }
 
-struct putting {
+struct put_args {
     const char *id;
     const struct ica_model *model;
     const struct ica_vector_entry *entries;
@@ -136,15 +136,15 @@ struct putting {
 static enum ica_status write_entries(const struct ica_database *database, void *context,
                                      struct ica_error *err)
 {
-    const struct putting *putting = context;
+    const struct put_args *put_args = context;
     /* Under this lock, the ids of a collection's embeddings become visible in order. */
     const char *lock = ica_database_choose(
         database, "SELECT 1", "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE");
     enum ica_status status =
-        ica_sql_run(database, &(struct ica_sql){lock, putting->id, {0}}, NULL, NULL, err);
+        ica_sql_run(database, &(struct ica_sql){lock, put_args->id, {0}}, NULL, NULL, err);
     return status ? status
-                  : put_entries(database, putting->id, putting->model, putting->entries, putting->n,
-                                err);
+                  : put_entries(database, put_args->id, put_args->model, put_args->entries,
+                                put_args->n, err);
 }
 
 static enum ica_status put(struct ica_vector_store *self, const char *id,
@@ -152,7 +152,7 @@ static enum ica_status put(struct ica_vector_store *self, const char *id,
                            size_t n, struct ica_error *err)
 {
     return ica_pool_write(store_of(self)->pool, write_entries,
-                          &(struct putting){id, model, entries, n}, err);
+                          &(struct put_args){id, model, entries, n}, err);
 }
 
 /* ---- scan ---- */
@@ -168,7 +168,7 @@ static bool copy_vector(struct ica_statement *row, int column, float *out, size_
     return fits;
 }
 
-struct scanning {
+struct scan_state {
     float *vector;
     size_t dim;
     ica_visit_vector *visit;
@@ -177,9 +177,10 @@ struct scanning {
 
 static enum ica_status visit_vector(void *context, struct ica_statement *row, struct ica_error *err)
 {
-    const struct scanning *scanning = context;
-    return copy_vector(row, 1, scanning->vector, scanning->dim)
-               ? scanning->visit(scanning->context, ica_column_int64(row, 0), scanning->vector, err)
+    const struct scan_state *scan_state = context;
+    return copy_vector(row, 1, scan_state->vector, scan_state->dim)
+               ? scan_state->visit(scan_state->context, ica_column_int64(row, 0),
+                                   scan_state->vector, err)
                : ICA_OK;
 }
 
@@ -187,9 +188,9 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
                             const struct ica_model *model, const int64_t which[], size_t n,
                             ica_visit_vector *visit, void *context, struct ica_error *err)
 {
-    struct scanning scanning = {ica_array_new(model->dim, sizeof(float)), model->dim, visit,
-                                context};
-    if (!scanning.vector) {
+    struct scan_state scan_state = {ica_array_new(model->dim, sizeof(float)), model->dim, visit,
+                                    context};
+    if (!scan_state.vector) {
         return ica_error_nomem(err, "an embedding");
     }
     const struct ica_database *database;
@@ -205,16 +206,16 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
     for (size_t i = 0; i < (which ? n : 1) && !status; i++) {
         ica_bind_int(statement, 6, which ? which[i] : 0);
         ica_bind_int(statement, 7, which ? which[i] : INT64_MAX);
-        status = ica_rows_visit(database, statement, visit_vector, &scanning, err);
+        status = ica_rows_visit(database, statement, visit_vector, &scan_state, err);
     }
     ica_statement_free(statement);
-    free(scanning.vector);
+    free(scan_state.vector);
     return ica_pool_give_back(store_of(self)->pool, database, status);
 }
 
 /* ---- matrix ---- */
 
-struct loading {
+struct loader {
     const struct ica_database *database;
     struct ica_statement *select; /* one vector; or with `ids`, the vector of each in turn */
     struct ica_buffer ids;
@@ -226,12 +227,12 @@ struct loading {
 
 static enum ica_status add_key(void *context, struct ica_statement *row, struct ica_error *err)
 {
-    struct loading *loading = context;
-    if (!ica_array_reserve((void **)&loading->keys, &loading->capacity, loading->n + 1, SIZE_MAX,
-                           sizeof *loading->keys)) {
+    struct loader *loader = context;
+    if (!ica_array_reserve((void **)&loader->keys, &loader->capacity, loader->n + 1, SIZE_MAX,
+                           sizeof *loader->keys)) {
         return ica_error_nomem(err, "the embeddings");
     }
-    loading->keys[loading->n++] =
+    loader->keys[loader->n++] =
         (struct ica_vector_key){ica_column_int64(row, 0), ica_column_int64(row, 1)};
     return ICA_OK;
 }
@@ -239,40 +240,39 @@ static enum ica_status add_key(void *context, struct ica_statement *row, struct 
 static enum ica_status read_vector(void *context, struct ica_vector_key key, float *out,
                                    struct ica_error *err)
 {
-    const struct loading *loading = context;
+    const struct loader *loader = context;
     bool row = false;
-    ica_bind_int(loading->select, 1, key.version);
-    enum ica_status status = ica_database_step(loading->database, loading->select, &row, err);
-    if (!status && !(row && copy_vector(loading->select, 0, out, loading->dim))) {
-        status = ica_collection_damaged(loading->database, err);
+    ica_bind_int(loader->select, 1, key.version);
+    enum ica_status status = ica_database_step(loader->database, loader->select, &row, err);
+    if (!status && !(row && copy_vector(loader->select, 0, out, loader->dim))) {
+        status = ica_collection_damaged(loader->database, err);
     }
-    if (loading->ids.size == 0) {
-        ica_statement_reset(loading->select);
+    if (loader->ids.size == 0) {
+        ica_statement_reset(loader->select);
     }
     return status;
 }
 
 /* On a server, a query for each row would be too slow: ask for all that `older` lacks at once. */
-static enum ica_status prepare_reads(struct loading *loading, const struct ica_vector_matrix *older,
+static enum ica_status prepare_reads(struct loader *loader, const struct ica_vector_matrix *older,
                                      struct ica_error *err)
 {
     static const char all_sql[] = "SELECT (SELECT vector FROM vectors WHERE id = wanted)"
                                   " FROM unnest(string_to_array(?2, ',')::bigint[]) AS wanted";
-    if (ica_database_dialect(loading->database) == ICA_SQL_SQLITE) {
-        return ica_database_prepare(loading->database, "SELECT vector FROM vectors WHERE id = ?1",
-                                    &loading->select, err);
+    if (ica_database_dialect(loader->database) == ICA_SQL_SQLITE) {
+        return ica_database_prepare(loader->database, "SELECT vector FROM vectors WHERE id = ?1",
+                                    &loader->select, err);
     }
-    enum ica_status status =
-        ica_database_prepare(loading->database, all_sql, &loading->select, err);
-    for (size_t i = 0; i < loading->n && !status; i++) {
-        if (!ica_vector_matrix_has(older, loading->keys[i])) {
-            status = ica_buffer_printf(&loading->ids, err, "%s%lld", loading->ids.size ? "," : "",
-                                       (long long)loading->keys[i].version);
+    enum ica_status status = ica_database_prepare(loader->database, all_sql, &loader->select, err);
+    for (size_t i = 0; i < loader->n && !status; i++) {
+        if (!ica_vector_matrix_has(older, loader->keys[i])) {
+            status = ica_buffer_printf(&loader->ids, err, "%s%lld", loader->ids.size ? "," : "",
+                                       (long long)loader->keys[i].version);
         }
     }
     if (!status) {
-        ica_bind_text(loading->select, 2, ica_buffer_text(&loading->ids));
-        ica_statement_stream(loading->select);
+        ica_bind_text(loader->select, 2, ica_buffer_text(&loader->ids));
+        ica_statement_stream(loader->select);
     }
     return status;
 }
@@ -282,25 +282,25 @@ static enum ica_status load(const struct ica_database *database,
                             const struct ica_cached_matrix *cached, const char *sql,
                             struct ica_vector_matrix **matrix, struct ica_error *err)
 {
-    struct loading loading = {.database = database, .dim = cached->model.dim};
+    struct loader loader = {.database = database, .dim = cached->model.dim};
     struct ica_vector_matrix *loaded = NULL;
     struct ica_statement *keys = NULL;
-    ica_buffer_init(&loading.ids, SIZE_MAX);
+    ica_buffer_init(&loader.ids, SIZE_MAX);
     enum ica_status status = prepare(database, sql, cached->collection, &cached->model, &keys, err);
     if (!status) {
         ica_bind_int(keys, 6, cached->last_row);
-        status = ica_rows_visit(database, keys, add_key, &loading, err);
+        status = ica_rows_visit(database, keys, add_key, &loader, err);
     }
-    status = status ? status : prepare_reads(&loading, *matrix, err);
+    status = status ? status : prepare_reads(&loader, *matrix, err);
     if (!status) {
-        const struct ica_vector_source source = {loading.keys, loading.n, loading.dim, read_vector,
-                                                 &loading};
+        const struct ica_vector_source source = {loader.keys, loader.n, loader.dim, read_vector,
+                                                 &loader};
         status = ica_vector_matrix_make(&loaded, &source, *matrix, err);
     }
     ica_statement_free(keys);
-    ica_statement_free(loading.select);
-    ica_buffer_clear(&loading.ids);
-    free(loading.keys);
+    ica_statement_free(loader.select);
+    ica_buffer_clear(&loader.ids);
+    free(loader.keys);
     ica_vector_matrix_release(*matrix);
     *matrix = loaded;
     return status;
@@ -333,9 +333,9 @@ static enum ica_status refresh(const struct ica_database *database,
     int64_t revision = 0;
     int64_t last_row = 0;
     enum ica_status status = select_all(database, revision_sql, cached->collection, &cached->model,
-                                        take_number, &revision, err);
+                                        read_number, &revision, err);
     if (!status) {
-        status = select_all(database, last_row_sql, cached->collection, &cached->model, take_number,
+        status = select_all(database, last_row_sql, cached->collection, &cached->model, read_number,
                             &last_row, err);
     }
     if (!status && (!cached->matrix || cached->revision != revision ||
@@ -351,15 +351,15 @@ static enum ica_status refresh(const struct ica_database *database,
     return status;
 }
 
-static void forget(struct ica_cached_matrix *cached)
+static void clear_entry(struct ica_cached_matrix *cached)
 {
     ica_vector_matrix_release(cached->matrix);
     ica_vector_matrix_release(cached->recent);
     *cached = (struct ica_cached_matrix){0};
 }
 
-static bool is_of(const struct ica_cached_matrix *cached, const char *id,
-                  const struct ica_model *model)
+static bool entry_matches(const struct ica_cached_matrix *cached, const char *id,
+                          const struct ica_model *model)
 {
     return strcmp(cached->collection, id) == 0 && ica_model_is_same(&cached->model, model) &&
            cached->model.dim == model->dim && cached->model.n_classes == model->n_classes;
@@ -370,12 +370,12 @@ static struct ica_cached_matrix *use_entry(struct ica_cached_matrix cache[], con
                                            const struct ica_model *model)
 {
     size_t at = 0;
-    while (at < ICA_CACHED_MATRICES - 1 && !is_of(&cache[at], id, model)) {
+    while (at < ICA_CACHED_MATRICES - 1 && !entry_matches(&cache[at], id, model)) {
         at++;
     }
     struct ica_cached_matrix entry = cache[at];
-    if (!is_of(&entry, id, model)) {
-        forget(&entry);
+    if (!entry_matches(&entry, id, model)) {
+        clear_entry(&entry);
         (void)snprintf(entry.collection, sizeof entry.collection, "%s", id);
         entry.model = *model;
     }
@@ -470,7 +470,7 @@ void ica_sql_vector_store_init(struct ica_sql_vector_store *store, struct ica_sq
 void ica_sql_vector_store_clear(struct ica_sql_vector_store *store)
 {
     for (size_t i = 0; i < ICA_CACHED_MATRICES; i++) {
-        forget(&store->cache[i]);
+        clear_entry(&store->cache[i]);
     }
     ica_vector_index_destroy(store->base.index);
     (void)pthread_mutex_destroy(&store->mutex);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The table of batches. */
+/* Stores batches: parts of a job that processes lease in order to share its work. */
 #include "adapters/stores/sql/jobs/job_tables.h"
 
 #include <stdio.h>
@@ -20,25 +20,25 @@ static struct model_key key_of(const struct ica_model *model)
 
 /* ---- add ---- */
 
-struct adding {
+struct add_args {
     const char *job;
     struct model_key model;
     const struct ica_new_batch *batches;
     size_t n;
 };
 
-static enum ica_status add_within(const struct ica_database *database, void *context,
-                                  struct ica_error *err)
+static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
+                                          struct ica_error *err)
 {
     static const char sql[] =
         "INSERT INTO job_batches (model, job, n_tasks, tasks) VALUES (?1, ?2, ?3, ?4)";
-    const struct adding *adding = context;
+    const struct add_args *add_args = context;
     struct ica_statement *statement = NULL;
     enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    for (size_t i = 0; i < adding->n && !status; i++) {
-        const struct ica_new_batch *batch = &adding->batches[i];
-        ica_bind_text(statement, 1, adding->model.text);
-        ica_bind_text(statement, 2, adding->job);
+    for (size_t i = 0; i < add_args->n && !status; i++) {
+        const struct ica_new_batch *batch = &add_args->batches[i];
+        ica_bind_text(statement, 1, add_args->model.text);
+        ica_bind_text(statement, 2, add_args->job);
         ica_bind_int(statement, 3, (int64_t)batch->n_tasks);
         ica_bind_blob(statement, 4, batch->tasks.data, batch->tasks.size);
         status = ica_database_enqueue(database, statement, err);
@@ -52,13 +52,13 @@ enum ica_status ica_job_batches_add(struct ica_sql_pool *pool, const char *job,
                                     const struct ica_new_batch batches[], size_t n,
                                     struct ica_error *err)
 {
-    struct adding adding = {.job = job, .model = key_of(model), .batches = batches, .n = n};
-    return ica_pool_write(pool, add_within, &adding, err);
+    struct add_args add_args = {.job = job, .model = key_of(model), .batches = batches, .n = n};
+    return ica_pool_write(pool, add_in_transaction, &add_args, err);
 }
 
 /* ---- take ---- */
 
-struct taking {
+struct take_args {
     const struct ica_batch_request *request;
     struct ica_job_batch *out;
 };
@@ -74,11 +74,11 @@ static enum ica_status read_batch(void *out, struct ica_statement *row, struct i
     return ica_buffer_append(&batch->tasks, tasks, ica_column_size(row, 3), err);
 }
 
-static enum ica_status take_within(const struct ica_database *database, void *context,
-                                   struct ica_error *err)
+static enum ica_status take_in_transaction(const struct ica_database *database, void *context,
+                                           struct ica_error *err)
 {
-    const struct taking *taking = context;
-    const struct ica_batch_request *request = taking->request;
+    const struct take_args *take_args = context;
+    const struct ica_batch_request *request = take_args->request;
     const struct model_key model = key_of(request->model);
     int64_t now_ms = 0;
     enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
@@ -94,9 +94,9 @@ static enum ica_status take_within(const struct ica_database *database, void *co
                   request->except_job ? request->except_job : ""},
         .numbers = {now_ms, now_ms + request->lease_ms},
         .read = read_batch,
-        .out = taking->out,
+        .out = take_args->out,
     };
-    taking->out->id = 0;
+    take_args->out->id = 0;
     return status ? status : ica_job_query_run(database, &take, err);
 }
 
@@ -105,7 +105,7 @@ enum ica_status ica_job_batches_take(struct ica_sql_pool *pool,
                                      struct ica_job_batch *out, struct ica_error *err)
 {
     out->id = 0;
-    return ica_pool_write(pool, take_within, &(struct taking){request, out}, err);
+    return ica_pool_write(pool, take_in_transaction, &(struct take_args){request, out}, err);
 }
 
 /* ---- renew, finish, sum ---- */
@@ -116,8 +116,8 @@ struct renewal {
     bool is_lost;
 };
 
-static enum ica_status renew_within(const struct ica_database *database, void *context,
-                                    struct ica_error *err)
+static enum ica_status renew_in_transaction(const struct ica_database *database, void *context,
+                                            struct ica_error *err)
 {
     struct renewal *renewal = context;
     int64_t now_ms = 0;
@@ -136,7 +136,7 @@ enum ica_status ica_job_batches_renew(struct ica_sql_pool *pool, const struct ic
                                       unsigned lease_ms, bool *lost, struct ica_error *err)
 {
     struct renewal renewal = {.lease = lease, .lease_ms = lease_ms};
-    enum ica_status status = ica_pool_write(pool, renew_within, &renewal, err);
+    enum ica_status status = ica_pool_write(pool, renew_in_transaction, &renewal, err);
     *lost = !status && renewal.is_lost;
     return status;
 }

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The lease is bound to the thread, not passed to each write, so that no write of a job can omit
+/* Refuses the writes of a job whose lease this process has lost.
+ *
+ * The lease is bound to the thread, not passed to each write, so that no write of a job can omit
  * the check, whichever store makes it.
  *
  * The check locks the job's collection until the commit, and taking a job needs the same lock. So a

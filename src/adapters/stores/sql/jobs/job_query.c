@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A statement of the job store with its parameters. */
+/* Binds and runs the SQL statements of the job store. */
 #include "adapters/stores/sql/jobs/job_tables.h"
 
 #include "base/memory.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The job store port in the database of the collections. */
+/* The queue of background jobs, in the database of collections. A process "takes" a job by leasing
+ * it for a limited time. */
 #include "adapters/stores/sql/jobs/job_store.h"
 
 #include <stdio.h>
@@ -57,7 +58,7 @@ static enum ica_status run_now(const struct ica_database *database, struct ica_j
 
 /* ---- Adding ---- */
 
-struct adding {
+struct add_args {
     const char *collection;
     bool forgets_missing;
     size_t max_waiting;
@@ -80,8 +81,8 @@ static enum ica_status lock_collection(const struct ica_database *database, cons
                             : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
 
-static enum ica_status insert_job(const struct ica_database *database, const struct adding *adding,
-                                  struct ica_error *err)
+static enum ica_status insert_job(const struct ica_database *database,
+                                  const struct add_args *add_args, struct ica_error *err)
 {
     char id[ICA_RANDOM_ID_SIZE];
     ica_random_id(id);
@@ -89,10 +90,10 @@ static enum ica_status insert_job(const struct ica_database *database, const str
         .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                " SELECT ?1, ?2, 'waiting', ?6 <> 0, ?9, ?9"
                " WHERE (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?7 RETURNING " COLUMNS,
-        .texts = {id, adding->collection},
-        .numbers = {adding->forgets_missing, (int64_t)adding->max_waiting},
+        .texts = {id, add_args->collection},
+        .numbers = {add_args->forgets_missing, (int64_t)add_args->max_waiting},
         .read = read_job,
-        .out = adding->out,
+        .out = add_args->out,
     };
     const struct ica_job_query forget = {
         .sql = ICA_SQL_LOCKING(database,
@@ -103,37 +104,37 @@ static enum ica_status insert_job(const struct ica_database *database, const str
         .numbers = {MAX_KEPT},
     };
     enum ica_status status = run_now(database, insert, err);
-    if (!status && !*adding->out->id) {
+    if (!status && !*add_args->out->id) {
         return ica_error_set(err, ICA_EBUSY, "%zu jobs are waiting: try again later.",
-                             adding->max_waiting);
+                             add_args->max_waiting);
     }
     return status ? status : ica_job_query_run(database, &forget, err);
 }
 
-static enum ica_status add_within(const struct ica_database *database, void *context,
-                                  struct ica_error *err)
+static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
+                                          struct ica_error *err)
 {
-    const struct adding *adding = context;
+    const struct add_args *add_args = context;
     const struct ica_job_query join = {
         .sql = "UPDATE jobs SET forgets_missing = (forgets_missing OR ?6 <> 0)"
                " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
-        .texts = {adding->collection},
-        .numbers = {adding->forgets_missing},
+        .texts = {add_args->collection},
+        .numbers = {add_args->forgets_missing},
         .read = read_job,
-        .out = adding->out,
+        .out = add_args->out,
     };
-    *adding->out = (struct ica_job){0};
-    enum ica_status status = lock_collection(database, adding->collection, err);
+    *add_args->out = (struct ica_job){0};
+    enum ica_status status = lock_collection(database, add_args->collection, err);
     status = status ? status : ica_job_query_run(database, &join, err);
-    return status || *adding->out->id ? status : insert_job(database, adding, err);
+    return status || *add_args->out->id ? status : insert_job(database, add_args, err);
 }
 
 static enum ica_status add(struct ica_job_store *self, const char *collection, bool forgets_missing,
                            size_t max_waiting, struct ica_job *out, struct ica_error *err)
 {
-    struct adding adding = {collection, forgets_missing, max_waiting, out};
+    struct add_args add_args = {collection, forgets_missing, max_waiting, out};
     *out = (struct ica_job){0};
-    return ica_pool_write(pool_of(self), add_within, &adding, err);
+    return ica_pool_write(pool_of(self), add_in_transaction, &add_args, err);
 }
 
 /* ---- Taking ---- */
@@ -142,7 +143,7 @@ static enum ica_status add(struct ica_job_store *self, const char *collection, b
     " (state = 'running' AND lease_ms < ?9 OR state = 'waiting' AND NOT EXISTS (SELECT 1"          \
     "  FROM jobs AS other WHERE other.collection = jobs.collection AND other.state = 'running'))"
 
-struct taking {
+struct take_args {
     const char *owner;
     unsigned lease_ms;
     const char *collection;
@@ -158,10 +159,10 @@ static enum ica_status read_id(void *out, struct ica_statement *row, struct ica_
 
 /* `find` locks the collection too: that keeps other takers from its second job, and skips it while
  * an earlier owner is writing (job_lease.c). `claim` then checks again with a newer snapshot. */
-static enum ica_status take_within(const struct ica_database *database, void *context,
-                                   struct ica_error *err)
+static enum ica_status take_in_transaction(const struct ica_database *database, void *context,
+                                           struct ica_error *err)
 {
-    const struct taking *taking = context;
+    const struct take_args *take_args = context;
     char id[ICA_COLLECTION_ID_SIZE] = "";
     const struct ica_job_query find = {
         .sql = ICA_SQL_LOCKING(
@@ -170,35 +171,36 @@ static enum ica_status take_within(const struct ica_database *database, void *co
             " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
             " ORDER BY state = 'waiting', created_ms, jobs.rowid LIMIT 1",
             "FOR UPDATE SKIP LOCKED", ""),
-        .texts = {taking->collection ? taking->collection : ""},
+        .texts = {take_args->collection ? take_args->collection : ""},
         .read = read_id,
         .out = id,
     };
     const struct ica_job_query claim = {
         .sql = "UPDATE jobs SET state = 'running', owner = ?2, lease_ms = ?9 + ?6, changed_ms = ?9"
                " WHERE id = ?1 AND" IS_AVAILABLE " RETURNING " COLUMNS,
-        .texts = {id, taking->owner},
-        .numbers = {taking->lease_ms},
+        .texts = {id, take_args->owner},
+        .numbers = {take_args->lease_ms},
         .read = read_job,
-        .out = taking->out,
+        .out = take_args->out,
     };
     /* The trigger does not drop the batches if a process retakes its own expired job. */
     const struct ica_job_query drop_batches = {.sql = "DELETE FROM job_batches WHERE job = ?1",
                                                .texts = {id}};
-    *taking->out = (struct ica_job){0};
+    *take_args->out = (struct ica_job){0};
     enum ica_status status = run_now(database, find, err);
     if (!status && *id) {
         status = run_now(database, claim, err);
     }
-    return status || !*taking->out->id ? status : ica_job_query_run(database, &drop_batches, err);
+    return status || !*take_args->out->id ? status
+                                          : ica_job_query_run(database, &drop_batches, err);
 }
 
 static enum ica_status take(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err)
 {
-    struct taking taking = {owner, lease_ms, collection, out};
+    struct take_args take_args = {owner, lease_ms, collection, out};
     *out = (struct ica_job){0};
-    return ica_pool_write(pool_of(self), take_within, &taking, err);
+    return ica_pool_write(pool_of(self), take_in_transaction, &take_args, err);
 }
 
 /* ---- Running jobs ---------------------------------------------------------------------------- */
@@ -229,8 +231,8 @@ static enum ica_status report(struct ica_job_store *self, const char *owner, uns
     return status;
 }
 
-static enum ica_status release_within(const struct ica_database *database, void *owner,
-                                      struct ica_error *err)
+static enum ica_status release_in_transaction(const struct ica_database *database, void *owner,
+                                              struct ica_error *err)
 {
     const struct ica_job_query requeue = {
         .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
@@ -244,11 +246,11 @@ static enum ica_status release_within(const struct ica_database *database, void 
 
 static enum ica_status release(struct ica_job_store *self, const char *owner, struct ica_error *err)
 {
-    return ica_pool_write(pool_of(self), release_within, (void *)(uintptr_t)owner, err);
+    return ica_pool_write(pool_of(self), release_in_transaction, (void *)(uintptr_t)owner, err);
 }
 
-static enum ica_status cancel_within(const struct ica_database *database, void *id,
-                                     struct ica_error *err)
+static enum ica_status cancel_in_transaction(const struct ica_database *database, void *id,
+                                             struct ica_error *err)
 {
     bool exists = false;
     const struct ica_job_query find = {.sql = "SELECT 1 FROM jobs WHERE id = ?1",
@@ -270,7 +272,7 @@ static enum ica_status cancel_within(const struct ica_database *database, void *
 
 static enum ica_status cancel(struct ica_job_store *self, const char *id, struct ica_error *err)
 {
-    return ica_pool_write(pool_of(self), cancel_within, (void *)(uintptr_t)id, err);
+    return ica_pool_write(pool_of(self), cancel_in_transaction, (void *)(uintptr_t)id, err);
 }
 
 /* ---- Reading ---- */

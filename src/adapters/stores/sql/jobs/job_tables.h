@@ -8,7 +8,7 @@
 #include "support/sql/pool.h"
 #include "support/sql/rows.h"
 
-/* ---- A statement of the job store with its parameters (job_query.c) ---- */
+/* ---- Statements (job_query.c) ---------------------------------------------------------------- */
 
 struct ica_job_query {
     const char *sql;
@@ -29,9 +29,9 @@ enum ica_status ica_job_query_read(struct ica_sql_pool *pool, const struct ica_j
 /* A `read` that sets the bool `out`. */
 enum ica_status ica_job_query_note_row(void *out, struct ica_statement *row, struct ica_error *err);
 
-/* ---- job_batches.c ---- */
+/* ---- Batches (job_batches.c) ----------------------------------------------------------------- */
 
-/* The table of batches. Contracts and errors are those of ports/job_store.h. */
+/* Contracts and errors are those of ports/job_store.h. */
 
 enum ica_status ica_job_batches_add(struct ica_sql_pool *pool, const char *job,
                                     const struct ica_model *model,

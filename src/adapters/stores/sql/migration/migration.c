@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The migration port between two SQL stores of any dialect. */
+/* Copies a store's tables, files and API keys to another SQL store of any dialect. */
 #include "adapters/stores/sql/migration/migration.h"
 
 #include <string.h>
@@ -11,7 +11,7 @@
 #include "domain/stages.h"
 #include "support/sql/rows.h"
 
-/* ---- The files of a migration: uploaded images, their sidecars, and previews ---- */
+/* ---- Files: uploaded images, sidecars and previews ------------------------------------------- */
 
 #define HASH_LENGTH (ICA_SHA256_TEXT_SIZE - 1)
 
@@ -125,7 +125,7 @@ static enum ica_status migrate_files(const struct ica_sql_store_parts *from,
     return status || summary->n_files == 0 ? status : to->blobs->ops->sync(to->blobs, err);
 }
 
-/* ---- The port ---- */
+/* ---- State and transactions ------------------------------------------------------------------ */
 
 #define AREA "migration"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A copy needs no checkpoint: rows are committed in key order, so the number of rows in the target
- * says where to continue, and their checksum says whether the source still begins with them. */
+/* Copies and verifies one table of a migration. Resuming needs no checkpoint: rows are committed in
+ * key order, so the target's row count says where to continue, and their checksum says whether the
+ * source still begins with them. */
 #include "adapters/stores/sql/migration/table.h"
 
 #include <stdio.h>
@@ -39,7 +40,7 @@ struct checksum {
 
 /* ---- Columns ---- */
 
-static enum type type_named(const char *name)
+static enum type type_from_name(const char *name)
 {
     static const struct {
         const char *name;
@@ -76,7 +77,7 @@ static enum ica_status read_columns(const struct ica_database *database, const c
         } else if (!status && row) {
             struct column *column = &out->items[out->n++];
             (void)snprintf(column->name, sizeof column->name, "%s", ica_column_string(select, 0));
-            column->type = type_named(ica_column_string(select, 1));
+            column->type = type_from_name(ica_column_string(select, 1));
         }
     }
     ica_statement_free(select);
@@ -269,10 +270,10 @@ static enum ica_status add_rows(const struct ica_table_pair *pair,
     return status;
 }
 
-static enum ica_status sum_table(const struct ica_table_pair *pair,
-                                 const struct ica_database *database, const char *table,
-                                 const struct columns *columns, struct checksum *out,
-                                 struct ica_error *err)
+static enum ica_status checksum_table(const struct ica_table_pair *pair,
+                                      const struct ica_database *database, const char *table,
+                                      const struct columns *columns, struct checksum *out,
+                                      struct ica_error *err)
 {
     struct ica_statement *select = NULL;
     enum ica_status status = prepare_select(database, table, columns, NULL, &select, err);
@@ -287,10 +288,10 @@ enum ica_status ica_table_verify(const struct ica_table_pair *pair, struct ica_e
     struct checksum source = {0};
     struct checksum target = {0};
     enum ica_status status = find_shared_columns(pair, &columns, err);
-    status =
-        status ? status : sum_table(pair, pair->source, pair->source_name, &columns, &source, err);
-    status =
-        status ? status : sum_table(pair, pair->target, pair->target_name, &columns, &target, err);
+    status = status ? status
+                    : checksum_table(pair, pair->source, pair->source_name, &columns, &source, err);
+    status = status ? status
+                    : checksum_table(pair, pair->target, pair->target_name, &columns, &target, err);
     return status || is_same(&source, &target)
                ? status
                : ica_error_set(
@@ -387,7 +388,8 @@ static enum ica_status skip_copied_rows(struct copy *copy, struct ica_error *err
     struct checksum target = {0};
     enum ica_status status = ica_database_begin(pair->target, err);
     if (!status) {
-        status = sum_table(pair, pair->target, pair->target_name, &copy->columns, &target, err);
+        status =
+            checksum_table(pair, pair->target, pair->target_name, &copy->columns, &target, err);
         status = ica_database_end(pair->target, status, err);
     }
     if (!status) {

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Claims, clears and publishes the target database of a migration. Until it is complete, its table
+ * `collections` has another name, so that no other process can use it. */
 #include "adapters/stores/sql/migration/target.h"
 
 #include "adapters/stores/sql/blob_tables.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The idempotency store port in the server state. */
+/* Stores responses by idempotency key in SQL. A "claim" reserves a key while its first request is
+ * running. */
 #include <stdatomic.h>
 #include <stdlib.h>
 
@@ -22,7 +23,7 @@ struct idempotency_store {
 
 /* ---- Claiming ---- */
 
-struct claiming {
+struct claim_args {
     const char *owner;
     const char *key;
     const char *request;
@@ -32,12 +33,12 @@ struct claiming {
 
 static enum ica_status read_entry(struct ica_statement *row, void *out, struct ica_error *err)
 {
-    struct claiming *claiming = out;
-    struct ica_stored_response *response = claiming->response;
-    claiming->result = ica_column_int(row, 0)   ? ICA_CLAIM_MISMATCH
-                       : ica_column_int(row, 1) ? ICA_CLAIM_PENDING
-                                                : ICA_CLAIM_ANSWERED;
-    if (claiming->result != ICA_CLAIM_ANSWERED) {
+    struct claim_args *claim_args = out;
+    struct ica_stored_response *response = claim_args->response;
+    claim_args->result = ica_column_int(row, 0)   ? ICA_CLAIM_MISMATCH
+                         : ica_column_int(row, 1) ? ICA_CLAIM_PENDING
+                                                  : ICA_CLAIM_ANSWERED;
+    if (claim_args->result != ICA_CLAIM_ANSWERED) {
         return ICA_OK;
     }
     const void *body = ica_column_blob(row, 5);
@@ -52,9 +53,9 @@ static enum ica_status read_entry(struct ica_statement *row, void *out, struct i
 
 /* Drop the oldest responses, but no claims, to make room for this one. */
 static enum ica_status insert_claim(const struct ica_state_transaction *transaction,
-                                    struct claiming *claiming, struct ica_error *err)
+                                    struct claim_args *claim_args, struct ica_error *err)
 {
-    const struct ica_state_query make_room = {
+    const struct ica_state_query evict_oldest = {
         .sql =
             "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
             " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?6 THEN 0 ELSE count(*) + 1 - ?6 END"
@@ -65,34 +66,34 @@ static enum ica_status insert_claim(const struct ica_state_transaction *transact
         .sql = "INSERT INTO responses (key, request, owner, expires)"
                " SELECT ?1, ?2, ?3, ?7 + ?6"
                " WHERE (SELECT count(*) FROM responses) < " TEXT_OF(ICA_MAX_STORED_RESPONSES),
-        .texts = {claiming->key, claiming->request, claiming->owner},
+        .texts = {claim_args->key, claim_args->request, claim_args->owner},
         .number = ICA_CLAIM_LEASE_S,
     };
-    enum ica_status status = ica_state_step(transaction, &make_room, err);
+    enum ica_status status = ica_state_step(transaction, &evict_oldest, err);
     status = status ? status : ica_state_step(transaction, &insert, err);
-    claiming->result =
+    claim_args->result =
         ica_database_changes(transaction->database) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
     return status;
 }
 
-static enum ica_status claim_within(const struct ica_state_transaction *transaction, void *context,
-                                    struct ica_error *err)
+static enum ica_status claim_in_transaction(const struct ica_state_transaction *transaction,
+                                            void *context, struct ica_error *err)
 {
-    struct claiming *claiming = context;
+    struct claim_args *claim_args = context;
     const struct ica_state_query expire = {.sql = "DELETE FROM responses WHERE expires < ?7"};
     const struct ica_state_query select = {
         .sql = "SELECT request != ?2, owner IS NOT NULL, status, location, etag, body"
                " FROM responses WHERE key = ?1",
-        .texts = {claiming->key, claiming->request},
+        .texts = {claim_args->key, claim_args->request},
         .read = read_entry,
-        .out = claiming,
+        .out = claim_args,
     };
-    claiming->result = ICA_CLAIM_GRANTED;
+    claim_args->result = ICA_CLAIM_GRANTED;
     enum ica_status status = ica_state_step(transaction, &expire, err);
     status = status ? status : ica_state_step(transaction, &select, err);
-    return status || claiming->result != ICA_CLAIM_GRANTED
+    return status || claim_args->result != ICA_CLAIM_GRANTED
                ? status
-               : insert_claim(transaction, claiming, err);
+               : insert_claim(transaction, claim_args, err);
 }
 
 static enum ica_status claim(struct ica_idempotency_store *self, const char *key,
@@ -100,17 +101,18 @@ static enum ica_status claim(struct ica_idempotency_store *self, const char *key
                              struct ica_stored_response *response, struct ica_error *err)
 {
     struct idempotency_store *store = (struct idempotency_store *)self;
-    struct claiming claiming = {
+    struct claim_args claim_args = {
         .owner = store->owner, .key = key, .request = request, .response = response};
     *response = (struct ica_stored_response){0};
-    enum ica_status status = ica_state_write(&store->state, LOCK, claim_within, &claiming, err);
-    if (status || claiming.result != ICA_CLAIM_ANSWERED) {
+    enum ica_status status =
+        ica_state_write(&store->state, LOCK, claim_in_transaction, &claim_args, err);
+    if (status || claim_args.result != ICA_CLAIM_ANSWERED) {
         ica_buffer_clear(&response->body);
     }
-    if (!status && claiming.result == ICA_CLAIM_GRANTED) {
+    if (!status && claim_args.result == ICA_CLAIM_GRANTED) {
         atomic_fetch_add(&store->n_claims, 1);
     }
-    *out = claiming.result;
+    *out = claim_args.result;
     return status;
 }
 

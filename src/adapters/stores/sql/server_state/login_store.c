@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The login store port in the server state. */
+/* Stores the web page's log-in sessions in SQL. */
 #include <stdlib.h>
 
 #include "adapters/stores/sql/coordination.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The quota store port in the server state. */
+/* Tracks rate limits in SQL, so that all servers of a store share them. */
 #include <stdlib.h>
 
 #include "adapters/stores/sql/server_state/state_database.h"
@@ -10,7 +10,7 @@ struct quota_store {
     struct ica_state_database state;
 };
 
-struct taking {
+struct take_args {
     const struct ica_quota *quota;
     double wait_s;
 };
@@ -22,11 +22,11 @@ static enum ica_status read_rate_limit(struct ica_statement *row, void *out, str
     return ICA_OK;
 }
 
-static enum ica_status take_within(const struct ica_state_transaction *transaction, void *context,
-                                   struct ica_error *err)
+static enum ica_status take_in_transaction(const struct ica_state_transaction *transaction,
+                                           void *context, struct ica_error *err)
 {
-    struct taking *taking = context;
-    const struct ica_quota *quota = taking->quota;
+    struct take_args *take_args = context;
+    const struct ica_quota *quota = take_args->quota;
     struct ica_rate_limit rate_limit = {0};
     /* The cap matters when the system's clock was set back. */
     const struct ica_state_query select = {
@@ -38,7 +38,7 @@ static enum ica_status take_within(const struct ica_state_transaction *transacti
         .out = &rate_limit,
     };
     enum ica_status status = ica_state_step(transaction, &select, err);
-    taking->wait_s =
+    take_args->wait_s =
         ica_rate_limit_take(&rate_limit, quota->max, quota->period_s, transaction->now_s);
     const struct ica_state_query update = {
         .sql = "INSERT INTO quotas VALUES (?1, ?2, ?6)"
@@ -57,10 +57,11 @@ static enum ica_status take(struct ica_quota_store *self, const struct ica_quota
                             double *wait_s, struct ica_error *err)
 {
     struct quota_store *store = (struct quota_store *)self;
-    struct taking taking = {.quota = quota};
-    enum ica_status status =
-        quota->max ? ica_state_write(&store->state, quota->key, take_within, &taking, err) : ICA_OK;
-    *wait_s = status ? 0 : taking.wait_s;
+    struct take_args take_args = {.quota = quota};
+    enum ica_status status = quota->max ? ica_state_write(&store->state, quota->key,
+                                                          take_in_transaction, &take_args, err)
+                                        : ICA_OK;
+    *wait_s = status ? 0 : take_args.wait_s;
     return status;
 }
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the SQL stores of the server's state: log-ins, quotas and idempotency keys. */
 #include "adapters/stores/sql/server_state/server_state.h"
 
 enum ica_status ica_sql_server_state_open(struct ica_server_state *out, struct ica_sql_pool *pool,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Query and transaction helpers for the stores of log-ins, quotas and idempotency keys. */
 #include "adapters/stores/sql/server_state/state_database.h"
 
 #include <stdio.h>
@@ -63,7 +64,7 @@ enum ica_status ica_state_read(const struct ica_state_database *state,
     return ica_pool_give_back(state->pool, transaction.database, status);
 }
 
-struct writing {
+struct write_args {
     const struct ica_state_database *state;
     const char *lock;
     ica_state_body *body;
@@ -82,23 +83,23 @@ static enum ica_status lock_briefly(const struct ica_database *database, const c
     return status ? status : ica_sql_lock_name(database, name, err);
 }
 
-static enum ica_status write_within(const struct ica_database *database, void *context,
-                                    struct ica_error *err)
+static enum ica_status write_in_transaction(const struct ica_database *database, void *context,
+                                            struct ica_error *err)
 {
-    const struct writing *writing = context;
+    const struct write_args *write_args = context;
     struct ica_state_transaction transaction = {.database = database};
-    enum ica_status status = lock_briefly(database, writing->lock, err);
-    status = status ? status : read_clock(writing->state, &transaction, err);
-    return status ? status : writing->body(&transaction, writing->context, err);
+    enum ica_status status = lock_briefly(database, write_args->lock, err);
+    status = status ? status : read_clock(write_args->state, &transaction, err);
+    return status ? status : write_args->body(&transaction, write_args->context, err);
 }
 
 enum ica_status ica_state_write(const struct ica_state_database *state, const char *lock,
                                 ica_state_body *body, void *context, struct ica_error *err)
 {
-    struct writing writing = {state, lock, body, context};
+    struct write_args write_args = {state, lock, body, context};
     struct ica_error cause = {0};
     if (state->fall_back) {
-        if (!ica_pool_write(state->pool, write_within, &writing, &cause)) {
+        if (!ica_pool_write(state->pool, write_in_transaction, &write_args, &cause)) {
             return ICA_OK;
         }
         enum ica_status status = state->fall_back(state->pool, &cause, err);
@@ -106,7 +107,7 @@ enum ica_status ica_state_write(const struct ica_state_database *state, const ch
             return status;
         }
     }
-    return ica_pool_write(state->pool, write_within, &writing, err);
+    return ica_pool_write(state->pool, write_in_transaction, &write_args, err);
 }
 
 static enum ica_status run_query(const struct ica_state_transaction *transaction, void *query,
@@ -119,6 +120,6 @@ enum ica_status ica_state_run(const struct ica_state_database *state, const char
                               const struct ica_state_query *query, struct ica_error *err)
 {
     struct ica_state_query copy = *query;
-    struct writing writing = {state, lock, run_query, &copy};
-    return ica_pool_write(state->pool, write_within, &writing, err);
+    struct write_args write_args = {state, lock, run_query, &copy};
+    return ica_pool_write(state->pool, write_in_transaction, &write_args, err);
 }

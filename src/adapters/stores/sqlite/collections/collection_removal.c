@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Deletes a collection from SQLite, in small batches if the disk is full. */
 #include "adapters/stores/sqlite/collections/collection_removal.h"
 
 #include "adapters/stores/sql/collections/collection_store.h"
@@ -9,7 +10,7 @@
 #define VACUUM_STEP "PRAGMA incremental_vacuum(8)" /* pages; each one that moves is logged */
 
 /* Checkpoint and truncate the write-ahead log; readers may prevent that for a while. */
-static void empty_log(const struct ica_database *database)
+static void truncate_wal(const struct ica_database *database)
 {
     (void)sqlite3_wal_checkpoint_v2(database->handle, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 }
@@ -32,20 +33,20 @@ static void shrink(const struct ica_database *database)
 {
     if (ica_database_run(database, "PRAGMA incremental_vacuum", NULL) == ICA_EFULL) {
         do {
-            empty_log(database);
+            truncate_wal(database);
         } while (has_free_pages(database) && !ica_database_run(database, VACUUM_STEP, NULL));
-        empty_log(database);
+        truncate_wal(database);
     }
 }
 
-/* The batch grows with the room that the earlier ones have made. */
+/* Batches grow as the earlier ones free space. */
 static enum ica_status delete_images(const struct ica_database *database, const char *id,
                                      struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     bool found = true;
     for (int batch = 1; !status && found;) {
-        empty_log(database);
+        truncate_wal(database);
         const struct ica_sql sql = {"DELETE FROM images WHERE id IN"
                                     " (SELECT id FROM images WHERE collection = ?1 LIMIT ?2)",
                                     id,
@@ -78,7 +79,7 @@ enum ica_status ica_sqlite_collection_remove(const struct ica_database *database
         shrink(database);
     }
     if (is_full) {
-        empty_log(database);
+        truncate_wal(database);
         ica_reserve_fill(database->path);
     }
     return status;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A pool of SQLite connections: one writer, which threads use in turn, and readers on demand. */
 #include "adapters/stores/sqlite/collections/pool.h"
 
 #include <pthread.h>
@@ -17,8 +18,8 @@
 struct pool {
     struct ica_sql_pool base;
     struct ica_database writer;
-    pthread_mutex_t writing; /* held by the thread that has the writer */
-    pthread_mutex_t mutex;   /* guards the idle readers */
+    pthread_mutex_t writer_mutex; /* held by the thread that has the writer */
+    pthread_mutex_t mutex;        /* guards the idle readers */
     struct ica_database *idle[MAX_IDLE_READERS];
     size_t n_idle;
     struct ica_locked_file locked;
@@ -36,8 +37,8 @@ static void close_reader(struct ica_database *reader)
     free(reader);
 }
 
-static enum ica_status take_reader(struct pool *pool, const struct ica_database **out,
-                                   struct ica_error *err)
+static enum ica_status acquire_reader(struct pool *pool, const struct ica_database **out,
+                                      struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     (void)pthread_mutex_lock(&pool->mutex);
@@ -69,29 +70,29 @@ static bool lock_briefly(pthread_mutex_t *mutex)
     return pthread_mutex_timedlock(mutex, &deadline) == 0;
 }
 
-static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use use,
-                            const struct ica_database **out, struct ica_error *err)
+static enum ica_status acquire_connection(struct ica_sql_pool *self, enum ica_connection_use use,
+                                          const struct ica_database **out, struct ica_error *err)
 {
     struct pool *pool = (struct pool *)self;
     if (use == ICA_CONNECTION_READ) {
-        return take_reader(pool, out, err);
+        return acquire_reader(pool, out, err);
     }
     if (use == ICA_CONNECTION_WRITE) {
-        (void)pthread_mutex_lock(&pool->writing);
-    } else if (!lock_briefly(&pool->writing)) {
+        (void)pthread_mutex_lock(&pool->writer_mutex);
+    } else if (!lock_briefly(&pool->writer_mutex)) {
         return ica_error_set(err, ICA_EBUSY, "The collection store is busy.");
     }
     *out = &pool->writer;
     return ICA_OK;
 }
 
-static void give_back(struct ica_sql_pool *self, const struct ica_database *database)
+static void release_connection(struct ica_sql_pool *self, const struct ica_database *database)
 {
     struct pool *pool = (struct pool *)self;
     bool is_clean =
         !ica_database_in_transaction(database) || !ica_database_run(database, "ROLLBACK", NULL);
     if (database == &pool->writer) {
-        (void)pthread_mutex_unlock(&pool->writing);
+        (void)pthread_mutex_unlock(&pool->writer_mutex);
         return;
     }
     struct ica_database *reader = (struct ica_database *)(uintptr_t)database;
@@ -115,13 +116,13 @@ static void destroy(struct ica_sql_pool *self)
     ica_database_close(&pool->writer);
     ica_locked_file_remove(&pool->locked);
     (void)pthread_mutex_destroy(&pool->mutex);
-    (void)pthread_mutex_destroy(&pool->writing);
+    (void)pthread_mutex_destroy(&pool->writer_mutex);
     free(pool->writer.path);
     free(pool);
 }
 
 static const struct ica_sql_pool_ops ops = {
-    .take = take, .give_back = give_back, .destroy = destroy};
+    .take = acquire_connection, .give_back = release_connection, .destroy = destroy};
 
 enum ica_status ica_sqlite_pool_open(struct ica_sql_pool **out, const char *path,
                                      struct ica_error *err)
@@ -137,7 +138,7 @@ enum ica_status ica_sqlite_pool_open(struct ica_sql_pool **out, const char *path
     pool->base = (struct ica_sql_pool){.ops = &ops, .dialect = ICA_SQL_SQLITE, .path = copy};
     pool->writer = unopened(copy);
     (void)pthread_mutex_init(&pool->mutex, NULL);
-    (void)pthread_mutex_init(&pool->writing, NULL);
+    (void)pthread_mutex_init(&pool->writer_mutex, NULL);
     ica_file_make_folders(copy);
     enum ica_status status = ica_database_open(&pool->writer, err);
     if (status) {

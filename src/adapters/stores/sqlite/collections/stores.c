@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the collection store, the job store and the event log on a SQLite file. */
 #include "adapters/stores/sqlite/collections/stores.h"
 
 #include "adapters/stores/sql/collections/collection_store.h"

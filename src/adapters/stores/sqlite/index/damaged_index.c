@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Replaces a damaged search index with an empty one, which later updates refill. The damaged file
+ * is renamed, not deleted. */
 #include "adapters/stores/sqlite/index/damaged_index.h"
 
 #include <fcntl.h>
@@ -45,11 +47,11 @@ static bool is_index(int file)
 {
     static const char table[] = "CREATE TABLE generations";
     unsigned char page[ICA_INDEX_PAGE_BYTES];
-    struct stat facts;
-    return fstat(file, &facts) == 0 && pread(file, page, sizeof page, 0) == sizeof page &&
+    struct stat st;
+    return fstat(file, &st) == 0 && pread(file, page, sizeof page, 0) == sizeof page &&
            !is_foreign(page) &&
            (read_32(page + 68) == ICA_INDEX_APPLICATION ||
-            memmem(page, sizeof page, table, sizeof table - 1) || has_pages(file, facts.st_size));
+            memmem(page, sizeof page, table, sizeof table - 1) || has_pages(file, st.st_size));
 }
 
 /* ---- Replacing it ---------------------------------------------------------------------------- */

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the stores of log-ins, quotas and idempotency keys on a disposable SQLite file. */
 #include "adapters/stores/sqlite/server_state/server_state.h"
 
 #include "adapters/stores/sql/server_state/server_state.h"

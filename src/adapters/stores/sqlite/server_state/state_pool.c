@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A single-connection pool for the SQLite file of log-ins, quotas and idempotency keys. It falls
+ * back to memory if the disk is full or read-only. */
 #include "adapters/stores/sqlite/server_state/state_pool.h"
 
 #include <limits.h>
@@ -134,8 +136,8 @@ enum ica_status ica_state_pool_fall_back(struct ica_sql_pool *self, const struct
 
 /* ---- The pool ---- */
 
-static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use use,
-                            const struct ica_database **out, struct ica_error *err)
+static enum ica_status acquire_connection(struct ica_sql_pool *self, enum ica_connection_use use,
+                                          const struct ica_database **out, struct ica_error *err)
 {
     struct pool *pool = (struct pool *)self;
     (void)use; /* each read is a single statement */
@@ -145,7 +147,7 @@ static enum ica_status take(struct ica_sql_pool *self, enum ica_connection_use u
     return ICA_OK;
 }
 
-static void give_back(struct ica_sql_pool *self, const struct ica_database *database)
+static void release_connection(struct ica_sql_pool *self, const struct ica_database *database)
 {
     (void)database;
     (void)pthread_mutex_unlock(&((struct pool *)self)->mutex);
@@ -161,7 +163,7 @@ static void destroy(struct ica_sql_pool *self)
 }
 
 static const struct ica_sql_pool_ops ops = {
-    .take = take, .give_back = give_back, .destroy = destroy};
+    .take = acquire_connection, .give_back = release_connection, .destroy = destroy};
 
 enum ica_status ica_state_pool_open(struct ica_sql_pool **out, const char *path,
                                     struct ica_error *err)
