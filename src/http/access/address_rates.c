@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Limits the request rate per IP address, using a fixed table of recently seen addresses. */
 #include "http/access/address_rates.h"
 
 #include <netinet/in.h>

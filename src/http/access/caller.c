@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Authenticates a request's caller by API key or session cookie, and checks rights and quotas. */
 #include "http/access/caller.h"
 
 #include <math.h>
@@ -23,7 +24,7 @@
 /* ---- Authentication -------------------------------------------------------------------------- */
 
 /* The rights of an anonymous caller. */
-static struct ica_http_caller anybody(const struct ica_http_service *service)
+static struct ica_http_caller anonymous_caller(const struct ica_http_service *service)
 {
     const struct ica_http_config *config = &service->config;
     if (ica_is_loopback(config->listen) && !config->needs_key) {
@@ -39,7 +40,7 @@ static struct ica_http_caller anybody(const struct ica_http_service *service)
 
 void ica_http_caller_warn(const struct ica_http_service *service)
 {
-    const struct ica_http_caller caller = anybody(service);
+    const struct ica_http_caller caller = anonymous_caller(service);
     if (caller.rights == ICA_RIGHTS_WRITE && caller.has_collections) {
         ica_log(ICA_LOG_WARNING, "http",
                 "anyone who can reach this server can group images, and view, change and delete "
@@ -56,7 +57,7 @@ void ica_http_caller_warn(const struct ica_http_service *service)
     }
 }
 
-/* During an outage the port's thread does not even try the database, or probes would wait too. */
+/* During an outage the I/O thread skips the database, or health probes would block too. */
 static bool is_store_down(const struct ica_http_service *service)
 {
     return ica_http_store_state(service).is_down;
@@ -93,7 +94,7 @@ static bool find_key(const struct ica_http_request *request, struct ica_access_k
 
 struct ica_http_caller ica_http_caller_of(const struct ica_http_request *request)
 {
-    struct ica_http_caller caller = anybody(request->service);
+    struct ica_http_caller caller = anonymous_caller(request->service);
     struct ica_access_key key;
     const char *session = "";
     if (caller.rights == ICA_RIGHTS_ADMIN) {
@@ -127,7 +128,7 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
     struct ica_access_key key;
     char sha256[ICA_SHA256_TEXT_SIZE];
     if (!*caller->key) {
-        *caller = anybody(service);
+        *caller = anonymous_caller(service);
         return caller->rights != ICA_RIGHTS_NONE;
     }
     if (!ica_http_keyring_find_hash(service->keyring, caller->sha256, &key)) {
@@ -144,7 +145,7 @@ bool ica_http_caller_renew(const struct ica_http_service *service, struct ica_ht
 /* ---- Authorisation --------------------------------------------------------------------------- */
 
 /* Refuse with 429 and Retry-After. */
-static void put_off(struct ica_http_request *request, double wait_s)
+static void refuse_rate_limited(struct ica_http_request *request, double wait_s)
 {
     request->retry_after_s = (unsigned)ceil(wait_s);
     ica_http_refuse(request, MHD_HTTP_TOO_MANY_REQUESTS, 0,
@@ -163,8 +164,8 @@ uint64_t ica_http_caller_number(const struct ica_http_request *request)
     return *key ? strtoull(key, NULL, 16) : ica_http_address_number(address_of(request));
 }
 
-static enum ica_status take_request(const struct ica_http_request *request, double *wait_s,
-                                    struct ica_error *err)
+static enum ica_status charge_request(const struct ica_http_request *request, double *wait_s,
+                                      struct ica_error *err)
 {
     const struct ica_http_caller *caller = &request->caller;
     struct ica_quota_store *quotas = request->service->config.state.quotas;
@@ -179,7 +180,7 @@ static enum ica_status take_request(const struct ica_http_request *request, doub
     return ICA_OK;
 }
 
-static enum ica_rights needed(const struct ica_http_route *route)
+static enum ica_rights required_rights(const struct ica_http_route *route)
 {
     return route->needs                                      ? route->needs
            : strcmp(route->method, MHD_HTTP_METHOD_GET) == 0 ? ICA_RIGHTS_READ
@@ -194,12 +195,12 @@ bool ica_http_caller_may(struct ica_http_request *request)
     }
     struct ica_error error = {0};
     double wait_s = 0;
-    if (take_request(request, &wait_s, &error)) {
+    if (charge_request(request, &wait_s, &error)) {
         ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
         ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
                         "The key's rate limit cannot be checked now: try again soon.");
     } else if (wait_s > 0) {
-        put_off(request, wait_s);
+        refuse_rate_limited(request, wait_s);
     } else if (caller->is_unchecked) {
         ica_http_refuse(
             request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
@@ -211,9 +212,9 @@ bool ica_http_caller_may(struct ica_http_request *request)
         ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0,
                         "This server requires an API key. Send it as `Authorization: Bearer KEY`. "
                         "To create one, run `image-cluster-ai keys create NAME`.");
-    } else if (caller->rights < needed(request->route)) {
+    } else if (caller->rights < required_rights(request->route)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
-                        needed(request->route) == ICA_RIGHTS_ADMIN
+                        required_rights(request->route) == ICA_RIGHTS_ADMIN
                             ? "This requires an API key with admin rights."
                             : "This API key is read-only.");
     }
@@ -234,9 +235,9 @@ enum ica_role ica_http_caller_role(const struct ica_http_service *service,
 
 enum ica_role ica_http_needed_role(const struct ica_http_request *request)
 {
-    return request->route->needs_owner                 ? ICA_ROLE_OWNER
-           : needed(request->route) == ICA_RIGHTS_READ ? ICA_ROLE_READ
-                                                       : ICA_ROLE_WRITE;
+    return request->route->needs_owner                          ? ICA_ROLE_OWNER
+           : required_rights(request->route) == ICA_RIGHTS_READ ? ICA_ROLE_READ
+                                                                : ICA_ROLE_WRITE;
 }
 
 enum ica_status ica_http_caller_take_image(struct ica_http_request *request, struct ica_error *err)

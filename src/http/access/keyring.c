@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A thread-safe cache of the server's API keys, reloaded when the key store changes. */
 #include "http/access/keyring.h"
 
 #include <pthread.h>
@@ -7,14 +8,14 @@
 
 struct ica_http_keyring {
     struct ica_key_store *store;
-    pthread_mutex_t refreshing; /* guards `version`; held while the store is read */
-    uint64_t version;           /* the store's version at the last read */
-    pthread_mutex_t mutex;      /* guards the members below */
+    pthread_mutex_t refresh_mutex; /* guards `version`; held while the store is read */
+    uint64_t version;              /* the store's version at the last read */
+    pthread_mutex_t mutex;         /* guards the members below */
     struct ica_access_keys keys;
 };
 
 /* The index of key `id`; `keys->n` if there is none. */
-static size_t place_of(const struct ica_access_keys *keys, const char *id)
+static size_t index_of(const struct ica_access_keys *keys, const char *id)
 {
     size_t i = 0;
     while (i < keys->n && strcmp(keys->items[i].id, id) != 0) {
@@ -45,9 +46,9 @@ static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_erro
 
 enum ica_status ica_http_keyring_refresh(struct ica_http_keyring *keyring, struct ica_error *err)
 {
-    (void)pthread_mutex_lock(&keyring->refreshing);
+    (void)pthread_mutex_lock(&keyring->refresh_mutex);
     enum ica_status status = refresh(keyring, err);
-    (void)pthread_mutex_unlock(&keyring->refreshing);
+    (void)pthread_mutex_unlock(&keyring->refresh_mutex);
     return status;
 }
 
@@ -59,7 +60,7 @@ enum ica_status ica_http_keyring_open(struct ica_http_keyring **out, struct ica_
         return ica_error_nomem(err, "the keys");
     }
     keyring->store = store;
-    (void)pthread_mutex_init(&keyring->refreshing, NULL);
+    (void)pthread_mutex_init(&keyring->refresh_mutex, NULL);
     (void)pthread_mutex_init(&keyring->mutex, NULL);
     return ica_http_keyring_refresh(keyring, err);
 }
@@ -88,7 +89,7 @@ bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
                               struct ica_access_key *out)
 {
     (void)pthread_mutex_lock(&keyring->mutex);
-    size_t i = place_of(&keyring->keys, id);
+    size_t i = index_of(&keyring->keys, id);
     bool is_there = i < keyring->keys.n;
     if (is_there) {
         *out = keyring->keys.items[i];
@@ -128,7 +129,7 @@ void ica_http_keyring_close(struct ica_http_keyring *keyring)
 {
     if (keyring) {
         ica_access_keys_clear(&keyring->keys);
-        (void)pthread_mutex_destroy(&keyring->refreshing);
+        (void)pthread_mutex_destroy(&keyring->refresh_mutex);
         (void)pthread_mutex_destroy(&keyring->mutex);
         free(keyring);
     }

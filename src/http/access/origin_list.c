@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the value of --origins, and matches origins and hosts against it. */
 #include "http/access/origin_list.h"
 
 #include <stdio.h>
@@ -16,7 +17,7 @@ struct entry {
     bool has_scheme;
 };
 
-static void cut_suffix(char *text, const char *suffix)
+static void strip_suffix(char *text, const char *suffix)
 {
     size_t length = strlen(text);
     if (length > strlen(suffix) && strcmp(text + length - strlen(suffix), suffix) == 0) {
@@ -35,9 +36,9 @@ static bool next_entry(const char **list, struct entry *entry)
                         (length == 4 && strncmp(item, "null", length) == 0);
     (void)snprintf(entry->origin, sizeof entry->origin, "%s%.*s",
                    entry->has_scheme ? "" : "https" MARK, (int)length, item);
-    cut_suffix(entry->origin, "/");
-    cut_suffix(entry->origin,
-               strncasecmp(entry->origin, "http:", strlen("http:")) == 0 ? ":80" : ":443");
+    strip_suffix(entry->origin, "/");
+    strip_suffix(entry->origin,
+                 strncasecmp(entry->origin, "http:", strlen("http:")) == 0 ? ":80" : ":443");
     return length > 0;
 }
 
@@ -63,8 +64,8 @@ bool ica_http_origins_contain_host(const char *list, const char *authority)
     char host[MAX_ORIGIN];
     bool found = false;
     (void)snprintf(host, sizeof host, "%s", authority);
-    cut_suffix(host, ":80");
-    cut_suffix(host, ":443");
+    strip_suffix(host, ":80");
+    strip_suffix(host, ":443");
     while (!found && *host && next_entry(&list, &entry)) {
         found = strcasecmp(authority_of(&entry), host) == 0 ||
                 strcasecmp(authority_of(&entry), authority) == 0;

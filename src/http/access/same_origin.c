@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks the Origin and Host headers, to decide which web pages may call the API. */
 #include "http/access/same_origin.h"
 
 #include <stdio.h>
@@ -11,7 +12,7 @@
 #define ANY      "*"
 
 /* The host of "example.org:8001" or "[::1]:8001". */
-static void cut_port(const char *authority, char host[MAX_HOST])
+static void strip_port(const char *authority, char host[MAX_HOST])
 {
     const char *colon = strrchr(authority, ':');
     bool has_port = colon && !strchr(colon, ']');
@@ -25,7 +26,7 @@ static bool is_listed(const struct ica_http_request *request, const char *origin
 }
 
 /* Whether an Origin, "http://example.org:8001", matches a Host, "example.org:8001". */
-static bool is_own(const char *origin, const char *authority)
+static bool origin_matches_host(const char *origin, const char *authority)
 {
     const char *mark = strstr(origin, "://");
     return mark && strcmp(mark + strlen("://"), authority) == 0;
@@ -38,7 +39,7 @@ bool ica_http_is_same_origin(const struct ica_http_request *request)
     const char *authority = ica_http_header(request, MHD_HTTP_HEADER_HOST);
     char host[MAX_HOST];
     authority = authority ? authority : "localhost"; /* HTTP/1.0 */
-    cut_port(authority, host);
+    strip_port(authority, host);
     if (origin && is_listed(request, origin)) {
         return true;
     }
@@ -47,7 +48,7 @@ bool ica_http_is_same_origin(const struct ica_http_request *request)
         return false;
     }
     return (!site || strcmp(site, "same-origin") == 0 || strcmp(site, "none") == 0) &&
-           (!origin || is_own(origin, authority));
+           (!origin || origin_matches_host(origin, authority));
 }
 
 void ica_http_note_origin(struct ica_http_request *request)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The store gets only hashes of tokens, so reading it lets nobody log in. */
+/* Log-in sessions of the web page. Only hashes of tokens are stored, so a leaked store cannot be
+ * used to log in. */
 #include "http/access/sessions.h"
 
 #include <stdio.h>

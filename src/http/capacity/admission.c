@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Admission control for image uploads: refuses new requests when slots or memory run short, and
+ * keeps one caller from taking all slots. */
 #include "http/capacity/admission.h"
 
 #include <pthread.h>
@@ -19,7 +21,7 @@ struct ica_http_admission {
     atomic_long last_warning;
 };
 
-/* Once a second. */
+/* Called once a second by the housekeeping ("upkeep") thread. */
 static void sample_memory(void *context)
 {
     struct ica_http_admission *admission = context;

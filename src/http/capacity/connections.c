@@ -19,15 +19,15 @@
 /* 1/RESERVE_SHARE of the connection slots are reserved for health checks. */
 #define RESERVE_SHARE 8
 #define MAX_RESERVE   16
-#define FRESH_S       1 /* grace period for a new connection's first request */
+#define GRACE_S       1 /* grace period for a new connection's first request */
 
 struct client {
     struct client *next; /* idle list, from the longest idle to the most recent */
     struct client *previous;
     int socket;
-    enum { IDLE, BUSY, TOLD_TO_END } state; /* only IDLE clients are in the list */
-    bool is_new;                            /* there was no request yet */
-    double since;                           /* when it became idle */
+    enum { IDLE, BUSY, CLOSING } state; /* only IDLE clients are in the list */
+    bool is_new;                        /* there was no request yet */
+    double since;                       /* when it became idle */
 };
 
 struct ica_http_connections {
@@ -36,12 +36,12 @@ struct ica_http_connections {
     pthread_mutex_t mutex; /* guards the members below */
     size_t max;
     size_t max_busy;
-    size_t n;      /* open connections, excluding TOLD_TO_END */
+    size_t n;      /* open connections, excluding CLOSING */
     size_t n_busy; /* connections with a request in progress */
     struct client *oldest;
     struct client *newest;
     bool is_draining;
-    atomic_long told; /* rate-limits the warning that slots are scarce */
+    atomic_long last_warning; /* rate-limits the warning that slots are scarce */
 };
 
 /* ---- The idle list --------------------------------------------------------------------------- */
@@ -56,31 +56,31 @@ static void append(struct ica_http_connections *connections, struct client *clie
     connections->newest = client;
 }
 
-static void take_out(struct ica_http_connections *connections, struct client *client)
+static void remove_idle(struct ica_http_connections *connections, struct client *client)
 {
     *(client->previous ? &client->previous->next : &connections->oldest) = client->next;
     *(client->next ? &client->next->previous : &connections->newest) = client->previous;
 }
 
 /* Peek at the socket: 1 if there is unread data, 0 at end of stream, otherwise -1. */
-static int look(const struct client *client)
+static int peek(const struct client *client)
 {
     char byte;
     return (int)recv(client->socket, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
 }
 
 /* Close an idle connection. To the client it looks like an idle timeout. */
-static void end(struct ica_http_connections *connections, struct client *client)
+static void close_idle(struct ica_http_connections *connections, struct client *client)
 {
-    take_out(connections, client);
-    client->state = TOLD_TO_END;
+    remove_idle(connections, client);
+    client->state = CLOSING;
     connections->n--;
     (void)shutdown(client->socket, SHUT_RDWR);
 }
 
-static void tell_that_places_are_few(struct ica_http_connections *connections)
+static void warn_of_few_slots(struct ica_http_connections *connections)
 {
-    if (ica_log_is_due(&connections->told)) {
+    if (ica_log_is_due(&connections->last_warning)) {
         ica_log(ICA_LOG_WARNING, "http",
                 "all %zu connection slots are in use, %zu by requests: closing idle connections%s",
                 connections->max_busy, connections->n_busy,
@@ -91,17 +91,17 @@ static void tell_that_places_are_few(struct ica_http_connections *connections)
 }
 
 /* Evict idle connections if slots are scarce. */
-static void make_room(struct ica_http_connections *connections)
+static void evict_idle(struct ica_http_connections *connections)
 {
     if (connections->n > connections->max_busy) {
-        tell_that_places_are_few(connections);
+        warn_of_few_slots(connections);
     }
     struct client *client = connections->oldest;
     while (client && connections->n > connections->max_busy) {
         struct client *next = client->next;
-        bool is_fresh = client->is_new && ica_now_s() - client->since <= FRESH_S;
-        if (!is_fresh && look(client) <= 0) {
-            end(connections, client);
+        bool is_fresh = client->is_new && ica_now_s() - client->since <= GRACE_S;
+        if (!is_fresh && peek(client) <= 0) {
+            close_idle(connections, client);
         }
         client = next;
     }
@@ -110,22 +110,22 @@ static void make_room(struct ica_http_connections *connections)
 /* After a short read libmicrohttpd waits for the next epoll edge, so it misses an end of stream
  * that arrived with the last bytes. Shutting down our read side produces that edge, and a complete
  * request is still answered. */
-static void wake_deserted(const struct ica_http_connections *connections)
+static void wake_half_closed(const struct ica_http_connections *connections)
 {
     for (const struct client *client = connections->oldest; client; client = client->next) {
-        if (look(client) == 0) {
+        if (peek(client) == 0) {
             (void)shutdown(client->socket, SHUT_RD);
         }
     }
 }
 
-/* Once a second. */
-static void tidy(void *context)
+/* Called once a second by the housekeeping ("upkeep") thread. */
+static void on_tick(void *context)
 {
     struct ica_http_connections *connections = context;
     (void)pthread_mutex_lock(&connections->mutex);
-    wake_deserted(connections);
-    make_room(connections); /* some grace periods may have ended */
+    wake_half_closed(connections);
+    evict_idle(connections); /* some grace periods may have ended */
     (void)pthread_mutex_unlock(&connections->mutex);
 }
 
@@ -152,7 +152,7 @@ static void start(struct ica_http_connections *connections, struct MHD_Connectio
         client->is_new = true;
         append(connections, client);
         connections->n++;
-        make_room(connections);
+        evict_idle(connections);
     }
 }
 
@@ -166,7 +166,7 @@ void ica_http_on_connection(void *context, struct MHD_Connection *connection, vo
         start(connections, connection, socket_context);
     } else if (client) {
         if (client->state == IDLE) {
-            take_out(connections, client);
+            remove_idle(connections, client);
             connections->n--;
         }
         free(client);
@@ -187,7 +187,7 @@ bool ica_http_connections_begin(struct ica_http_connections *connections,
     struct client *client = client_of(connection);
     (void)pthread_mutex_lock(&connections->mutex);
     if (client && client->state == IDLE) {
-        take_out(connections, client);
+        remove_idle(connections, client);
         client->state = BUSY;
         client->is_new = false;
         connections->n_busy++;
@@ -206,8 +206,8 @@ void ica_http_connections_end(struct ica_http_connections *connections,
         connections->n_busy--;
         append(connections, client);
         /* libmicrohttpd may have missed a half-close during the request. */
-        if (connections->is_draining || look(client) == 0) {
-            end(connections, client);
+        if (connections->is_draining || peek(client) == 0) {
+            close_idle(connections, client);
         }
     }
     (void)pthread_mutex_unlock(&connections->mutex);
@@ -218,7 +218,7 @@ void ica_http_connections_drain(struct ica_http_connections *connections)
     (void)pthread_mutex_lock(&connections->mutex);
     connections->is_draining = true;
     while (connections->oldest) {
-        end(connections, connections->oldest);
+        close_idle(connections, connections->oldest);
     }
     (void)pthread_mutex_unlock(&connections->mutex);
 }
@@ -258,7 +258,7 @@ enum ica_status ica_http_connections_open(struct ica_http_connections **out,
     connections->max_busy = connections->max - reserve;
     (void)pthread_mutex_init(&connections->mutex, NULL);
     connections->upkeep = upkeep;
-    connections->reminder = (struct ica_http_reminder){.call = tidy, .context = connections};
+    connections->reminder = (struct ica_http_reminder){.call = on_tick, .context = connections};
     ica_http_upkeep_start(upkeep, &connections->reminder);
     return ICA_OK;
 }

@@ -43,10 +43,10 @@ bool ica_http_memory_budget_note(struct ica_http_memory_budget *budget,
     budget->bytes += bytes - share->bytes;
     share->bytes = bytes;
     share->takes_more = takes_more;
-    bool goes_on = budget->bytes <= budget->max_bytes || bytes <= ICA_HTTP_LITTLE_BYTES ||
-                   is_largest(budget, share);
+    bool may_continue = budget->bytes <= budget->max_bytes || bytes <= ICA_HTTP_LITTLE_BYTES ||
+                        is_largest(budget, share);
     (void)pthread_mutex_unlock(&budget->mutex);
-    return goes_on;
+    return may_continue;
 }
 
 size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget, size_t *max_bytes)

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A fair counting semaphore: waiters get their slots in order of arrival, and can be cancelled. */
 #include "http/capacity/semaphore.h"
 
 #include <pthread.h>

@@ -29,7 +29,7 @@ static void count(struct ica_http_thread_pool *pool, size_t n_jobs)
     atomic_store(&pool->is_crowded, n_jobs > pool->max_threads);
 }
 
-static void *work(void *argument)
+static void *worker_main(void *argument)
 {
     struct ica_http_thread_pool *pool = argument;
     (void)pthread_mutex_lock(&pool->mutex);
@@ -58,7 +58,7 @@ static void grow(struct ica_http_thread_pool *pool)
     }
     (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
     pool->n_threads +=
-        pthread_create(&pool->threads[pool->n_threads], &attributes, work, pool) == 0;
+        pthread_create(&pool->threads[pool->n_threads], &attributes, worker_main, pool) == 0;
     (void)pthread_attr_destroy(&attributes);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* GET /v1/collections/{id}/bursts */
+/* GET /v1/collections/{id}/bursts: series of photos ("shots") taken in quick succession, and which
+ * of them to keep. */
 #include <stdlib.h>
 
 #include "application/collections/derived/burst_list.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* /v1/collections/{id}/clean-up and .../clean-up/review */
+/* /v1/collections/{id}/clean-up and .../clean-up/review: suggests photos to set aside. The review
+ * presents "questions" for the user to decide. A shot is one photo with all its files; a keeper is
+ * the image that stays in place of a removed one. */
 #include "application/collections/derived/clean_up.h"
 #include "application/collections/derived/copy_check.h"
 #include "domain/best_copy.h"
@@ -97,7 +99,7 @@ static json_t *number_json(const struct ica_snapshot *snapshot, size_t image)
     return json_integer(image == ICA_NO_KEEPER ? 0 : snapshot->images->numbers[image]);
 }
 
-static json_t *because_json(const struct ica_question *question)
+static json_t *reason_json(const struct ica_question *question)
 {
     if (question->section == ICA_CLEAN_UP_BURSTS) {
         return ica_http_json_bit_names(ica_shot_merits, question->because);
@@ -146,7 +148,7 @@ static json_t *questions_json(const struct ica_clean_up *plan)
                                 ica_clean_up_sections[question->section].name, "shots",
                                 shots_json(plan->snapshot, question), "best",
                                 number_json(plan->snapshot, question->best), "because",
-                                because_json(question), "decided", question->is_decided));
+                                reason_json(question), "decided", question->is_decided));
         }
     }
     return list;

@@ -10,8 +10,8 @@
 #include "http/routes/handlers.h"
 
 /* The collection that a topic is about. False if that is gone, or cannot be read now. */
-static bool find_subject(const struct ica_http_config *config, const char *topic,
-                         struct ica_collection *out)
+static bool find_topic_collection(const struct ica_http_config *config, const char *topic,
+                                  struct ica_collection *out)
 {
     const char *slash = strchr(topic, '/');
     bool is_job = strncmp(topic, "jobs/", strlen("jobs/")) == 0;
@@ -24,19 +24,19 @@ static bool find_subject(const struct ica_http_config *config, const char *topic
                                 is_job ? job.collection : slash + 1, out, NULL);
 }
 
-static bool may_listen(void *context, struct ica_http_caller *caller, const char *topic)
+static bool may_subscribe(void *context, struct ica_http_caller *caller, const char *topic)
 {
     const struct ica_http_service *service = context;
     struct ica_collection collection;
     return ica_http_caller_renew(service, caller) &&
            (caller->rights == ICA_RIGHTS_ADMIN ||
-            !find_subject(&service->config, topic, &collection) ||
+            !find_topic_collection(&service->config, topic, &collection) ||
             ica_http_caller_role(service, caller, &collection) != ICA_ROLE_NONE);
 }
 
 void ica_http_review_streams(struct ica_http_service *service)
 {
-    ica_http_feed_review(service->feed, may_listen, service);
+    ica_http_feed_review(service->feed, may_subscribe, service);
 }
 
 /* ---- GET /v1/jobs/{job}/events, GET /v1/collections/{id}/events ------------------------------ */

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Serialises collections, their contents and their jobs as JSON. A grouping is one clustering of a
+ * collection; a decision is a user's edit. */
 #include "http/collections/collection_json.h"
 
 #include <stdlib.h>

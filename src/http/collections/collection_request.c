@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Lookups, access checks and error replies shared by the collection routes. */
 #include "http/collections/collection_request.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* GET /v1/collections/{id}/dataset */
+/* GET /v1/collections/{id}/dataset: a collection as training data, in JSON, CSV, COCO or
+ * FiftyOne. */
 #include "application/collections/derived/dataset_export.h"
 #include "base/memory.h"
 #include "http/collections/collection_request.h"

@@ -183,7 +183,7 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
 
 /* ---- POST /v1/collections/{id}/undo, .../redo ------------------------------------------------ */
 
-static enum MHD_Result turn_back(struct ica_http_request *request, bool redoes)
+static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoes)
 {
     struct ica_collections *collections = request->service->config.collections;
     struct ica_error error = {0};
@@ -209,10 +209,10 @@ static enum MHD_Result turn_back(struct ica_http_request *request, bool redoes)
 
 enum MHD_Result ica_http_undo_reply(struct ica_http_request *request)
 {
-    return turn_back(request, false);
+    return undo_or_redo(request, false);
 }
 
 enum MHD_Result ica_http_redo_reply(struct ica_http_request *request)
 {
-    return turn_back(request, true);
+    return undo_or_redo(request, true);
 }

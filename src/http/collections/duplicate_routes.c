@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* GET /v1/collections/{id}/duplicates */
+/* GET /v1/collections/{id}/duplicates: sets of near-duplicates, with the copy to keep and its
+ * "merits" (why it is better). */
 #include <stdlib.h>
 
 #include "application/collections/derived/duplicate_list.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The files of an export: their list, and the content of those that are not images. */
+/* Routes that list the files of an export, and serve those that are not images. */
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
@@ -73,12 +73,12 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
         row == SIZE_MAX ? NULL : listing->outline->images[row];
     const char *name = entry->source + strlen(listing->collection->folder);
     const char *kind = entry->is_related ? "related" : image ? "image" : "video";
-    struct stat facts = {0};
+    struct stat st = {0};
     if (image && (!entry->is_related || entry->owner->upload)) {
-        facts.st_size = entry->is_related ? 0 : (off_t)image->size_bytes;
-        facts.st_mtime = image->mtime_ns / NS_PER_S;
+        st.st_size = entry->is_related ? 0 : (off_t)image->size_bytes;
+        st.st_mtime = image->mtime_ns / NS_PER_S;
     } else {
-        (void)lstat(entry->source, &facts); /* a failure shows when the file is downloaded */
+        (void)lstat(entry->source, &st); /* a failure shows when the file is downloaded */
     }
     json_t *file = json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:I, s:I}", "kind", kind, "name",
                              ica_listing_text(name + (*name == '/')), "target",
@@ -86,7 +86,7 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
                              url_of(listing->collection->id, entry, image ? image->number : 0),
                              "image", image ? json_integer(image->number) : json_null(), "group",
                              group_of(&listing->outline->result, entry->folder), "size",
-                             (json_int_t)facts.st_size, "mtime", (json_int_t)facts.st_mtime);
+                             (json_int_t)st.st_size, "mtime", (json_int_t)st.st_mtime);
     return json_array_append_new(listing->files, file) ? ica_error_nomem(err, "the answer")
                                                        : ICA_OK;
 }
@@ -100,7 +100,7 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
-    const struct ica_result_options wish = {
+    const struct ica_result_options result_options = {
         .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping),
         .with_aside = wanted.all,
         .with_hidden = wanted.all,
@@ -110,10 +110,10 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
     struct ica_error error = {0};
     struct listing listing = {&snapshot->collection, &files.outline, json_array()};
     enum ica_status status =
-        wish.grouping == SIZE_MAX
+        result_options.grouping == SIZE_MAX
             ? ica_error_set(&error, ICA_ENOTFOUND, "Grouping not found in this collection.")
             : ica_collection_files_find(&files, request->service->config.collections, snapshot,
-                                        &wish, &error);
+                                        &result_options, &error);
     files.sources.by_theme = wanted.theme_folders;
     status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, &error);
     status = status ? status : ica_folder_plan_list(&plan, add_entry, &listing, &error);
@@ -143,7 +143,7 @@ static enum MHD_Result reply_file(struct ica_http_request *request, int fd, uint
     return ica_http_reply(request, MHD_HTTP_OK, response);
 }
 
-static enum ica_status take_path(void *context, const struct ica_collection_image *image,
+static enum ica_status copy_path(void *context, const struct ica_collection_image *image,
                                  const struct ica_assignment *assignment, struct ica_error *err)
 {
     (void)assignment;
@@ -171,7 +171,7 @@ enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
     char image[PATH_MAX] = "";
     int fd = -1;
     uint64_t size = 0;
-    enum ica_status status = queries->ops->images(queries, &query, take_path, image, &error);
+    enum ica_status status = queries->ops->images(queries, &query, copy_path, image, &error);
     ica_collection_queries_close(queries);
     if (!status) {
         status = ica_collection_file_open(request->service->config.collections, collection.folder,

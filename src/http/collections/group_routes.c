@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groups of a collection, and their themes. */
+/* Routes for the groups of a collection, and for their themes (broad categories of groups). */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -58,7 +58,7 @@ static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t gr
 /* ---- Groups supplied by the client ----------------------------------------------------------- */
 
 /* {"name": "boots", "images": [12, 15]} */
-static enum ica_status take_group(struct ica_grouping_import *import, const json_t *group,
+static enum ica_status read_group(struct ica_grouping_import *import, const json_t *group,
                                   size_t number, struct ica_error *err)
 {
     char key[24];
@@ -90,7 +90,7 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
     }
     enum ica_status status = ica_grouping_import_open(&import, snapshot, &error);
     for (size_t i = 0; i < json_array_size(groups) && !status; i++) {
-        status = take_group(import, json_array_get(groups, i), i + 1, &error);
+        status = read_group(import, json_array_get(groups, i), i + 1, &error);
     }
     if (!status) {
         status = ica_grouping_import_save(import, request->service->config.collections, name,

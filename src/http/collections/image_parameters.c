@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the query parameters that filter a collection's images, for the image list and search. */
 #include "http/collections/image_parameters.h"
 
 #include <assert.h>

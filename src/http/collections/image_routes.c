@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The images of a collection. */
+/* Routes that list a collection's images, and serve their metadata, previews, files and
+ * sidecars. */
 #include <stdio.h>
 #include <string.h>
 
@@ -208,8 +209,8 @@ struct one_image {
     json_t *json;
 };
 
-static enum ica_status take_json(void *context, const struct ica_collection_image *image,
-                                 const struct ica_assignment *assignment, struct ica_error *err)
+static enum ica_status store_json(void *context, const struct ica_collection_image *image,
+                                  const struct ica_assignment *assignment, struct ica_error *err)
 {
     struct one_image *one = context;
     one->json = ica_http_image_json(image, assignment, one->language);
@@ -228,7 +229,7 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
     struct ica_collection_queries *queries = ica_http_parameter_read(request, &language, &one)
                                                  ? ica_http_open_grouping(request, 0, &grouping)
                                                  : NULL;
-    bool has_answer = queries && visit_image(request, queries, grouping.id, take_json, &one);
+    bool has_answer = queries && visit_image(request, queries, grouping.id, store_json, &one);
     ica_collection_queries_close(queries);
     if (!has_answer) {
         return ica_http_reply_problem(request);
@@ -243,8 +244,8 @@ struct image_file {
     char path[ICA_MAX_COLLECTION_PATH];
 };
 
-static enum ica_status take_file(void *context, const struct ica_collection_image *image,
-                                 const struct ica_assignment *assignment, struct ica_error *err)
+static enum ica_status store_file(void *context, const struct ica_collection_image *image,
+                                  const struct ica_assignment *assignment, struct ica_error *err)
 {
     struct image_file *file = context;
     (void)assignment;
@@ -264,7 +265,7 @@ static struct ica_collection_queries *find_file(struct ica_http_request *request
 {
     struct ica_collection_queries *queries = ica_http_open_queries(request);
     file->image.number = 0;
-    if (queries && visit_image(request, queries, 0, take_file, file)) {
+    if (queries && visit_image(request, queries, 0, store_file, file)) {
         if (file->image.number) {
             return queries;
         }
@@ -275,7 +276,8 @@ static struct ica_collection_queries *find_file(struct ica_http_request *request
 }
 
 /* Whether the client's cached copy is current. The ETag derives from the file's SHA-256. */
-static bool is_known(struct ica_http_request *request, const struct ica_collection_image *image)
+static bool is_not_modified(struct ica_http_request *request,
+                            const struct ica_collection_image *image)
 {
     return ica_http_is_known(request,
                              ica_http_content_revision(image->sha256, sizeof image->sha256));
@@ -309,7 +311,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    bool is_unchanged = is_known(request, &file.image);
+    bool is_unchanged = is_not_modified(request, &file.image);
     ica_buffer_init(&jpeg, SIZE_MAX);
     enum ica_status status = queries->ops->preview(queries, file.image.number, &jpeg, &error);
     ica_collection_queries_close(queries);
@@ -359,7 +361,7 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     ica_collection_queries_close(queries);
     const struct ica_collection_image *of = &file.image;
     const char *type = media_type(of->info.format);
-    if (is_known(request, of)) {
+    if (is_not_modified(request, of)) {
         return ica_http_reply_unchanged_size(request, of->size_bytes);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);

@@ -146,11 +146,11 @@ static void batch_clear(struct batch *batch)
 
 /* ---- The request ----------------------------------------------------------------------------- */
 
-#define FIELD        "files"
-#define URL_FIELD    "url"
-#define XMP_FIELD    "sidecars" /* each sidecar precedes its image */
-#define UNNAMED      "image"    /* as in POST /v1/cluster */
-#define ASK_AGAIN_MS 50         /* polling interval while waiting for memory */
+#define FIELD     "files"
+#define URL_FIELD "url"
+#define XMP_FIELD "sidecars" /* each sidecar precedes its image */
+#define UNNAMED   "image"    /* as in POST /v1/cluster */
+#define POLL_MS   50         /* polling interval while waiting for memory */
 
 struct ica_http_image_upload {
     struct ica_http_request *request;
@@ -224,13 +224,13 @@ static enum ica_status note_too_large(struct ica_http_image_upload *upload, cons
     return batch_refuse(&upload->batch, given, error.text, err);
 }
 
-static enum ica_status keep(struct ica_http_image_upload *upload, const char *name,
-                            struct ica_error *err)
+static enum ica_status store_image(struct ica_http_image_upload *upload, const char *name,
+                                   struct ica_error *err)
 {
     return batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
 }
 
-static enum ica_status keep_sidecar(struct ica_http_image_upload *upload, struct ica_error *err)
+static enum ica_status store_sidecar(struct ica_http_image_upload *upload, struct ica_error *err)
 {
     struct ica_blob_store *blobs =
         ica_collections_config(upload->request->service->config.collections)->blobs;
@@ -246,7 +246,7 @@ static enum ica_status part_end(void *context, struct ica_error *err)
 {
     struct ica_http_image_upload *upload = context;
     if (upload->is_sidecar) {
-        return keep_sidecar(upload, err);
+        return store_sidecar(upload, err);
     }
     if (upload->is_url) {
         return ica_http_urls_add(&upload->urls, &upload->request->service->config, &upload->name,
@@ -257,7 +257,7 @@ static enum ica_status part_end(void *context, struct ica_error *err)
     }
     const char *name = upload->name.size ? ica_buffer_text(&upload->name) : UNNAMED;
     enum ica_status status =
-        upload->is_too_large ? note_too_large(upload, name, err) : keep(upload, name, err);
+        upload->is_too_large ? note_too_large(upload, name, err) : store_image(upload, name, err);
     upload->sidecar = (struct ica_sent_sidecar){0};
     return status;
 }
@@ -270,7 +270,7 @@ static const struct ica_multipart_events parts = {
 /* Report `bytes` as held, and wait until the budget allows more. False if the client is gone. */
 static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
 {
-    const struct timespec pause = {.tv_nsec = ASK_AGAIN_MS * 1000000L};
+    const struct timespec pause = {.tv_nsec = POLL_MS * 1000000L};
     struct ica_http_service *service = upload->request->service;
     while (!ica_http_memory_budget_note(service->budget, &upload->share, bytes, true)) {
         if (atomic_load(&service->shared->closing) ||
@@ -282,14 +282,14 @@ static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
     return true;
 }
 
-static bool may_go_on(void *context, size_t bytes)
+static bool should_continue(void *context, size_t bytes)
 {
     return wait_for_memory(context, bytes);
 }
 
 /* The URL's query string may contain a secret, so it is not stored. */
-static enum ica_status take_fetched(void *context, const char *url, struct ica_buffer *content,
-                                    const struct ica_error *failure, struct ica_error *err)
+static enum ica_status on_fetched(void *context, const char *url, struct ica_buffer *content,
+                                  const struct ica_error *failure, struct ica_error *err)
 {
     struct ica_http_image_upload *upload = context;
     char name[ICA_MAX_URL + 1];
@@ -301,7 +301,7 @@ static enum ica_status take_fetched(void *context, const char *url, struct ica_b
         return batch_refuse(&upload->batch, name, failure->text, err);
     }
     ica_buffer_move(&upload->content, content);
-    enum ica_status status = keep(upload, name, err);
+    enum ica_status status = store_image(upload, name, err);
     return status ? status : batch_flush_if_due(&upload->batch, err);
 }
 
@@ -313,8 +313,8 @@ static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct
         .n_urls = upload->urls.n,
         .max_bytes = config->max_file_bytes,
         .context = upload,
-        .may_go_on = may_go_on,
-        .take = take_fetched,
+        .may_go_on = should_continue,
+        .take = on_fetched,
     };
     upload->sidecar = (struct ica_sent_sidecar){0}; /* no image came after it */
     return fetch.n_urls ? ica_fetcher_fetch(config->fetcher, &fetch, err) : ICA_OK;

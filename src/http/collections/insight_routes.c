@@ -55,8 +55,8 @@ static json_t *classes_json(const struct ica_dataset *dataset)
     return names;
 }
 
-static json_t *doubt_json(const struct ica_folder_labels *labels,
-                          const struct ica_label_error *doubt)
+static json_t *label_error_json(const struct ica_folder_labels *labels,
+                                const struct ica_label_error *doubt)
 {
     const struct ica_sample *sample = &labels->dataset.samples[doubt->image];
     return json_pack("{s:I, s:o, s:o, s:o, s:f, s:o, s:b}",                               //
@@ -81,7 +81,7 @@ static json_t *labels_json(const struct ica_folder_labels *labels, size_t limit)
                               (json_int_t)group->n_images, "alike", (json_int_t)group->n_alike));
     }
     for (size_t i = 0; i < labels->doubts.n && i < limit; i++) {
-        doubts = ica_http_json_append(doubts, doubt_json(labels, &labels->doubts.items[i]));
+        doubts = ica_http_json_append(doubts, label_error_json(labels, &labels->doubts.items[i]));
     }
     return json_pack("{s:I, s:o, s:o, s:I, s:o, s:o, s:b}", "labels", (json_int_t)labels->classes.n,
                      "agreement", ica_json_agreement(&labels->agreement), "groups", groups,

@@ -17,8 +17,9 @@ struct listing {
     json_t *jobs;
 };
 
-static enum ica_status note_collection(void *context, const struct ica_collection *collection,
-                                       struct ica_error *err)
+static enum ica_status add_visible_collection(void *context,
+                                              const struct ica_collection *collection,
+                                              struct ica_error *err)
 {
     const struct listing *listing = context;
     return !ica_http_caller_role(listing->request->service, &listing->request->caller,
@@ -49,7 +50,8 @@ enum MHD_Result ica_http_jobs_reply(struct ica_http_request *request)
     const struct ica_http_config *config = &request->service->config;
     struct ica_collection_store *store = ica_collections_config(config->collections)->store;
     struct listing listing = {.request = request, .known = json_object(), .jobs = json_array()};
-    enum ica_status status = store->ops->list(store, collection, note_collection, &listing, &error);
+    enum ica_status status =
+        store->ops->list(store, collection, add_visible_collection, &listing, &error);
     if (!status) {
         status = ica_jobs_list(config->jobs, collection, append, &listing, &error);
     }

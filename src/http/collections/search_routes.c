@@ -36,19 +36,19 @@ static json_t *with_score(json_t *json, double score)
 
 #define NUMBER_SIZE 24
 
-struct kept_images {
+struct image_lookup {
     json_t *by_number;
     enum ica_language language;
 };
 
-static enum ica_status keep_image(void *context, const struct ica_collection_image *image,
-                                  const struct ica_assignment *assignment, struct ica_error *err)
+static enum ica_status add_to_lookup(void *context, const struct ica_collection_image *image,
+                                     const struct ica_assignment *assignment, struct ica_error *err)
 {
-    const struct kept_images *kept = context;
+    const struct image_lookup *lookup = context;
     char key[NUMBER_SIZE];
     (void)snprintf(key, sizeof key, "%lld", (long long)image->number);
-    return json_object_set_new(kept->by_number, key,
-                               ica_http_image_json(image, assignment, kept->language))
+    return json_object_set_new(lookup->by_number, key,
+                               ica_http_image_json(image, assignment, lookup->language))
                ? ica_error_nomem(err, "the answer")
                : ICA_OK;
 }
@@ -106,19 +106,19 @@ static enum MHD_Result reply_images(struct ica_http_request *request,
     }
     const struct ica_image_query query = {
         .grouping = grouping.id, .filter = {.numbers = numbers, .n_numbers = n}, .limit = n};
-    struct kept_images kept = {json_object(), wanted->shared.language};
-    enum ica_status status = numbers
-                                 ? queries->ops->images(queries, &query, keep_image, &kept, &error)
-                                 : ica_error_nomem(&error, "the answer");
-    json_t *answer = answer_json(kept.by_number, hits, first);
+    struct image_lookup lookup = {json_object(), wanted->shared.language};
+    enum ica_status status =
+        numbers ? queries->ops->images(queries, &query, add_to_lookup, &lookup, &error)
+                : ica_error_nomem(&error, "the answer");
+    json_t *answer = answer_json(lookup.by_number, hits, first);
     if (!status && wanted->shared.has_facets) {
-        struct ica_facets facets = {.language = kept.language};
+        struct ica_facets facets = {.language = lookup.language};
         status = queries->ops->count(queries, &query, &n, &facets, &error);
         ica_facets_sort(&facets);
         (void)json_object_set_new(answer, "facets", ica_http_facets_json(&facets));
         ica_facets_clear(&facets);
     }
-    json_decref(kept.by_number);
+    json_decref(lookup.by_number);
     free(numbers);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Broadcasts server-sent events to subscribers ("listeners") by topic. Recent events are retained,
+ * so that a client can reconnect and resume after its Last-Event-ID. */
 #include "http/events/event_feed.h"
 
 #include <inttypes.h>
@@ -11,7 +13,7 @@
 #include "base/text.h"
 #include "http/events/event_source.h"
 
-#define ENOUGH_BYTES ((size_t)64 << 10) /* buffered per client at a time */
+#define HIGH_WATER_BYTES ((size_t)64 << 10) /* buffered per client at a time */
 
 struct event {
     char topic[ICA_MAX_FEED_TOPIC];
@@ -24,10 +26,10 @@ struct listener {
     struct ica_http_request *request;
     char topic[ICA_MAX_FEED_TOPIC];
     uint64_t serial; /* unique per listener */
-    bool is_cut_off;
+    bool is_disconnected;
     uint64_t next_id;
     struct ica_buffer pending;
-    double spoke_s; /* time of its last output */
+    double last_output_s; /* time of its last output */
     struct listener *next;
     struct listener *previous;
 };
@@ -42,7 +44,7 @@ struct ica_http_feed {
     size_t n_bytes;
     uint64_t first_id; /* id of the oldest event; ids are consecutive */
     struct listener *first;
-    uint64_t n_begun;
+    uint64_t n_subscribed;
     bool is_over;
 };
 
@@ -140,7 +142,7 @@ static enum ica_status refill(struct listener *listener)
     const struct ica_http_feed *feed = listener->feed;
     enum ica_status status = catch_up(listener);
     while (!status && listener->next_id < feed->first_id + feed->n &&
-           listener->pending.size < ENOUGH_BYTES) {
+           listener->pending.size < HIGH_WATER_BYTES) {
         const struct event *event = feed->events[listener->next_id++ - feed->first_id];
         if (strcmp(event->topic, listener->topic) == 0) {
             status =
@@ -156,11 +158,11 @@ static ssize_t read_feed(void *context, char *bytes, size_t max_bytes)
     struct ica_http_feed *feed = listener->feed;
     (void)pthread_mutex_lock(&feed->mutex);
     enum ica_status status =
-        listener->pending.size || listener->is_cut_off ? ICA_OK : refill(listener);
+        listener->pending.size || listener->is_disconnected ? ICA_OK : refill(listener);
     size_t n = ica_http_take_events(&listener->pending, bytes, max_bytes);
-    bool is_over = feed->is_over || listener->is_cut_off;
+    bool is_over = feed->is_over || listener->is_disconnected;
     if (n) {
-        listener->spoke_s = ica_clock_now_s(feed->clock);
+        listener->last_output_s = ica_clock_now_s(feed->clock);
     }
     (void)pthread_mutex_unlock(&feed->mutex);
     return n         ? (ssize_t)n
@@ -189,7 +191,7 @@ static enum ica_status begin(struct listener *listener, const char *last_id)
 {
     struct ica_http_feed *feed = listener->feed;
     uint64_t last;
-    listener->serial = ++feed->n_begun;
+    listener->serial = ++feed->n_subscribed;
     listener->next = feed->first;
     if (feed->first) {
         feed->first->previous = listener;
@@ -214,9 +216,9 @@ enum MHD_Result ica_http_feed_reply(struct ica_http_feed *feed, struct ica_http_
     }
     listener->feed = feed;
     listener->request = request;
-    listener->spoke_s = ica_clock_now_s(feed->clock);
+    listener->last_output_s = ica_clock_now_s(feed->clock);
     (void)snprintf(listener->topic, sizeof listener->topic, "%s", topic);
-    ica_buffer_init(&listener->pending, ENOUGH_BYTES + 2 * ICA_MAX_FEED_EVENT);
+    ica_buffer_init(&listener->pending, HIGH_WATER_BYTES + 2 * ICA_MAX_FEED_EVENT);
     (void)pthread_mutex_lock(&feed->mutex);
     enum ica_status status = begin(listener, ica_http_header(request, "Last-Event-ID"));
     (void)pthread_mutex_unlock(&feed->mutex);
@@ -256,12 +258,12 @@ static struct review *copy_listeners(struct ica_http_feed *feed, size_t *n)
     return copies;
 }
 
-static void cut_off(struct ica_http_feed *feed, uint64_t serial)
+static void disconnect(struct ica_http_feed *feed, uint64_t serial)
 {
     (void)pthread_mutex_lock(&feed->mutex);
     for (struct listener *one = feed->first; one; one = one->next) {
         if (one->serial == serial) {
-            one->is_cut_off = true;
+            one->is_disconnected = true;
             ica_http_wake_events(one->request);
         }
     }
@@ -275,7 +277,7 @@ void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_l
     struct review *copies = copy_listeners(feed, &n);
     for (size_t i = 0; i < n; i++) {
         if (!may_listen(context, &copies[i].caller, copies[i].topic)) {
-            cut_off(feed, copies[i].serial);
+            disconnect(feed, copies[i].serial);
         }
     }
     free(copies);
@@ -284,13 +286,13 @@ void ica_http_feed_review(struct ica_http_feed *feed, ica_http_may_listen *may_l
 /* ---- Opening and closing --------------------------------------------------------------------- */
 
 /* Send the keep-alives that are due. Called every second. */
-static void show_life(void *context)
+static void send_keep_alives(void *context)
 {
     struct ica_http_feed *feed = context;
     (void)pthread_mutex_lock(&feed->mutex);
     double now_s = ica_clock_now_s(feed->clock);
     for (struct listener *one = feed->first; one; one = one->next) {
-        if (one->pending.size == 0 && now_s - one->spoke_s >= ICA_HTTP_SILENCE_S &&
+        if (one->pending.size == 0 && now_s - one->last_output_s >= ICA_HTTP_SILENCE_S &&
             !ica_buffer_append_text(&one->pending, ICA_HTTP_SIGN_OF_LIFE, NULL)) {
             ica_http_wake_events(one->request);
         }
@@ -308,7 +310,7 @@ enum ica_status ica_http_feed_open(struct ica_http_feed **out, struct ica_http_u
     feed->upkeep = upkeep;
     feed->clock = clock;
     feed->first_id = 1;
-    feed->reminder = (struct ica_http_reminder){.call = show_life, .context = feed};
+    feed->reminder = (struct ica_http_reminder){.call = send_keep_alives, .context = feed};
     (void)pthread_mutex_init(&feed->mutex, NULL);
     ica_http_upkeep_start(upkeep, &feed->reminder);
     return ICA_OK;

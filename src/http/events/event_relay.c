@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A thread that copies the store's event log into this server's event feed, so that clients get the
+ * events of all processes. */
 #include "http/events/event_relay.h"
 
 #include <pthread.h>
@@ -22,7 +24,7 @@ struct ica_http_relay {
     uint64_t last_id;                 /* id of the last event copied */
 };
 
-static bool is_over(const struct ica_job *job)
+static bool is_finished(const struct ica_job *job)
 {
     return job->state != ICA_JOB_WAITING && job->state != ICA_JOB_RUNNING;
 }
@@ -30,7 +32,7 @@ static bool is_over(const struct ica_job *job)
 static const char *name_of(const struct ica_event *event)
 {
     if (event->kind == ICA_EVENT_JOB) {
-        return is_over(&event->job) ? "end" : "progress";
+        return is_finished(&event->job) ? "end" : "progress";
     }
     if (event->kind == ICA_EVENT_BACKGROUND) {
         return "background";
@@ -52,7 +54,8 @@ static json_t *data_of(const struct ica_http_service *service, const struct ica_
 static void log_hidden_message(const struct ica_http_service *service, const struct ica_job *job)
 {
     char shown[ICA_MAX_ERROR_TEXT];
-    if (is_over(job) && ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, shown)) {
+    if (is_finished(job) &&
+        ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, shown)) {
         ica_log(ICA_LOG_ERROR, "http", "job %s: %s", job->id, job->message);
     }
 }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Streams server-sent events as a libmicrohttpd response. */
 #include "http/events/event_source.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* To keep label cardinality low, a route is labelled by its pattern, never by the requested
- * path. */
+/* Collects the server's metrics and serves them in the Prometheus text format. To keep label
+ * cardinality low, a route is labelled by its pattern, never by the requested path. */
 #include "http/metrics/metrics.h"
 
 #include <stdatomic.h>

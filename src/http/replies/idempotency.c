@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Implements the Idempotency-Key header: stores the response to a request, and replays it when the
+ * client retries with the same key. */
 #include "http/replies/idempotency.h"
 
 #include <stdio.h>
@@ -46,8 +48,8 @@ static bool hash_request(const struct ica_http_request *request, char text[ICA_S
 
 /* Scope the idempotency key by API key, so that callers who pick the same one do not get each
  * other's replies. */
-static void name_answer(const struct ica_http_request *request, const char *given,
-                        char key[ICA_SHA256_TEXT_SIZE])
+static void make_scoped_key(const struct ica_http_request *request, const char *given,
+                            char key[ICA_SHA256_TEXT_SIZE])
 {
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
@@ -64,8 +66,8 @@ static enum MHD_Result reply_first(struct ica_http_request *request, const char 
     return result;
 }
 
-static enum MHD_Result reply_again(struct ica_http_request *request,
-                                   struct ica_stored_response *answer)
+static enum MHD_Result replay_response(struct ica_http_request *request,
+                                       struct ica_stored_response *answer)
 {
     request->reply_status = answer->status;
     (void)snprintf(request->location, sizeof request->location, "%s", answer->location);
@@ -89,7 +91,7 @@ enum MHD_Result ica_http_reply_once(struct ica_http_request *request)
         ica_http_refuse_field(request, HEADER, "It must have 1 to 255 bytes.");
         return ica_http_reply_problem(request);
     }
-    name_answer(request, given, key);
+    make_scoped_key(request, given, key);
     if (!hash_request(request, hash)) {
         return MHD_NO;
     }
@@ -100,7 +102,7 @@ enum MHD_Result ica_http_reply_once(struct ica_http_request *request)
     case ICA_CLAIM_GRANTED:
         return reply_first(request, key);
     case ICA_CLAIM_ANSWERED:
-        return reply_again(request, &answer);
+        return replay_response(request, &answer);
     case ICA_CLAIM_MISMATCH:
         ica_http_refuse_field(
             request, HEADER,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the members of a JSON request body, checking type and range, and rejects unknown ones. */
 #include "http/request/body_members.h"
 
 #include <assert.h>
@@ -26,7 +27,7 @@ static bool is_known(const struct ica_http_members *members, const char *name)
 }
 
 /* Mark the member as known. True if it is present and the request is not yet refused. */
-static bool ask(struct ica_http_members *members, const char *name)
+static bool look_up_member(struct ica_http_members *members, const char *name)
 {
     if (!is_known(members, name)) {
         assert(members->n_names < ICA_MAX_HTTP_MEMBERS);
@@ -43,7 +44,7 @@ static void refuse(struct ica_http_members *members, const char *name, const cha
 
 void ica_http_members_require(struct ica_http_members *members, const char *name)
 {
-    if (!ask(members, name) && !members->is_refused) {
+    if (!look_up_member(members, name) && !members->is_refused) {
         char text[128];
         (void)snprintf(text, sizeof text, "The field \"%s\" is required.", name);
         refuse(members, name, text);
@@ -51,8 +52,8 @@ void ica_http_members_require(struct ica_http_members *members, const char *name
 }
 
 /* Refuse the request with `error` if `status` is a failure. True on success. */
-static bool take(struct ica_http_members *members, const char *name, enum ica_status status,
-                 const struct ica_error *error)
+static bool check_status(struct ica_http_members *members, const char *name, enum ica_status status,
+                         const struct ica_error *error)
 {
     if (status) {
         refuse(members, name, error->text);
@@ -66,66 +67,72 @@ bool ica_http_member_text(struct ica_http_members *members, const char *name, ch
                           size_t size)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name, ica_member_text(DOCUMENT(&error), members->object, name, out, size),
-                &error);
+    return look_up_member(members, name) &&
+           check_status(members, name,
+                        ica_member_text(DOCUMENT(&error), members->object, name, out, size),
+                        &error);
 }
 
 bool ica_http_member_size(struct ica_http_members *members, const char *name, uint64_t min,
                           uint64_t max, uint64_t *out)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name,
-                ica_member_size(DOCUMENT(&error), members->object, name, min, max, out), &error);
+    return look_up_member(members, name) &&
+           check_status(members, name,
+                        ica_member_size(DOCUMENT(&error), members->object, name, min, max, out),
+                        &error);
 }
 
 bool ica_http_member_real(struct ica_http_members *members, const char *name, double min,
                           double max, double *out)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name,
-                ica_member_real(DOCUMENT(&error), members->object, name, min, max, out), &error);
+    return look_up_member(members, name) &&
+           check_status(members, name,
+                        ica_member_real(DOCUMENT(&error), members->object, name, min, max, out),
+                        &error);
 }
 
 bool ica_http_member_flag(struct ica_http_members *members, const char *name, bool *out)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name, ica_member_bool(DOCUMENT(&error), members->object, name, out),
-                &error);
+    return look_up_member(members, name) &&
+           check_status(members, name,
+                        ica_member_bool(DOCUMENT(&error), members->object, name, out), &error);
 }
 
 bool ica_http_member_word(struct ica_http_members *members, const char *name,
                           const struct ica_choice *choices, int *out)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name,
-                ica_member_word(DOCUMENT(&error), members->object, name, choices, true, out),
-                &error);
+    return look_up_member(members, name) &&
+           check_status(
+               members, name,
+               ica_member_word(DOCUMENT(&error), members->object, name, choices, true, out),
+               &error);
 }
 
 bool ica_http_member_sizes(struct ica_http_members *members, const char *name, uint64_t min,
                            uint64_t max, size_t max_n, uint64_t out[], size_t *n)
 {
     struct ica_error error;
-    return ask(members, name) &&
-           take(members, name,
-                ica_member_sizes(DOCUMENT(&error), members->object, name, min, max, max_n, out, n),
-                &error);
+    return look_up_member(members, name) &&
+           check_status(
+               members, name,
+               ica_member_sizes(DOCUMENT(&error), members->object, name, min, max, max_n, out, n),
+               &error);
 }
 
 void ica_http_member_refuse(struct ica_http_members *members, const char *name, const char *wanted)
 {
     struct ica_error error;
-    (void)take(members, name, ica_member_wrong(DOCUMENT(&error), name, wanted), &error);
+    (void)check_status(members, name, ica_member_wrong(DOCUMENT(&error), name, wanted), &error);
 }
 
 const json_t *ica_http_member_object(struct ica_http_members *members, const char *name)
 {
-    const json_t *value = ask(members, name) ? json_object_get(members->object, name) : NULL;
+    const json_t *value =
+        look_up_member(members, name) ? json_object_get(members->object, name) : NULL;
     if (value && !json_is_object(value)) {
         ica_http_member_refuse(members, name, "an object");
         return NULL;
@@ -135,7 +142,8 @@ const json_t *ica_http_member_object(struct ica_http_members *members, const cha
 
 const json_t *ica_http_member_list(struct ica_http_members *members, const char *name)
 {
-    const json_t *value = ask(members, name) ? json_object_get(members->object, name) : NULL;
+    const json_t *value =
+        look_up_member(members, name) ? json_object_get(members->object, name) : NULL;
     if (value && !json_is_array(value)) {
         ica_http_member_refuse(members, name, "a list");
         return NULL;

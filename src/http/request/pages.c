@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A cursor is a truncated hash of list and position, followed by the position, all in hex. */
+/* Cursor pagination. A cursor is a truncated hash of list and position, followed by the position,
+ * all in hex. */
 #include "http/request/pages.h"
 
 #include <assert.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses query parameters, "?limit=20&text=red+shoes", according to a table of options. */
 #include "http/request/parameters.h"
 
 #include <assert.h>
@@ -16,7 +17,7 @@ struct reader {
     bool is_refused;
 };
 
-static size_t find_row(const struct reader *reader, const char *name)
+static size_t find_option(const struct reader *reader, const char *name)
 {
     size_t i = 0;
     while (i < reader->n && strcmp(reader->table[i].name, name) != 0) {
@@ -39,7 +40,7 @@ static void refuse_unknown(struct reader *reader, const char *name)
     ica_http_refuse_field(reader->request, name, text);
 }
 
-static bool take(struct reader *reader, const struct ica_option *row, const char *value)
+static bool parse_parameter(struct reader *reader, const struct ica_option *row, const char *value)
 {
     bool is_missing = row->type == ICA_OPTION_TEXT && !*value;
     if (!is_missing && ica_option_parse(row, value, reader->out + row->offset)) {
@@ -58,7 +59,7 @@ static enum MHD_Result read_one(void *context, enum MHD_ValueKind kind, const ch
                                 const char *value)
 {
     struct reader *reader = context;
-    size_t i = find_row(reader, name);
+    size_t i = find_option(reader, name);
     (void)kind;
     reader->is_refused = true;
     if (i == reader->n) {
@@ -66,7 +67,7 @@ static enum MHD_Result read_one(void *context, enum MHD_ValueKind kind, const ch
     } else if (reader->given >> i & 1) {
         ica_http_refuse_field(reader->request, name, "The parameter may be given only once.");
     } else {
-        reader->is_refused = !take(reader, &reader->table[i], value ? value : "");
+        reader->is_refused = !parse_parameter(reader, &reader->table[i], value ? value : "");
     }
     reader->given |= i < reader->n ? 1U << i : 0;
     return reader->is_refused ? MHD_NO : MHD_YES;
@@ -89,5 +90,5 @@ bool ica_http_parameter_read(struct ica_http_request *request, const struct ica_
     const char *value =
         MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, row->name);
     ica_options_default(row, 1, out);
-    return !value || take(&reader, row, value);
+    return !value || parse_parameter(&reader, row, value);
 }

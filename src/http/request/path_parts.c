@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Matches URL paths against patterns with parameters ("parts"), such as "/v1/collections/{id}". */
 #include "http/request/path_parts.h"
 
 #include <string.h>
@@ -12,7 +13,7 @@ struct pair {
 };
 
 /* Advance both to their next segment. False if either has none. */
-static bool next(struct pair *pair)
+static bool next_segment(struct pair *pair)
 {
     pair->pattern += pair->pattern_size;
     pair->path += pair->path_size;
@@ -24,16 +25,16 @@ static bool next(struct pair *pair)
     return true;
 }
 
-static bool is_open(const struct pair *pair)
+static bool is_parameter(const struct pair *pair)
 {
     return *pair->pattern == '{';
 }
 
-static bool agrees(const struct pair *pair)
+static bool segment_matches(const struct pair *pair)
 {
-    return is_open(pair) ? pair->path_size > 0
-                         : pair->pattern_size == pair->path_size &&
-                               memcmp(pair->pattern, pair->path, pair->path_size) == 0;
+    return is_parameter(pair) ? pair->path_size > 0
+                              : pair->pattern_size == pair->path_size &&
+                                    memcmp(pair->pattern, pair->path, pair->path_size) == 0;
 }
 
 bool ica_http_path_fits(const char *pattern, const char *path, struct ica_http_path_parts *parts)
@@ -45,11 +46,12 @@ bool ica_http_path_fits(const char *pattern, const char *path, struct ica_http_p
     }
     memcpy(parts->text, path, size + 1);
     struct pair pair = {.pattern = pattern, .path = parts->text};
-    while (next(&pair)) {
-        if (!agrees(&pair) || (is_open(&pair) && parts->n == ICA_MAX_HTTP_PATH_PARTS)) {
+    while (next_segment(&pair)) {
+        if (!segment_matches(&pair) ||
+            (is_parameter(&pair) && parts->n == ICA_MAX_HTTP_PATH_PARTS)) {
             return false;
         }
-        if (is_open(&pair)) {
+        if (is_parameter(&pair)) {
             parts->names[parts->n] = pair.pattern + 1;
             parts->values[parts->n++] = pair.path;
         }
@@ -65,7 +67,7 @@ size_t ica_http_path_agrees(const char *pattern, const char *path)
 {
     struct pair pair = {.pattern = pattern, .path = path};
     size_t n = 0;
-    while (next(&pair) && agrees(&pair)) {
+    while (next_segment(&pair) && segment_matches(&pair)) {
         n++;
     }
     return n;

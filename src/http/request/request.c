@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Assigns a request its id, and lets long work detect that the client has disconnected. */
 #include "http/request/request.h"
 
 #include <stdio.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Conditional requests (RFC 9110, section 13): If-None-Match and If-Match, with revision numbers as
+ * ETags. */
 #include "http/request/validators.h"
 
 #include <inttypes.h>

@@ -138,8 +138,8 @@ static int add_types(json_t *properties, const json_t *options)
     json_object_foreach(properties, name, member)
     {
         const json_t *option = json_object_get(options, name);
-        bool is_told = json_object_get(member, "type") || json_object_get(member, "$ref");
-        for (size_t k = 0; option && !is_told && k < ICA_ARRAY_LEN(keys); k++) {
+        bool has_type = json_object_get(member, "type") || json_object_get(member, "$ref");
+        for (size_t k = 0; option && !has_type && k < ICA_ARRAY_LEN(keys); k++) {
             json_t *value = json_object_get(option, keys[k]);
             failures += value && json_object_set(member, keys[k], value);
         }
@@ -148,7 +148,7 @@ static int add_types(json_t *properties, const json_t *options)
 }
 
 /* Adjust the upload forms: images may be given by URL only if the server fetches them. */
-static void settle_urls(json_t *schemas, bool are_fetched)
+static void adjust_url_fields(json_t *schemas, bool are_fetched)
 {
     static const char *const forms[] = {"ClusterForm", "CollectionForm"};
     for (size_t i = 0; i < ICA_ARRAY_LEN(forms); i++) {
@@ -187,8 +187,8 @@ enum ica_status ica_http_api_document_make(struct ica_embedded_file *out,
         json_object_set_new(info, "version", json_string(config->version)) == 0 &&
         add_types(groups, options) == 0 && add_types(defaults, options) == 0 &&
         add_fields(form, options) == 0) {
-        settle_urls(json_object_get(json_object_get(root, "components"), "schemas"),
-                    config->fetcher != NULL);
+        adjust_url_fields(json_object_get(json_object_get(root, "components"), "schemas"),
+                          config->fetcher != NULL);
         text = json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(DIGITS));
     }
     json_decref(options);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Models that the running server can install or switch to: their entries in GET /v1/models, and
- * /v1/models/{name}/use and /install. */
+/* Models that the running server can install or switch to ("offers"): their entries in GET
+ * /v1/models, and /v1/models/{name}/use and /install. */
 #include <string.h>
 
 #include "application/models/model_change.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Loads the process-wide TLS certificate, and supplies it to GnuTLS during handshakes. */
 #include "http/server/certificate.h"
 
 #include <stdatomic.h>
@@ -31,7 +32,7 @@ static void destroy(struct identity *identity)
 
 /* Import the chain and key from the credentials `read`. Returns a GnuTLS error code; 0 =
  * success. */
-static int take(struct identity *identity, gnutls_certificate_credentials_t read)
+static int import_identity(struct identity *identity, gnutls_certificate_credentials_t read)
 {
     gnutls_x509_crt_t *chain = NULL;
     gnutls_x509_privkey_t key = NULL;
@@ -61,8 +62,8 @@ static int take(struct identity *identity, gnutls_certificate_credentials_t read
     return code;
 }
 
-static enum ica_status explain(int code, const char *file, const char *key_file,
-                               struct ica_error *err)
+static enum ica_status report_error(int code, const char *file, const char *key_file,
+                                    struct ica_error *err)
 {
     if (code == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE && strcmp(file, key_file) == 0) {
         return ica_error_set(err, ICA_EINVALID,
@@ -87,12 +88,12 @@ enum ica_status ica_http_certificate_read(const char *file, const char *key_file
     int code =
         gnutls_certificate_set_x509_key_file2(read, file, key_file, GNUTLS_X509_FMT_PEM, NULL, 0);
     if (code >= 0) {
-        code = take(identity, read);
+        code = import_identity(identity, read);
     }
     gnutls_certificate_free_credentials(read);
     if (code) {
         destroy(identity);
-        return explain(code, file, key_file, err);
+        return report_error(code, file, key_file, err);
     }
     identity->older = atomic_load(&shown);
     atomic_store(&shown, identity);

@@ -9,11 +9,11 @@
 #include "base/deadline.h"
 #include "base/log.h"
 
-#define LOOK_AGAIN_MS 1000 /* polling interval while a client is silent */
+#define POLL_MS 1000 /* polling interval while a client is silent */
 /* Body bytes queued for the worker before the connection is suspended. Data that libmicrohttpd has
  * already read still arrives. */
-#define ENOUGH_BYTES ((size_t)128 << 10)
-#define MAX_BYTES    ((size_t)1 << 20)
+#define HIGH_WATER_BYTES ((size_t)128 << 10)
+#define MAX_BYTES        ((size_t)1 << 20)
 
 void ica_http_exchange_init(struct ica_http_exchange *exchange, struct MHD_Connection *connection,
                             double patience_s, const atomic_bool *is_over)
@@ -60,7 +60,7 @@ static void resume(struct ica_http_exchange *exchange)
     }
 }
 
-/* ---- For the port's thread ------------------------------------------------------------------- */
+/* ---- Called by the I/O thread ---------------------------------------------------------------- */
 
 bool ica_http_exchange_add(struct ica_http_exchange *exchange, const char *bytes, size_t size)
 {
@@ -69,7 +69,7 @@ bool ica_http_exchange_add(struct ica_http_exchange *exchange, const char *bytes
     bool is_wanted = !exchange->has_reply;
     bool good = !is_wanted || ica_buffer_append(&exchange->arrived, bytes, size, NULL) == ICA_OK;
     (void)pthread_cond_signal(&exchange->changed);
-    if (exchange->arrived.size >= ENOUGH_BYTES) {
+    if (exchange->arrived.size >= HIGH_WATER_BYTES) {
         suspend(exchange);
     }
     (void)pthread_mutex_unlock(&exchange->mutex);
@@ -116,7 +116,7 @@ unsigned ica_http_exchange_leave(struct ica_http_exchange *exchange)
     return status;
 }
 
-/* ---- For the thread that works on the request ------------------------------------------------ */
+/* ---- Called by the worker thread ------------------------------------------------------------- */
 
 /* Whether the other side closed its connection. */
 static bool hung_up(const struct ica_http_exchange *exchange)
@@ -150,7 +150,7 @@ static void wait_for_client(struct ica_http_exchange *exchange)
      * start. */
     double since_s = exchange->n_received ? ica_now_s() - exchange->waited_s : exchange->began_s;
     while (is_waiting(exchange) && !reason) {
-        const struct timespec deadline = ica_deadline_after(LOOK_AGAIN_MS);
+        const struct timespec deadline = ica_deadline_after(POLL_MS);
         int late = pthread_cond_timedwait(&exchange->changed, &exchange->mutex, &deadline);
         reason = !late || !is_waiting(exchange)                ? NULL
                  : hung_up(exchange)                           ? "the client disconnected"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Redacts the server's file paths and database URLs from error messages for clients. */
 #include "http/server/server_paths.h"
 
 #include <string.h>

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Switches the server's backend (the parts that depend on the model), and tracks which backends
+ * requests are still using. */
 #include "http/server/service.h"
 
 #include <stdlib.h>

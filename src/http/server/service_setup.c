@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens and closes the server's shared state: thread pools, limits, caches, metrics and background
+ * tasks. */
 #include "http/server/service_setup.h"
 
 #include <stdlib.h>
@@ -65,15 +67,15 @@ static enum ica_status open_access(struct ica_http_service *service, struct ica_
                                                 service->config.address_rate, clock, err);
 }
 
-static uint64_t least(uint64_t one, uint64_t other)
+static uint64_t minimum(uint64_t one, uint64_t other)
 {
     return one < other ? one : other;
 }
 
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
-    const uint64_t memory = least(ica_memory_of_machine(), ica_cgroup_memory_limit(""));
-    service->max_json_bytes = (size_t)least(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
+    const uint64_t memory = minimum(ica_memory_of_machine(), ica_cgroup_memory_limit(""));
+    service->max_json_bytes = (size_t)minimum(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);
     if (!status) {
@@ -118,7 +120,8 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     }
     if (!status) {
         status = ica_http_memory_budget_open(
-            &service->budget, (size_t)least(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
+            &service->budget, (size_t)minimum(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES),
+            err);
     }
     return status ? status : open_access(service, err);
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A thread that measures the job queue once a second, so that health probes and metrics never wait
+ * for the database. */
 #include "http/server/store_monitor.h"
 
 #include <stdlib.h>

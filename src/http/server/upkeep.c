@@ -27,12 +27,12 @@ struct lingering {
     int socket;
     uint64_t n_read;
     double began;
-    double heard; /* when the client last sent data */
+    double last_read; /* when the client last sent data */
 };
 
 struct ica_http_upkeep {
     pthread_t thread;
-    int bell; /* eventfd that wakes the thread */
+    int wake_fd; /* eventfd that wakes the thread */
     /* Guarded by the mutex */
     pthread_mutex_t mutex;
     bool is_closing;
@@ -41,26 +41,26 @@ struct ica_http_upkeep {
     size_t n_lingering;
 };
 
-static void ring(struct ica_http_upkeep *upkeep)
+static void wake_thread(struct ica_http_upkeep *upkeep)
 {
     const uint64_t one = 1;
-    (void)!write(upkeep->bell, &one, sizeof one);
+    (void)!write(upkeep->wake_fd, &one, sizeof one);
 }
 
 /* ---- Connections that linger ----------------------------------------------------------------- */
 
 /* Discard incoming data. False when the socket should be closed. */
-static bool read_on(struct lingering *lingering, bool has_come)
+static bool drain(struct lingering *lingering, bool is_readable)
 {
-    char waste[16384];
+    char discarded[16384];
     ssize_t n = 1;
-    if (has_come) {
-        n = recv(lingering->socket, waste, sizeof waste, MSG_DONTWAIT);
+    if (is_readable) {
+        n = recv(lingering->socket, discarded, sizeof discarded, MSG_DONTWAIT);
         lingering->n_read += n > 0 ? (uint64_t)n : 0;
-        lingering->heard = ica_now_s();
+        lingering->last_read = ica_now_s();
     }
     return n > 0 && lingering->n_read < LINGER_BYTES &&
-           ica_now_s() - lingering->heard < LINGER_IDLE_S &&
+           ica_now_s() - lingering->last_read < LINGER_IDLE_S &&
            ica_now_s() - lingering->began < LINGER_TOTAL_S;
 }
 
@@ -71,8 +71,8 @@ void ica_http_upkeep_linger(struct ica_http_upkeep *upkeep, int socket)
     int copy = upkeep->n_lingering < MAX_LINGERING ? fcntl(socket, F_DUPFD_CLOEXEC, 0) : -1;
     if (copy >= 0) {
         upkeep->lingering[upkeep->n_lingering++] =
-            (struct lingering){.socket = copy, .began = ica_now_s(), .heard = ica_now_s()};
-        ring(upkeep);
+            (struct lingering){.socket = copy, .began = ica_now_s(), .last_read = ica_now_s()};
+        wake_thread(upkeep);
     }
     (void)pthread_mutex_unlock(&upkeep->mutex);
 }
@@ -80,21 +80,20 @@ void ica_http_upkeep_linger(struct ica_http_upkeep *upkeep, int socket)
 /* ---- The thread ------------------------------------------------------------------------------ */
 
 /* Close the finished sockets among the `n` that were polled; more may have been added since. */
-static void look_after_lingering(struct ica_http_upkeep *upkeep, const struct pollfd *polled,
-                                 size_t n)
+static void reap_lingering(struct ica_http_upkeep *upkeep, const struct pollfd *polled, size_t n)
 {
     for (size_t i = n; i-- > 0;) {
-        if (!read_on(&upkeep->lingering[i], polled[i].revents != 0)) {
+        if (!drain(&upkeep->lingering[i], polled[i].revents != 0)) {
             (void)close(upkeep->lingering[i].socket);
             upkeep->lingering[i] = upkeep->lingering[--upkeep->n_lingering];
         }
     }
 }
 
-static void *work(void *argument)
+static void *thread_main(void *argument)
 {
     struct ica_http_upkeep *upkeep = argument;
-    struct pollfd polled[1 + MAX_LINGERING] = {{.fd = upkeep->bell, .events = POLLIN}};
+    struct pollfd polled[1 + MAX_LINGERING] = {{.fd = upkeep->wake_fd, .events = POLLIN}};
     double called = ica_now_s();
     (void)pthread_mutex_lock(&upkeep->mutex);
     while (!upkeep->is_closing) {
@@ -105,10 +104,10 @@ static void *work(void *argument)
         (void)pthread_mutex_unlock(&upkeep->mutex);
         uint64_t rings;
         if (poll(polled, 1 + n, PERIOD_MS) > 0 && polled[0].revents) {
-            (void)!read(upkeep->bell, &rings, sizeof rings);
+            (void)!read(upkeep->wake_fd, &rings, sizeof rings);
         }
         (void)pthread_mutex_lock(&upkeep->mutex);
-        look_after_lingering(upkeep, polled + 1, n);
+        reap_lingering(upkeep, polled + 1, n);
         if (ica_now_s() - called >= PERIOD_MS / 1e3) {
             called = ica_now_s();
             for (struct ica_http_reminder *r = upkeep->reminders; r; r = r->next) {
@@ -150,16 +149,16 @@ enum ica_status ica_http_upkeep_open(struct ica_http_upkeep **out, struct ica_er
         return ica_error_nomem(err, "the server's upkeep");
     }
     pthread_attr_t attributes;
-    upkeep->bell = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    upkeep->wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     (void)pthread_mutex_init(&upkeep->mutex, NULL);
     (void)pthread_attr_init(&attributes);
     (void)pthread_attr_setstacksize(&attributes, STACK_BYTES);
-    int failed =
-        upkeep->bell < 0 || pthread_create(&upkeep->thread, &attributes, work, upkeep) != 0;
+    int failed = upkeep->wake_fd < 0 ||
+                 pthread_create(&upkeep->thread, &attributes, thread_main, upkeep) != 0;
     (void)pthread_attr_destroy(&attributes);
     if (failed) {
-        if (upkeep->bell >= 0) {
-            (void)close(upkeep->bell);
+        if (upkeep->wake_fd >= 0) {
+            (void)close(upkeep->wake_fd);
         }
         (void)pthread_mutex_destroy(&upkeep->mutex);
         free(upkeep);
@@ -177,12 +176,12 @@ void ica_http_upkeep_close(struct ica_http_upkeep *upkeep)
     (void)pthread_mutex_lock(&upkeep->mutex);
     upkeep->is_closing = true;
     (void)pthread_mutex_unlock(&upkeep->mutex);
-    ring(upkeep);
+    wake_thread(upkeep);
     (void)pthread_join(upkeep->thread, NULL);
     while (upkeep->n_lingering > 0) {
         (void)close(upkeep->lingering[--upkeep->n_lingering].socket);
     }
-    (void)close(upkeep->bell);
+    (void)close(upkeep->wake_fd);
     (void)pthread_mutex_destroy(&upkeep->mutex);
     free(upkeep);
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Parses the form field `group_sizes`: "3,2" puts the first three files in one group, and the next
+ * two in another. */
 #include "http/uploads/group_sizes.h"
 
 #include "application/runs/cluster_images.h"

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Builds the response to a complete upload: fetches the images given by URL, then writes groups,
+ * embeddings or an error. */
 #include "http/uploads/upload_answer.h"
 
 #include <jansson.h>
@@ -17,26 +19,26 @@
 
 /* ---- Images given by URL --------------------------------------------------------------------- */
 
-struct fetching {
+struct fetch_state {
     struct ica_http_upload *upload;
     uint64_t taken_bytes;
 };
 
-static bool may_go_on(void *context, size_t bytes)
+static bool should_continue(void *context, size_t bytes)
 {
-    struct fetching *fetching = context;
-    fetching->upload->fetched_bytes = bytes;
-    return ica_http_upload_wait_for_memory(fetching->upload, NULL) == ICA_OK;
+    struct fetch_state *fetch_state = context;
+    fetch_state->upload->fetched_bytes = bytes;
+    return ica_http_upload_wait_for_memory(fetch_state->upload, NULL) == ICA_OK;
 }
 
-static enum ica_status take(void *context, const char *url, struct ica_buffer *content,
-                            const struct ica_error *failure, struct ica_error *err)
+static enum ica_status on_fetched(void *context, const char *url, struct ica_buffer *content,
+                                  const struct ica_error *failure, struct ica_error *err)
 {
-    struct fetching *fetching = context;
-    struct ica_http_upload *upload = fetching->upload;
+    struct fetch_state *fetch_state = context;
+    struct ica_http_upload *upload = fetch_state->upload;
     uint64_t limit = upload->service->shared->limits.max_request_bytes;
-    fetching->taken_bytes += content->size;
-    if (fetching->taken_bytes > limit) {
+    fetch_state->taken_bytes += content->size;
+    if (fetch_state->taken_bytes > limit) {
         upload->limit = limit;
         return ica_error_set(err, ICA_ETOOLARGE,
                              "The total size of the images exceeds the limit of %s.",
@@ -56,14 +58,14 @@ static enum ica_status take(void *context, const char *url, struct ica_buffer *c
  * run's error. */
 static enum ica_status fetch_urls(struct ica_http_upload *upload, struct ica_error *err)
 {
-    struct fetching fetching = {.upload = upload};
+    struct fetch_state fetch_state = {.upload = upload};
     const struct ica_fetch fetch = {
         .urls = upload->urls.urls,
         .n_urls = upload->urls.n,
         .max_bytes = upload->service->config.max_file_bytes,
-        .context = &fetching,
-        .may_go_on = may_go_on,
-        .take = take,
+        .context = &fetch_state,
+        .may_go_on = should_continue,
+        .take = on_fetched,
     };
     if (fetch.n_urls == 0) {
         return ICA_OK;
@@ -152,7 +154,7 @@ static enum ica_status write_embeddings(struct ica_http_upload *upload, struct i
 /* ---- Groups as the answer -------------------------------------------------------------------- */
 
 /* /health reports the outcome of the last run that reached the model. */
-static void note_health(struct ica_http_service *service, enum ica_status status)
+static void record_health(struct ica_http_service *service, enum ica_status status)
 {
     if (status == ICA_OK || status == ICA_EMODEL) {
         atomic_store(&service->model_fails, status == ICA_EMODEL);
@@ -277,7 +279,7 @@ enum ica_status ica_http_upload_finish(struct ica_http_upload *upload,
         status = upload->form.has_vectors ? write_embeddings(upload, answer, err)
                                           : group(upload, answer, err);
     }
-    note_health(upload->service, status);
+    record_health(upload->service, status);
     return status;
 }
 

@@ -144,7 +144,7 @@ static enum ica_status end_option(struct ica_http_upload *upload, struct ica_err
 
 /* Every file gets a spool entry, which is empty for a rejected one. A spool failure does not end
  * the request: the step that later needs the file reports it in the answer. */
-static void keep_file(struct ica_http_upload *upload)
+static void spool_file(struct ica_http_upload *upload)
 {
     struct ica_error error = {0};
     const struct ica_buffer *file = &upload->file;
@@ -161,7 +161,7 @@ enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload, struct 
     if (upload->name.size == 0 && upload->file.size == 0 && !upload->refusal.status) {
         return ICA_OK; /* a file input that was left empty */
     }
-    keep_file(upload);
+    spool_file(upload);
     if (upload->refusal.status) {
         upload->first_refused |= ica_run_counts(upload->run).received == 0;
         return ica_run_reject(upload->run, name, upload->name.size, &upload->refusal, err);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Collects the image URLs that an upload form lists in place of files. */
 #include "http/uploads/url_list.h"
 
 #include <stdlib.h>
