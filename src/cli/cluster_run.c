@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens a clustering run with the settings of the `cluster` command. */
 #include "cli/cluster_run.h"
 
 #include "application/runs/categories.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The table of commands, from which --help, the man page and shell completion are generated. */
 #include "cli/command_table.h"
 
 #include <stddef.h>

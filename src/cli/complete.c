@@ -15,7 +15,7 @@ struct line {
     const struct ica_option *option; /* the last word is this option's value; or NULL */
     size_t n_arguments;              /* arguments between the command and the last word */
     const char *last;
-    size_t kept; /* length of the last word's "--name=" prefix, which candidates repeat */
+    size_t prefix_length; /* length of the last word's "--name=" prefix, which candidates repeat */
 };
 
 static const struct ica_option *find_option(enum ica_command command, const char *word,
@@ -57,25 +57,27 @@ static struct line read_line(char *const words[], size_t n)
     const char *equals = strchr(line.last, '=');
     if (!line.option && equals) {
         line.option = find_option(line.command, line.last, (size_t)(equals - line.last));
-        line.kept = line.option ? (size_t)(equals + 1 - line.last) : 0;
+        line.prefix_length = line.option ? (size_t)(equals + 1 - line.last) : 0;
     }
     return line;
 }
 
 /* Append "--name=value<tab>explanation" if it completes the last word. */
-static enum ica_status offer(const struct line *line, const char *candidate, size_t length,
-                             const char *explanation, struct ica_buffer *out, struct ica_error *err)
+static enum ica_status add_candidate(const struct line *line, const char *candidate, size_t length,
+                                     const char *explanation, struct ica_buffer *out,
+                                     struct ica_error *err)
 {
-    const char *begin = line->last + line->kept;
+    const char *begin = line->last + line->prefix_length;
     if (strlen(begin) > length || strncmp(candidate, begin, strlen(begin)) != 0) {
         return ICA_OK;
     }
-    return ica_buffer_printf(out, err, "%.*s%.*s%s%.*s\n", (int)line->kept, line->last, (int)length,
-                             candidate, *explanation ? "\t" : "", MAX_EXPLANATION, explanation);
+    return ica_buffer_printf(out, err, "%.*s%.*s%s%.*s\n", (int)line->prefix_length, line->last,
+                             (int)length, candidate, *explanation ? "\t" : "", MAX_EXPLANATION,
+                             explanation);
 }
 
-static enum ica_status offer_values(const struct line *line, struct ica_buffer *out,
-                                    struct ica_error *err)
+static enum ica_status complete_values(const struct line *line, struct ica_buffer *out,
+                                       struct ica_error *err)
 {
     const struct ica_option *option = line->option;
     const char *argument = option->argument ? option->argument : "";
@@ -94,13 +96,13 @@ static enum ica_status offer_values(const struct line *line, struct ica_buffer *
         return ica_buffer_append_text(out, ICA_COMPLETE_FOLDERS "\n", err);
     }
     for (const struct ica_choice *c = option->choices; c && c->name && !status; c++) {
-        status = offer(line, c->name, strlen(c->name), "", out, err);
+        status = add_candidate(line, c->name, strlen(c->name), "", out, err);
     }
     return status;
 }
 
 /* The first part of a help text, without backticks. */
-static void explain(const char *help, char out[MAX_EXPLANATION + 1])
+static void summarize_help(const char *help, char out[MAX_EXPLANATION + 1])
 {
     size_t n = 0;
     for (; *help && *help != ';' && n < MAX_EXPLANATION; help++) {
@@ -110,8 +112,8 @@ static void explain(const char *help, char out[MAX_EXPLANATION + 1])
     out[n] = 0;
 }
 
-static enum ica_status offer_flags(const struct line *line, struct ica_buffer *out,
-                                   struct ica_error *err)
+static enum ica_status complete_flags(const struct line *line, struct ica_buffer *out,
+                                      struct ica_error *err)
 {
     const struct ica_option *option;
     enum ica_status status = ICA_OK;
@@ -119,34 +121,34 @@ static enum ica_status offer_flags(const struct line *line, struct ica_buffer *o
         char flag[ICA_MAX_OPTION_NAME];
         char help[MAX_EXPLANATION + 1];
         (void)snprintf(flag, sizeof flag, "--%s", option->name);
-        explain(option->help, help);
+        summarize_help(option->help, help);
         if (ica_option_is_for(option, line->command)) {
-            status = offer(line, flag, strlen(flag), help, out, err);
+            status = add_candidate(line, flag, strlen(flag), help, out, err);
         }
     }
     return status;
 }
 
-static enum ica_status offer_commands(const struct line *line, struct ica_buffer *out,
-                                      struct ica_error *err)
+static enum ica_status complete_commands(const struct line *line, struct ica_buffer *out,
+                                         struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
         const struct ica_command_info *info = &ica_commands[c];
         if (info->summary) {
-            status = offer(line, info->name, strlen(info->name), info->summary, out, err);
+            status = add_candidate(line, info->name, strlen(info->name), info->summary, out, err);
         }
     }
     return status;
 }
 
-static enum ica_status offer_subcommands(const struct line *line, struct ica_buffer *out,
-                                         struct ica_error *err)
+static enum ica_status complete_subcommands(const struct line *line, struct ica_buffer *out,
+                                            struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (const struct ica_command_info *s = ica_commands[line->command].subcommands;
          s->name && !status; s++) {
-        status = offer(line, s->name, strlen(s->name), s->summary, out, err);
+        status = add_candidate(line, s->name, strlen(s->name), s->summary, out, err);
     }
     return status;
 }
@@ -156,16 +158,16 @@ enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *o
 {
     const struct line line = read_line(words, n);
     if (line.option) {
-        return offer_values(&line, out, err);
+        return complete_values(&line, out, err);
     }
     if (line.last[0] == '-') {
-        return offer_flags(&line, out, err);
+        return complete_flags(&line, out, err);
     }
     if (!line.command || line.command == ICA_COMMAND_HELP) {
-        return offer_commands(&line, out, err);
+        return complete_commands(&line, out, err);
     }
     if (ica_commands[line.command].subcommands && line.n_arguments == 0) {
-        return offer_subcommands(&line, out, err);
+        return complete_subcommands(&line, out, err);
     }
     return ica_commands[line.command].takes_arguments
                ? ica_buffer_append_text(out, ICA_COMPLETE_FILES "\n", err)

@@ -30,48 +30,50 @@ enum ica_status ica_command_completion(const struct ica_settings *settings, stru
 }
 
 /* Append `name` if it completes the last word, which may have the form "--option=name". */
-static enum ica_status offer(const struct ica_settings *settings, const char *name,
-                             struct ica_buffer *out, struct ica_error *err)
+static enum ica_status add_candidate(const struct ica_settings *settings, const char *name,
+                                     struct ica_buffer *out, struct ica_error *err)
 {
     const char *word = settings->paths[settings->n_paths - 1];
     const char *equals = strchr(word, '=');
     const char *begin = equals ? equals + 1 : word;
-    int kept = word[0] == '-' ? (int)(begin - word) : 0; /* bash makes "=" a separate word */
+    int prefix_length =
+        word[0] == '-' ? (int)(begin - word) : 0; /* bash makes "=" a separate word */
     return strncmp(name, begin, strlen(begin)) == 0
-               ? ica_buffer_printf(out, err, "%.*s%s\n", kept, word, name)
+               ? ica_buffer_printf(out, err, "%.*s%s\n", prefix_length, word, name)
                : ICA_OK;
 }
 
-static enum ica_status offer_models(struct ica_program *program,
-                                    const struct ica_settings *settings, struct ica_buffer *out,
-                                    struct ica_error *err)
+static enum ica_status complete_models(struct ica_program *program,
+                                       const struct ica_settings *settings, struct ica_buffer *out,
+                                       struct ica_error *err)
 {
     struct ica_models models;
     enum ica_status status = program->open_models(program, settings, false, &models, err);
     for (size_t i = 0; !status && i < models.catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &models.catalogue->entries[i];
-        status =
-            ica_catalogue_can_embed(entry) ? offer(settings, entry->model.name, out, err) : ICA_OK;
+        status = ica_catalogue_can_embed(entry)
+                     ? add_candidate(settings, entry->model.name, out, err)
+                     : ICA_OK;
     }
     return status;
 }
 
-static enum ica_status offer_formats(const struct ica_program *program, enum ica_command command,
-                                     const struct ica_settings *settings, struct ica_buffer *out,
-                                     struct ica_error *err)
+static enum ica_status complete_formats(const struct ica_program *program, enum ica_command command,
+                                        const struct ica_settings *settings, struct ica_buffer *out,
+                                        struct ica_error *err)
 {
     bool of_search = command == ICA_COMMAND_SEARCH;
     bool of_groups = command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_COLLECTIONS;
-    enum ica_status status = offer(settings, "table", out, err);
+    enum ica_status status = add_candidate(settings, "table", out, err);
     if (!status && !of_groups) {
-        status = offer(settings, of_search ? "paths" : "json", out, err);
-        status = status ? status : offer(settings, "csv", out, err);
+        status = add_candidate(settings, of_search ? "paths" : "json", out, err);
+        status = status ? status : add_candidate(settings, "csv", out, err);
     }
     for (size_t i = 0; !status && of_search && program->search_reports[i]; i++) {
-        status = offer(settings, program->search_reports[i]->name, out, err);
+        status = add_candidate(settings, program->search_reports[i]->name, out, err);
     }
     for (size_t i = 0; !status && of_groups && program->reports[i]; i++) {
-        status = offer(settings, program->reports[i]->name, out, err);
+        status = add_candidate(settings, program->reports[i]->name, out, err);
     }
     return status;
 }
@@ -97,8 +99,8 @@ enum ica_status ica_command_complete(struct ica_program *program,
     enum ica_command command = wants_formats ? command_of(found) : ICA_COMMAND_UNSET;
     if (!status && (wants_models || wants_formats)) {
         ica_buffer_clear(&text);
-        status = wants_models ? offer_models(program, settings, &text, err)
-                              : offer_formats(program, command, settings, &text, err);
+        status = wants_models ? complete_models(program, settings, &text, err)
+                              : complete_formats(program, command, settings, &text, err);
     }
     return print(&text, status, err);
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Prints a table of contents for the terminal: each theme (a broad category of groups), with as
+ * many of its groups as fit beside it. */
 #include "cli/contents_table.h"
 
 #include <stdio.h>
@@ -44,7 +46,7 @@ static void text(struct table *table, const char *s)
 }
 
 /* Untrusted text, cut at `columns`. */
-static void styled(struct table *table, const char *style, const char *s, size_t columns)
+static void write_styled(struct table *table, const char *style, const char *s, size_t columns)
 {
     bool has_style = table->console->colours && *style && *s;
     text(table, has_style ? style : "");
@@ -53,7 +55,7 @@ static void styled(struct table *table, const char *style, const char *s, size_t
     text(table, has_style ? ICA_CONSOLE_PLAIN : "");
 }
 
-static void blanks(struct table *table, size_t n)
+static void write_spaces(struct table *table, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         text(table, " ");
@@ -77,7 +79,7 @@ static size_t entry_columns(const struct ica_contents_entry *entry)
     return make_labels(entry, &labels) + ica_text_columns(entry->name);
 }
 
-static size_t make_more(size_t n_left, char out[MAX_LABEL])
+static size_t format_more(size_t n_left, char out[MAX_LABEL])
 {
     return (size_t)snprintf(out, MAX_LABEL, "and %zu more", n_left);
 }
@@ -103,7 +105,7 @@ static size_t count_fitting(const struct table *table, const struct ica_contents
     for (size_t i = 0; i < n && at.line < max_lines; i++) {
         char more[MAX_LABEL];
         at = advance(table, at, entry_columns(&groups[i]));
-        struct position end = i + 1 < n ? advance(table, at, make_more(n - i - 1, more)) : at;
+        struct position end = i + 1 < n ? advance(table, at, format_more(n - i - 1, more)) : at;
         if (end.line < max_lines) {
             n_fitting = i + 1;
             *n_lines = end.line + 1;
@@ -141,9 +143,9 @@ static void start_item(struct table *table, struct position *at, size_t columns)
     struct position next = advance(table, *at, columns);
     if (next.line > at->line) {
         text(table, "\n");
-        blanks(table, COUNT_COLUMNS + GAP + table->theme_columns + GAP);
+        write_spaces(table, COUNT_COLUMNS + GAP + table->theme_columns + GAP);
     } else if (at->column > 0) {
-        styled(table, ICA_CONSOLE_DIM, SEPARATOR, SEPARATOR_COLUMNS);
+        write_styled(table, ICA_CONSOLE_DIM, SEPARATOR, SEPARATOR_COLUMNS);
     }
     *at = next;
 }
@@ -151,13 +153,13 @@ static void start_item(struct table *table, struct position *at, size_t columns)
 /* The two columns on the left. */
 static void start_line(struct table *table, const char *style, const char *count, const char *theme)
 {
-    blanks(table, COUNT_COLUMNS - ica_size_min(strlen(count), COUNT_COLUMNS));
-    styled(table, style, count, MAX_LABEL);
-    blanks(table, GAP);
-    styled(table, style, theme, table->theme_columns);
-    blanks(table,
-           table->theme_columns - ica_size_min(ica_text_columns(theme), table->theme_columns));
-    blanks(table, GAP);
+    write_spaces(table, COUNT_COLUMNS - ica_size_min(strlen(count), COUNT_COLUMNS));
+    write_styled(table, style, count, MAX_LABEL);
+    write_spaces(table, GAP);
+    write_styled(table, style, theme, table->theme_columns);
+    write_spaces(table, table->theme_columns -
+                            ica_size_min(ica_text_columns(theme), table->theme_columns));
+    write_spaces(table, GAP);
 }
 
 static void write_theme(struct table *table, const struct ica_contents_entry groups[], size_t n,
@@ -177,13 +179,13 @@ static void write_theme(struct table *table, const struct ica_contents_entry gro
         struct labels labels;
         size_t used = ica_size_min(make_labels(&groups[i], &labels), table->group_columns);
         start_item(table, &at, entry_columns(&groups[i]));
-        styled(table, ICA_CONSOLE_DIM, labels.number, MAX_LABEL);
-        styled(table, "", groups[i].name, table->group_columns - used);
-        styled(table, ICA_CONSOLE_DIM, labels.size, MAX_LABEL);
+        write_styled(table, ICA_CONSOLE_DIM, labels.number, MAX_LABEL);
+        write_styled(table, "", groups[i].name, table->group_columns - used);
+        write_styled(table, ICA_CONSOLE_DIM, labels.size, MAX_LABEL);
     }
     if (n_shown < n) {
-        start_item(table, &at, make_more(n - n_shown, label));
-        styled(table, ICA_CONSOLE_DIM, label, MAX_LABEL);
+        start_item(table, &at, format_more(n - n_shown, label));
+        write_styled(table, ICA_CONSOLE_DIM, label, MAX_LABEL);
     }
     text(table, "\n");
 }
@@ -221,9 +223,9 @@ enum ica_status ica_contents_table_write(struct ica_contents_entry entries[], si
         max_lines--;
     }
     start_line(&table, ICA_CONSOLE_DIM, "images", "theme");
-    styled(&table, ICA_CONSOLE_DIM,
-           has_numbers ? "groups: [number], name and size" : "groups and their sizes",
-           table.group_columns);
+    write_styled(&table, ICA_CONSOLE_DIM,
+                 has_numbers ? "groups: [number], name and size" : "groups and their sizes",
+                 table.group_columns);
     text(&table, "\n");
     for (size_t i = 0, size; i < n; i += size) {
         size = theme_size(&entries[i], n - i);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks --format for the commands that print lists, and writes their JSON and CSV output. */
 #include "cli/listing.h"
 
 #include <string.h>
@@ -8,7 +9,7 @@
 
 #define MAX_TEXT_BYTES ((size_t)1 << 30)
 
-static bool is_among(const char *name, const char *formats)
+static bool contains(const char *name, const char *formats)
 {
     while (*formats) {
         size_t length = strcspn(formats, ",");
@@ -23,7 +24,7 @@ static bool is_among(const char *name, const char *formats)
 enum ica_status ica_format_check(const struct ica_settings *settings, const char *verb,
                                  const char *formats, struct ica_error *err)
 {
-    if (!settings->has_format_flag || is_among(settings->format, formats)) {
+    if (!settings->has_format_flag || contains(settings->format, formats)) {
         return ICA_OK;
     }
     if (strcmp(formats, ICA_TABLE_ONLY) == 0) {
@@ -38,7 +39,7 @@ enum ica_status ica_format_check(const struct ica_settings *settings, const char
 
 bool ica_listing_is_wanted(const struct ica_settings *settings)
 {
-    return is_among(settings->format, "json, csv");
+    return contains(settings->format, "json, csv");
 }
 
 enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *document,

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Prints the web page's address on the local network, with a QR code for phones. */
 #include "cli/phone.h"
 
 #include <arpa/inet.h>
@@ -15,7 +16,7 @@
 
 /* Whether the interface is physical. A phone cannot reach bridges and tunnels, such as those of
  * containers. */
-static bool has_card(const char *interface)
+static bool is_physical_interface(const char *interface)
 {
     char path[64 + IF_NAMESIZE];
     (void)snprintf(path, sizeof path, "/sys/class/net/%s/device", interface);
@@ -33,7 +34,7 @@ static void find_address(char out[INET_ADDRSTRLEN])
     for (const struct ifaddrs *one = list; one && !*out; one = one->ifa_next) {
         struct sockaddr_in address;
         if (one->ifa_addr && one->ifa_addr->sa_family == AF_INET && one->ifa_flags & IFF_RUNNING &&
-            has_card(one->ifa_name)) {
+            is_physical_interface(one->ifa_name)) {
             memcpy(&address, one->ifa_addr, sizeof address);
             (void)inet_ntop(AF_INET, &address.sin_addr, out, INET_ADDRSTRLEN);
         }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Draws and erases the terminal's progress line. */
 #include "cli/progress_line.h"
 
 #include <stdio.h>

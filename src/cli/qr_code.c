@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Encodes short texts as QR codes (ISO/IEC 18004): versions 1 to 5, error correction level L. A
+ * module is one square of the code. */
 #include "cli/qr_code.h"
 
 #include <stdint.h>
@@ -44,7 +46,8 @@ static uint8_t multiply(uint8_t a, uint8_t b)
 }
 
 /* Reed-Solomon error correction: the data modulo the product of all (x - 2^i). */
-static void correct(const uint8_t data[], size_t n, uint8_t remainder[], size_t degree)
+static void compute_error_correction(const uint8_t data[], size_t n, uint8_t remainder[],
+                                     size_t degree)
 {
     uint8_t divisor[MAX_CORRECTION] = {0}; /* without its leading 1 */
     uint8_t root = 1;
@@ -79,7 +82,7 @@ static void encode(const char *text, size_t length, size_t version, struct codew
     for (uint8_t pad = 0xec; n < n_data[version]; pad ^= 0xec ^ 0x11) {
         words->bytes[n++] = pad;
     }
-    correct(words->bytes, n, words->bytes + n, n_correction[version]);
+    compute_error_correction(words->bytes, n, words->bytes + n, n_correction[version]);
 }
 
 /* ---- Modules --------------------------------------------------------------------------------- */
@@ -90,7 +93,7 @@ static bool is_in(size_t row, size_t column, size_t top, size_t left, size_t sid
 }
 
 /* Whether a finder pattern's module is dark. `row` and `column` are relative to its centre. */
-static bool is_ring(int row, int column)
+static bool is_finder_dark(int row, int column)
 {
     int ring = abs(row) > abs(column) ? abs(row) : abs(column);
     return ring != 2 && ring != 4;
@@ -98,7 +101,7 @@ static bool is_ring(int row, int column)
 
 /* Whether the module belongs to a function pattern rather than the data; `*dark` gets its
  * colour. */
-static bool is_fixed(size_t side, size_t row, size_t column, bool *dark)
+static bool is_function_module(size_t side, size_t row, size_t column, bool *dark)
 {
     const size_t far = side - FINDER - 1; /* where a finder and its margin begin */
     const size_t middle = side - FINDER;  /* centre of the alignment pattern; none in version 1 */
@@ -106,7 +109,7 @@ static bool is_fixed(size_t side, size_t row, size_t column, bool *dark)
         is_in(row, column, far, 0, FINDER + 1)) {
         int from_row = (int)row - (int)(row >= far ? side - 4 : 3);
         int from_column = (int)column - (int)(column >= far ? side - 4 : 3);
-        *dark = is_ring(from_row, from_column);
+        *dark = is_finder_dark(from_row, from_column);
         return true;
     }
     if (side > 21 && is_in(row, column, middle - 2, middle - 2, 5)) {
@@ -165,7 +168,7 @@ bool ica_qr_code_make(const char *text, struct ica_qr_code *code)
             size_t row = strip % 2 ? i / 2 : code->side - 1 - i / 2;
             size_t column = right - i % 2;
             bool *dark = &code->dark[row][column];
-            if (!is_fixed(code->side, row, column, dark)) {
+            if (!is_function_module(code->side, row, column, dark)) {
                 *dark = bit < n_bits && words.bytes[bit / 8] >> (7 - bit % 8) & 1;
                 *dark ^= (row + column) % 2 == 0; /* mask 0: scanners accept any mask */
                 bit++;
@@ -173,7 +176,7 @@ bool ica_qr_code_make(const char *text, struct ica_qr_code *code)
         }
     }
     for (size_t i = 0; i < code->side; i++) {
-        (void)is_fixed(code->side, i, TIMING, &code->dark[i][TIMING]);
+        (void)is_function_module(code->side, i, TIMING, &code->dark[i][TIMING]);
     }
     write_format(code);
     return true;

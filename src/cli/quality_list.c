@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Prints images with their quality flags or outlier scores, as a table, JSON or CSV. */
 #include "cli/quality_list.h"
 
 #include <stdlib.h>

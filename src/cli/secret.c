@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Reads an API key from a file or an environment variable. */
 #include "cli/secret.h"
 
 #include <stdbool.h>
@@ -11,7 +12,7 @@
 
 /* Reduce `key` to its single content line. It goes into an HTTP header, so only visible ASCII is
  * allowed. */
-static enum ica_status find_key(struct ica_buffer *key, struct ica_error *err)
+static enum ica_status extract_key(struct ica_buffer *key, struct ica_error *err)
 {
     struct ica_text_lines lines = {.rest = (char *)key->data};
     char *line = key->data ? ica_text_lines_next(&lines) : NULL;
@@ -45,7 +46,7 @@ enum ica_status ica_secret_read(const struct ica_secret_source *source, struct i
         return ICA_OK;
     }
     if (!status) {
-        status = find_key(out, err);
+        status = extract_key(out, err);
     }
     if (status && *source->file) {
         return ica_error_prefix(err, status, "%s %.200s: ", source->option, source->file);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Summarises unsupported files in one line: "3 files skipped: 2 MOV, 1 PDF". */
 #include "cli/skipped.h"
 
 #include <stdio.h>
@@ -14,7 +15,7 @@ struct ica_format_counts ica_skipped_counts(const struct ica_result_skipped *fil
     return counts;
 }
 
-static size_t find_most(const struct ica_format_counts *counts)
+static size_t most_frequent_format(const struct ica_format_counts *counts)
 {
     size_t most = 0;
     for (size_t i = 1; i < ICA_MAX_FORMATS; i++) {
@@ -28,8 +29,8 @@ void ica_skipped_text(const struct ica_format_counts *counts, char text[ICA_SKIP
     struct ica_format_counts rest = *counts;
     size_t used = 0;
     text[0] = '\0';
-    for (size_t most = find_most(&rest); rest.of[most] > 0 && used < ICA_SKIPPED_TEXT_SIZE;
-         most = find_most(&rest)) {
+    for (size_t most = most_frequent_format(&rest);
+         rest.of[most] > 0 && used < ICA_SKIPPED_TEXT_SIZE; most = most_frequent_format(&rest)) {
         const struct ica_format *format = &ica_formats[most];
         used += (size_t)snprintf(text + used, ICA_SKIPPED_TEXT_SIZE - used, "%s%zu %s%s",
                                  used ? ", " : "", rest.of[most], format->title,

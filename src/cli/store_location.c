@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Validates the location of the collection store, which must be a folder or a database URL. */
 #include "cli/store_location.h"
 
 #include <stdbool.h>
@@ -47,9 +48,8 @@ static bool is_connection_string(const char *text)
 enum ica_status ica_store_location_check(const char *location, const char *origin,
                                          struct ica_error *err)
 {
-    struct stat facts;
-    if (!is_connection_string(location) ||
-        (stat(location, &facts) == 0 && S_ISDIR(facts.st_mode))) {
+    struct stat st;
+    if (!is_connection_string(location) || (stat(location, &st) == 0 && S_ISDIR(st.st_mode))) {
         return ICA_OK;
     }
     return ica_error_set(err, ICA_EINVALID,

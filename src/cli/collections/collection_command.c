@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks the arguments of `collections` subcommands, and resolves them to collections, images and
+ * groupings (the alternative clusterings of a collection). */
 #include "cli/collections/collection_command.h"
 
 #include <stdlib.h>
@@ -97,7 +99,7 @@ enum ica_status ica_collection_find(const struct ica_collection_command *command
 }
 
 /* The only image at that path in another letter case or Unicode form; else SIZE_MAX. */
-static size_t find_respelt(const struct ica_snapshot *snapshot, const char *path)
+static size_t find_other_spelling(const struct ica_snapshot *snapshot, const char *path)
 {
     char *wanted = ica_name_key(path);
     size_t found = SIZE_MAX;
@@ -126,7 +128,7 @@ static size_t find_image(const struct ica_snapshot *snapshot, const char *path)
             return i;
         }
     }
-    return find_respelt(snapshot, path);
+    return find_other_spelling(snapshot, path);
 }
 
 size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* share, unshare and transfer: which keys may use a collection. */
+/* `collections share`, `unshare` and `transfer`: which API keys may use a collection. */
 #include <string.h>
 
 #include "cli/collections/collection_verbs.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `collections bursts`: the bursts with the shots to keep, as a table, JSON or CSV. */
+/* `collections bursts`: lists series of photos taken in quick succession, and which of their shots
+ * to keep, as a table, JSON or CSV. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -193,7 +194,7 @@ static enum ica_status write_json(struct listing *listing, struct ica_error *err
     return status;
 }
 
-/* ---- The verb ---- */
+/* ---- The subcommand -------------------------------------------------------------------------- */
 
 enum ica_status ica_collections_bursts_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)

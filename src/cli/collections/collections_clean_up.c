@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `collections clean-up`: setting photos aside, and moving them out of the folder. */
+/* `collections clean-up`: marks unwanted photos as "set aside", and moves them out of the
+ * folder. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -124,7 +125,7 @@ static enum ica_status summarize(const struct ica_collection_command *command,
 
 /* ---- Accepting suggestions ---- */
 
-/* "all" takes what is certain. Naming sections takes all of their suggestions. */
+/* "all" accepts only the certain suggestions; naming a section accepts all of its suggestions. */
 static enum ica_status accept_suggestions(const struct ica_collection_command *command,
                                           const struct ica_snapshot *snapshot, unsigned sections,
                                           struct ica_error *err)
@@ -185,7 +186,7 @@ static enum ica_status move_aside(const struct ica_collection_command *command,
     return ica_move_tally_end(&held_back, command, snapshot->collection.id, target, status, err);
 }
 
-/* ---- The verb ---- */
+/* ---- The subcommand -------------------------------------------------------------------------- */
 
 /* `*accepted` gets a bit for each section of --accept. */
 static enum ica_status check_options(const struct ica_settings *settings, unsigned *accepted,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The verbs `export`, `changes` and `leaks`. */
+/* `collections export`, `changes` and `leaks`, which treat a collection as a training dataset. A
+ * leak is a near-duplicate that occurs in more than one split. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -144,7 +145,7 @@ static enum ica_status append_leaks(struct ica_buffer *out, const json_t *rows,
 
 /* Get member `key` of `object`, inserting `initial` if it is missing. Takes ownership of
  * `initial`. */
-static json_t *member_or(json_t *object, const char *key, json_t *initial)
+static json_t *get_or_insert(json_t *object, const char *key, json_t *initial)
 {
     if (json_object_get(object, key)) {
         json_decref(initial);
@@ -156,7 +157,7 @@ static json_t *member_or(json_t *object, const char *key, json_t *initial)
 
 static bool count(json_t *counts, const char *key)
 {
-    json_t *number = member_or(counts, key, json_integer(0));
+    json_t *number = get_or_insert(counts, key, json_integer(0));
     return json_integer_set(number, json_integer_value(number) + 1) == 0;
 }
 
@@ -185,7 +186,7 @@ static enum ica_status append_classes(struct ica_buffer *out, const json_t *rows
         const json_t *row = json_array_get(rows, i);
         const char *split = *text_of(row, "split") ? text_of(row, "split") : "images";
         if (!count(totals, split) ||
-            !count(member_or(classes, text_of(row, "label"), json_object()), split)) {
+            !count(get_or_insert(classes, text_of(row, "label"), json_object()), split)) {
             status = ica_error_nomem(err, "the classes");
         }
     }
@@ -222,7 +223,7 @@ static enum ica_status append_table(struct ica_buffer *out, const struct plan *p
     return status;
 }
 
-/* ---- Verbs ---- */
+/* ---- Subcommands ----------------------------------------------------------------------------- */
 
 static enum ica_status print(const struct plan *plan, struct ica_error *err)
 {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Near-duplicates of a collection: which to keep, and what becomes of the rest. */
+/* `collections duplicates`: chooses which near-duplicates to keep, and lists or moves the rest. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -175,7 +175,7 @@ static enum ica_status print(const struct ica_collection_result *made,
 }
 
 /* Name on stderr the copies of set `s` that stay because of what is on the disk. */
-static void name_held_back(const struct ica_collection_result *made, size_t s)
+static void report_held_back(const struct ica_collection_result *made, size_t s)
 {
     const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
     bool has_changed = false;
@@ -194,7 +194,7 @@ static void name_held_back(const struct ica_collection_result *made, size_t s)
     }
 }
 
-/* ---- The verb ---- */
+/* ---- The subcommand -------------------------------------------------------------------------- */
 
 static enum ica_status move_rest(const struct ica_collection_command *command,
                                  const struct ica_snapshot *snapshot,
@@ -227,19 +227,19 @@ static enum ica_status judge(const struct ica_collection_command *command,
     struct ica_collection_result made = {0};
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n, settings->quiet);
-    const struct ica_result_options wish = {.grouping = grouping,
-                                            .finds_duplicates = true,
-                                            .only_duplicates = *snapshot->collection.folder &&
-                                                               !*settings->move_rest,
-                                            .with_aside = true,
-                                            .monitor = &progress.monitor};
-    enum ica_status status =
-        ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
+    const struct ica_result_options result_options = {
+        .grouping = grouping,
+        .finds_duplicates = true,
+        .only_duplicates = *snapshot->collection.folder && !*settings->move_rest,
+        .with_aside = true,
+        .monitor = &progress.monitor};
+    enum ica_status status = ica_collection_result_make(&made, command->tools.collections, snapshot,
+                                                        &result_options, err);
     ica_progress_erase(&progress);
     bool has_table = !settings->rest && !*settings->move_rest;
     for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status && !has_table;
          s++) {
-        name_held_back(&made, s);
+        report_held_back(&made, s);
     }
     if (!status) {
         status = *settings->move_rest ? move_rest(command, snapshot, &made, err)

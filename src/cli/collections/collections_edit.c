@@ -148,8 +148,8 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
 
 /* Move the images named by the arguments from `first` on into the second argument's group, or into
  * a new group. */
-static enum ica_status gather(const struct ica_collection_command *command, size_t first,
-                              struct ica_error *err)
+static enum ica_status move_to_group(const struct ica_collection_command *command, size_t first,
+                                     struct ica_error *err)
 {
     struct ica_snapshot *snapshot;
     size_t grouping;
@@ -181,19 +181,19 @@ static enum ica_status gather(const struct ica_collection_command *command, size
 enum ica_status ica_collections_move_verb(const struct ica_collection_command *command,
                                           struct ica_error *err)
 {
-    return gather(command, 2, err);
+    return move_to_group(command, 2, err);
 }
 
 enum ica_status ica_collections_split_verb(const struct ica_collection_command *command,
                                            struct ica_error *err)
 {
-    return gather(command, 1, err);
+    return move_to_group(command, 1, err);
 }
 
 /* ---- Dataset corrections ---- */
 
 /* A new class is allowed, but it may be a typing mistake. */
-static void mention_new_class(const struct ica_snapshot *snapshot, const char *name)
+static void report_new_class(const struct ica_snapshot *snapshot, const char *name)
 {
     const struct ica_snapshot_images *images = snapshot->images;
     struct ica_dataset dataset;
@@ -245,7 +245,7 @@ static enum ica_status correct(const struct ica_collection_command *command,
     if (!status && !command->settings->quiet) {
         ica_complain("%zu image%s %s", n, ica_plural(n), done[correction]);
         if (correction == RELABEL) {
-            mention_new_class(snapshot, command->arguments[1]);
+            report_new_class(snapshot, command->arguments[1]);
         }
     }
     free(images);
@@ -326,8 +326,8 @@ static void report_date(const struct ica_snapshot_images *images, const struct i
                  n < edit->n_images ? "; the others have no full date to shift" : "");
 }
 
-static enum ica_status set_fact(const struct ica_collection_command *command,
-                                enum ica_decision_kind kind, struct ica_error *err)
+static enum ica_status set_date_or_place(const struct ica_collection_command *command,
+                                         enum ica_decision_kind kind, struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
@@ -362,19 +362,19 @@ static enum ica_status set_fact(const struct ica_collection_command *command,
 enum ica_status ica_collections_set_date_verb(const struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    return set_fact(command, ICA_DECISION_DATE, err);
+    return set_date_or_place(command, ICA_DECISION_DATE, err);
 }
 
 enum ica_status ica_collections_set_place_verb(const struct ica_collection_command *command,
                                                struct ica_error *err)
 {
-    return set_fact(command, ICA_DECISION_PLACE, err);
+    return set_date_or_place(command, ICA_DECISION_PLACE, err);
 }
 
 /* ---- Undo ------------------------------------------------------------------------------------ */
 
-static enum ica_status turn_back(const struct ica_collection_command *command, bool redoes,
-                                 struct ica_error *err)
+static enum ica_status undo_or_redo(const struct ica_collection_command *command, bool redoes,
+                                    struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
     struct ica_snapshot *snapshot;
@@ -400,11 +400,11 @@ static enum ica_status turn_back(const struct ica_collection_command *command, b
 enum ica_status ica_collections_undo_verb(const struct ica_collection_command *command,
                                           struct ica_error *err)
 {
-    return turn_back(command, false, err);
+    return undo_or_redo(command, false, err);
 }
 
 enum ica_status ica_collections_redo_verb(const struct ica_collection_command *command,
                                           struct ica_error *err)
 {
-    return turn_back(command, true, err);
+    return undo_or_redo(command, true, err);
 }

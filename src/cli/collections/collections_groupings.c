@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The groupings of a collection: listing them, and comparing two. */
+/* Lists a collection's groupings (its alternative clusterings), and compares two of them. */
 #include <string.h>
 
 #include "base/text.h"

@@ -152,7 +152,7 @@ static struct named_images find_end(const struct image_names *names, const char 
 }
 
 /* Whether `name` ends as the image's path does, byte for byte, with or without its suffix. */
-static bool is_spelt_alike(const char *path, const char *name)
+static bool has_exact_spelling(const char *path, const char *name)
 {
     const size_t lengths[] = {strlen(path), stem_length(path)};
     size_t length = strlen(name);
@@ -174,7 +174,7 @@ static void choose_spelling(const struct ica_snapshot *snapshot, const char *nam
     for (size_t i = 0; i < found->n; i++) {
         const char *path = snapshot->images->items[found->items[i]].path;
         has_variants |= strncmp(path, first, stem_length(first)) != 0;
-        if (is_spelt_alike(path, name)) {
+        if (has_exact_spelling(path, name)) {
             exact.items[exact.n++] = found->items[i];
         }
     }
@@ -208,7 +208,7 @@ static enum ica_status image_names_find(const struct image_names *names, const c
 /* ---- Importing ------------------------------------------------------------------------------- */
 
 #define MAX_LIST_BYTES ((size_t)1 << 30)
-#define MAX_NAMED      10 /* warnings printed per kind of problem */
+#define MAX_WARNINGS   10 /* warnings printed per kind of problem */
 
 struct listing {
     struct ica_grouping_import *import;
@@ -228,7 +228,7 @@ static enum ica_status check_spelling(struct listing *listing, const char *group
 {
     struct ica_taken_name *first;
     enum ica_status status = ica_taken_names_add(&listing->labels, group, &first, err);
-    if (!status && strcmp(first->name, group) != 0 && listing->n_respelt++ < MAX_NAMED) {
+    if (!status && strcmp(first->name, group) != 0 && listing->n_respelt++ < MAX_WARNINGS) {
         ica_complain("the labels \"%s\" and \"%s\" differ only in spelling, and are two groups",
                      first->name, group);
     }
@@ -244,7 +244,7 @@ static enum ica_status put_images(struct listing *listing, const struct named_im
     for (size_t i = 0; i < found->n && !status; i++) {
         size_t image = found->items[i];
         const char *before = ica_grouping_import_group_of(listing->import, image);
-        if (before && strcmp(before, group) != 0 && listing->n_relabelled++ < MAX_NAMED) {
+        if (before && strcmp(before, group) != 0 && listing->n_relabelled++ < MAX_WARNINGS) {
             ica_complain("%s is listed as \"%s\" and as \"%s\"; using the last one",
                          images->items[image].path, before, group);
         }
@@ -259,9 +259,10 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     struct listing *listing = context;
     struct named_images found;
     enum ica_status status = image_names_find(&listing->names, image->path, &found, err);
-    if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_NAMED) {
+    if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_WARNINGS) {
         ica_complain("%s matches several images and is skipped: include its folder", image->path);
-    } else if (!status && !found.is_ambiguous && found.n == 0 && listing->n_unknown++ < MAX_NAMED) {
+    } else if (!status && !found.is_ambiguous && found.n == 0 &&
+               listing->n_unknown++ < MAX_WARNINGS) {
         ica_complain("%s is not in the collection", image->path);
     }
     listing->n_found += found.n > 0;
@@ -277,7 +278,7 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     return status;
 }
 
-static enum ica_status sum_up(const struct listing *listing, struct ica_error *err)
+static enum ica_status summarize(const struct listing *listing, struct ica_error *err)
 {
     size_t n_unknown = listing->n_unknown;
     if (listing->n_found == 0) {
@@ -296,7 +297,7 @@ static enum ica_status sum_up(const struct listing *listing, struct ica_error *e
         ica_complain("%zu image%s of the list %s not in the collection", n_unknown,
                      n_unknown == 1 ? "" : "s", n_unknown == 1 ? "is" : "are");
     }
-    if (listing->n_ambiguous > MAX_NAMED || listing->n_relabelled > MAX_NAMED) {
+    if (listing->n_ambiguous > MAX_WARNINGS || listing->n_relabelled > MAX_WARNINGS) {
         ica_complain("in total, %zu names match several images and %zu images have several labels",
                      listing->n_ambiguous, listing->n_relabelled);
     }
@@ -315,7 +316,7 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
     enum ica_status status = image_names_init(&listing.names, snapshot, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->group_list->read(&text, &reading, err);
-    status = status ? status : sum_up(&listing, err);
+    status = status ? status : summarize(&listing, err);
     ica_buffer_clear(&text);
     ica_taken_names_clear(&listing.labels);
     image_names_clear(&listing.names);
@@ -323,7 +324,7 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
 }
 
 /* "lists/labels.csv" -> "labels" */
-static void name_after(const char *path, char out[ICA_MAX_COLLECTION_NAME])
+static void name_from_path(const char *path, char out[ICA_MAX_COLLECTION_NAME])
 {
     const char *slash = strrchr(path, '/');
     const char *file = slash ? slash + 1 : path;
@@ -348,7 +349,7 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     if (*command->settings->name) {
         (void)snprintf(name, sizeof name, "%s", command->settings->name);
     } else if (list) {
-        name_after(list, name);
+        name_from_path(list, name);
     }
     status = ica_grouping_import_open(&import, snapshot, err);
     if (!status) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `collections search` and `collections labels`. */
+/* `collections search`, and `collections labels`, which lists images that may be mislabelled. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -197,8 +197,8 @@ static void drop_reviewed(struct ica_folder_labels *labels)
 }
 
 /* The list of mislabelled images omits those that resemble no label at all. */
-static void mention_junk(const struct ica_collection_command *command,
-                         const struct ica_snapshot *snapshot)
+static void report_junk(const struct ica_collection_command *command,
+                        const struct ica_snapshot *snapshot)
 {
     size_t n = ica_outliers_count_junk(snapshot->images);
     for (size_t i = 0; i < snapshot->images->n && n > 0; i++) {
@@ -257,7 +257,7 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
                        err);
     }
     if (!status && labels.classes.n > 0 && !settings->quiet) {
-        mention_junk(command, snapshot);
+        report_junk(command, snapshot);
     }
     ica_folder_labels_clear(&labels);
     ica_snapshot_release(snapshot);

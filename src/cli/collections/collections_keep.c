@@ -72,25 +72,25 @@ static enum ica_status append_collection(void *context, const struct ica_collect
 }
 
 /* "12 MB, and 300 MB for 24 files that were sent" */
-static enum ica_status append_room(struct ica_buffer *table, struct ica_collections *collections,
-                                   struct ica_error *err)
+static enum ica_status append_disk_usage(struct ica_buffer *table,
+                                         struct ica_collections *collections, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    struct ica_blob_usage room;
+    struct ica_blob_usage usage;
     uint64_t bytes;
     enum ica_status status = store->ops->size(store, &bytes, err);
     if (!status) {
-        status = ica_maintenance_sweep(collections, 0, NULL, &room, err);
+        status = ica_maintenance_sweep(collections, 0, NULL, &usage, err);
     }
     if (!status) {
         status = ica_buffer_printf(table, err, "Storage: %.1f MB", (double)bytes / MB);
     }
-    if (!status && room.n > 0) {
-        status = ica_buffer_printf(table, err, ", and %zu %s: %.1f MB", room.n,
+    if (!status && usage.n > 0) {
+        status = ica_buffer_printf(table, err, ", and %zu %s: %.1f MB", usage.n,
                                    ica_collections_config(collections)->offloads_previews
                                        ? "uploads and previews in the bucket"
                                        : "uploaded images",
-                                   (double)room.bytes / MB);
+                                   (double)usage.bytes / MB);
     }
     return status ? status : ica_buffer_append_text(table, "\n", err);
 }
@@ -160,7 +160,7 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
                                         " image-cluster-ai collections add DIR\n",
                                         err);
     } else if (!status && !*command->settings->server) { /* disk use is shown only locally */
-        status = append_room(&table, command->tools.collections, err);
+        status = append_disk_usage(&table, command->tools.collections, err);
     }
     if (!status) {
         status = ica_console_print(&table, err);
@@ -215,7 +215,7 @@ enum ica_status ica_collections_update_verb(const struct ica_collection_command 
 /* ---- add, regroup, remove -------------------------------------------------------------------- */
 
 /* The last component of a path: "/home/anna/Pictures/" -> "Pictures". */
-static const char *name_of_folder(char *path)
+static const char *name_from_folder(char *path)
 {
     size_t end = strlen(path);
     while (end > 1 && path[end - 1] == '/') {
@@ -287,7 +287,7 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     struct ica_collection_client *client = command->tools.client;
     char *found = realpath(command->arguments[0], NULL);
     const char *name = *settings->name ? settings->name
-                       : found         ? name_of_folder(found)
+                       : found         ? name_from_folder(found)
                                        : command->arguments[0];
     char id[ICA_COLLECTION_ID_SIZE];
     ica_grouping_settings_write(&settings->grouping, settings->embeddings, options);
@@ -306,8 +306,8 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
 
 /* Events stay events and categories stay categories, unless `wanted` says how to group instead:
  * `--granularity 0.25` asks for the events' days. */
-static void keep_kind(const char *old, const struct ica_grouping_options *wanted,
-                      char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+static void inherit_kind(const char *old, const struct ica_grouping_options *wanted,
+                         char settings[ICA_MAX_GROUPING_SETTINGS + 1])
 {
     static const char *const names[] = {"strategy", "by", "into"};
     char value[ICA_MAX_OPTION_LIST];
@@ -336,11 +336,11 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
         return status;
     }
     const char *name = *command->settings->name ? command->settings->name : NULL;
-    int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0: a new one */
+    int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0 creates a grouping */
     const struct ica_grouping_options *wanted = &command->settings->grouping;
     ica_grouping_settings_write(wanted, command->settings->embeddings, options);
     if (!name) {
-        keep_kind(snapshot->groupings->items[index].settings, wanted, options);
+        inherit_kind(snapshot->groupings->items[index].settings, wanted, options);
     }
     status = command->tools.client->ops->put_grouping(
         command->tools.client, snapshot->collection.id, &grouping, name, options, err);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The verbs `issues` and `outliers`. */
+/* `collections issues` and `outliers`: images with quality flags, and images that do not belong. */
 #include <math.h>
 #include <stdlib.h>
 

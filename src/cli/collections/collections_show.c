@@ -16,11 +16,11 @@
 #include "domain/collection/theme_list.h"
 #include "exports/collection_files.h"
 
-#define MAX_TABLE_BYTES  ((size_t)64 << 20)
-#define MIN_NAME_COLUMNS 36
-#define MAX_NAME_COLUMNS 56 /* fits an event title with two towns and two months */
-#define LEFT_COLUMNS     22 /* width before the image names, excluding the group's name */
-#define MAX_COMPLAINTS   10
+#define MAX_TABLE_BYTES    ((size_t)64 << 20)
+#define MIN_NAME_COLUMNS   36
+#define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
+#define LEFT_COLUMNS       22 /* width before the image names, excluding the group's name */
+#define MAX_REPORTED_FILES 10
 
 /* ---- The table of groups --------------------------------------------------------------------- */
 
@@ -41,7 +41,7 @@ static const char *example_path(const struct ica_snapshot *snapshot,
 
 /* As many paths as fit on the line. */
 static enum ica_status append_members(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                      const struct ica_decided_group *group, size_t room,
+                                      const struct ica_decided_group *group, size_t max_columns,
                                       struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
@@ -49,12 +49,12 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
         bool is_first = m == 0;
         const char *path = example_path(snapshot, group, &m);
         size_t columns = ica_text_columns(path) + 2;
-        if (!is_first && columns > room) {
+        if (!is_first && columns > max_columns) {
             return ica_buffer_append_text(out, " ...", err);
         }
         status = ica_buffer_append_text(out, is_first ? "" : ", ", err);
-        status = status ? status : ica_console_append(out, path, room, err);
-        room -= ica_size_min(columns, room);
+        status = status ? status : ica_console_append(out, path, max_columns, err);
+        max_columns -= ica_size_min(columns, max_columns);
     }
     return status;
 }
@@ -87,8 +87,8 @@ static enum ica_status append_group(struct ica_buffer *out, const struct ica_sna
     }
     if (!status) {
         size_t left = LEFT_COLUMNS + name_columns;
-        size_t room = columns > left + 20 ? columns - left : 20;
-        status = append_members(out, snapshot, group, room, err);
+        size_t max_columns = columns > left + 20 ? columns - left : 20;
+        status = append_members(out, snapshot, group, max_columns, err);
     }
     return status ? status : ica_buffer_append_text(out, "\n", err);
 }
@@ -124,23 +124,24 @@ static enum ica_status append_tally(struct ica_buffer *out, const struct ica_sna
 }
 
 /* Name the files that cannot be read, and why. */
-static void complain(const struct ica_snapshot *snapshot, const struct ica_settings *settings)
+static void report_unreadable(const struct ica_snapshot *snapshot,
+                              const struct ica_settings *settings)
 {
     size_t n = 0;
     for (size_t i = 0; i < snapshot->images->n && !settings->quiet; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
-        if (is_unreadable(image) && n++ < MAX_COMPLAINTS) {
+        if (is_unreadable(image) && n++ < MAX_REPORTED_FILES) {
             ica_complain("%s: %s", image->path, image->problem);
         }
     }
-    if (n > MAX_COMPLAINTS) {
-        ica_complain("%zu more cannot be read", n - MAX_COMPLAINTS);
+    if (n > MAX_REPORTED_FILES) {
+        ica_complain("%zu more cannot be read", n - MAX_REPORTED_FILES);
     }
 }
 
 /* Once the background pass is complete, say how to group by its embeddings. */
-static void offer_regrouping(const struct ica_collection_command *command,
-                             const struct ica_snapshot *snapshot, size_t grouping)
+static void suggest_regrouping(const struct ica_collection_command *command,
+                               const struct ica_snapshot *snapshot, size_t grouping)
 {
     struct ica_collection_client *client = command->tools.client;
     char model[ICA_MAX_MODEL_NAME];
@@ -161,7 +162,7 @@ static bool is_in_theme(const struct ica_decided_group *group, const char *theme
 }
 
 /* Whether the older snapshot has the same group, with as many images, the same name and theme. */
-static bool is_as_before(const struct ica_snapshot *before, size_t grouping,
+static bool is_unchanged(const struct ica_snapshot *before, size_t grouping,
                          const struct ica_decided_group *group)
 {
     const struct ica_decided_groups *groups = &before->groups[grouping];
@@ -181,7 +182,7 @@ static json_t *group_rows(const struct ica_snapshot *snapshot, size_t grouping,
     json_t *rows = json_array();
     for (size_t g = 0; g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        if (!before || !is_as_before(before, grouping, group)) {
+        if (!before || !is_unchanged(before, grouping, group)) {
             ica_listing_add(
                 &rows, json_pack("{s:I, s:o, s:I, s:b, s:b, s:o}", "group", (json_int_t)group->id,
                                  "name", ica_listing_text(ica_snapshot_group_name(group)), "images",
@@ -231,7 +232,7 @@ static enum ica_status append_groups(struct ica_buffer *out, const struct ica_sn
     enum ica_status status = ICA_OK;
     for (size_t g = 0; g < groups->n_groups && !status; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        if (!is_in_theme(group, theme) || (before && is_as_before(before, grouping, group))) {
+        if (!is_in_theme(group, theme) || (before && is_unchanged(before, grouping, group))) {
             continue;
         }
         status = needs_heading ? append_heading(out, theme, err) : ICA_OK;
@@ -308,7 +309,7 @@ enum ica_status ica_collection_print_current(const struct ica_collection_command
         ica_complain("showing grouping %lld, \"%s\"; `collections groupings` lists the others",
                      (long long)shown->id, ica_collection_grouping_name(shown));
     }
-    complain(snapshot, settings);
+    report_unreadable(snapshot, settings);
     ica_snapshot_release(snapshot);
     return status;
 }
@@ -383,7 +384,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     const struct ica_settings *settings = command->settings;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
-    const struct ica_result_options wish = {
+    const struct ica_result_options result_options = {
         .grouping = grouping,
         .finds_duplicates = true,
         .trusts_stamps = true,
@@ -397,8 +398,8 @@ static enum ica_status write_result(const struct ica_collection_command *command
     }
     output.folder = snapshot->collection.folder;
     if (!status) {
-        status =
-            ica_collection_result_make(&made, command->tools.collections, snapshot, &wish, err);
+        status = ica_collection_result_make(&made, command->tools.collections, snapshot,
+                                            &result_options, err);
     }
     if (!status && ica_output_has_files(settings)) {
         const struct ica_result_options visible = {.grouping = grouping,
@@ -439,9 +440,9 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     }
     status = is_table ? ica_collection_print_groups(settings, snapshot, grouping, NULL, err)
                       : write_result(command, snapshot, grouping, err);
-    complain(snapshot, settings);
+    report_unreadable(snapshot, settings);
     if (!status && is_table) {
-        offer_regrouping(command, snapshot, grouping);
+        suggest_regrouping(command, snapshot, grouping);
     }
     ica_snapshot_release(snapshot);
     return status;

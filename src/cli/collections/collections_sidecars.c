@@ -67,9 +67,9 @@ static enum ica_status read_uploaded_sidecar(const struct ica_collection_command
 }
 
 /* Read the sidecar with the given naming scheme from beside the photo, ignoring letter case. */
-static enum ica_status read_beside(const struct ica_photo_set *set, size_t folder_length,
-                                   enum ica_sidecar_naming naming, struct sources *out,
-                                   struct ica_error *err)
+static enum ica_status read_local_sidecar(const struct ica_photo_set *set, size_t folder_length,
+                                          enum ica_sidecar_naming naming, struct sources *out,
+                                          struct ica_error *err)
 {
     char *usual = ica_sidecar_path(set->paths[0], naming);
     const char *found = NULL;
@@ -107,9 +107,9 @@ static enum ica_status sources_open(const struct ica_collection_command *command
     }
     const struct ica_photo_set set = ica_companions_of(companions, photo);
     size_t length = strlen(photo) - strlen(image->path);
-    enum ica_status first = read_beside(&set, length, ICA_SIDECAR_OF_FILE, out, err);
+    enum ica_status first = read_local_sidecar(&set, length, ICA_SIDECAR_OF_FILE, out, err);
     enum ica_status second =
-        read_beside(&set, length, ICA_SIDECAR_OF_NAME, out, first ? NULL : err);
+        read_local_sidecar(&set, length, ICA_SIDECAR_OF_NAME, out, first ? NULL : err);
     free(photo);
     return first ? first : second;
 }
@@ -172,7 +172,7 @@ static void sources_clear(struct sources *sources)
 #define TOP_KEYWORD "Groups"
 #define OUTDATED    ".outdated" /* suffix for an earlier export that cannot be refreshed */
 
-struct writing {
+struct exporter {
     const struct ica_collection_command *command;
     const struct ica_snapshot *snapshot;
     struct ica_companions companions;
@@ -184,30 +184,30 @@ struct writing {
 };
 
 /* IMG.xmp can serve only one of IMG.CR2 and IMG.JPG; the other gets IMG.JPG.xmp. */
-static enum ica_status choose_naming(struct writing *writing, const char *path,
+static enum ica_status choose_naming(struct exporter *exporter, const char *path,
                                      const struct sources *sources, enum ica_sidecar_naming *out,
                                      struct ica_error *err)
 {
     struct ica_taken_name *taken = NULL;
-    enum ica_sidecar_names wanted = writing->command->settings->sidecar_names;
+    enum ica_sidecar_names wanted = exporter->command->settings->sidecar_names;
     bool has_only_short =
         sources->names[ICA_SIDECAR_OF_NAME] && !sources->names[ICA_SIDECAR_OF_FILE];
     *out = ICA_SIDECAR_OF_FILE;
     char *stem = ica_sidecar_path(path, ICA_SIDECAR_OF_NAME);
-    enum ica_status status = stem ? ica_taken_names_find(&writing->stems, stem, &taken, err)
+    enum ica_status status = stem ? ica_taken_names_find(&exporter->stems, stem, &taken, err)
                                   : ica_error_nomem(err, "a path");
     if (!status && !taken) {
         bool is_short = wanted == ICA_SIDECAR_NAMES_LIGHTROOM ||
                         (wanted == ICA_SIDECAR_NAMES_AUTO && has_only_short);
         *out = is_short ? ICA_SIDECAR_OF_NAME : ICA_SIDECAR_OF_FILE;
-        status = ica_taken_names_add(&writing->stems, stem, &taken, err);
+        status = ica_taken_names_add(&exporter->stems, stem, &taken, err);
     }
     free(stem);
     return status;
 }
 
 /* A sidecar that exists keeps its spelling, so that the new one replaces it. */
-static enum ica_status choose_target(struct writing *writing, const char *path,
+static enum ica_status choose_target(struct exporter *exporter, const char *path,
                                      const struct sources *sources, enum ica_sidecar_naming naming,
                                      char **out, struct ica_error *err)
 {
@@ -220,21 +220,21 @@ static enum ica_status choose_target(struct writing *writing, const char *path,
     char *dot = name + strlen(name) - strlen(".xmp");
     memcpy(suffix, dot, sizeof suffix);
     *dot = 0;
-    enum ica_status status = ica_confined_path(&writing->target, name, suffix, out, err);
+    enum ica_status status = ica_confined_path(&exporter->target, name, suffix, out, err);
     free(name);
     return status;
 }
 
 struct corrections {
-    struct ica_image_info info; /* It has a date or a position only if the user has set that. */
+    struct ica_image_info info; /* has a date or position only if the user set one */
     bool has_any;
     bool has_undone;
 };
 
-static struct corrections corrections_of(const struct writing *writing,
+static struct corrections corrections_of(const struct exporter *exporter,
                                          const struct ica_collection_image *image)
 {
-    const struct ica_decisions *decisions = writing->snapshot->decisions;
+    const struct ica_decisions *decisions = exporter->snapshot->decisions;
     struct corrections found = {0};
     for (size_t d = 0; d < decisions->n; d++) {
         const struct ica_decision *one = &decisions->items[d];
@@ -256,7 +256,7 @@ static struct corrections corrections_of(const struct writing *writing,
 /* Edit the content of the sidecar that will be replaced, and fill its gaps from the others. An
  * earlier export has the lowest priority, and is used only if the photo has no sidecar and no
  * undone correction. */
-static enum ica_status compose(const struct writing *writing,
+static enum ica_status compose(const struct exporter *exporter,
                                const struct ica_collection_image *image, const char *group,
                                const struct sources *sources, enum ica_sidecar_naming naming,
                                const char *target, struct ica_buffer *out, struct ica_error *err)
@@ -266,14 +266,14 @@ static enum ica_status compose(const struct writing *writing,
     const struct ica_buffer *base = same->size ? same : other;
     struct ica_buffer earlier;
     ica_buffer_init(&earlier, ICA_MAX_SIDECAR_BYTES);
-    const struct corrections corrections = corrections_of(writing, image);
+    const struct corrections corrections = corrections_of(exporter, image);
     enum ica_status status =
         base->size || corrections.has_undone ? ICA_ENOTFOUND : ica_file_read(target, &earlier, err);
     const struct ica_keyword keyword = {.levels = {TOP_KEYWORD, group}};
     const struct ica_buffer *const more[] = {other, &sources->embedded, &sources->iptc, &earlier};
     struct ica_location location;
     bool has_location = ica_photo_locate(&image->info.facts,
-                                         writing->command->settings->grouping.language, &location);
+                                         exporter->command->settings->grouping.language, &location);
     const struct ica_keyword_change change = {
         .keywords = &keyword,
         .n_keywords = *group ? 1 : 0,
@@ -285,15 +285,15 @@ static enum ica_status compose(const struct writing *writing,
     };
     const char *slash = strrchr(image->path, '/');
     if (!status || status == ICA_ENOTFOUND) {
-        status = writing->command->sidecar->write(slash ? slash + 1 : image->path, base->data,
-                                                  base->size, &change, out, err);
+        status = exporter->command->sidecar->write(slash ? slash + 1 : image->path, base->data,
+                                                   base->size, &change, out, err);
     }
     ica_buffer_clear(&earlier);
     return status;
 }
 
 /* Rename a stale export: copying it next to the photo would undo later edits there. */
-static void retire(const char *target)
+static void mark_outdated(const char *target)
 {
     char *outdated = NULL;
     if (target && access(target, F_OK) == 0 && asprintf(&outdated, "%s" OUTDATED, target) >= 0) {
@@ -304,7 +304,7 @@ static void retire(const char *target)
     }
 }
 
-static enum ica_status write_sidecar(struct writing *writing,
+static enum ica_status write_sidecar(struct exporter *exporter,
                                      const struct ica_collection_image *image, const char *group,
                                      struct sources *sources, enum ica_sidecar_naming naming,
                                      const char *target, struct ica_error *err)
@@ -312,46 +312,47 @@ static enum ica_status write_sidecar(struct writing *writing,
     struct ica_buffer text;
     ica_buffer_init(&text, 2 * ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
-        sources_read_photo(writing->command, &writing->snapshot->collection, image, sources, err);
-    status = status ? status : compose(writing, image, group, sources, naming, target, &text, err);
+        sources_read_photo(exporter->command, &exporter->snapshot->collection, image, sources, err);
+    status = status ? status : compose(exporter, image, group, sources, naming, target, &text, err);
     status = status ? status : ica_file_replace(target, text.data, text.size, err);
     ica_buffer_clear(&text);
     return status;
 }
 
-/* A photo without a group or a correction only gets its earlier export renewed. A failure stops no
- * other photo. */
-static void export_image(struct writing *writing, const struct ica_collection_image *image,
+/* For a photo without a group or correction, only an earlier export is refreshed. A failure does
+ * not stop the other photos. */
+static void export_image(struct exporter *exporter, const struct ica_collection_image *image,
                          const char *group)
 {
     struct ica_error error = {0};
     struct sources sources;
     enum ica_sidecar_naming naming = ICA_SIDECAR_OF_FILE;
     char *target = NULL;
-    enum ica_status read = sources_open(writing->command, &writing->snapshot->collection,
-                                        &writing->companions, image, &sources, &error);
-    enum ica_status status = choose_naming(writing, image->path, &sources, &naming, &error);
+    enum ica_status read = sources_open(exporter->command, &exporter->snapshot->collection,
+                                        &exporter->companions, image, &sources, &error);
+    enum ica_status status = choose_naming(exporter, image->path, &sources, &naming, &error);
     status =
-        status ? status : choose_target(writing, image->path, &sources, naming, &target, &error);
-    if (*group || corrections_of(writing, image).has_any || (target && access(target, F_OK) == 0)) {
+        status ? status : choose_target(exporter, image->path, &sources, naming, &target, &error);
+    if (*group || corrections_of(exporter, image).has_any ||
+        (target && access(target, F_OK) == 0)) {
         status = status ? status : read;
         status = status ? status
-                        : write_sidecar(writing, image, group, &sources, naming, target, &error);
-        writing->n_written += !status;
+                        : write_sidecar(exporter, image, group, &sources, naming, target, &error);
+        exporter->n_written += !status;
         if (status) {
             ica_complain("no sidecar for %s: %s", image->path, error.text);
-            retire(target);
-            writing->first_failure = writing->n_failed++ ? writing->first_failure : status;
+            mark_outdated(target);
+            exporter->first_failure = exporter->n_failed++ ? exporter->first_failure : status;
         }
     }
     free(target);
     sources_clear(&sources);
 }
 
-static enum ica_status find_companions(struct writing *writing, struct ica_scratch *scratch,
+static enum ica_status find_companions(struct exporter *exporter, struct ica_scratch *scratch,
                                        struct ica_error *err)
 {
-    const struct ica_snapshot *snapshot = writing->snapshot;
+    const struct ica_snapshot *snapshot = exporter->snapshot;
     size_t n = *snapshot->collection.folder ? snapshot->images->n : 0;
     const char **paths = ica_scratch_array(scratch, n, sizeof *paths);
     for (size_t i = 0; i < n && !scratch->failed; i++) {
@@ -365,7 +366,7 @@ static enum ica_status find_companions(struct writing *writing, struct ica_scrat
         paths[i] = path;
     }
     return scratch->failed ? ica_error_nomem(err, "the images")
-                           : ica_companions_find(&writing->companions, paths, n, err);
+                           : ica_companions_find(&exporter->companions, paths, n, err);
 }
 
 /* For each image the name of its group; NULL if that is hidden, or there is none, or the image is
@@ -386,26 +387,27 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
 }
 
 /* Raw files come first, so that they get the name IMG.xmp. */
-static enum ica_status export_all(struct writing *writing, const char *const groups[],
+static enum ica_status export_all(struct exporter *exporter, const char *const groups[],
                                   struct ica_error *err)
 {
-    const struct ica_snapshot *snapshot = writing->snapshot;
+    const struct ica_snapshot *snapshot = exporter->snapshot;
     for (int wants_raw = 1; wants_raw >= 0; wants_raw--) {
         for (size_t i = 0; i < snapshot->images->n && !ica_interrupted(); i++) {
             const struct ica_collection_image *image = &snapshot->images->items[i];
             if ((image->info.format && strcmp(image->info.format, "raw") == 0) == wants_raw) {
-                export_image(writing, image, groups[i] ? groups[i] : "");
+                export_image(exporter, image, groups[i] ? groups[i] : "");
             }
         }
     }
-    (void)printf("%zu sidecars in %s\n", writing->n_written, writing->target.path);
+    (void)printf("%zu sidecars in %s\n", exporter->n_written, exporter->target.path);
     if (ica_interrupted()) {
         return ica_error_set(err, ICA_ECANCELLED, "The export was cancelled.");
     }
-    return writing->n_failed ? ica_error_set(err, writing->first_failure,
-                                             "Could not write a sidecar for %zu photo%s.",
-                                             writing->n_failed, writing->n_failed == 1 ? "" : "s")
-                             : ICA_OK;
+    return exporter->n_failed
+               ? ica_error_set(err, exporter->first_failure,
+                               "Could not write a sidecar for %zu photo%s.", exporter->n_failed,
+                               exporter->n_failed == 1 ? "" : "s")
+               : ICA_OK;
 }
 
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
@@ -419,7 +421,7 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     }
     const char *folder = snapshot->collection.folder;
     struct ica_scratch scratch = {0};
-    struct writing writing = {
+    struct exporter exporter = {
         .command = command,
         .snapshot = snapshot,
         .target = {.path = command->arguments[1],
@@ -427,18 +429,18 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
                    .replaces = true},
     };
     const char **groups = name_groups(snapshot, grouping, &scratch);
-    if (ica_path_is_within(writing.target.path, folder)) {
+    if (ica_path_is_within(exporter.target.path, folder)) {
         status =
             ica_error_set(err, ICA_EINVALID,
                           "%.200s is in the collection's folder, which is treated as read-only. "
                           "Choose another folder, then copy the sidecars next to the photos.",
-                          writing.target.path);
+                          exporter.target.path);
     }
-    status = status ? status : find_companions(&writing, &scratch, err);
-    status = status ? status : export_all(&writing, groups, err);
-    ica_taken_names_clear(&writing.stems);
-    ica_target_folder_clear(&writing.target);
-    ica_companions_clear(&writing.companions);
+    status = status ? status : find_companions(&exporter, &scratch, err);
+    status = status ? status : export_all(&exporter, groups, err);
+    ica_taken_names_clear(&exporter.stems);
+    ica_target_folder_clear(&exporter.target);
+    ica_companions_clear(&exporter.companions);
     ica_scratch_clear(&scratch);
     ica_snapshot_release(snapshot);
     return status;

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Moves photos out of a collection's folder, and back, using a journal in the target folder.
+ * Related files, such as sidecars, move with their photo. Nothing is overwritten. */
 #include "cli/collections/copy_moves.h"
 
 #include <errno.h>
@@ -50,7 +52,7 @@ enum ica_status ica_move_tally_end(const struct ica_move_tally *tally,
 
 #define MAX_FILES (1 + ICA_MAX_COMPANIONS)
 
-struct moving {
+struct mover {
     const struct ica_collection_command *command;
     const struct ica_snapshot *snapshot;
     char *folder; /* owned; the collection's folder, with links resolved */
@@ -70,86 +72,86 @@ struct plan {
     struct ica_move moves[MAX_FILES];
 };
 
-static const struct ica_collection_image *image_of(const struct moving *moving, size_t image)
+static const struct ica_collection_image *image_of(const struct mover *mover, size_t image)
 {
-    return &moving->snapshot->images->items[image];
+    return &mover->snapshot->images->items[image];
 }
 
 /* Verify the photo and the copy that stays right before the move, as earlier moves take time. */
-static enum ica_status check_pair(const struct moving *moving, struct ica_spare_photo spare,
+static enum ica_status check_pair(const struct mover *mover, struct ica_spare_photo spare,
                                   struct ica_error *err)
 {
-    struct ica_copy_facts goes = {0};
+    struct ica_copy_facts moved_copy = {0};
     struct ica_copy_facts stays = {0};
-    ica_copy_inspect(moving->paths[spare.image], image_of(moving, spare.image)->sha256, &goes);
-    if (goes.is_changed || goes.is_link) {
+    ica_copy_inspect(mover->paths[spare.image], image_of(mover, spare.image)->sha256, &moved_copy);
+    if (moved_copy.is_changed || moved_copy.is_link) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "It is missing, a link, or has changed since the last update.");
     }
     if (spare.keeper == SIZE_MAX) {
         return ICA_OK;
     }
-    ica_copy_inspect(moving->paths[spare.keeper], image_of(moving, spare.keeper)->sha256, &stays);
+    ica_copy_inspect(mover->paths[spare.keeper], image_of(mover, spare.keeper)->sha256, &stays);
     if (stays.is_changed || stays.is_link ||
-        (goes.device == stays.device && goes.inode == stays.inode)) {
+        (moved_copy.device == stays.device && moved_copy.inode == stays.inode)) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "%.300s, which is kept in its place, is missing, a link, or has "
                              "changed since the last update.",
-                             image_of(moving, spare.keeper)->path);
+                             image_of(mover, spare.keeper)->path);
     }
     return ICA_OK;
 }
 
 /* The target may be a parent of the collection's folder or the store, so a path below it could lead
  * into them. */
-static enum ica_status check_place(const struct moving *moving, const char *name,
-                                   struct ica_error *err)
+static enum ica_status check_destination(const struct mover *mover, const char *name,
+                                         struct ica_error *err)
 {
-    char *path = ica_file_path(moving->target.path, name);
+    char *path = ica_file_path(mover->target.path, name);
     enum ica_status status =
-        path ? ica_collection_check_target(moving->command, moving->snapshot, path, err)
+        path ? ica_collection_check_target(mover->command, mover->snapshot, path, err)
              : ica_error_nomem(err, "a path");
     free(path);
     return status;
 }
 
 /* Add the file `source`, which is to be called `name` below the target. */
-static enum ica_status plan_file(struct moving *moving, struct plan *plan, const char *source,
+static enum ica_status plan_file(struct mover *mover, struct plan *plan, const char *source,
                                  const char *name, struct ica_error *err)
 {
     size_t i = plan->n;
-    enum ica_status status = check_place(moving, name, err);
+    enum ica_status status = check_destination(mover, name, err);
     status = status ? status : ica_file_hash(source, plan->hashes[i], err);
-    status = status ? status : ica_confined_path(&moving->target, name, "", &plan->targets[i], err);
+    status = status ? status : ica_confined_path(&mover->target, name, "", &plan->targets[i], err);
     if (status) {
         return status;
     }
     plan->sources[i] = source;
     plan->moves[plan->n++] = (struct ica_move){
         .is_related = i > 0,
-        .collection = moving->snapshot->collection.id,
-        .folder = moving->snapshot->collection.folder,
-        .from = source + strlen(moving->folder) + 1,
-        .to = plan->targets[i] + strlen(moving->target.path) + 1,
+        .collection = mover->snapshot->collection.id,
+        .folder = mover->snapshot->collection.folder,
+        .from = source + strlen(mover->folder) + 1,
+        .to = plan->targets[i] + strlen(mover->target.path) + 1,
         .sha256 = plan->hashes[i],
     };
     return ICA_OK;
 }
 
 /* Related file `i` follows the photo's new name, which may have gained a number. */
-static enum ica_status plan_related(struct moving *moving, struct plan *plan,
+static enum ica_status plan_related(struct mover *mover, struct plan *plan,
                                     const struct ica_photo_set *set, size_t i,
                                     struct ica_error *err)
 {
     const char *photo = plan->moves[0].to;
-    const char *own = set->paths[i] + strlen(moving->folder) + 1;
+    const char *own = set->paths[i] + strlen(mover->folder) + 1;
     size_t stem = strlen(photo) - ica_size_min(strlen(set->suffixes[0]), strlen(photo));
     char *name = NULL;
     if (asprintf(&name, "%.*s%s", (int)stem, photo, set->suffixes[i]) < 0) {
         return ica_error_nomem(err, "a path");
     }
     enum ica_status status =
-        plan_file(moving, plan, set->paths[i], i == set->marked ? own : name, err);
+        plan_file(mover, plan, set->paths[i], i == set->marked ? own : name, err);
     free(name);
     return status;
 }
@@ -163,48 +165,47 @@ static bool is_in_set(const struct ica_photo_set *set, const char *path)
     return i < set->n;
 }
 
-static enum ica_status plan_photo(struct moving *moving, struct plan *plan,
+static enum ica_status plan_photo(struct mover *mover, struct plan *plan,
                                   struct ica_spare_photo spare, struct ica_error *err)
 {
-    struct ica_photo_set set =
-        ica_related_files_of(&moving->companions, moving->paths[spare.image]);
+    struct ica_photo_set set = ica_related_files_of(&mover->companions, mover->paths[spare.image]);
     struct ica_photo_set kept = {0};
     if (spare.keeper != SIZE_MAX) {
-        kept = ica_related_files_of(&moving->companions, moving->paths[spare.keeper]);
+        kept = ica_related_files_of(&mover->companions, mover->paths[spare.keeper]);
     }
-    enum ica_status status = check_pair(moving, spare, err);
+    enum ica_status status = check_pair(mover, spare, err);
     if (!status) {
-        status = plan_file(moving, plan, set.paths[0], image_of(moving, spare.image)->path, err);
+        status = plan_file(mover, plan, set.paths[0], image_of(mover, spare.image)->path, err);
     }
     for (size_t i = 1; i < set.n && !status; i++) {
-        struct ica_copy_facts facts = {0};
-        ica_copy_inspect(set.paths[i], NULL, &facts);
-        if (!facts.is_link && !ica_photo_set_shares(&set, i) && !is_in_set(&kept, set.paths[i])) {
-            status = plan_related(moving, plan, &set, i, err);
+        struct ica_copy_facts st = {0};
+        ica_copy_inspect(set.paths[i], NULL, &st);
+        if (!st.is_link && !ica_photo_set_shares(&set, i) && !is_in_set(&kept, set.paths[i])) {
+            status = plan_related(mover, plan, &set, i, err);
         }
     }
     return status;
 }
 
 /* The photo first: if it stays, so do the others. Files that photos share go with the last one. */
-static void carry_out(struct moving *moving, const struct plan *plan)
+static void execute_plan(struct mover *mover, const struct plan *plan)
 {
     for (size_t i = 0; i < plan->n; i++) {
         struct ica_error failure = {0};
         if (!ica_move_file(plan->sources[i], plan->targets[i], &failure)) {
             continue;
         }
-        ica_move_tally_fail(&moving->tally, plan->moves[i].from, &failure);
+        ica_move_tally_fail(&mover->tally, plan->moves[i].from, &failure);
         if (i == 0) {
             return;
         }
     }
-    moving->tally.n_photos++;
-    ica_companions_forget(&moving->companions, plan->sources[0]);
+    mover->tally.n_photos++;
+    ica_companions_forget(&mover->companions, plan->sources[0]);
 }
 
 /* Fails only if no further photo can be moved either. */
-static enum ica_status move_photo(struct moving *moving, struct ica_spare_photo spare,
+static enum ica_status move_photo(struct mover *mover, struct ica_spare_photo spare,
                                   struct ica_error *err)
 {
     struct plan plan = {0};
@@ -213,15 +214,15 @@ static enum ica_status move_photo(struct moving *moving, struct ica_spare_photo 
         return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
     }
     enum ica_status status =
-        moving->journal.fd < 0
-            ? ica_move_journal_open(&moving->journal, moving->target.path, true, err)
+        mover->journal.fd < 0
+            ? ica_move_journal_open(&mover->journal, mover->target.path, true, err)
             : ICA_OK;
-    if (!status && plan_photo(moving, &plan, spare, &failure)) {
-        ica_move_tally_fail(&moving->tally, image_of(moving, spare.image)->path, &failure);
+    if (!status && plan_photo(mover, &plan, spare, &failure)) {
+        ica_move_tally_fail(&mover->tally, image_of(mover, spare.image)->path, &failure);
     } else if (!status) {
-        status = ica_move_journal_add(&moving->journal, plan.moves, plan.n, err);
+        status = ica_move_journal_add(&mover->journal, plan.moves, plan.n, err);
         if (!status) {
-            carry_out(moving, &plan);
+            execute_plan(mover, &plan);
         }
     }
     for (size_t i = 0; i < plan.n; i++) {
@@ -230,31 +231,31 @@ static enum ica_status move_photo(struct moving *moving, struct ica_spare_photo 
     return status;
 }
 
-static enum ica_status find_files(struct moving *moving, struct ica_error *err)
+static enum ica_status find_files(struct mover *mover, struct ica_error *err)
 {
-    const struct ica_snapshot_images *images = moving->snapshot->images;
-    moving->folder = realpath(moving->snapshot->collection.folder, NULL);
-    moving->paths = ica_array_new(images->n, sizeof *moving->paths);
-    bool has_all = moving->folder && moving->paths;
+    const struct ica_snapshot_images *images = mover->snapshot->images;
+    mover->folder = realpath(mover->snapshot->collection.folder, NULL);
+    mover->paths = ica_array_new(images->n, sizeof *mover->paths);
+    bool has_all = mover->folder && mover->paths;
     for (size_t i = 0; i < images->n && has_all; i++) {
-        moving->paths[i] = ica_file_path(moving->folder, images->items[i].path);
-        has_all = moving->paths[i] != NULL;
+        mover->paths[i] = ica_file_path(mover->folder, images->items[i].path);
+        has_all = mover->paths[i] != NULL;
     }
-    return has_all ? ica_companions_find(&moving->companions, (const char *const *)moving->paths,
+    return has_all ? ica_companions_find(&mover->companions, (const char *const *)mover->paths,
                                          images->n, err)
                    : ica_error_nomem(err, "the paths");
 }
 
-static void moving_clear(struct moving *moving)
+static void moving_clear(struct mover *mover)
 {
-    for (size_t i = 0; i < moving->snapshot->images->n && moving->paths; i++) {
-        free(moving->paths[i]);
+    for (size_t i = 0; i < mover->snapshot->images->n && mover->paths; i++) {
+        free(mover->paths[i]);
     }
-    free(moving->paths);
-    free(moving->folder);
-    ica_companions_clear(&moving->companions);
-    ica_target_folder_clear(&moving->target);
-    ica_move_journal_close(&moving->journal);
+    free(mover->paths);
+    free(mover->folder);
+    ica_companions_clear(&mover->companions);
+    ica_target_folder_clear(&mover->target);
+    ica_move_journal_close(&mover->journal);
 }
 
 enum ica_status ica_copies_check_move(const struct ica_collection_command *command,
@@ -273,20 +274,20 @@ enum ica_status ica_copies_move_out(const struct ica_collection_command *command
                                     const struct ica_spare_photo spare[], size_t n,
                                     const char *target, struct ica_error *err)
 {
-    struct moving moving = {
+    struct mover mover = {
         .command = command,
         .snapshot = snapshot,
         .target = {.path = target, .has_local_names = true},
         .journal.fd = -1,
     };
-    enum ica_status status = find_files(&moving, err);
+    enum ica_status status = find_files(&mover, err);
     for (size_t i = 0; i < n && !status; i++) {
-        status = move_photo(&moving, spare[i], err);
+        status = move_photo(&mover, spare[i], err);
     }
-    moving_clear(&moving);
+    moving_clear(&mover);
     status =
-        ica_move_tally_end(&moving.tally, command, snapshot->collection.id, target, status, err);
-    if (moving.tally.n_photos > 0 && !command->settings->quiet) {
+        ica_move_tally_end(&mover.tally, command, snapshot->collection.id, target, status, err);
+    if (mover.tally.n_photos > 0 && !command->settings->quiet) {
         ica_complain("`collections %s %s --move-back %s` undoes this", command->settings->paths[0],
                      command->arguments[0], target);
     }
@@ -298,7 +299,7 @@ enum ica_status ica_copies_move_out(const struct ica_collection_command *command
 /* Anyone may have edited the journal, so its paths are checked against directory traversal, like
  * the names of uploads. */
 
-struct returning {
+struct restorer {
     const struct ica_collection *collection;
     const char *source;
     struct ica_move_tally tally;
@@ -319,8 +320,8 @@ static char *path_below(const char *folder, const char *name)
 
 static bool exists(const char *path)
 {
-    struct stat facts;
-    return lstat(path, &facts) == 0 || errno != ENOENT;
+    struct stat st;
+    return lstat(path, &st) == 0 || errno != ENOENT;
 }
 
 static bool has_hash(const char *path, const char *sha256)
@@ -329,8 +330,8 @@ static bool has_hash(const char *path, const char *sha256)
     return !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
 }
 
-static enum ica_status put_back(struct returning *returning, const struct ica_move *move,
-                                const char *away, const char *home, struct ica_error *err)
+static enum ica_status restore_file(struct restorer *restorer, const struct ica_move *move,
+                                    const char *away, const char *home, struct ica_error *err)
 {
     bool is_away = has_hash(away, move->sha256);
     /* It was never moved, or is back already; a move between disks may have left both. */
@@ -343,22 +344,22 @@ static enum ica_status put_back(struct returning *returning, const struct ica_mo
                    : ica_error_set(err, ICA_ENOTFOUND, "It is no longer there.");
     }
     enum ica_status status = ica_move_file(away, home, err);
-    returning->tally.n_photos += !status && !move->is_related;
+    restorer->tally.n_photos += !status && !move->is_related;
     return status;
 }
 
 /* Move one file back. True on success. */
-static bool undo(struct returning *returning, const struct ica_move *move)
+static bool undo(struct restorer *restorer, const struct ica_move *move)
 {
     struct ica_error failure = {0};
-    char *away = path_below(returning->source, move->to);
-    char *home = path_below(returning->collection->folder, move->from);
+    char *away = path_below(restorer->source, move->to);
+    char *home = path_below(restorer->collection->folder, move->from);
     enum ica_status status =
-        away && home ? put_back(returning, move, away, home, &failure)
+        away && home ? restore_file(restorer, move, away, home, &failure)
                      : ica_error_set(&failure, ICA_EINVALID,
                                      "Its path in the journal points outside the folder.");
     if (status) {
-        ica_move_tally_fail(&returning->tally, move->to, &failure);
+        ica_move_tally_fail(&restorer->tally, move->to, &failure);
     }
     free(away);
     free(home);
@@ -367,10 +368,9 @@ static bool undo(struct returning *returning, const struct ica_move *move)
 
 /* Undo this collection's moves. Failed moves and those of other collections are gathered at the
  * front of `moves`; returns their count. */
-static size_t undo_all(struct returning *returning, struct ica_move moves[], size_t n,
-                       size_t *n_own)
+static size_t undo_all(struct restorer *restorer, struct ica_move moves[], size_t n, size_t *n_own)
 {
-    const struct ica_collection *collection = returning->collection;
+    const struct ica_collection *collection = restorer->collection;
     size_t n_left = 0;
     bool is_photo_back = true; /* related files must not turn up beside another photo */
     for (size_t i = 0; i < n; i++) {
@@ -378,7 +378,7 @@ static size_t undo_all(struct returning *returning, struct ica_move moves[], siz
         bool is_own = strcmp(move.collection, collection->id) == 0 ||
                       strcmp(move.folder, collection->folder) == 0;
         bool is_back = is_own && !ica_interrupted() && (!move.is_related || is_photo_back) &&
-                       undo(returning, &move);
+                       undo(restorer, &move);
         is_photo_back = move.is_related ? is_photo_back : is_back;
         *n_own += is_own;
         if (!is_back) {
@@ -393,7 +393,7 @@ enum ica_status ica_copies_move_back(const struct ica_collection_command *comman
                                      struct ica_error *err)
 {
     const struct ica_collection *collection = &snapshot->collection;
-    struct returning returning = {.collection = collection, .source = source};
+    struct restorer restorer = {.collection = collection, .source = source};
     struct ica_move_journal journal;
     size_t n_own = 0;
     if (!exists(collection->folder)) { /* a disk that is not mounted */
@@ -402,7 +402,7 @@ enum ica_status ica_copies_move_back(const struct ica_collection_command *comman
     }
     enum ica_status status = ica_move_journal_open(&journal, source, false, err);
     if (!status) {
-        size_t n_left = undo_all(&returning, journal.moves, journal.n_moves, &n_own);
+        size_t n_left = undo_all(&restorer, journal.moves, journal.n_moves, &n_own);
         status = n_own > 0
                      ? ica_move_journal_replace(source, journal.moves, n_left, err)
                      : ica_error_set(err, ICA_ENOTFOUND,
@@ -412,6 +412,6 @@ enum ica_status ica_copies_move_back(const struct ica_collection_command *comman
         status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
     }
     ica_move_journal_close(&journal);
-    return ica_move_tally_end(&returning.tally, command, collection->id, collection->folder, status,
+    return ica_move_tally_end(&restorer.tally, command, collection->id, collection->folder, status,
                               err);
 }

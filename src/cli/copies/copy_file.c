@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Copies and links. All names are relative to the descriptor of the folder. */
+/* Copies, links and moves files into a folder. Target names are relative to its descriptor. */
 #include "cli/copies/copy_file.h"
 
 #include <errno.h>
@@ -39,10 +39,10 @@ static enum ica_status copy_bytes(int from, int to, struct ica_error *err)
     return status;
 }
 
-static int open_source(const char *path, struct stat *facts)
+static int open_source(const char *path, struct stat *st)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
-    if (fd >= 0 && fstat(fd, facts)) {
+    if (fd >= 0 && fstat(fd, st)) {
         (void)close(fd);
         return -1;
     }
@@ -50,7 +50,7 @@ static int open_source(const char *path, struct stat *facts)
 }
 
 /* Write the content to the temporary file. Some file systems report a full disk only on close(). */
-static enum ica_status write_temporary(int from, const struct stat *facts, int folder,
+static enum ica_status write_temporary(int from, const struct stat *st, int folder,
                                        struct ica_error *err)
 {
     int to = openat(folder, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0666);
@@ -59,8 +59,8 @@ static enum ica_status write_temporary(int from, const struct stat *facts, int f
     }
     enum ica_status status = copy_bytes(from, to, err);
     if (!status) {
-        /* The date of the photo matters to people; a file system that cannot keep it is fine. */
-        (void)futimens(to, (const struct timespec[]){facts->st_atim, facts->st_mtim});
+        /* Preserve the modification time, if the file system allows it. */
+        (void)futimens(to, (const struct timespec[]){st->st_atim, st->st_mtim});
     }
     if (close(to) && !status) {
         status = ica_error_set_errno(err, errno);
@@ -70,16 +70,16 @@ static enum ica_status write_temporary(int from, const struct stat *facts, int f
 
 /* Rename the temporary file. If the file system lacks RENAME_NOREPLACE, check first that the name
  * is free. */
-static enum ica_status name_temporary(int folder, const char *name, struct ica_error *err)
+static enum ica_status rename_temporary(int folder, const char *name, struct ica_error *err)
 {
     if (renameat2(folder, TEMPORARY, folder, name, RENAME_NOREPLACE) == 0) {
         return ICA_OK;
     }
-    struct stat facts;
+    struct stat st;
     bool is_possible = errno != EINVAL && errno != ENOSYS && errno != EOPNOTSUPP;
     int failure = errno;
     if (!is_possible) {
-        bool is_free = fstatat(folder, name, &facts, AT_SYMLINK_NOFOLLOW) && errno == ENOENT;
+        bool is_free = fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) && errno == ENOENT;
         failure = !is_free ? EEXIST : renameat(folder, TEMPORARY, folder, name) ? errno : 0;
     }
     return failure ? ica_error_set_errno(err, failure) : ICA_OK;
@@ -87,15 +87,15 @@ static enum ica_status name_temporary(int folder, const char *name, struct ica_e
 
 static enum ica_status copy(const char *path, int folder, const char *name, struct ica_error *err)
 {
-    struct stat facts;
-    int from = open_source(path, &facts);
+    struct stat st;
+    int from = open_source(path, &st);
     if (from < 0) {
         return ica_error_set_errno(err, errno);
     }
     ica_copy_clean(folder);
-    enum ica_status status = write_temporary(from, &facts, folder, err);
+    enum ica_status status = write_temporary(from, &st, folder, err);
     if (!status) {
-        status = name_temporary(folder, name, err);
+        status = rename_temporary(folder, name, err);
     }
     if (status) {
         ica_copy_clean(folder);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the folder that photos are copied or linked into, and records the names already in use. */
 #include "cli/copies/copy_folder.h"
 
 #include <dirent.h>
@@ -10,7 +11,7 @@
 #include "base/file_io.h"
 #include "cli/copies/copy_file.h"
 
-static enum ica_status learn_names(struct ica_copy_folder *folder, struct ica_error *err)
+static enum ica_status read_existing_names(struct ica_copy_folder *folder, struct ica_error *err)
 {
     int fd = dup(folder->fd);
     DIR *entries = fd >= 0 ? fdopendir(fd) : NULL;
@@ -40,7 +41,7 @@ enum ica_status ica_copy_folder_open(struct ica_copy_folder *folder, int parent,
         return ica_error_set_errno(err, errno);
     }
     ica_copy_clean(folder->fd);
-    return learn_names(folder, err);
+    return read_existing_names(folder, err);
 }
 
 void ica_copy_folder_close(struct ica_copy_folder *folder)

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Inspects near-duplicates on disk, with their companion files (such as sidecars). Traits are flags
+ * for what those files reveal about a photo, such as that it was edited. */
 #include "cli/copies/copy_inspection.h"
 
 #include <dirent.h>
@@ -17,18 +19,18 @@
 
 static bool is_link(const char *path)
 {
-    struct stat facts;
-    return lstat(path, &facts) == 0 && S_ISLNK(facts.st_mode);
+    struct stat st;
+    return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
 }
 
 void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_facts *out)
 {
-    struct stat facts = {0};
+    struct stat st = {0};
     char found[ICA_SHA256_TEXT_SIZE];
     char real[PATH_MAX];
-    bool is_there = stat(path, &facts) == 0;
-    out->device = facts.st_dev;
-    out->inode = facts.st_ino;
+    bool is_there = stat(path, &st) == 0;
+    out->device = st.st_dev;
+    out->inode = st.st_ino;
     out->is_link = sha256 ? realpath(path, real) && strcmp(real, path) != 0 : is_link(path);
     out->is_changed = sha256 && !out->is_untouched &&
                       (!is_there || ica_file_hash(path, found, NULL) || strcmp(found, sha256) != 0);
@@ -85,8 +87,8 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
 /* ---- Traits ---- */
 
 /* An unrecognised sidecar is assumed to come from a photo editor. */
-static unsigned traits_of_sidecar(const struct ica_fact_readers *readers, const char *path,
-                                  const char *suffix)
+static unsigned traits_from_sidecar(const struct ica_fact_readers *readers, const char *path,
+                                    const char *suffix)
 {
     bool is_xmp = strcasecmp(suffix, ".xmp") == 0;
     unsigned traits = ICA_TRAIT_EDITED;
@@ -137,7 +139,7 @@ static unsigned traits_of_set(const struct ica_fact_readers *readers,
         if (ica_companion_is_video(set->paths[i])) {
             traits |= ICA_TRAIT_VIDEO;
         } else if (suffix && ica_suffix_is_of_sidecar(suffix)) {
-            traits |= traits_of_sidecar(readers, set->paths[i], suffix);
+            traits |= traits_from_sidecar(readers, set->paths[i], suffix);
         }
     }
     return traits;
