@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The C API's version, and the error and progress reporting that its functions share. */
 #include "capi/capi.h"
 
 _Static_assert(sizeof((struct icai_error *)0)->text == ICA_MAX_ERROR_TEXT, "any sentence fits");
@@ -18,7 +19,7 @@ int ica_capi_finish(enum ica_status status, const struct ica_error *reason, stru
     return code;
 }
 
-static bool step(void *context, const char *stage, size_t done, size_t total)
+static bool on_progress(void *context, const char *stage, size_t done, size_t total)
 {
     const struct icai_monitor *caller = context;
     return !caller->step || caller->step(caller->context, stage, done, total);
@@ -27,5 +28,5 @@ static bool step(void *context, const char *stage, size_t done, size_t total)
 void ica_capi_monitor_init(struct ica_capi_monitor *monitor, const struct icai_monitor *caller)
 {
     monitor->caller = caller ? *caller : (struct icai_monitor){0};
-    monitor->base = (struct ica_monitor){.step = step, .context = &monitor->caller};
+    monitor->base = (struct ica_monitor){.step = on_progress, .context = &monitor->caller};
 }

@@ -19,15 +19,15 @@
 #define N_LAST  2
 
 /* Options that runs accept in addition to the grouping options. */
-static const char *const of_runs[] = {"recursive",     "exclude", "max-images",
-                                      "max-file-size", "pixels",  NULL};
-static const char *const of_engines_and_runs[] = {"model", NULL};
+static const char *const run_options[] = {"recursive",     "exclude", "max-images",
+                                          "max-file-size", "pixels",  NULL};
+static const char *const engine_and_run_options[] = {"model", NULL};
 static const char *const of_engines_and_vectors[] = {"threads", NULL};
 /* Options that only make sense on the command line. */
 static const char *const of_nobody[] = {"format", "gallery", "copy-to", "link-to", "quiet",
                                         "config", "version", "help",    NULL};
 
-static bool is_among(const char *const names[], const char *name)
+static bool contains(const char *const names[], const char *name)
 {
     while (*names && strcmp(*names, name) != 0) {
         names++;
@@ -35,23 +35,23 @@ static bool is_among(const char *const names[], const char *name)
     return *names != NULL;
 }
 
-static bool is_of_grouping(const struct ica_option *option)
+static bool is_grouping_option(const struct ica_option *option)
 {
     return option->offset < sizeof(struct ica_grouping_options);
 }
 
-static bool is_for(enum ica_capi_reader reader, const struct ica_option *option)
+static bool applies_to(enum ica_capi_reader reader, const struct ica_option *option)
 {
-    bool is_of_run = is_of_grouping(option) || is_among(of_runs, option->name);
+    bool is_run_option = is_grouping_option(option) || contains(run_options, option->name);
     switch (reader) {
     case ICA_CAPI_EMBEDDING:
     case ICA_CAPI_CLUSTERING:
-        return is_of_run || is_among(of_engines_and_runs, option->name);
+        return is_run_option || contains(engine_and_run_options, option->name);
     case ICA_CAPI_VECTORS:
-        return is_of_grouping(option) || is_among(of_engines_and_vectors, option->name);
+        return is_grouping_option(option) || contains(of_engines_and_vectors, option->name);
     case ICA_CAPI_ENGINE:
     default:
-        return !is_of_run && !is_among(of_nobody, option->name);
+        return !is_run_option && !contains(of_nobody, option->name);
     }
 }
 
@@ -67,7 +67,7 @@ static enum ica_status check(enum ica_capi_reader reader, const char *text, stru
     char name[ICA_MAX_OPTION_NAME];
     (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(text, "="), text);
     const struct ica_option *option = ica_option_find(ICA_COMMAND_CLUSTER, name);
-    return !option || is_for(reader, option)
+    return !option || applies_to(reader, option)
                ? ICA_OK
                : ica_error_set(err, ICA_EINVALID, "%s is not a valid option for %s.", name,
                                readers[reader]);

@@ -6,7 +6,8 @@
 #include "capi/capi.h"
 #include "capi/stored_features.h"
 
-#define MAX_STORED_BYTES ((size_t)64 << 20) /* limit for one image's details or miniature */
+/* limit for one image's details or miniature (a tiny copy for comparing near-duplicates) */
+#define MAX_STORED_BYTES ((size_t)64 << 20)
 
 _Static_assert(ICAI_N_QUALITY_SCORES == ICA_FAULT_FOREIGN, "all that depend on the image alone");
 
@@ -16,8 +17,8 @@ struct visitor {
     const struct ica_model *model;
 };
 
-static enum ica_status pass_on(const struct visitor *visitor, size_t image,
-                               const struct icai_features *features, struct ica_error *err)
+static enum ica_status call_visitor(const struct visitor *visitor, size_t image,
+                                    const struct icai_features *features, struct ica_error *err)
 {
     return visitor->visit(visitor->context, image, features)
                ? ICA_OK
@@ -31,7 +32,7 @@ static enum ica_status export_finding(void *context, const struct ica_run_findin
     const struct ica_image_features *found = finding->features;
     if (!found) {
         const struct icai_features failed = {.error = finding->failure->text};
-        return pass_on(visitor, finding->file, &failed, err);
+        return call_visitor(visitor, finding->file, &failed, err);
     }
     struct ica_buffer details;
     struct ica_buffer miniature;
@@ -54,7 +55,7 @@ static enum ica_status export_finding(void *context, const struct ica_run_findin
     for (enum ica_fault fault = 0; fault < ICAI_N_QUALITY_SCORES; fault++) {
         features.quality[fault] = ica_quality_score(&found->quality, fault);
     }
-    status = status ? status : pass_on(visitor, finding->file, &features, err);
+    status = status ? status : call_visitor(visitor, finding->file, &features, err);
     ica_buffer_clear(&details);
     ica_buffer_clear(&miniature);
     return status;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The C API's access to a clustering result: labels, thumbnails and reports. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The C API's runs. A run collects images, then embeds, clusters or describes them. */
 #include <math.h>
 #include <stdlib.h>
 
@@ -11,8 +12,8 @@
 #define THUMBNAIL_SIDE 160
 
 /* File source callback, for stages that need an image's file again. */
-static enum ica_status read_again(struct ica_file_source *self, size_t file, struct ica_buffer *out,
-                                  struct ica_error *err)
+static enum ica_status reread_file(struct ica_file_source *self, size_t file,
+                                   struct ica_buffer *out, struct ica_error *err)
 {
     struct icai_run *run = (struct icai_run *)self;
     return file < run->feed.n_names
@@ -66,7 +67,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
     if (!status) {
         run->settings.base.phrases = engine->settings.base.phrases;
         run->files = (struct ica_file_source){
-            .read = read_again,
+            .read = reread_file,
             .max_file_bytes = (size_t)run->settings.base.max_file_size_bytes,
         };
         run->feed.every_name = only_embeds(purpose);
@@ -139,7 +140,7 @@ struct rows {
     struct ica_error first_failure;
 };
 
-static enum ica_status take_row(void *context, const struct ica_run_finding *finding,
+static enum ica_status copy_row(void *context, const struct ica_run_finding *finding,
                                 struct ica_error *err)
 {
     (void)err;
@@ -162,7 +163,7 @@ int icai_run_embed(struct icai_run *run, float vectors[], size_t *n_failed, stru
 {
     struct ica_error reason = {0};
     struct rows rows = {.numbers = vectors, .dim = icai_run_dimensions(run)};
-    enum ica_status status = ica_run_embed(run->run, take_row, &rows, &reason);
+    enum ica_status status = ica_run_embed(run->run, copy_row, &rows, &reason);
     *n_failed = rows.n_failed;
     return ica_capi_finish(status, status ? &reason : &rows.first_failure, err);
 }

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Format 1, little-endian. Both kinds begin with the format number and end with a CRC-32:
+/* Serialises an image's features for the caller to store: its details, and its miniature (a tiny
+ * copy for comparing near-duplicates).
+ *
+ * Format 1, little-endian. Both kinds begin with the format number and end with a CRC-32:
  *
  *     details     struct details, the class probabilities as float32, the notes
  *     miniature   struct miniature, the samples */

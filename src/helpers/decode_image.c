@@ -13,11 +13,11 @@
 #include "helpers/limits.h"
 #include "program/codecs/codecs.h"
 
-#define SOCKET      STDIN_FILENO
-#define ROOM        STDOUT_FILENO /* memory shared with the main program */
-#define OTHERS      3             /* descriptors from here on were inherited by accident */
-#define OWN_BYTES   (512u << 20)  /* address space for libraries and decoded pictures */
-#define CHUNK_BYTES 65536
+#define SOCKET           STDIN_FILENO
+#define SHARED_MEMORY_FD STDOUT_FILENO /* memory shared with the main program */
+#define FIRST_UNUSED_FD  3             /* descriptors from here on were inherited by accident */
+#define OWN_BYTES        (512u << 20)  /* address space for libraries and decoded pictures */
+#define CHUNK_BYTES      65536
 
 static void receive(void *bytes, size_t size)
 {
@@ -26,7 +26,7 @@ static void receive(void *bytes, size_t size)
     }
 }
 
-static void say(const struct ica_worker_message *message)
+static void send_message(const struct ica_worker_message *message)
 {
     if (!ica_message_send(SOCKET, message, sizeof *message)) {
         _exit(ICA_OK);
@@ -44,7 +44,7 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
     (void)input;
     (void)size;
     (void)snprintf(need.text, sizeof need.text, "%s", name);
-    say(&need);
+    send_message(&need);
     receive(&result, sizeof result);
     enum ica_status status =
         result.status ? ica_error_set(err, result.status, "%s", result.text) : ICA_OK;
@@ -59,15 +59,16 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
 
 static struct ica_decode_memory open_shared(void)
 {
-    struct stat facts;
-    void *bytes = fstat(ROOM, &facts) == 0 ? mmap(NULL, (size_t)facts.st_size,
-                                                  PROT_READ | PROT_WRITE, MAP_SHARED, ROOM, 0)
-                                           : MAP_FAILED;
+    struct stat st;
+    void *bytes = fstat(SHARED_MEMORY_FD, &st) == 0
+                      ? mmap(NULL, (size_t)st.st_size, PROT_READ | PROT_WRITE, MAP_SHARED,
+                             SHARED_MEMORY_FD, 0)
+                      : MAP_FAILED;
     if (bytes == MAP_FAILED) {
         _exit(ICA_ENOMEM);
     }
-    (void)close(ROOM);
-    return (struct ica_decode_memory){bytes, (size_t)facts.st_size};
+    (void)close(SHARED_MEMORY_FD);
+    return (struct ica_decode_memory){bytes, (size_t)st.st_size};
 }
 
 static struct ica_decoder *open_decoder(const struct ica_decode_limits *limits)
@@ -81,8 +82,8 @@ static struct ica_decoder *open_decoder(const struct ica_decode_limits *limits)
     return decoder;
 }
 
-static void answer(struct ica_decoder *decoder, struct ica_decode_request *request,
-                   struct ica_decode_memory shared)
+static void handle_request(struct ica_decoder *decoder, struct ica_decode_request *request,
+                           struct ica_decode_memory shared)
 {
     struct ica_worker_message message = {.event = ICA_WORKER_DONE};
     struct ica_decoded decoded = {0};
@@ -93,24 +94,24 @@ static void answer(struct ica_decoder *decoder, struct ica_decode_request *reque
     message.status = status ? status : flattened;
     memcpy(message.text, err.text, sizeof message.text);
     ica_decoded_clear(&decoded);
-    say(&message);
+    send_message(&message);
 }
 
 int main(void)
 {
     struct ica_decode_limits limits;
     struct ica_worker_message ready = {.event = ICA_WORKER_READY};
-    closefrom(OTHERS);
+    closefrom(FIRST_UNUSED_FD);
     (void)mallopt(M_ARENA_MAX, 1);
     struct ica_decode_memory shared = open_shared();
     receive(&limits, sizeof limits);
     ica_helper_limit_memory(shared.size + limits.max_decode_bytes + OWN_BYTES);
     struct ica_decoder *decoder = open_decoder(&limits);
     ready.status = ica_sandbox_enter(ICA_SANDBOX_NO_FILES) ? ICA_OK : ICA_EUNAVAILABLE;
-    say(&ready);
+    send_message(&ready);
     for (;;) {
         struct ica_decode_request request;
         receive(&request, sizeof request);
-        answer(decoder, &request, shared);
+        handle_request(decoder, &request, shared);
     }
 }

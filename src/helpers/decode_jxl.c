@@ -33,14 +33,14 @@ struct jxl_profile {
 
 /* libjxl 0.9 removed an argument from the profile functions. */
 #if JPEGXL_NUMERIC_VERSION < JPEGXL_COMPUTE_NUMERIC_VERSION(0, 9, 0)
-#define OF_FILE   NULL, JXL_COLOR_PROFILE_TARGET_ORIGINAL
-#define OF_PIXELS NULL, JXL_COLOR_PROFILE_TARGET_DATA
+#define FILE_PROFILE  NULL, JXL_COLOR_PROFILE_TARGET_ORIGINAL
+#define PIXEL_PROFILE NULL, JXL_COLOR_PROFILE_TARGET_DATA
 #else
-#define OF_FILE   JXL_COLOR_PROFILE_TARGET_ORIGINAL
-#define OF_PIXELS JXL_COLOR_PROFILE_TARGET_DATA
+#define FILE_PROFILE  JXL_COLOR_PROFILE_TARGET_ORIGINAL
+#define PIXEL_PROFILE JXL_COLOR_PROFILE_TARGET_DATA
 #endif
 
-static bool is_high_range(const JxlColorEncoding *colours)
+static bool is_hdr(const JxlColorEncoding *colours)
 {
     return colours->transfer_function == JXL_TRANSFER_FUNCTION_PQ ||
            colours->transfer_function == JXL_TRANSFER_FUNCTION_HLG;
@@ -49,12 +49,13 @@ static bool is_high_range(const JxlColorEncoding *colours)
 static void read_profile(const JxlDecoder *decoder, struct jxl_profile *profile)
 {
     size_t size = 0;
-    if (JxlDecoderGetICCProfileSize(decoder, OF_PIXELS, &size) != JXL_DEC_SUCCESS || size == 0 ||
-        size > ICA_MAX_ICC_BYTES) {
+    if (JxlDecoderGetICCProfileSize(decoder, PIXEL_PROFILE, &size) != JXL_DEC_SUCCESS ||
+        size == 0 || size > ICA_MAX_ICC_BYTES) {
         return;
     }
     uint8_t *icc = malloc(size);
-    if (icc && JxlDecoderGetColorAsICCProfile(decoder, OF_PIXELS, icc, size) == JXL_DEC_SUCCESS) {
+    if (icc &&
+        JxlDecoderGetColorAsICCProfile(decoder, PIXEL_PROFILE, icc, size) == JXL_DEC_SUCCESS) {
         *profile = (struct jxl_profile){.icc = icc, .size = size};
     } else {
         free(icc);
@@ -68,8 +69,8 @@ static void jxl_choose_colours(JxlDecoder *decoder, const JxlBasicInfo *basics,
 {
     static uint8_t numbered[ICA_NUMBERED_PROFILE_BYTES];
     JxlColorEncoding colours;
-    if (JxlDecoderGetColorAsEncodedProfile(decoder, OF_FILE, &colours) == JXL_DEC_SUCCESS &&
-        is_high_range(&colours)) {
+    if (JxlDecoderGetColorAsEncodedProfile(decoder, FILE_PROFILE, &colours) == JXL_DEC_SUCCESS &&
+        is_hdr(&colours)) {
         if (ica_numbered_profile((unsigned)colours.primaries, (unsigned)colours.transfer_function,
                                  numbered)) {
             *profile = (struct jxl_profile){.icc = numbered, .size = sizeof numbered};
@@ -92,7 +93,7 @@ static _Noreturn void fail(void)
     ica_helper_fail(ICA_ECORRUPT, "The JPEG XL data is damaged or truncated.");
 }
 
-static void *get_memory(size_t count, size_t size)
+static void *allocate(size_t count, size_t size)
 {
     void *memory = calloc(count, size);
     if (!memory) {
@@ -114,33 +115,33 @@ static JxlDecoder *open_decoder(const struct ica_helper_input *input, int events
 
 /* ---- JPEG reconstruction --------------------------------------------------------------------- */
 
-static void give_jpeg(const struct ica_helper_input *input)
+static void write_jpeg(const struct ica_helper_input *input)
 {
     JxlDecoder *decoder = open_decoder(input, JXL_DEC_JPEG_RECONSTRUCTION | JXL_DEC_FULL_IMAGE);
-    size_t room = JPEG_BYTES;
+    size_t capacity = JPEG_BYTES;
     size_t size = 0;
-    uint8_t *jpeg = get_memory(room, 1);
+    uint8_t *jpeg = allocate(capacity, 1);
     JxlDecoderStatus event = JxlDecoderProcessInput(decoder);
     if (event != JXL_DEC_JPEG_RECONSTRUCTION) {
         goto out;
     }
     do {
         if (event == JXL_DEC_JPEG_NEED_MORE_OUTPUT) {
-            size = room - JxlDecoderReleaseJPEGBuffer(decoder);
-            room *= 2;
-            uint8_t *larger = realloc(jpeg, room);
+            size = capacity - JxlDecoderReleaseJPEGBuffer(decoder);
+            capacity *= 2;
+            uint8_t *larger = realloc(jpeg, capacity);
             if (!larger) {
                 goto out;
             }
             jpeg = larger;
         }
-        if (JxlDecoderSetJPEGBuffer(decoder, jpeg + size, room - size) != JXL_DEC_SUCCESS) {
+        if (JxlDecoderSetJPEGBuffer(decoder, jpeg + size, capacity - size) != JXL_DEC_SUCCESS) {
             goto out;
         }
         event = JxlDecoderProcessInput(decoder);
     } while (event == JXL_DEC_JPEG_NEED_MORE_OUTPUT);
     if (event == JXL_DEC_FULL_IMAGE) {
-        (void)fwrite(jpeg, 1, room - JxlDecoderReleaseJPEGBuffer(decoder), stdout);
+        (void)fwrite(jpeg, 1, capacity - JxlDecoderReleaseJPEGBuffer(decoder), stdout);
         ica_helper_end();
     }
 out:
@@ -160,7 +161,7 @@ struct box {
 static struct box read_box(const struct ica_helper_input *input, const char *wanted, size_t max)
 {
     JxlBoxType type = "";
-    struct box box = {.bytes = get_memory(max, 1)};
+    struct box box = {.bytes = allocate(max, 1)};
     JxlDecoder *decoder = open_decoder(input, JXL_DEC_BOX);
     JxlDecoderCloseInput(decoder);
     (void)JxlDecoderSetDecompressBoxes(decoder, JXL_TRUE);
@@ -234,8 +235,8 @@ static void begin(struct picture *picture, struct jxl_profile *profile)
         .num_channels = four ? RGBA_BYTES : 3,
         .data_type = JXL_TYPE_UINT8,
     };
-    picture->pixels = get_memory(count_pixels(picture), picture->format.num_channels);
-    picture->black = inks ? get_memory(count_pixels(picture), 1) : NULL;
+    picture->pixels = allocate(count_pixels(picture), picture->format.num_channels);
+    picture->black = inks ? allocate(count_pixels(picture), 1) : NULL;
 }
 
 static bool set_buffers(const struct picture *picture)
@@ -274,7 +275,7 @@ static void choose_frame(struct picture *picture)
 {
     struct ica_frame_choice choice = {0};
     size_t n = count_pixels(picture);
-    uint8_t *best = get_memory(n, RGBA_BYTES);
+    uint8_t *best = allocate(n, RGBA_BYTES);
     bool more = true;
     do {
         if (!picture->basics.alpha_premultiplied) {
@@ -310,7 +311,7 @@ static uint32_t count_rows(const struct picture *picture)
 }
 
 /* The library has 0 for full ink. */
-static void put_inks(const struct picture *picture, uint32_t rows)
+static void write_cmyk(const struct picture *picture, uint32_t rows)
 {
     const uint8_t *colours = picture->pixels;
     for (size_t i = 0; i < (size_t)rows * picture->basics.xsize; i++, colours += 3) {
@@ -324,8 +325,8 @@ static void put_inks(const struct picture *picture, uint32_t rows)
     }
 }
 
-static void put_picture(const struct picture *picture, const struct jxl_profile *profile,
-                        const struct box *exif, const struct box *xmp)
+static void write_picture(const struct picture *picture, const struct jxl_profile *profile,
+                          const struct box *exif, const struct box *xmp)
 {
     uint32_t rows = count_rows(picture);
     /* Some programs leave the offset out. */
@@ -345,7 +346,7 @@ static void put_picture(const struct picture *picture, const struct jxl_profile 
     };
     ica_tiff_out_begin(&tiff);
     if (picture->black) {
-        put_inks(picture, rows);
+        write_cmyk(picture, rows);
     } else {
         (void)fwrite(picture->pixels, (size_t)picture->basics.xsize * tiff.samples, rows, stdout);
     }
@@ -359,7 +360,7 @@ int main(void)
     struct box exif = {0};
     struct box xmp = {0};
     if (JxlSignatureCheck(input.bytes, input.size) == JXL_SIG_CONTAINER) {
-        give_jpeg(&input);
+        write_jpeg(&input);
         exif = read_box(&input, "Exif", MAX_EXIF_BYTES);
         xmp = read_box(&input, "xml ", MAX_XMP_BYTES);
     }
@@ -372,6 +373,6 @@ int main(void)
     if (picture.basics.have_animation && !picture.black && !picture.incomplete) {
         choose_frame(&picture);
     }
-    put_picture(&picture, &profile, &exif, &xmp);
+    write_picture(&picture, &profile, &exif, &xmp);
     ica_helper_end();
 }

@@ -15,14 +15,14 @@ static int open_photo(libraw_data_t *photo, const struct ica_helper_input *input
 }
 
 /* The photo's JPEG, with its orientation and date; NULL if it has none. */
-static libraw_processed_image_t *take_preview(libraw_data_t *photo)
+static libraw_processed_image_t *extract_preview(libraw_data_t *photo)
 {
     int failed = libraw_unpack_thumb(photo);
     libraw_processed_image_t *preview = failed ? NULL : libraw_dcraw_make_mem_thumb(photo, &failed);
     return preview && preview->type == LIBRAW_IMAGE_JPEG ? preview : NULL;
 }
 
-static bool suffices(const libraw_processed_image_t *preview)
+static bool is_large_enough(const libraw_processed_image_t *preview)
 {
     uint32_t width;
     uint32_t height;
@@ -30,7 +30,7 @@ static bool suffices(const libraw_processed_image_t *preview)
            ica_raw_preview_suffices(width, height);
 }
 
-static _Noreturn void give(const libraw_processed_image_t *preview)
+static _Noreturn void write_preview_and_exit(const libraw_processed_image_t *preview)
 {
     (void)fwrite(preview->data, 1, preview->data_size, stdout);
     ica_helper_end();
@@ -69,13 +69,13 @@ int main(void)
     if (failed) {
         ica_helper_fail(ICA_EUNAVAILABLE, "Unsupported RAW format: %s.", libraw_strerror(failed));
     }
-    libraw_processed_image_t *preview = take_preview(photo);
-    if (suffices(preview)) {
-        give(preview);
+    libraw_processed_image_t *preview = extract_preview(photo);
+    if (is_large_enough(preview)) {
+        write_preview_and_exit(preview);
     }
     failed = develop(photo, &input);
     if (failed && preview) {
-        give(preview);
+        write_preview_and_exit(preview);
     }
     if (failed || (failed = libraw_dcraw_ppm_tiff_writer(photo, "-"))) {
         ica_helper_fail(ICA_ECORRUPT, "Cannot decode the RAW photo: %s.", libraw_strerror(failed));

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Resource limits, input and exit status for the helper programs that decode images. */
 #include "helpers/limits.h"
 
 #include <signal.h>
@@ -46,16 +47,16 @@ struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_file
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     limit(RLIMIT_CPU, seconds);
     ica_helper_limit_memory(ICA_DEFAULT_MAX_DECODE_BYTES);
-    struct stat facts;
+    struct stat st;
     struct ica_helper_input input = {0};
-    void *bytes = fstat(STDIN_FILENO, &facts) == 0 && facts.st_size > 0
-                      ? mmap(NULL, (size_t)facts.st_size, PROT_READ, MAP_PRIVATE, STDIN_FILENO, 0)
+    void *bytes = fstat(STDIN_FILENO, &st) == 0 && st.st_size > 0
+                      ? mmap(NULL, (size_t)st.st_size, PROT_READ, MAP_PRIVATE, STDIN_FILENO, 0)
                       : MAP_FAILED;
     if (bytes == MAP_FAILED) {
         ica_helper_fail(ICA_EIO, "The file cannot be read.");
     }
     input.bytes = bytes;
-    input.size = (size_t)facts.st_size;
+    input.size = (size_t)st.st_size;
     (void)ica_sandbox_enter(files); /* without kernel support, the limits still apply */
     return input;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writes one directory, its out-of-line values, then one strip (TIFF 6.0). */
+/* Writes an uncompressed TIFF 6.0: one directory, its out-of-line values, then one strip. */
 #include "helpers/tiff_out.h"
 
 #include <stdio.h>
@@ -32,14 +32,14 @@ static void add(struct directory *directory, uint16_t tag, enum type type, uint3
 }
 
 /* Add an entry with an out-of-line value. These values must be written in the same order. */
-static void add_far(struct directory *directory, uint16_t tag, enum type type, size_t count,
-                    size_t bytes)
+static void add_out_of_line(struct directory *directory, uint16_t tag, enum type type, size_t count,
+                            size_t bytes)
 {
     add(directory, tag, type, (uint32_t)count, directory->end);
     directory->end += (uint32_t)(bytes + bytes % 2);
 }
 
-static void put_far(const void *bytes, size_t size)
+static void write_out_of_line(const void *bytes, size_t size)
 {
     (void)fwrite(bytes, 1, size, stdout);
     if (size % 2) {
@@ -55,7 +55,7 @@ void ica_tiff_out_begin(const struct ica_tiff_out *tiff)
     uint32_t pixels = (uint32_t)((uint64_t)tiff->width * tiff->height * tiff->samples);
     add(&directory, 256, LONG, 1, tiff->width);
     add(&directory, 257, LONG, 1, tiff->height);
-    add_far(&directory, 258, SHORT, tiff->samples, tiff->samples * sizeof *bits);
+    add_out_of_line(&directory, 258, SHORT, tiff->samples, tiff->samples * sizeof *bits);
     add(&directory, 259, SHORT, 1, 1); /* uncompressed */
     add(&directory, 262, SHORT, 1, tiff->inks ? SEPARATED : RGB);
     add(&directory, 273, LONG, 1, 0);
@@ -66,13 +66,14 @@ void ica_tiff_out_begin(const struct ica_tiff_out *tiff)
         add(&directory, 338, SHORT, 1, tiff->premultiplied ? PREMULTIPLIED : STRAIGHT);
     }
     if (tiff->xmp) {
-        add_far(&directory, 700, BYTE, tiff->xmp_bytes, tiff->xmp_bytes);
+        add_out_of_line(&directory, 700, BYTE, tiff->xmp_bytes, tiff->xmp_bytes);
     }
     if (tiff->icc) {
-        add_far(&directory, 34675, UNDEFINED, tiff->icc_bytes, tiff->icc_bytes);
+        add_out_of_line(&directory, 34675, UNDEFINED, tiff->icc_bytes, tiff->icc_bytes);
     }
     if (tiff->exif) {
-        add_far(&directory, ICA_EXIF_BLOCK_TAG, UNDEFINED, tiff->exif_bytes, tiff->exif_bytes);
+        add_out_of_line(&directory, ICA_EXIF_BLOCK_TAG, UNDEFINED, tiff->exif_bytes,
+                        tiff->exif_bytes);
     }
     strip->value = directory.end;
     static const uint8_t nothing[MAX_ENTRIES * ENTRY_BYTES + 4];
@@ -80,14 +81,14 @@ void ica_tiff_out_begin(const struct ica_tiff_out *tiff)
     (void)fwrite(&directory.n, sizeof directory.n, 1, stdout);
     (void)fwrite(directory.entries, ENTRY_BYTES, directory.n, stdout);
     (void)fwrite(nothing, 1, sizeof nothing - directory.n * ENTRY_BYTES, stdout);
-    put_far(bits, tiff->samples * sizeof *bits);
+    write_out_of_line(bits, tiff->samples * sizeof *bits);
     if (tiff->xmp) {
-        put_far(tiff->xmp, tiff->xmp_bytes);
+        write_out_of_line(tiff->xmp, tiff->xmp_bytes);
     }
     if (tiff->icc) {
-        put_far(tiff->icc, tiff->icc_bytes);
+        write_out_of_line(tiff->icc, tiff->icc_bytes);
     }
     if (tiff->exif) {
-        put_far(tiff->exif, tiff->exif_bytes);
+        write_out_of_line(tiff->exif, tiff->exif_bytes);
     }
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens and replaces the server's backend: one model's engine and everything that depends on it.
+ * After a model change, the old backend is closed when its last request ends. */
 #include "program/backend.h"
 
 #include <signal.h>

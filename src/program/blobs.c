@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Where a store of collections keeps its files: in its own folder, or in the place that --blobs
- * names. */
+/* Opens the blob store for the files of collections: the store's own folder, or the --blobs
+ * location (PLACE below). */
 #include "program/blobs.h"
 
 #include <stdio.h>
@@ -282,8 +282,8 @@ static enum ica_status open_part(const char *place, const char *id, const char *
 }
 
 /* Check that the --blobs location belongs to this store, and leave the database's marker there. */
-static enum ica_status join_place(const struct ica_blobs_request *request, const char *id,
-                                  struct ica_blob_store *markers, struct ica_error *err)
+static enum ica_status join_location(const struct ica_blobs_request *request, const char *id,
+                                     struct ica_blob_store *markers, struct ica_error *err)
 {
     char sha256[ICA_SHA256_TEXT_SIZE];
     enum ica_status status = blob_markers_find(markers, request->database, err);
@@ -300,13 +300,13 @@ static enum ica_status join_place(const struct ica_blobs_request *request, const
     return status == ICA_EDENIED ? ICA_OK : status; /* read-only access needs no marker */
 }
 
-static enum ica_status open_place(const struct ica_blobs_request *request, const char *id,
-                                  struct ica_blob_store **out, struct ica_error *err)
+static enum ica_status open_location(const struct ica_blobs_request *request, const char *id,
+                                     struct ica_blob_store **out, struct ica_error *err)
 {
     char path[ICA_MAX_PATH];
     struct ica_blob_store *markers;
     enum ica_status status = open_part(request->place, id, MARKER, &markers, err);
-    status = status ? status : join_place(request, id, markers, err);
+    status = status ? status : join_location(request, id, markers, err);
     status = status ? status : open_part(request->place, id, FILES, out, err);
     if (!status && ica_blobs_are_in_s3(request->place)) {
         ica_s3_blob_store_report_outages(*out);
@@ -326,8 +326,8 @@ static enum ica_status open_place(const struct ica_blobs_request *request, const
 
 /* The marker is written first, so a recorded id always has one. `id` gets the recorded id, which is
  * another process's if that won the race. */
-static enum ica_status claim_place(const struct ica_blobs_request *request,
-                                   char id[ICA_RANDOM_ID_SIZE], struct ica_error *err)
+static enum ica_status claim_location(const struct ica_blobs_request *request,
+                                      char id[ICA_RANDOM_ID_SIZE], struct ica_error *err)
 {
     char own_id[ICA_RANDOM_ID_SIZE];
     char sha256[ICA_SHA256_TEXT_SIZE];
@@ -379,9 +379,9 @@ enum ica_status ica_program_open_blobs(const struct ica_blobs_request *request,
         status = request->only_inspects
                      ? ica_error_set(err, ICA_ENOTFOUND, "%.200s has never been used with --blobs.",
                                      request->database->path)
-                     : claim_place(request, id, err);
+                     : claim_location(request, id, err);
     }
-    return status ? status : open_place(request, id, out, err);
+    return status ? status : open_location(request, id, out, err);
 }
 
 enum ica_status ica_program_check_clean_up(const struct ica_blobs_request *request,

@@ -26,8 +26,10 @@ static const struct ica_catalogue_entry *find_captioner(const struct ica_model_c
 }
 
 /* Report that no captioning model is installed. `entry` is one that could be pulled, or NULL. */
-static enum ica_status refuse(const char *describer, const struct ica_settings *settings,
-                              const struct ica_catalogue_entry *entry, struct ica_error *err)
+static enum ica_status report_not_installed(const char *describer,
+                                            const struct ica_settings *settings,
+                                            const struct ica_catalogue_entry *entry,
+                                            struct ica_error *err)
 {
     char data_dir[ICA_MAX_PATH];
     if (entry) {
@@ -92,7 +94,8 @@ enum ica_status ica_program_open_captioner(struct program *program, const char *
     bool is_there = entry && (entry->installed || !ica_model_package_is_pullable(&entry->package));
     *out = NULL;
     if (status || !is_there) {
-        return status || !is_wanted ? status : refuse(describer, settings, entry, err);
+        return status || !is_wanted ? status
+                                    : report_not_installed(describer, settings, entry, err);
     }
     failure.status = open_entry(program, entry, settings, n_threads, out, &failure);
     if (failure.status && is_wanted) {

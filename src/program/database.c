@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the stores in PostgreSQL when --collections is a URL. Fails in builds without libpq. */
 #include "program/database.h"
 
 #include <string.h>
@@ -69,17 +70,17 @@ enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, st
 #ifdef ICA_WITH_POSTGRES
 static enum ica_status require_current_format(const char *url, struct ica_error *err)
 {
-    struct ica_postgres_facts facts;
-    enum ica_status status = ica_postgres_inspect(url, &facts, err);
-    if (status || facts.format == ICA_POSTGRES_FORMAT) {
+    struct ica_postgres_facts info;
+    enum ica_status status = ica_postgres_inspect(url, &info, err);
+    if (status || info.format == ICA_POSTGRES_FORMAT) {
         return status;
     }
-    return facts.format == 0
-               ? ica_error_set(err, ICA_ENOTFOUND, "%.200s has no collections.", facts.name)
+    return info.format == 0
+               ? ica_error_set(err, ICA_ENOTFOUND, "%.200s has no collections.", info.name)
                : ica_error_set(err, ICA_EUNAVAILABLE,
                                "%.200s has an older format. Upgrade it first, for example with "
                                "`image-cluster-ai collections list`.",
-                               facts.name);
+                               info.name);
 }
 #endif
 

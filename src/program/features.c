@@ -10,16 +10,16 @@
 
 /* Hash what the cached features depend on: the program's build, the device, the class table and the
  * graph. */
-static void name_maker(const struct program *program, const struct ica_settings *settings,
-                       char maker[ICA_SHA256_TEXT_SIZE])
+static void hash_dependencies(const struct program *program, const struct ica_settings *settings,
+                              char fingerprint[ICA_SHA256_TEXT_SIZE])
 {
-    struct stat facts = {0};
+    struct stat st = {0};
     char file[PATH_MAX];
     struct ica_sha256 hash;
     if (ica_binary_path(file)) {
-        (void)stat(file, &facts);
+        (void)stat(file, &st);
     }
-    const int64_t numbers[] = {facts.st_size, facts.st_mtim.tv_sec, facts.st_mtim.tv_nsec,
+    const int64_t numbers[] = {st.st_size, st.st_mtim.tv_sec, st.st_mtim.tv_nsec,
                                settings->precision};
     const struct ica_weight_rows *classes = &program->everyday;
     ica_sha256_init(&hash);
@@ -32,21 +32,21 @@ static void name_maker(const struct program *program, const struct ica_settings 
             ica_sha256_add(&hash, entry->model.name, strlen(entry->model.name) + 1);
         }
     }
-    ica_sha256_text(&hash, maker);
+    ica_sha256_text(&hash, fingerprint);
 }
 
 void ica_program_open_features(struct program *program, const struct ica_settings *settings)
 {
     char path[ICA_MAX_PATH];
-    char maker[ICA_SHA256_TEXT_SIZE];
+    char fingerprint[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};
     if (settings->no_cache || !program->cache_dir[0] ||
         ica_path_join(path, program->cache_dir, "images.db", NULL)) {
         return;
     }
-    name_maker(program, settings, maker);
-    if (ica_sqlite_feature_cache_open(&program->features, path, settings->cache_size_bytes, maker,
-                                      &error)) {
+    hash_dependencies(program, settings, fingerprint);
+    if (ica_sqlite_feature_cache_open(&program->features, path, settings->cache_size_bytes,
+                                      fingerprint, &error)) {
         ica_log(ICA_LOG_INFO, "cache", "%s", error.text);
     }
 }

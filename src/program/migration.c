@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The two stores of `collections migrate`. */
+/* Opens the source and target stores of `collections migrate`, and runs the migration. */
 #include "adapters/stores/sql/migration/migration.h"
 
 #include <sys/stat.h>

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The table of output formats for clustering results. */
 #include "program/reports.h"
 
 #include "adapters/reports/csv/csv_report.h"

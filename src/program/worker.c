@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The command `worker`: the jobs of a store, without HTTP. */
+/* The `worker` command: runs a store's background jobs, without an HTTP server. */
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
@@ -10,7 +10,7 @@
 #define IDLE_PAUSE_S 5
 
 /* The signal's number, or 0 if SigLIP has been installed. */
-static int wait_for_news(const struct program *program, const sigset_t *signals)
+static int wait_for_signal_or_model(const struct program *program, const sigset_t *signals)
 {
     static const struct timespec pause = {.tv_sec = IDLE_PAUSE_S};
     int signal_number = -1;
@@ -24,7 +24,8 @@ static int wait_for_news(const struct program *program, const sigset_t *signals)
     return signal_number;
 }
 
-/* Work with the models that are installed now; `*signal_number` is that of wait_for_news(). */
+/* Work with the models that are installed now; `*signal_number` is that of
+ * wait_for_signal_or_model(). */
 static enum ica_status work(const struct ica_program *base, const struct ica_settings *settings,
                             const sigset_t *signals, int *signal_number, struct ica_error *err)
 {
@@ -37,7 +38,7 @@ static enum ica_status work(const struct ica_program *base, const struct ica_set
     if (!status) {
         (void)printf("Working on the jobs of %s\n", parts.collection_store->path);
         (void)fflush(stdout);
-        *signal_number = wait_for_news(&parts, signals);
+        *signal_number = wait_for_signal_or_model(&parts, signals);
     }
     if (*signal_number) {
         ica_log(ICA_LOG_INFO, "worker", "signal %d: handing back the current job", *signal_number);

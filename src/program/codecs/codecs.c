@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The table of this build's image codecs, and the extraction of XMP from any of their formats. */
 #include "program/codecs/codecs.h"
 
 #include "adapters/codecs/bmp/bmp_codec.h"

@@ -10,42 +10,42 @@
 
 #define WITHOUT_INDEX "Searches scan all embeddings until then."
 
-static void report_store(const struct ica_postgres_facts *facts, struct ica_checkup *checkup)
+static void report_store(const struct ica_postgres_facts *info, struct ica_checkup *checkup)
 {
-    if (facts->is_read_only) {
+    if (info->is_read_only) {
         ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM,
-                        "%.250s is read-only: connect to the primary server.", facts->name);
-    } else if (facts->format > 0) {
+                        "%.250s is read-only: connect to the primary server.", info->name);
+    } else if (info->format > 0) {
         ica_checkup_add(checkup, "database", ICA_CHECK_OK, "%.250s, PostgreSQL %s, format %d",
-                        facts->name, facts->server_version, facts->format);
-    } else if (facts->can_create_tables) {
+                        info->name, info->server_version, info->format);
+    } else if (info->can_create_tables) {
         ica_checkup_add(checkup, "database", ICA_CHECK_OK,
-                        "%.250s, PostgreSQL %s; the tables are created at first use", facts->name,
-                        facts->server_version);
+                        "%.250s, PostgreSQL %s; the tables are created at first use", info->name,
+                        info->server_version);
     } else {
         ica_checkup_add(checkup, "database", ICA_CHECK_PROBLEM,
                         "This user cannot create tables in %.250s: make it the database's owner, "
                         "or grant it CREATE on a schema in its search_path.",
-                        facts->name);
+                        info->name);
     }
 }
 
-static void report_pgvector(const struct ica_postgres_facts *facts, struct ica_checkup *checkup)
+static void report_pgvector(const struct ica_postgres_facts *info, struct ica_checkup *checkup)
 {
-    if (!facts->has_halfvec) {
+    if (!info->has_halfvec) {
         ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
                         "Install pgvector 0.7 or newer on the database server, which has %s. %s",
-                        *facts->pgvector ? facts->pgvector : "none", WITHOUT_INDEX);
-    } else if (facts->is_pgvector_denied) {
+                        *info->pgvector ? info->pgvector : "none", WITHOUT_INDEX);
+    } else if (info->is_pgvector_denied) {
         ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
                         "Grant this user USAGE on the schema of the extension vector. %s",
                         WITHOUT_INDEX);
-    } else if (!facts->is_pgvector_created && !facts->is_superuser) {
+    } else if (!info->is_pgvector_created && !info->is_superuser) {
         ica_checkup_add(checkup, "pgvector", ICA_CHECK_NOTE,
                         "Run CREATE EXTENSION vector in this database as a superuser. %s",
                         WITHOUT_INDEX);
     } else {
-        ica_checkup_add(checkup, "pgvector", ICA_CHECK_OK, "version %s", facts->pgvector);
+        ica_checkup_add(checkup, "pgvector", ICA_CHECK_OK, "version %s", info->pgvector);
     }
 }
 #endif
@@ -55,14 +55,14 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
     struct ica_error err = {0};
     enum ica_status status = ica_check_database_url(url, &err);
 #ifdef ICA_WITH_POSTGRES
-    struct ica_postgres_facts facts;
-    status = status ? status : ica_postgres_inspect(url, &facts, &err);
+    struct ica_postgres_facts info;
+    status = status ? status : ica_postgres_inspect(url, &info, &err);
     if (!status) {
-        report_store(&facts, checkup);
-        report_pgvector(&facts, checkup);
+        report_store(&info, checkup);
+        report_pgvector(&info, checkup);
     }
     struct ica_sql_pool *pool = NULL;
-    if (!status && facts.format == ICA_POSTGRES_FORMAT && !ica_open_database(&pool, url, NULL)) {
+    if (!status && info.format == ICA_POSTGRES_FORMAT && !ica_open_database(&pool, url, NULL)) {
         ica_check_blobs_of_database(pool, blobs, checkup);
     } else if (!status && !*blobs) {
         ica_checkup_add(checkup, "blobs", ICA_CHECK_NOTE,
@@ -80,9 +80,9 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
 bool ica_is_database_up_to_date(const char *url)
 {
 #ifdef ICA_WITH_POSTGRES
-    struct ica_postgres_facts facts;
-    return !ica_check_database_url(url, NULL) && !ica_postgres_inspect(url, &facts, NULL) &&
-           facts.format == ICA_POSTGRES_FORMAT;
+    struct ica_postgres_facts info;
+    return !ica_check_database_url(url, NULL) && !ica_postgres_inspect(url, &info, NULL) &&
+           info.format == ICA_POSTGRES_FORMAT;
 #else
     (void)url;
     return false;

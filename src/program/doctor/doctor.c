@@ -11,7 +11,7 @@
 #include "program/doctor/checks.h"
 #include "support/curl/defaults.h"
 
-/* ---- Checks processors and memory ---- */
+/* ---- Processors and memory ------------------------------------------------------------------- */
 
 #define GIB (1024.0 * 1024 * 1024)
 
@@ -54,7 +54,7 @@ void ica_check_machine(struct ica_checkup *checkup)
     check_memory(checkup);
 }
 
-/* ---- Checks the inference engine and the default model ---- */
+/* ---- Inference engine and default model ------------------------------------------------------ */
 
 static void check_engine(struct program *program, struct ica_checkup *checkup)
 {
@@ -122,7 +122,7 @@ void ica_check_models(struct program *program, const struct ica_settings *settin
     }
 }
 
-/* ---- Checks ports, API keys and certificates ---- */
+/* ---- Ports, API keys and certificates -------------------------------------------------------- */
 
 /* A port in use is fine if our own server is listening on it. */
 static void check_port(const struct ica_settings *settings, uint64_t port, const char *option,
@@ -175,7 +175,7 @@ static void check_keys(struct program *program, const struct ica_settings *setti
 }
 
 /* If the CA bundle named by the environment is unreadable, no HTTPS server is trusted. */
-static void check_authorities(struct ica_checkup *checkup)
+static void check_ca_bundle(struct ica_checkup *checkup)
 {
     const char *file = ica_curl_ca_bundle();
     if (file && access(file, R_OK)) {
@@ -192,7 +192,7 @@ void ica_check_network(struct program *program, const struct ica_settings *setti
     check_port(settings, settings->port, "--port", checkup);
     check_port(settings, settings->web_port, "--web-port", checkup);
     check_keys(program, settings, checkup);
-    check_authorities(checkup);
+    check_ca_bundle(checkup);
 }
 
 /* ---- All checks ---- */

@@ -13,13 +13,13 @@
 #include "program/database.h"
 #include "program/doctor/checks.h"
 
-#define GB        1e9
-#define LITTLE_GB 1.0 /* threshold for low disk space */
+#define GB           1e9
+#define LOW_SPACE_GB 1.0 /* threshold for low disk space */
 
 static bool is_folder(const char *path)
 {
-    struct stat facts;
-    return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
+    struct stat st;
+    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
 /* Shorten `path` to the nearest existing folder, which may be `path` itself. */
@@ -36,8 +36,8 @@ static void find_folder(char path[ICA_MAX_PATH])
 }
 
 /* `path` is a folder or a file, and need not be there yet. */
-static void check_place(const char *part, const char *path, const char *option,
-                        struct ica_checkup *checkup)
+static void check_location(const char *part, const char *path, const char *option,
+                           struct ica_checkup *checkup)
 {
     char folder[ICA_MAX_PATH];
     struct statvfs disk;
@@ -51,7 +51,7 @@ static void check_place(const char *part, const char *path, const char *option,
         return;
     }
     double free_gb = (double)disk.f_bavail * (double)disk.f_frsize / GB;
-    if (free_gb < LITTLE_GB) {
+    if (free_gb < LOW_SPACE_GB) {
         ica_checkup_add(
             checkup, part, ICA_CHECK_NOTE,
             "Only %.1f GB are free at %.250s. Free up space, or choose another location with %s.",
@@ -69,7 +69,7 @@ static void check_index(const struct ica_settings *settings, struct ica_checkup 
     if (ica_path_index(path, settings->index, NULL)) {
         return;
     }
-    check_place("index", path, "--index", checkup);
+    check_location("index", path, "--index", checkup);
     if (access(path, F_OK)) {
         return;
     }
@@ -105,7 +105,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
     if (ica_path_collections(folder, settings->collections, NULL)) {
         return;
     }
-    check_place("collections", folder, "--collections", checkup);
+    check_location("collections", folder, "--collections", checkup);
     check_network(folder, checkup);
     enum ica_status status = ica_sqlite_check_store(&store, &err);
     if (!status) {
@@ -123,7 +123,7 @@ static void check_cache(const struct ica_settings *settings, struct ica_checkup 
     char path[ICA_MAX_PATH];
     ica_path_cache_dir(path, settings->cache_dir);
     if (*path) {
-        check_place("cache", path, "--cache-dir", checkup);
+        check_location("cache", path, "--cache-dir", checkup);
     } else {
         ica_checkup_add(
             checkup, "cache", ICA_CHECK_NOTE,
@@ -135,7 +135,7 @@ static void check_uploads(struct ica_checkup *checkup)
 {
     const char *folder;
     int file = ica_temporary_file_open(&folder);
-    check_place("uploads", folder, "TMPDIR", checkup);
+    check_location("uploads", folder, "TMPDIR", checkup);
     if (file >= 0) {
         (void)close(file);
     }
@@ -160,7 +160,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
                         "This user has no home directory. Set HOME or XDG_DATA_HOME, or give each "
                         "storage location as an option.");
     } else if (!is_stateless || is_writable(store)) {
-        check_place("models", store, "--models-dir", checkup);
+        check_location("models", store, "--models-dir", checkup);
     }
     if (!is_stateless || *settings->library || *settings->index) {
         check_index(settings, checkup);
@@ -169,7 +169,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
     if (strstr(settings->blobs, "://")) {
         ica_check_bucket(settings->blobs, checkup);
     } else if (*settings->blobs) {
-        check_place("blobs", settings->blobs, "--blobs", checkup);
+        check_location("blobs", settings->blobs, "--blobs", checkup);
     }
     check_cache(settings, checkup);
     check_uploads(checkup);

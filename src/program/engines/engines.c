@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Combines the inference engines behind one interface, and dispatches to them by device. */
 #include "program/engines/engines.h"
 
 #include <stdio.h>
