@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Why the groups are as they are: in the server's words while they are about the groups shown.
+// Explains the grouping, in the server's words while they apply to the groups shown.
 
 import { language, plural, t } from "./i18n.js";
 
@@ -26,12 +26,12 @@ const unbroken = (reason) => reason.replace(/(\d) %/g, "$1\u00a0%");
 export function reasonOf(collection) {
   const { clusters, unclustered, suggested, levelIndex, chosenLevelIndex, byEvent } = collection;
   const now = tally(clusters.length, unclustered.length, byEvent);
-  if (!suggested) { // a kept one: the server's sentence follows the slider, but not the decisions
+  if (!suggested) { // A saved collection's sentence follows the slider, but not edits.
     return collection.rearranged ? { text: t("kept.rearranged", { now }), lang: language }
       : { text: unbroken(collection.reason), lang: collection.language };
   }
   const before = tally(suggested.groups.length, suggested.unclustered.length, byEvent);
-  if (!collection.rearranged && now === before) { // of one hierarchy: the same groups
+  if (!collection.rearranged && now === before) { // Equal counts in one hierarchy mean equal groups.
     return { text: unbroken(collection.reason), lang: collection.language };
   }
   const change = collection.rearranged ? "edited" : levelIndex > chosenLevelIndex ? "finer" : "coarser";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A service worker for one thing: photos that another app shares with the installed page come as a form.
-// They wait in a cache until the page takes them (js/images/shared.js). Its scope is this folder, so it
-// sees no other request.
+// The share target: photos that another app posts wait in a cache for js/images/shared.js. The worker's
+// scope is this folder, so it sees no other request.
 
 /** @param {Request} request */
 async function receive(request) {

@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
-// The API of kept collections: /v1/collections and /v1/jobs.
+// The API of saved collections: /v1/collections and /v1/jobs.
 
 import { language } from "../i18n.js";
 import { ApiError, info, problem } from "./client.js";
 
 /**
- * The ETag of what was read. Who changes something says which revision they have seen; if there is a
- * newer one, the call rejects with an ApiError whose code is "changed": read again, then decide anew.
- * Other codes are those of client.js, such as "missing".
+ * An ETag. A change based on an outdated revision rejects with the ApiError code "changed": reload,
+ * then retry. See client.js for other codes.
  * @typedef {string} Revision
  */
 
 /** @typedef {{signal?: AbortSignal}} How */
 
 /**
- * What the server sends, as /openapi.json describes it.
+ * Response types; see /openapi.json.
  * @typedef {{id: string, name: string, folder: string|null, created_at: string, images: number,
  *   role?: Role, owner?: {name: string|null}|null}} Summary
  * @typedef {"read"|"write"|"owner"} Role
@@ -36,8 +35,8 @@ import { ApiError, info, problem } from "./client.js";
  *   sha256: string, rating: number, quality: Quality|null,
  *   sidecar: string|null, problem: string|null}} Image
  * @typedef {{name: string, images: number}[]} Facet
- * @typedef {{id: number, name: string, images: number, image: number}[]} PlaceFacet how many are from
- *   there, and one of them
+ * @typedef {{id: number, name: string, images: number, image: number}[]} PlaceFacet a place with its
+ *   image count and one example
  * @typedef {{tags: Facet, colours: Facet, cameras: Facet, towns: PlaceFacet, regions: PlaceFacet,
  *   countries: PlaceFacet}} Facets
  * @typedef {{id: string, collection: string, state: string, stage: string|null, done: number,
@@ -52,19 +51,19 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {(done: number, total: number) => void} OnProgress
  */
 
-/** Characters that the name of a collection may have in any script: the server takes 199 bytes. */
+/** In characters of any script: the server allows 199 bytes. */
 export const MAX_NAME_LENGTH = 49;
 
-/** Below this outlier score, an image is much like the others of its group. */
+/** Images below this outlier score fit their group. */
 export const OUTLIER_SCORE = 0.3;
 
 const ALL_MEMBERS = 1_000_000;
 
-const PAGE = 1000; // groups of one answer
+const PAGE = 1000; // groups per request
 const IMAGES_PAGE = 10_000;
-const NAMED_IMAGES = 100; // that one request may name by their numbers
-const JOB_MS = 700; // between two looks at a job
-const BATCH_BYTES = 256 * 2 ** 20; // of one upload: what breaks off costs no more than this
+const NAMED_IMAGES = 100; // image numbers per request
+const JOB_MS = 700; // polling interval
+const BATCH_BYTES = 256 * 2 ** 20; // per request, which limits the cost of a failed upload
 const BATCH_FILES = 1000;
 
 /** @type {(id: string, ...parts: (string|number)[]) => string} */
@@ -85,7 +84,7 @@ function withQuery(path, values = {}) {
 const revisionOf = (etag) => etag.replace(/^W\//, "").replace(/-\w+"$/, '"');
 
 /**
- * The answer's members, and its revision where it has one.
+ * The response body, with its revision if any.
  * @type {(text: string, etag?: string|null) => any}
  */
 function readAnswer(text, etag) {
@@ -104,7 +103,7 @@ function readAnswer(text, etag) {
  * @returns {Promise<any>}
  */
 export async function ask(path, { method = "GET", revision, body, signal } = {}) {
-  const isForm = body instanceof FormData; // the browser says of which type it is
+  const isForm = body instanceof FormData; // The browser sets a form's content type.
   const headers = {
     ...(revision && { "if-match": revision }),
     ...(body && !isForm && { "content-type": "application/json" }),
@@ -125,7 +124,7 @@ export async function ask(path, { method = "GET", revision, body, signal } = {})
 // ---- Collections ----
 
 /**
- * The oldest first, each with up to so many images that stand for its groups.
+ * Oldest first, each with up to `covers` cover images.
  * @type {(covers?: number, how?: How) => Promise<(Summary & {covers?: number[]})[]>}
  */
 export const listCollections = async (covers, how) =>
@@ -135,7 +134,7 @@ export const listCollections = async (covers, how) =>
 export const collection = (id, how) => ask(pathOf(id), how);
 
 /**
- * Make a collection: of a folder of the server's machine, or one that images are sent to.
+ * Create a collection for a folder on the server, or for uploads.
  * @type {(wanted: {name: string, folder?: string, settings?: Record<string, string>}) =>
  *   Promise<Summary>}
  */
@@ -145,19 +144,22 @@ export const createCollection = (wanted) => ask("v1/collections", { method: "POS
 export const renameCollection = (id, revision, name) =>
   ask(pathOf(id), { method: "PATCH", revision, body: { name } });
 
-/** Say where its folder is now. @type {(id: string, revision: Revision, folder: string) => Promise<Collection>} */
+/**
+ * Point a collection to its moved folder.
+ * @type {(id: string, revision: Revision, folder: string) => Promise<Collection>}
+ */
 export const relocateCollection = (id, revision, folder) =>
   ask(pathOf(id), { method: "PATCH", revision, body: { folder } });
 
 /**
- * Its images, groups and decisions are gone then, but never the files of a folder.
+ * Delete a collection, but never the files of its folder.
  * @type {(id: string) => Promise<void>}
  */
 export const forgetCollection = (id) => ask(pathOf(id), { method: "DELETE" });
 
 /** @typedef {{role: Role, shared_with: {id: string, name: string|null, role: Role}[]}} Access */
 
-/** What this browser's key and others may do with it. @type {(id: string, how?: How) => Promise<Access>} */
+/** The roles of this browser's key and other keys. @type {(id: string, how?: How) => Promise<Access>} */
 export const access = (id, how) => ask(pathOf(id, "access"), how);
 
 /** @type {(id: string, key: string, role: string) => Promise<Access>} */
@@ -168,7 +170,7 @@ export const share = (id, key, role) => ask(pathOf(id, "access"), { method: "POS
 /** @type {(path: string, how?: How) => Promise<ImageCount & {path: string, folders: (ImageCount & {name: string})[]}>} */
 export const folders = (path, how) => ask(withQuery("v1/folders", { path }), how);
 
-/** Look for what is new or has changed in its folder. @type {(id: string) => Promise<Job>} */
+/** Rescan the collection's folder. @type {(id: string) => Promise<Job>} */
 export const updateCollection = (id) => ask(pathOf(id, "update"), { method: "POST", body: {} });
 
 // ---- Groups ----
@@ -184,7 +186,7 @@ export const groups = (id, which, how) =>
   ask(withQuery(pathOf(id, "groups"), { limit: PAGE, ...which }), how);
 
 /**
- * All groups, hidden ones too, with all their members unless told, and the images that are in none.
+ * All groups, including hidden ones, and the ungrouped images.
  * @type {(id: string, how?: How & {members?: number, grouping?: number}) =>
  *   Promise<{groups: Group[], ungrouped: number[], revision: Revision}>}
  */
@@ -217,7 +219,6 @@ export const changeGrouping = (id, revision, grouping, change) =>
   ask(pathOf(id, "groupings", grouping), { method: "PATCH", revision, body: change });
 
 /**
- * Group all images in another way, beside those that there are.
  * @type {(id: string, grouping: {name?: string, settings?: Record<string, string>}) =>
  *   Promise<{id: number, job: Job}>}
  */
@@ -232,7 +233,7 @@ export const removeGrouping = (id, revision, grouping) =>
 export const decide = (id, revision, decision) =>
   ask(pathOf(id, "decisions"), { method: "POST", revision, body: decision });
 
-/** The first first. @type {(id: string, how?: How) => Promise<MadeDecision[]>} */
+/** Oldest first. @type {(id: string, how?: How) => Promise<MadeDecision[]>} */
 export const decisions = async (id, how) => (await ask(pathOf(id, "decisions"), how)).decisions;
 
 /** @type {(id: string, revision: Revision) => Promise<Decided>} */
@@ -244,9 +245,9 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
 // ---- Images ----
 
 /**
- * One page of images, 100 unless told, and how many the filters let through on all pages; with
- * `facets` also what they can be narrowed down by. `images` lists up to 100 numbers: "12,15"; `near` is
- * a latitude and a longitude. Place names come in the page's language.
+ * One page of images (100 by default) and the total that pass the filters; `facets` adds the filter
+ * values. `images` lists up to 100 numbers: "12,15"; `near` is a latitude and a longitude. Place names
+ * are in the page's language.
  * @type {(id: string, filters?: {group?: number|string, tag?: string, name?: string, camera?: string,
  *   colour?: string, near?: string, place?: string, taken_from?: string, taken_to?: string, problem?: boolean,
  *   flag?: string, images?: string, facets?: boolean, grouping?: number, limit?: number, cursor?: string|null},
@@ -273,7 +274,7 @@ export async function allImages(id, filters, how) {
 }
 
 /**
- * The images of these numbers, as many as there are.
+ * Unknown numbers are skipped.
  * @type {(id: string, numbers: number[], filters?: {grouping?: number}, how?: How) => Promise<Image[]>}
  */
 export async function imagesByNumber(id, numbers, filters, how) {
@@ -291,7 +292,7 @@ export async function imagesByNumber(id, numbers, filters, how) {
  */
 
 /**
- * The days that have images, each with all of them, the newest first.
+ * The images by day, newest first.
  * @type {(id: string, which?: {grouping?: number, language?: string, by?: string, members?: number}, how?: How) =>
  *   Promise<{total: number, periods: TimelinePeriod[]}>}
  */
@@ -301,13 +302,13 @@ export const timeline = (id, which, how) =>
 /** @type {(id: string, number: number, how?: How) => Promise<Image>} */
 export const image = (id, number, how) => ask(pathOf(id, "images", number), how);
 
-/** Address of a JPEG whose longer side has 320 pixels at most. @type {(id: string, number: number) => string} */
+/** URL of a JPEG of up to 320 pixels a side. @type {(id: string, number: number) => string} */
 export const previewUrl = (id, number) => pathOf(id, "images", number, "preview");
 
-/** Address of the file as it is. @type {(id: string, number: number) => string} */
+/** @type {(id: string, number: number) => string} */
 export const originalUrl = (id, number) => pathOf(id, "images", number, "original");
 
-/** As many files as one request is to bring. @type {(files: NamedFile[], maxFiles: number) => NamedFile[][]} */
+/** Split files into one batch per request. @type {(files: NamedFile[], maxFiles: number) => NamedFile[][]} */
 function batches(files, maxFiles) {
   const list = [];
   /** @type {NamedFile[]} */
@@ -326,7 +327,7 @@ function batches(files, maxFiles) {
 }
 
 /**
- * One upload. fetch() cannot tell how far it is.
+ * Uses XMLHttpRequest, because fetch() reports no upload progress.
  * @type {(path: string, files: NamedFile[], onSent: (bytes: number) => void, signal?: AbortSignal) =>
  *   Promise<any>}
  */
@@ -336,7 +337,7 @@ function upload(path, files, onSent, signal) {
     const form = new FormData();
     for (const { file, name, sidecar } of files) {
       if (sidecar) {
-        form.append("sidecars", sidecar.file, sidecar.path); // of the image after it
+        form.append("sidecars", sidecar.file, sidecar.path); // precedes its image
       }
       form.append("files", file, name);
     }
@@ -364,7 +365,7 @@ function upload(path, files, onSent, signal) {
 }
 
 /**
- * Send images, in several requests if there are many. `onProgress` hears of bytes.
+ * Upload images in batches. `onProgress` counts bytes.
  * @param {string} id
  * @param {NamedFile[]} files
  * @param {OnProgress} [onProgress]
@@ -387,19 +388,19 @@ export async function sendImages(id, files, onProgress = () => {}, { signal } = 
     errors: answers.flatMap(({ errors }) => errors), job: answers.at(-1)?.job ?? null };
 }
 
-// ---- Work in the background ----
+// ---- Jobs ----
 
 /** @type {(number: string, how?: How) => Promise<Job>} */
 export const job = (number, how) => ask(`v1/jobs/${encodeURIComponent(number)}`, how);
 
-/** The newest first. @type {(id: string, how?: How) => Promise<Job[]>} */
+/** Newest first. @type {(id: string, how?: How) => Promise<Job[]>} */
 export const jobs = async (id, how) => (await ask(withQuery("v1/jobs", { collection: id }), how)).jobs;
 
 /** @type {(job: Job) => boolean} */
 export const isOver = ({ state }) => state !== "waiting" && state !== "running";
 
 /**
- * Wait for a job to end, however it does, and answer with how it ended.
+ * Poll a job until it ends, and return its final state.
  * @type {(first: Job, how?: How & {onProgress?: (job: Job) => void}) => Promise<Job>}
  */
 export async function jobEnd(first, { onProgress = () => {}, signal } = {}) {
@@ -416,7 +417,7 @@ export async function jobEnd(first, { onProgress = () => {}, signal } = {}) {
   return now;
 }
 
-// ---- What else can be known ----
+// ---- Search and analysis ----
 
 /**
  * @typedef {{kind: "date"|"place", text: string, label: string, images: number, text_without: string}} SearchFilter
@@ -432,7 +433,7 @@ export async function jobEnd(first, { onProgress = () => {}, signal } = {}) {
  */
 
 /**
- * Images by words or by other images, the best first, each with its `score`.
+ * Search by text or by example images, best first.
  * @type {(id: string, wanted: SearchOptions & {text?: string, images?: number[], weaker?: boolean|"auto"},
  *   how?: How) => Promise<Hits>}
  */
@@ -440,7 +441,7 @@ export const search = (id, { images: examples, ...wanted }, how) =>
   ask(withQuery(pathOf(id, "search"), { ...wanted, images: examples?.join(",") }), how);
 
 /**
- * Images like one that is not in the collection; its file is not kept.
+ * Search by an image file, which the server does not store.
  * @type {(id: string, file: Blob, wanted?: SearchOptions, how?: How) => Promise<Hits>}
  */
 export async function searchByFile(id, file, wanted, how) {
@@ -453,8 +454,8 @@ export async function searchByFile(id, file, wanted, how) {
 }
 
 /**
- * Images that fit their groups least, the worst first, or how certain ones do; `nearest` is the other
- * group that is most like the image.
+ * The images that fit their groups least, or the given ones; `nearest` is the most similar other
+ * group.
  * @type {(id: string, which?: {images?: string, limit?: number, threshold?: number, grouping?: number}, how?: How) =>
  *   Promise<{images: (Image & {score: number, nearest: number|null})[]}>}
  */
@@ -470,7 +471,8 @@ export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 
 /**
  * @typedef {"duplicates"|"bursts"|"bad_shots"} Section
- * @typedef {{images: number[], keep: boolean, changed: boolean, traits: string[]}} Shot known by its first image
+ * @typedef {{images: number[], keep: boolean, changed: boolean, traits: string[]}} Shot identified by its first
+ *   image
  * @typedef {{section: Section, shots: Shot[], best: number, because: string[], decided: boolean}} Question
  * @typedef {{questions: Question[], suggested: number[], removable: {image: number, instead: number}[]}} Review
  * @typedef {Record<"suggested"|"certain", Record<Section, {images: number, size_bytes: number}>>} CleanUp
@@ -486,7 +488,10 @@ export const cleanUp = (id, how) => ask(pathOf(id, "clean-up"), how);
 export const acceptCleanUp = (id, revision, sections) => ask(pathOf(id, "clean-up"),
   { method: "POST", revision, body: Object.fromEntries(sections.map((section) => [section, true])) });
 
-/** Folder names against groups. @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>} */
+/**
+ * Compare folder names with groups.
+ * @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>}
+ */
 export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), which), how);
 
 /**
@@ -494,7 +499,7 @@ export const labels = (id, which, how) => ask(withQuery(pathOf(id, "labels"), wh
  * @typedef {{image: number, path: string, duplicate_set: number|null, target: string|null}} Sample
  */
 
-/** Address of the corrected dataset. @type {(id: string, which: DatasetQuery) => string} */
+/** URL of the corrected dataset. @type {(id: string, which: DatasetQuery) => string} */
 export const datasetUrl = (id, which) => withQuery(pathOf(id, "dataset"), which);
 
 /** @type {(id: string, which: DatasetQuery, how?: How) => Promise<Sample[]>} */
@@ -505,10 +510,10 @@ export const samples = async (id, which, how) => (await ask(datasetUrl(id, which
  *   group: number|null, size: number, mtime: number}} ExportFile
  */
 
-/** The files of an export. @type {(id: string, which: {grouping: number, all: boolean}, how?: How) => Promise<ExportFile[]>} */
+/** @type {(id: string, which: {grouping: number, all: boolean}, how?: How) => Promise<ExportFile[]>} */
 export const exportFiles = async (id, which, how) => (await ask(withQuery(pathOf(id, "files"), which), how)).files;
 
-/** Two groupings side by side. @type {(id: string, which: {before: number, after: number}, how?: How) => Promise<any>} */
+/** Compare two groupings. @type {(id: string, which: {before: number, after: number}, how?: How) => Promise<any>} */
 export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparison"), which), how);
 
 /**

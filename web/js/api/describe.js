@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Descriptions of groups that are known already: POST /v1/cluster with `group_sizes`.
+// Describes existing groups: POST /v1/cluster with `group_sizes`.
 
 import { ApiError, cluster } from "./client.js";
 
@@ -16,7 +16,7 @@ function clustersOf({ clusters }, samples) {
 
 /**
  * @param {import("../images/image-store.js").ImageStore} images
- * @param {Record<string, string>} options those of the result
+ * @param {Record<string, string>} options the result's options
  * @param {AbortSignal} signal
  * @returns {import("../collection/namer.js").Describe}
  */
@@ -25,7 +25,7 @@ export function describerOf(images, options, signal) {
     const files = /** @type {any[]} */ (samples.flat().map((id) => images.get(id)));
     const answer = await cluster(files, { signal,
       options: { describer: options.describer, effort: options.effort, language: options.language, preview: true,
-        ...(options.strategy === "events" && { strategy: "events" }), // which have titles
+        ...(options.strategy === "events" && { strategy: "events" }), // Events get titles.
         group_sizes: samples.map(({ length }) => length).join() },
       onPreview: (quick) => onPreview(clustersOf(quick, samples)) });
     return clustersOf(answer, samples);

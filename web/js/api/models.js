@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The API of models: those that the server has, and those that it can take up.
+// The API of installed and downloadable models.
 
 import { ApiError } from "./client.js";
 import { ask } from "./collections.js";
@@ -11,11 +11,11 @@ import { ask } from "./collections.js";
  * @typedef {{name: string, state: "coming"|"ready"|"failed", done: number, total: number,
  *   message: string|null}} Change
  * @typedef {{data: {name: string, default: boolean}[], captioners: {name: string}[],
- *   offered?: Offer[], change?: Change|null}} Models `offered` is only for those who may choose
+ *   offered?: Offer[], change?: Change|null}} Models `offered` needs the right to change models
  */
 
-const LOOK_MS = 700; // between two looks at a model on its way
-const AWAY_MS = 180_000; // a server that loads a large model is back by then
+const LOOK_MS = 700; // polling interval
+const AWAY_MS = 180_000; // time allowed for the server to load a large model
 
 /** @type {(how?: import("./collections.js").How) => Promise<Models>} */
 export const models = (how) => ask("v1/models", how);
@@ -23,21 +23,21 @@ export const models = (how) => ask("v1/models", how);
 /** @type {(name: string) => string} */
 const pathOf = (name) => `v1/models/${encodeURIComponent(name)}/use`;
 
-/** Have the server take up one of those that it offers. @type {(name: string) => Promise<Change>} */
+/** Switch the server to an offered model. @type {(name: string) => Promise<Change>} */
 export const useModel = (name) => ask(pathOf(name), { method: "POST" });
 
-/** Install one of them; the server keeps grouping with its own. @type {(name: string) => Promise<Change>} */
+/** Install a model without switching to it. @type {(name: string) => Promise<Change>} */
 export const installModel = (name) => ask(`v1/models/${encodeURIComponent(name)}/install`, { method: "POST" });
 
-/** Stop its download. @type {(name: string) => Promise<void>} */
+/** Cancel a model's download. @type {(name: string) => Promise<void>} */
 export const leaveModel = (name) => ask(pathOf(name), { method: "DELETE" });
 
 /**
- * Wait until the server works with a model that is on its way.
+ * Wait until the server has switched to a model.
  * @param {Change} first
  * @param {{onProgress?: (change: Change) => void, signal?: AbortSignal, onlyInstalled?: boolean}} [how]
  *   onlyInstalled: it need not become the default model
- * @returns {Promise<boolean>} false: it goes on with the one that it had
+ * @returns {Promise<boolean>} false if the server keeps its previous model
  */
 export async function modelIsTaken(first, { onProgress = () => {}, signal, onlyInstalled = false } = {}) {
   /** @type {Change|null} */
@@ -65,7 +65,7 @@ export async function modelIsTaken(first, { onProgress = () => {}, signal, onlyI
       if (signal?.aborted || !["connection", "busy"].includes(code) || Date.now() - seen > AWAY_MS) {
         throw error;
       }
-      change = { ...change, state: "ready" }; // a proxy or the network may be away for a moment
+      change = { ...change, state: "ready" }; // The network may be down briefly.
     }
   }
   return false;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Moves and merges, made again in another cut of the hierarchy. The server does the same for kept
+// Replays moves and merges on another cut of the hierarchy. The server does the same for saved
 // collections (src/domain/collection/decided_groups.h).
 
 import { withMore, without } from "./group.js";
@@ -8,12 +8,12 @@ import { withMore, without } from "./group.js";
  * @typedef {import("./group.js").Group} Group
  * @typedef {import("./cuts.js").Cut} Cut
  * @typedef {object} Correction
- * @property {string[]} ids the images that were put together
- * @property {Group|null} group as it was with them; null: they were put on their own
- * @property {boolean} isApart they were to be a group without others
+ * @property {string[]} ids the moved images
+ * @property {Group|null} group their group after the move; null if ungrouped
+ * @property {boolean} isApart whether they formed a new group
  */
 
-/** Take images out of where they are. @type {(cut: Cut, leaving: Set<string>) => Cut} */
+/** Remove images from a cut. @type {(cut: Cut, leaving: Set<string>) => Cut} */
 export const takenOut = ({ groups, unclustered }, leaving) => ({
   groups: groups.flatMap((group) =>
     (group.ids.some((id) => leaving.has(id)) ? without(group, leaving) ?? [] : group)),
@@ -28,8 +28,8 @@ function withMostOf(groups, ids) {
 }
 
 /**
- * The images go where most of their group is in this cut. If nothing else is there, they are that
- * group again, together with one of those that they were put with.
+ * Move the images to where most of their group is in this cut. If no other image is there, recreate
+ * the group with one of its other members.
  * @type {(cut: Cut, correction: Correction) => Cut}
  */
 export function corrected(cut, { ids, group, isApart }) {

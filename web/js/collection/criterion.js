@@ -6,11 +6,11 @@ import { t } from "../i18n.js";
 
 /** @typedef {Record<string, string>} Settings */
 
-/** The settings of these names that have a value. @type {(settings: Settings, names: string[]) => Settings} */
+/** The named settings that have a value. @type {(settings: Settings, names: string[]) => Settings} */
 export const pick = (settings, names) =>
   Object.fromEntries(names.filter((name) => settings[name]).map((name) => [name, settings[name]]));
 
-/** The items of a list, as the server reads them. */
+/** Split a list as the server does. */
 const itemsOf = (list = "") => list.split(list.includes("\n") ? "\n" : ",").map((item) => item.trim()).filter(Boolean);
 
 /** Whether the groups are categories with fixed names. @param {Settings} settings */
@@ -34,10 +34,10 @@ export function criterionName({ strategy, by, into }) {
     : [itemsOf(into).join(", "), ...aspects.map((aspect) => t(`groupBy.aspect.${aspect}`))].filter(Boolean).join(" › ");
 }
 
-/** @type {string[]} what the server can group by, once it has answered */
+/** @type {string[]} values of `by`, once the server has answered */
 export let aspects = [];
 
-/** @param {{options?: {by?: {"x-choices": string[]}}}} info what GET /v1/info says */
+/** @param {{options?: {by?: {"x-choices": string[]}}}} info from GET /v1/info */
 export function learnAspects(info) {
   aspects = info.options?.by?.["x-choices"] ?? [];
 }

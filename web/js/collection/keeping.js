@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// From a one-off result to a kept collection: the server stores the groups as they were found, and the
-// reader's own edits become decisions.
+// Saves a one-off result as a collection: the server stores the groups as they were found, and the
+// user's edits become decisions.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
@@ -8,22 +8,22 @@ import { sidecarOf } from "../images/companions.js";
 import { reasonOf } from "../reason.js";
 import { sliderSettings } from "./slider-stops.js";
 
-/** The groups that the server finds during the upload are replaced, so SigLIP and captioners are spared. */
+/** Groups found during the upload are replaced, so skip SigLIP and captioners. */
 const INTERIM_SETTINGS = { effort: "quick", describer: "concepts" };
 const ATTEMPTS = 3;
 
 /**
  * @typedef {{ids: string[], renamed: boolean, edited?: boolean, title: string, description?: string}} Shown
- *   a group that the reader sees
- * @typedef {{id: number, name?: string|null, theme?: string|null, members: number[]}} Kept a group of the server
+ *   a group on the page
+ * @typedef {{id: number, name?: string|null, theme?: string|null, members: number[]}} Kept a group on the server
  * @typedef {{clusters: Shown[], unclustered: string[], themeEdits: import("./themes.js").ThemeEdit[],
  *   themeOf: (group: Shown) => string|null, byCategory?: boolean}} Result
- * @typedef {{group: number|null, images: number[], name: string|null}} Step `images` go into `group`,
- *   null for a new one, which is called `name` then
+ * @typedef {{group: number|null, images: number[], name: string|null}} Step moves `images` into
+ *   `group` (null: a new one) and names it
  */
 
 /**
- * Pairs of a shown and a kept group, each in one pair at most, those with the most images in common.
+ * Match shown and stored groups one to one, largest overlap first.
  * @type {(shown: number[][], kept: Kept[]) => Map<number, Kept>} by index of `shown`
  */
 function pairs(shown, kept) {
@@ -50,11 +50,11 @@ function pairs(shown, kept) {
 }
 
 /**
- * What is to be decided so that the kept groups are those shown, under the names that their user gave.
+ * The steps that give the stored groups the members and names shown.
  * @param {{clusters: Shown[], unclustered: string[], byCategory?: boolean}} shown
- * @param {Map<string, number>} numbers of the images on the server; others are left out
+ * @param {Map<string, number>} numbers image numbers on the server; other images are skipped
  * @param {Kept[]} kept
- * @returns {{steps: Step[], alone: number[]}} `alone`: images that are to be in no group
+ * @returns {{steps: Step[], alone: number[]}} `alone`: images to ungroup
  */
 export function planDecisions({ clusters, unclustered, byCategory }, numbers, kept) {
   /** @type {(ids: string[]) => number[]} */
@@ -74,10 +74,10 @@ export function planDecisions({ clusters, unclustered, byCategory }, numbers, ke
 }
 
 /**
- * The decisions that repeat the reader's edits of themes. Renaming comes first, as it also holds for groups
- * that are found later; then the groups that are not yet in the theme that the reader saw are moved.
+ * The decisions that replay the user's theme edits. Renames come first, as they also apply to groups found
+ * later; groups still in the wrong theme are then moved.
  * @param {Result} shown
- * @param {Map<string, number>} numbers of the images on the server
+ * @param {Map<string, number>} numbers image numbers on the server
  * @param {Kept[]} kept the groups after `planDecisions`
  * @returns {api.Decision[]} none if the server found no themes
  */
@@ -103,7 +103,7 @@ export function planThemes(shown, numbers, kept) {
 /**
  * The options that lead to the groups shown.
  * @param {Parameters<typeof sliderSettings>[0]} shown
- * @param {Record<string, string>} options as the form has them
+ * @param {Record<string, string>} options the form's values
  * @returns {Record<string, string>}
  */
 export function settingsOf(shown, options) {
@@ -139,10 +139,10 @@ async function decideAll(id, shown, numbers) {
 }
 
 /**
- * Replace the collection's groups with those that the result had before the reader's edits.
+ * Replace the collection's groups with those that the result had before the user's edits.
  * @param {string} id
  * @param {import("./collection.js").Collection} shown
- * @param {Map<string, number>} numbers of the images on the server
+ * @param {Map<string, number>} numbers image numbers on the server
  * @param {Record<string, string>} settings
  */
 async function storeGroups(id, shown, numbers, settings) {
@@ -172,13 +172,14 @@ async function withRetries(attempts, act) {
 }
 
 /**
- * Keep a result: its images are sent, and its groups and names become those of a collection. If that
- * fails or is cancelled, nothing is kept.
+ * Upload a result's images, and store its groups and names as a collection. A failure or
+ * cancellation leaves nothing behind.
  * @param {import("./collection.js").Collection} shown
- * @param {{id: string, file: File, companions?: {file: File, path: string}[]}[]} images XMP files go along
+ * @param {{id: string, file: File, companions?: {file: File, path: string}[]}[]} images uploaded with
+ *   their XMP files
  * @param {object} how
- * @param {string} how.name of the collection
- * @param {Record<string, string>} how.settings options of grouping
+ * @param {string} how.name
+ * @param {Record<string, string>} how.settings grouping options
  * @param {(state: {stage: string, done: number, total: number}) => void} how.onProgress "sending" in
  *   bytes, then the server's stages in images
  * @param {AbortSignal} how.signal

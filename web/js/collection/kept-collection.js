@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// A kept collection as pages show and change it: what Collection is for a one-off result, but the
-// server holds it, and each edit is a decision there.
+// A saved collection, with the interface of a one-off result (Collection). Each edit is sent to the
+// server as a decision.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
@@ -18,17 +18,16 @@ import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
  * @typedef {import("./kept-reading.js").State} State
  */
 
-const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
-const SETTLE_MS = 350; // after the slider's last move
+const NAMED_LOOSE = 100; // ungrouped images whose names are loaded
+const SETTLE_MS = 350; // slider debounce
 const IMPORT_GROWTH = 1.2; // A first import is read again whenever it has grown by this factor.
 const CORRECTIONS = ["date", "place"];
 const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
 
 /**
- * "change": `kind` is that of the step, undo, redo, "level", "grown" after work on the server,
- * "names" where that has changed only descriptions, or "elsewhere" where another window or program
- * decided something.
+ * A "change" event. `kind` is an edit's kind, "undo", "redo", "level", "grown" after a job, "names"
+ * if only descriptions changed, or "elsewhere" after another client's edit.
  */
 class CollectionEvent extends Event {
   /** @param {string} kind */
@@ -39,38 +38,37 @@ class CollectionEvent extends Event {
 }
 
 /**
- * Sends "change" when groups are others; "images" when more is known of images; "job" when work on
- * the server goes on (see `job`); "trouble" with `detail`, an error, when an edit could not be made;
- * "background" when the background pass has advanced; "grouping" when another grouping is shown.
+ * Events: "change" (groups), "images" (details loaded), "job" and "background" (progress), "trouble"
+ * (an edit failed; `detail` is the error), "grouping" (another one is shown).
  */
 export class KeptCollection extends EventTarget {
-  answer = {}; // a one-off result has measures here
+  answer = {}; // Only one-off results have measures.
   errors = /** @type {{file: string, reason: string}[]} */ ([]);
   outliers = /** @type {string[]} */ ([]);
   suggested = null;
   showsHidden = false;
-  /** @type {{kind: string|null, keys: string[]}} what one view hands on to the next */
+  /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
   selected = { kind: null, keys: [] };
-  /** @type {api.Job|null} the work that goes on, or went on last */
+  /** @type {api.Job|null} the current or last job */
   job = null;
   /** @type {State} */
   #state;
   /** @type {Map<string, string|null>|null} */
   #placesOnce = null;
-  /** @type {Map<string, string|null>} the other group that is most like an image, where it was asked for */
+  /** @type {Map<string, string|null>} cache of each image's most similar other group */
   #nearest = new Map();
-  /** @type {Promise<unknown>} the edits, one after the other */
+  /** @type {Promise<unknown>} serialises edits */
   #queue = Promise.resolve();
-  /** @type {{decisions: number[], action: Action}|null} the reader's own last step */
+  /** @type {{decisions: number[], action: Action}|null} this page's last edit */
   #own = null;
-  /** @type {number|null} where the slider was put, until the groups are there */
+  /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
-  /** @type {{scope: string, index: number}|null} beyond this stop there turned out to be fewer groups */
+  /** @type {{scope: string, index: number}|null} finer stops gave fewer groups */
   #finest = null;
   #isGone = false;
   #isBehind = false;
-  /** @type {Set<string|null>} keys of groups whose images are asked for */
+  /** @type {Set<string|null>} keys of the groups being loaded */
   #learning = new Set();
 
   /** @param {State} state */
@@ -83,7 +81,7 @@ export class KeptCollection extends EventTarget {
 
   /**
    * @param {string} id
-   * @param {api.How & {grouping?: number}} [how] the first grouping is shown unless that one exists
+   * @param {api.How & {grouping?: number}} [how] `grouping` falls back to the first one
    * @returns {Promise<KeptCollection>}
    */
   static async open(id, { grouping, ...how } = {}) {
@@ -103,22 +101,22 @@ export class KeptCollection extends EventTarget {
     return this.#state.collection.name;
   }
 
-  /** The folder of the server's machine that it is, or null. */
+  /** The folder on the server, or null. */
   get folder() {
     return this.#state.collection.folder;
   }
 
-  /** What the reader's key may do with it. */
+  /** The role of the user's key. */
   get role() {
     return this.#state.role;
   }
 
-  /** Where it is in the page's address. */
+  /** The collection's route. */
   get address() {
     return `/c/${encodeURIComponent(this.id)}`;
   }
 
-  /** The address of the view that shows the present grouping. */
+  /** The route of the current grouping. */
   get groupsAddress() {
     return this.address + (this.byEvent ? "/events" : "");
   }
@@ -127,7 +125,7 @@ export class KeptCollection extends EventTarget {
     return this.#state.collection.revision;
   }
 
-  /** How many images there are, those that nobody has looked at yet included. */
+  /** The number of images, including unprocessed ones. */
   get count() {
     return this.#state.collection.images;
   }
@@ -149,7 +147,7 @@ export class KeptCollection extends EventTarget {
     return this.#state.collection.groupings;
   }
 
-  /** How far SigLIP is with embedding it; null where the server does not do that. */
+  /** Progress of SigLIP's background pass, or null. */
   get background() {
     return this.#state.collection.background ?? null;
   }
@@ -189,13 +187,13 @@ export class KeptCollection extends EventTarget {
     return this.#state.loose;
   }
 
-  /** Those that are selected, themselves or by their group. @returns {string[]} */
+  /** Includes the members of selected groups. @returns {string[]} */
   get selectedImages() {
     const { kind, keys } = this.selected;
     return kind === "group" ? keys.flatMap((key) => this.cluster(key)?.ids ?? []) : keys;
   }
 
-  /** How many images the wall shows. */
+  /** The number of images shown. */
   get size() {
     return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
   }
@@ -209,7 +207,7 @@ export class KeptCollection extends EventTarget {
     return this.rearranged;
   }
 
-  /** The group of each image; made when it is asked for, as there may be many. */
+  /** Each image's group, computed on first use. */
   get #places() {
     const { groups, loose, problems } = this.#state;
     this.#placesOnce ??= placesOf(groups, [...loose, ...problems.map(({ file }) => file)]);
@@ -226,7 +224,7 @@ export class KeptCollection extends EventTarget {
     return this.#places.get(id) ?? null;
   }
 
-  /** Whether an image is one that the page shows. @param {string} id */
+  /** Whether the page shows this image. @param {string} id */
   has(id) {
     return this.#places.has(id);
   }
@@ -237,7 +235,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * The groups that have images other than these, those with most first; no title stands for ungrouped.
+   * Counts the new images per group, most first. A null title means ungrouped.
    * @param {Set<string>} known
    * @returns {{title: string|null, count: number}[]}
    */
@@ -247,17 +245,17 @@ export class KeptCollection extends EventTarget {
       .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
   }
 
-  /** When the newest photo of a group was taken; "" if none says. @param {KeptGroup} group */
+  /** The date of a group's newest photo, or "". @param {KeptGroup} group */
   dateOf({ date }) {
     return date;
   }
 
-  /** When each image was taken; "" where it does not say, or until it is learnt. @param {string[]} ids */
+  /** Capture dates; "" if unknown or not loaded. @param {string[]} ids */
   datesOf(ids) {
     return ids.map((id) => this.images.get(id).record?.taken_at ?? "");
   }
 
-  /** What is known of an image; null if there is none. @param {string} id */
+  /** An image's details, or null. @param {string} id */
   image(id) {
     const record = this.images.get(id).record;
     return !this.#places.has(id) ? null : { id: record?.name ?? id, format: record?.format,
@@ -314,7 +312,7 @@ export class KeptCollection extends EventTarget {
       { kind: "move", count: ids.length, target });
   }
 
-  /** Several groups become one: one that the user has named, or else the largest. @param {string[]} keys */
+  /** Merge into a group that the user named, or else the largest. @param {string[]} keys */
   merge(keys) {
     const groups = this.#state.groups.filter(({ key }) => keys.includes(key))
       .sort((a, b) => Number(b.renamed) - Number(a.renamed) || b.ids.length - a.ids.length);
@@ -323,12 +321,12 @@ export class KeptCollection extends EventTarget {
       { kind: "merge", count: keys.length });
   }
 
-  /** Give a theme another name; that of another theme merges the two. @param {string} theme @param {string} text */
+  /** Using another theme's name merges the two. @param {string} theme @param {string} text */
   renameTheme(theme, text) {
     return this.#decide({ kind: "theme", theme, text }, renameAction(this.themes, text));
   }
 
-  /** Move groups to the theme of this name, which may be a new one. @param {string[]} keys @param {string} text */
+  /** The theme may be a new one. @param {string[]} keys @param {string} text */
   moveToTheme(keys, text) {
     return this.#decide(keys.map((key) => ({ kind: "theme", group: Number(key), text })),
       { kind: "moveToTheme", count: keys.length, title: text }, keys.length);
@@ -342,7 +340,7 @@ export class KeptCollection extends EventTarget {
     return this.#change(kind, (revision) => api.decide(this.id, revision, { kind, text, images: ids.map(Number) }));
   }
 
-  /** Let an image stand for its group. @param {string} id */
+  /** @param {string} id */
   setCover(id) {
     const group = Number(this.clusterOf(id));
     return this.#decide({ kind: "cover", group, images: [Number(id)] }, { kind: "cover" });
@@ -363,7 +361,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Undo or redo one decision, or all those of the reader's own last step.
+   * Undo or redo one decision, or all of this page's last edit.
    * @param {"undo"|"redo"} direction
    * @param {typeof lastDone} findNext
    */
@@ -380,7 +378,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * @param {api.Decision|api.Decision[]} decisions all is read once after the last one
+   * @param {api.Decision|api.Decision[]} decisions
    * @param {Partial<Action> & {kind: string}} action
    * @param {number} [together] how many of the decisions one undo takes back
    */
@@ -402,9 +400,10 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Make a change after those before it, then read what has become of the groups.
+   * Queue a change, then reload the groups.
    * @param {string} kind
-   * @param {(revision: api.Revision) => Promise<any>} act may give what to do once all is read
+   * @param {(revision: api.Revision) => Promise<any>} act may return a callback to run after the
+   *   reload
    */
   #change(kind, act) {
     return this.#inTurn(async () => {
@@ -421,7 +420,7 @@ export class KeptCollection extends EventTarget {
           throw error;
         }
         if (error instanceof ApiError && error.code === "changed") {
-          await this.#read().catch(() => {}); // so that the reader can decide anew
+          await this.#read().catch(() => {}); // so that the user can retry
           this.dispatchEvent(new CollectionEvent("elsewhere"));
         }
         this.#tell(error);
@@ -452,7 +451,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * The images to read again because a correction was made or undone: those that the page knows, and the first of each.
+   * The images to reload after a correction or its undo: its first image, and any already loaded.
    * @param {State} state
    */
   #outdatedBy({ decisions }) {
@@ -470,7 +469,7 @@ export class KeptCollection extends EventTarget {
     this.learn(null, NAMED_LOOSE);
   }
 
-  /** Give the collection another name. @param {string} name */
+  /** @param {string} name */
   call(name) {
     return this.#inTurn(async () => {
       await api.renameCollection(this.id, this.revision, name);
@@ -478,7 +477,7 @@ export class KeptCollection extends EventTarget {
     });
   }
 
-  /** Say where its folder is now. @param {string} folder */
+  /** Point the collection to its moved folder. @param {string} folder */
   relocate(folder) {
     return this.#inTurn(async () => {
       await api.relocateCollection(this.id, this.revision, folder);
@@ -486,7 +485,6 @@ export class KeptCollection extends EventTarget {
     });
   }
 
-  /** Delete it on the server. */
   forget() {
     return this.#inTurn(async () => {
       await api.forgetCollection(this.id);
@@ -502,7 +500,7 @@ export class KeptCollection extends EventTarget {
    * @param {boolean} isEdit change the grouping that is shown instead, which keeps its corrections
    */
   async showBy(wanted, isEdit) {
-    clearTimeout(this.#timer); // the slider's last move was meant for the groups that are left
+    clearTimeout(this.#timer); // A pending slider move belongs to the previous grouping.
     this.#level = null;
     try {
       const { id, job } = await this.#inTurn(async () => {
@@ -541,7 +539,7 @@ export class KeptCollection extends EventTarget {
       : this.levels.length - 1;
   }
 
-  /** What the number of groups at a stop depends on. */
+  /** A key for everything that affects the number of groups at a stop. */
   get #scope() {
     return JSON.stringify([this.count, this.grouping.id, { ...this.grouping.settings, granularity: "" }]);
   }
@@ -590,8 +588,8 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Group all images anew; what was decided stays.
-   * @param {Record<string, string>} settings all of them
+   * Regroup all images, keeping the user's decisions.
+   * @param {Record<string, string>} settings the complete settings
    */
   async regroup(settings) {
     try {
@@ -608,9 +606,9 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Tell how far a job is, and show what it has made.
+   * Report a job's progress, then show its result.
    * @param {api.Job} first
-   * @param {string} [kind] of the change that it makes
+   * @param {string} [kind] the change event's kind
    */
   async follow(first, kind = "grown") {
     let isLooking = false;
@@ -621,7 +619,7 @@ export class KeptCollection extends EventTarget {
       if (!isLooking && !api.isOver(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
         isLooking = true;
         this.#inTurn(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
-          .catch(() => {}) // all is read at the end
+          .catch(() => {}) // The final reload follows.
           .finally(() => { isLooking = false; });
       }
     } });
@@ -631,7 +629,7 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  /** Stays the same while only descriptions change. */
+  /** A signature of the groups that ignores their names. */
   get #shape() {
     return [this.count, ...this.#state.groups.map(({ key, ids }) => `${key} ${ids.length}`)].join();
   }
@@ -644,7 +642,7 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  /** Read what a job has made. @param {string} kind */
+  /** Load a job's result. @param {string} kind */
   async #showWork(kind) {
     const before = this.#shape;
     await this.#read();
@@ -655,14 +653,13 @@ export class KeptCollection extends EventTarget {
     this.dispatchEvent(new CollectionEvent(isCut || this.#shape !== before ? kind : "names"));
   }
 
-  // ---- Others ----
+  // ---- Other clients ----
 
-  /** Whether the server works on the collection now. */
   get isBusy() {
     return this.job !== null && !api.isOver(this.job);
   }
 
-  /** Read what a view of this page has decided; once for all that it decides meanwhile. */
+  /** Reload after a view's own decision. Calls in quick succession share one reload. */
   catchUp() {
     if (!this.#isBehind) {
       this.#isBehind = true;
@@ -670,11 +667,11 @@ export class KeptCollection extends EventTarget {
         this.#isBehind = false;
         await this.#read();
         this.dispatchEvent(new CollectionEvent("grown"));
-      }).catch(() => {}); // `check` looks again soon
+      }).catch(() => {}); // `check` retries soon.
     }
   }
 
-  /** Look whether another window or program has changed something, or has work going on. */
+  /** Poll for other clients' changes and running jobs. */
   async check() {
     const work = await this.#inTurn(async () => {
       if (this.isBusy || this.#isGone) {
@@ -700,7 +697,7 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  /** It advances without a new revision. @param {api.BackgroundPass|null} background */
+  /** The pass advances without a new revision. @param {api.BackgroundPass|null} background */
   #noteBackground(background) {
     if (JSON.stringify(background ?? null) !== JSON.stringify(this.background)) {
       this.#state.collection.background = background;
@@ -708,12 +705,12 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  // ---- More about images ----
+  // ---- Image details ----
 
   /**
-   * Learn the names of the images of a group, or of those in none.
+   * Load the details of a group's images; null means the ungrouped ones.
    * @param {string|null} key
-   * @param {number} [limit] the first ones will do
+   * @param {number} [limit]
    */
   async learn(key, limit) {
     const group = key === null ? null : this.cluster(key);
@@ -728,35 +725,35 @@ export class KeptCollection extends EventTarget {
         : await api.allImages(this.id, filters));
       this.dispatchEvent(new Event("images"));
     } catch {
-      // pictures do without names
+      // The images are shown without names.
     }
     this.#learning.delete(key);
   }
 
-  /** Fetch the details of those of these images that have none yet. @param {string[]} ids */
+  /** Load missing image details. @param {string[]} ids */
   async learnImages(ids) {
     const unknown = ids.filter((id) => !this.images.get(id).record);
     this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number)));
   }
 
   /**
-   * Learn which other group is most like an image, if it fits its own group badly.
+   * Load the most similar other group, if the image is an outlier.
    * @param {string} id
-   * @returns {Promise<boolean>} whether there is news
+   * @returns {Promise<boolean>} whether one was newly found
    */
   async learnNearest(id) {
     const nearest = this.#nearest;
     if (nearest.has(id)) {
       return false;
     }
-    nearest.set(id, null); // asked for once
+    nearest.set(id, null); // prevents a second request
     const { images: [image] } = await api.outliers(this.id,
       { images: id, grouping: this.grouping.id, threshold: api.OUTLIER_SCORE }).catch(() => ({ images: [] }));
     nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
     return nearest === this.#nearest && nearest.get(id) !== null;
   }
 
-  /** Learn all that exports tell. */
+  /** Load all image details, for exports. */
   async complete() {
     this.images.learn(await api.allImages(this.id, {}));
   }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The images of a kept collection, with what pages ask of a chosen one (images/image-store.js).
+// The images of a saved collection, with the interface of images/image-store.js.
 
 import { originalUrl, previewUrl } from "../api/collections.js";
 
-/** A file on the server, which is fetched only by who wants its bytes. */
+/** A file on the server, fetched on demand. */
 export class RemoteFile {
   /** @param {string} url @param {number} size @param {string} [date] ISO 8601 */
   constructor(url, size, date) {
@@ -22,7 +22,7 @@ export class RemoteFile {
   }
 }
 
-/** An image whose pictures the server has; what it is called comes later. */
+/** An image on the server. Its `record` is loaded later. */
 export class KeptImage {
   state = "ready";
   ground = "";
@@ -56,25 +56,25 @@ export class KeptImage {
     return new RemoteFile(this.original, this.record?.size ?? 0, this.#date);
   }
 
-  /** The small picture's bytes, or null where there is none. @returns {Promise<Blob|null>} */
+  /** Null if there is no thumbnail. @returns {Promise<Blob|null>} */
   get thumbnailBlob() {
     return new RemoteFile(this.thumbnail, 0).load().catch(() => null);
   }
 
-  // Pictures follow chosen images while their thumbnails are made; here they are there already.
+  // The server's thumbnails are always ready, so these do nothing.
   want() {}
   addEventListener() {}
   removeEventListener() {}
 }
 
 export class KeptImages {
-  /** How large all files are is not known. */
+  /** The total size is unknown. */
   bytes = null;
   /** @type {Map<string, KeptImage>} */
   #images = new Map();
   #collection;
 
-  /** @param {string} collection its id */
+  /** @param {string} collection */
   constructor(collection) {
     this.#collection = collection;
   }
@@ -86,7 +86,7 @@ export class KeptImages {
     return image;
   }
 
-  /** Take over what the server says of images. @param {import("../api/collections.js").Image[]} records */
+  /** @param {import("../api/collections.js").Image[]} records */
   learn(records) {
     for (const record of records) {
       this.get(String(record.id)).record = record;

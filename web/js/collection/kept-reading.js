@@ -7,15 +7,15 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 /**
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
  *   loose: string[], asideCount: number, problems: {file: string, reason: string}[],
- *   decisions: api.MadeDecision[], role: api.Role}} State  all of one revision
+ *   decisions: api.MadeDecision[], role: api.Role}} State
  */
 
-const READINGS = 5; // attempts to read all at one revision while somebody else changes it
+const READINGS = 5; // attempts to read one revision during concurrent changes
 
 /**
  * Read everything that the page shows, at one revision.
  * @param {string} id
- * @param {number} [wanted] a grouping; the first one is read if there is no such grouping
+ * @param {number} [wanted] a grouping's id; falls back to the first one
  * @param {api.How} [how]
  * @returns {Promise<State & {records: api.Image[]}>}
  */

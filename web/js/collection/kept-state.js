@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the server says of a kept collection, laid out for the page. Pure.
+// Converts the server's groups and decisions for the page. Pure.
 
 import { makeGroup } from "./group.js";
 
@@ -26,7 +26,7 @@ export function readGroup({ id, name, named_by_user: renamed, images, flagged, c
   return Object.freeze({ ...group, hidden, pinned, date: date ?? "", theme: theme ?? null });
 }
 
-/** The places of all images: the key of their group, or null. */
+/** Maps each image to its group's key, or null. */
 /** @type {(groups: KeptGroup[], others: string[]) => Map<string, string|null>} */
 export function placesOf(groups, others) {
   /** @type {Map<string, string|null>} */
@@ -38,7 +38,7 @@ export function placesOf(groups, others) {
 }
 
 /**
- * A decision in the words of the page's own edits, see undo-bar.js.
+ * Converts a decision to an action for undo-bar.js.
  * @type {(decision: MadeDecision|undefined, titleOf: (key: string) => string) => Action|null}
  */
 export function actionOf(decision, titleOf) {
@@ -81,5 +81,5 @@ export const narrowGroups = (groups, isShown) => groups.flatMap((group) => {
 /** The decision that `undo` takes back. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
 export const lastDone = (decisions) => decisions.filter(({ undone }) => !undone).at(-1);
 
-/** The one that `redo` makes again. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
+/** The decision that `redo` repeats. @type {(decisions: MadeDecision[]) => MadeDecision|undefined} */
 export const nextToRedo = (decisions) => decisions.find(({ redoable }) => redoable);

@@ -3,8 +3,8 @@
 // the server's answer, the journal of edits and, where there is room, the photos.
 
 const FORMAT = 1; // the database's version
-const MAX_PHOTO_BYTES = 2e9; // the browser copies them
-const PART = 200; // photos that are written at once
+const MAX_PHOTO_BYTES = 2e9; // The browser stores copies.
+const PART = 200; // photos per transaction
 
 /**
  * @typedef {import("./collection.js").Collection} Collection
@@ -12,7 +12,7 @@ const PART = 200; // photos that are written at once
  * @typedef {{id: number, answer: object, options: Record<string, string>, seconds: number, isPreview?: boolean,
  *   files: {id: string, path: string, size: number}[]}} Run
  * @typedef {Run & {journal: unknown[][], texts?: import("./texts.js").Saved, photos: Photo[]|null}} Found
- *   without photos unless all are there
+ *   has all photos or none
  */
 
 /** @type {Promise<IDBDatabase>|undefined} */
@@ -30,9 +30,9 @@ function open() {
 }
 
 /**
- * Do something whole or not at all.
+ * Run `work` in one transaction.
  * @template T
- * @param {string[]} names of the stores that `work` is given
+ * @param {string[]} names the stores passed to `work`
  * @param {(...stores: IDBObjectStore[]) => T} work
  * @returns {Promise<T>}
  */
@@ -45,7 +45,7 @@ async function transact(names, work) {
   });
 }
 
-/** Sends "change" when `holds` may say something else. Windows that show the same result edit it together. */
+/** Sends "change" when `holds` may have changed. Windows that show the same result share their edits. */
 export class LastResult extends EventTarget {
   /** @type {{id: number, collection: Collection}|null} */
   #held = null;
@@ -65,12 +65,12 @@ export class LastResult extends EventTarget {
     };
   }
 
-  /** Whether this result would be there after a reload. @param {Collection} collection */
+  /** Whether this result would survive a reload. @param {Collection} collection */
   holds(collection) {
     return this.#held?.collection === collection;
   }
 
-  /** @returns {Promise<Found|null>} null also where storage is forbidden */
+  /** @returns {Promise<Found|null>} null if absent, or if storage is blocked */
   async find() {
     const requests = await transact(["run", "journal", "photos"],
       (...stores) => stores.map((store) => store.getAll())).catch(() => []);
@@ -78,17 +78,17 @@ export class LastResult extends EventTarget {
     if (!run) {
       return null;
     }
-    const own = (/** @type {Run} */ { id }) => id === run.id; // another window may have been writing still
+    const own = (/** @type {Run} */ { id }) => id === run.id; // Another window may still have been writing.
     const photos = parts.filter(own).flatMap((part) => part.photos);
     const { journal = [], texts } = journals.find(own) ?? {};
     return { ...run, journal, texts, photos: photos.length === run.files.length ? photos : null };
   }
 
   /**
-   * Keep a result in place of the one before.
+   * Replace the stored result.
    * @param {Collection} collection
    * @param {Photo[]} photos
-   * @param {{options: Record<string, string>, seconds: number, isPreview: boolean}} how it was made
+   * @param {{options: Record<string, string>, seconds: number, isPreview: boolean}} how
    */
   async save(collection, photos, how) {
     const run = { ...how, id: Math.random(), answer: collection.answer,
@@ -102,7 +102,7 @@ export class LastResult extends EventTarget {
       }
     }).catch(() => this.#hold(null));
     await this.#savePhotos(run.id, photos)
-      .catch(() => transact(["photos"], (store) => store.clear())) // no room: they are asked for again
+      .catch(() => transact(["photos"], (store) => store.clear())) // no room: the user must choose the photos again
       .catch(() => {});
   }
 
@@ -114,7 +114,7 @@ export class LastResult extends EventTarget {
         const request = store.get(id);
         request.onsuccess = () => request.result
           && store.put({ ...request.result, answer: collection.answer, isPreview: false }, id);
-      }).catch(() => {}); // the preview will do
+      }).catch(() => {}); // The preview stays stored.
     }
   }
 
@@ -127,7 +127,7 @@ export class LastResult extends EventTarget {
     }
   }
 
-  /** Keep the edits of a result that is saved. @param {number} id @param {Collection} collection */
+  /** Store further edits of a saved result. @param {number} id @param {Collection} collection */
   follow(id, collection) {
     this.#hold({ id, collection });
     collection.addEventListener("change", () => {
@@ -146,7 +146,7 @@ export class LastResult extends EventTarget {
     this.#hold(null);
     this.#windows.postMessage({});
     await transact(["run", "journal", "photos"], (...stores) => stores.forEach((store) => store.clear()))
-      .catch(() => {}); // where storage is forbidden, there is nothing
+      .catch(() => {}); // Storage may be blocked.
   }
 
   /** @param {{id: number, collection: Collection}|null} held */
@@ -157,7 +157,7 @@ export class LastResult extends EventTarget {
 }
 
 /**
- * The photos of a result among those that were chosen again; null while one is missing.
+ * Find a result's photos among files chosen again; null if any is missing.
  * @type {(run: Run, chosen: Photo[]) => Photo[]|null}
  */
 export function photosOf({ files }, chosen) {

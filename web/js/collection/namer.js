@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Has the server describe the groups of a one-off result that were merged, split or changed much. The
-// server keeps nothing of a result, so it is sent a few images of each group again.
+// Requests names for edited groups of a one-off result. The server stores nothing of a result, so a
+// few images of each group are sent again.
 
 /**
  * @typedef {import("./group.js").Group} Group
@@ -10,9 +10,9 @@
  *   answers with one cluster for each sample of image ids
  */
 
-const SAMPLE = 12; // images of a group
-const BATCH = 8; // groups of a request, and as many rivals
-const SETTLE_MS = 150; // the slider may be moving
+const SAMPLE = 12; // images per group
+const BATCH = 8; // groups per request, plus as many with clashing names
+const SETTLE_MS = 150; // slider debounce
 
 /**
  * Spread evenly, so that each part of a merged group has its share.
@@ -46,23 +46,22 @@ async function nameBatch(collection, describe) {
     collection.describe(groups.map(({ ids }, index) =>
       [ids, { ...clusters[index], description: distinct(clusters[index].description ?? "", taken) }]));
   };
-  // A group that has a name of its own keeps it until the better one is there.
+  // A named group keeps its name until the new one arrives.
   const isNameless = groups.some(({ basis, ids }) => basis !== ids);
   let clusters = await describe(samples(groups), (quick) => isNameless && take(quick));
   const wanted = new Set(clusters.map(({ description }) => description));
   const rivals = others.filter(({ description }) => description && wanted.has(description)).slice(0, BATCH);
-  if (rivals.length > 0) { // side by side, the server says what tells them apart
+  if (rivals.length > 0) { // Groups described together get distinct names.
     clusters = await describe(samples([...groups, ...rivals]), () => {});
   }
   take(clusters);
 }
 
 /**
- * Keep the descriptions of a collection up to date. After a failure the groups keep the texts that they
- * have, until the next change.
+ * Keep a result's descriptions up to date. A failure is retried at the next change.
  * @param {Collection} collection
  * @param {Describe} describe
- * @param {AbortSignal} signal ends it
+ * @param {AbortSignal} signal
  */
 export function keepNamed(collection, describe, signal) {
   let timer = 0;
@@ -74,7 +73,7 @@ export function keepNamed(collection, describe, signal) {
         await nameBatch(collection, describe);
       }
     } catch {
-      // the server may be away or busy
+      // The server may be down or busy.
     }
     isBusy = false;
   };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The orders in which the wall shows groups, and an event its photos.
+// Sort orders for groups, and for an event's photos.
 
 import { language } from "../i18n.js";
 
@@ -11,7 +11,7 @@ export const ORDERS = ["size", "name", "date", "certainty"];
  * Pinned groups stay first; those without a name, date or score come last, the larger ones first.
  * @param {Group[]} groups the largest first
  * @param {string} order one of ORDERS
- * @param {(group: Group) => string} dateOf in ISO 8601, or ""
+ * @param {(group: Group) => string} dateOf ISO 8601, or ""
  */
 export function inOrder(groups, order, dateOf) {
   if (order === "size") {
@@ -30,7 +30,7 @@ export function inOrder(groups, order, dateOf) {
 /**
  * Undated photos come last, in the order that they had.
  * @param {string[]} ids
- * @param {string[]} dates of each, in ISO 8601, or ""
+ * @param {string[]} dates ISO 8601, or ""
  */
 export function oldestFirst(ids, dates) {
   return ids.map((id, index) => ({ id, time: Date.parse(`${dates[index]}Z`) || Number.MAX_VALUE }))

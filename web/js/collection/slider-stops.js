@@ -5,9 +5,9 @@ import { isByCategory } from "./criterion.js";
 
 /** @typedef {import("./criterion.js").Settings} Settings */
 
-/** They begin with one group; at 1 there would be none. */
+/** -1 gives one group; 1 would give none. */
 const GRANULARITIES = [-1, -0.8, -0.6, -0.45, -0.3, -0.15, 0, 0.15, 0.3, 0.45, 0.6, 0.8];
-/** Events go from whole trips over days, in the middle, to moments. */
+/** Events range from trips through days to moments. */
 const EVENT_GRANULARITIES = [0, 0.125, 0.25, 0.375, 0.5];
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Descriptions that arrive after their groups, kept by the images that they are about. They are laid
-// over any state of the collection, so they are no edit and undo shows the earlier ones again.
+// Descriptions that arrive after their groups, keyed by member images. They overlay any state, so
+// they are not edits and undo restores the earlier ones.
 
 import { changed } from "./group.js";
 
@@ -8,7 +8,7 @@ import { changed } from "./group.js";
  * @typedef {import("./group.js").Group} Group
  * @typedef {import("./edits.js").State} State
  * @typedef {{description?: string, description_note?: string, score?: number,
- *   evidence?: {concept: string, weight: number}[]}} Cluster of a result document
+ *   evidence?: {concept: string, weight: number}[]}} Cluster
  * @typedef {Pick<Group, "description"|"note"|"score"|"evidence"> & {round: number}} Text
  * @typedef {{round: number, known: Map<string, Text>}} Saved
  */
@@ -32,12 +32,12 @@ function scrambled(number) {
 
 export class Texts {
   #rows;
-  #round = 0; // texts of earlier rounds are to be replaced
+  #round = 0; // Texts of earlier rounds are outdated.
   /** @type {Map<string, Text>} */
   #known = new Map();
   /** @type {WeakMap<string[], string>} */
   #keys = new WeakMap();
-  /** @type {WeakMap<State|Group, any>} what `shown` has made of each */
+  /** @type {WeakMap<State|Group, any>} cache for `shown` */
   #shown = new WeakMap();
 
   /** @param {Map<string, number>} rows the number of each image */
@@ -56,7 +56,7 @@ export class Texts {
     this.#shown = new WeakMap();
   }
 
-  /** @param {string[]} ids @param {Cluster} cluster what the server says of them */
+  /** @param {string[]} ids @param {Cluster} cluster the server's description */
   set(ids, { description, description_note: note, score, evidence }) {
     this.#known.set(this.#keyOf(ids), { description: description ?? "", note: note ?? "", score: score ?? null,
       evidence: evidence ?? [], round: this.#round });
@@ -68,12 +68,12 @@ export class Texts {
     this.#round++;
   }
 
-  /** @param {Group} group one that is shown */
+  /** @param {Group} group */
   isOutdated({ basis, ids }) {
     return (basis !== ids && changedMuch(basis, ids)) || (this.#textOf(basis)?.round ?? 0) < this.#round;
   }
 
-  /** The state with these texts; itself if they change nothing. @param {State} state @returns {State} */
+  /** The state with these texts, or the same object if nothing changes. @param {State} state @returns {State} */
   shown(state) {
     return this.#once(state, () => {
       const groups = state.groups.map((group) => this.#once(group, () => this.#described(group)));
@@ -105,7 +105,7 @@ export class Texts {
     return this.#known.get(this.#keyOf(ids));
   }
 
-  /** The same for the same images in any order. @param {string[]} ids */
+  /** An order-independent hash of the images. @param {string[]} ids */
   #keyOf(ids) {
     const key = this.#keys.get(ids)
       ?? `${ids.length} ${ids.reduce((sum, id) => sum + scrambled(1 + (this.#rows.get(id) ?? 0)), 0)}`;

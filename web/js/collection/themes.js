@@ -9,7 +9,10 @@ import { cleanName } from "./group.js";
  */
 export const OTHER_THEME = { en: "Other photos", pt: "Outras fotos", es: "Otras fotos" };
 
-/** Whether a group is what its theme has left over, such as "More dogs". @type {(group: {title: string}, theme: string) => boolean} */
+/**
+ * Whether a group is its theme's remainder, such as "More dogs".
+ * @type {(group: {title: string}, theme: string) => boolean}
+ */
 export const isRestOf = ({ title }, theme) => /^(?:more|mais|más) (.*)/.exec(title.toLowerCase())?.[1] === theme.toLowerCase();
 
 const MAX_NAME_BYTES = 127; // the server's limit
@@ -71,14 +74,14 @@ export function themeOfMost(ids, original, edits) {
 }
 
 /**
- * What a rename is called in messages: the name of another theme merges the two.
+ * The action for a rename, which is a merge if the name is taken.
  * @type {(themes: {name: string}[], text: string) => {kind: string, title: string}}
  */
 export const renameAction = (themes, text) =>
   ({ kind: themes.some(({ name }) => name === text) ? "mergeThemes" : "rename", title: text });
 
 /**
- * A result document with the list of themes that its clusters call for.
+ * Add the list of themes to a result document.
  * @template {{clusters: {image_ids: string[], theme: string|null}[]}} D
  * @param {D} document
  */

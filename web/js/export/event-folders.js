@@ -19,7 +19,10 @@ const MONTHS = ["en", "pt", "es"].flatMap((language) => Array.from({ length: 12 
 // "Lisbon, 12-16 July 2025" or "Christmas 2025", perhaps with a time and a number that tell equal titles apart.
 const DATE = new RegExp(`(?:(?:^|, )(?=\\d|(?:${MONTHS.join("|")})[ -])[^,]*| )\\d{4}(?:, \\d\\d:\\d\\d)?(?: \\(\\d+\\))?$`, "i");
 
-/** When an event starts, as ica_period_find() has it: "2025-07-12T10:05"; "" without a date. @type {(photos: Photo[]) => string} */
+/**
+ * An event's start, as in ica_period_find(): "2025-07-12T10:05"; "" without a date.
+ * @type {(photos: Photo[]) => string}
+ */
 function startOf(photos) {
   const dated = photos.filter((photo) => !photo.date_precision).flatMap(({ taken_at: date, camera, latitude, place }) => {
     const reliability = place || latitude !== undefined ? 2 : Number(Boolean(camera));
@@ -44,7 +47,7 @@ export function withoutDate(title, start) {
 
 /**
  * @param {Event[]} events
- * @param {Photo[]} rest the photos that are in no event
+ * @param {Photo[]} rest the photos outside events
  * @returns {string[]} a name for each event, and one for the rest
  */
 export function eventFolderNames(events, rest) {

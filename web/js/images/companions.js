@@ -1,9 +1,9 @@
-// What belongs to a photo and lies beside it, as src/exports/companions.h says.
+// Sidecars and other files that belong to a photo, as in src/exports/companions.h.
 
 import { formatOf } from "./file-types.js";
 
 /**
- * A path without what follows the last dot of its name.
+ * A path without its extension.
  * @param {string} path
  */
 export function stemOf(path) {
@@ -18,7 +18,7 @@ const mayBelong = (path) => /\.(xmp|aae)$/i.test(path) || /^(mov|raw)$/.test(for
 export const isSidecar = ({ path }) => /\.xmp$/i.test(path);
 
 /**
- * The XMP file of an image, from what belongs to it: "a.jpg.xmp" rather than "a.xmp".
+ * An image's XMP file; "a.jpg.xmp" is preferred to "a.xmp".
  * @param {{companions?: {file: File, path: string}[]}} image
  */
 export const sidecarOf = ({ companions = [] }) => companions.filter(isSidecar)
@@ -29,10 +29,10 @@ export const sidecarOf = ({ companions = [] }) => companions.filter(isSidecar)
  * @template {{path: string}} T
  * @param {(T & {companions?: T[]})[]} images
  * @param {T[]} others
- * @returns {T[]} those of the others that belong to none
+ * @returns {T[]} the files that belong to no image
  */
 export function attachCompanions(images, others) {
-  const owners = new Map(); // by the path with and without its extension
+  const owners = new Map(); // keyed by path, with and without extension
   for (const image of images) {
     image.companions = [];
     for (const key of [image.path, stemOf(image.path)]) {

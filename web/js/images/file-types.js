@@ -1,4 +1,4 @@
-// Which names images have. The server says what it reads; until then it is what every server does.
+// Image file extensions. Defaults apply until the server has listed its own.
 
 const types = new Map(); // suffix -> whether only some browsers show such files
 const formats = new Map(); // suffix -> format
@@ -7,8 +7,7 @@ const formats = new Map(); // suffix -> format
 const suffixOf = (name) => /\.([a-z0-9]+)$/i.exec(name)?.[1].toLowerCase() ?? "";
 
 /**
- * Take over what the server reads.
- * @param {{format?: string, suffixes: string[], read: boolean, foreign: boolean}[]} [fileTypes] of
+ * @param {{format?: string, suffixes: string[], read: boolean, foreign: boolean}[]} [fileTypes] from
  *   GET /v1/info
  */
 export function setFileTypes(fileTypes = []) {
@@ -24,23 +23,22 @@ setFileTypes([
 ]);
 
 /**
- * The format that a name promises, such as "mov"; undefined: none.
+ * The format for a file name, such as "mov", or undefined.
  * @param {string} name
  */
 export const formatOf = (name) => formats.get(suffixOf(name));
 
 /**
- * Whether a file is an image by its name.
  * @param {string} name
  */
 export const isImageName = (name) => types.has(suffixOf(name));
 
 /**
- * Whether it is one that browsers may not show: the server makes its thumbnail.
+ * Whether browsers may lack this format, so that the server makes the thumbnail.
  * @param {string} name
  */
 export const isForeignName = (name) => types.get(suffixOf(name)) === true;
 
-/** What `accept` of a file input should be; "image/*" is what opens the camera roll of a phone. */
+/** The `accept` value for file inputs; "image/*" opens a phone's camera roll. */
 export const acceptedTypes = () =>
   ["image/*", ...[...types.keys()].map((suffix) => `.${suffix}`)].join(",");

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// A smaller copy is sent in place of a large photo. The result is to describe the photo all the same.
+// Preserves a large photo's metadata when a smaller copy is uploaded.
 
-const HEAD_BYTES = 1 << 19; // EXIF and XMP have 64 KB at most, and stand near the beginning
+const HEAD_BYTES = 1 << 19; // EXIF and XMP come early and have at most 64 KB.
 const START_OF_IMAGE = 0xffd8;
 const START_OF_SCAN = 0xffda;
 const APP1 = 0xffe1;
 const EXIF = 0x45786966;
-const TIFF_AT = 10; // in a segment: behind marker, length and "Exif\0\0"
+const TIFF_AT = 10; // offset after a segment's marker, length and "Exif\0\0"
 const ORIENTATION = 0x0112;
-const MAX_EXIF_BYTES = 0xffff - 8; // of a segment, without its length and "Exif\0\0"
+const MAX_EXIF_BYTES = 0xffff - 8; // a segment without its length and "Exif\0\0"
 const FOREIGN_EXIF = /(?:eXIf|EXIF[^]{4}|Exif\0\0)(?=II\*\0|MM\0\*)/; // PNG, WebP, HEIF and AVIF
 
-/** The copy's pixels are turned already. RangeError where the directory is damaged. @param {DataView} segment */
+/**
+ * Reset the orientation, as the copy is already rotated. Throws RangeError on damaged EXIF.
+ * @param {DataView} segment
+ */
 function setUpright(segment) {
   const isLittle = segment.getUint8(TIFF_AT) === 0x49;
   const directory = TIFF_AT + segment.getUint32(TIFF_AT + 4, isLittle);
@@ -49,7 +52,7 @@ function segmentsOf(head) {
 /**
  * The EXIF block of a PNG, WebP, HEIF or AVIF file as a JPEG segment. HEIF gives its length
  * elsewhere, so as much as fits is taken; bytes after the block do no harm.
- * @param {ArrayBuffer} part of the file
+ * @param {ArrayBuffer} part a slice of the file
  */
 function foreignExif(part) {
   const found = FOREIGN_EXIF.exec(new TextDecoder("latin1").decode(part));
@@ -79,7 +82,7 @@ export async function withMetadata(copy, photo) {
   const head = await photo.slice(0, HEAD_BYTES).arrayBuffer();
   const isJpeg = head.byteLength >= 2 && new DataView(head).getUint16(0) === START_OF_IMAGE;
   let segments = isJpeg ? segmentsOf(head) : foreignExif(head);
-  if (!isJpeg && segments.length === 0) { // WebP has it after the pixels
+  if (!isJpeg && segments.length === 0) { // WebP stores EXIF after the pixels.
     segments = foreignExif(await photo.slice(-HEAD_BYTES).arrayBuffer());
   }
   return new Blob([copy.slice(0, 2), ...segments, copy.slice(2)], { type: copy.type });
@@ -92,8 +95,8 @@ export async function withMetadata(copy, photo) {
  */
 
 /**
- * Put the photos' own size and format into an answer about their copies, and suggest the duplicate
- * with the most pixels: the copies all had as many.
+ * Restore the originals' size and format in a result, and suggest the duplicate with the most
+ * pixels, which the server could not tell from the copies.
  * @param {Answer} answer
  * @param {(id: string) => Facts|null} photoOf null where the file itself was sent
  */

@@ -3,7 +3,7 @@
 
 import { filesOfInput } from "./files.js";
 
-/** Browsers allow this over HTTPS and on the server's own machine. */
+/** Service workers need HTTPS or localhost. */
 export function offerSharing() {
   const register = () => navigator.serviceWorker?.register("share/worker.js");
   addEventListener("appinstalled", register);
@@ -12,7 +12,7 @@ export function offerSharing() {
   }
 }
 
-/** What was shared, once. */
+/** Return the shared files and clear them. */
 export async function takeShared() {
   const form = await (await caches.match("share/form"))?.formData();
   await caches.delete("shared");

@@ -12,13 +12,13 @@ export const SECTIONS = ["duplicates", "bursts", "bad_shots"];
 /** @type {(question: Question) => number[]} */
 export const imagesOf = ({ shots }) => shots.flatMap(({ images }) => images);
 
-/** From pairs of an image and the one that is kept in its place. @type {(fates: number[][]) => Decision} */
+/** Builds a decision from pairs of an image and its replacement. @type {(fates: number[][]) => Decision} */
 export const cullOf = (fates) =>
   ({ kind: "cull", images: fates.map(([image]) => image), instead: fates.map(([, instead]) => instead) });
 
 /**
- * The decision to keep the shots `stay`. A changed file is not set aside, and nothing is in its favour.
- * Further files of a kept shot stay undecided, because they may be spare copies.
+ * The decision to keep the shots `stay`. A changed file is neither set aside nor a replacement. Further
+ * files of a kept shot stay undecided, because they may be spare copies.
  * @type {(question: Question, stay: Set<number>, aside: Set<number>) => Decision}
  */
 export function decisionOf(question, stay, aside) {

@@ -3,17 +3,17 @@
 
 /** @typedef {import("../api/collections.js").Image} Image */
 
-// What counts as a difference is what the server's suggestion goes by.
-const SMALLER = 0.97; // of another's pixels
-const LIGHTER = 0.8; // of another's bytes
-const ENLARGED = 0.6; // of a smaller one's sharpness: enlarged, not only saved again
-const BLURRED = 0.4; // of the sharpness of one that is as large
+// These thresholds match the server's suggestion.
+const SMALLER = 0.97; // ratio of pixels
+const LIGHTER = 0.8; // ratio of bytes
+const ENLARGED = 0.6; // sharpness relative to a smaller copy
+const BLURRED = 0.4; // sharpness relative to a copy of equal size
 
 /** @type {(image: Image) => number} */
 const pixels = ({ width, height }) => width * height;
 
 /**
- * Mark the images that have the most of something, unless all have as much.
+ * Mark the images with the highest measure, unless all tie.
  * @type {(images: Image[], measure: (image: Image) => number, share?: number) => boolean[]}
  */
 function best(images, measure, share = 1) {
@@ -24,7 +24,7 @@ function best(images, measure, share = 1) {
 }
 
 /**
- * What tells copies from each other: whether each is blurred, and in what it is better than others.
+ * Whether each copy is blurred, and in which respects it is best.
  * @param {Image[]} images
  */
 export function compareCopies(images) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Lists to take along: paths as plain text, rows as CSV (RFC 4180).
+// Exported lists: paths as plain text, rows as CSV (RFC 4180).
 
 import { field } from "../export/csv.js";
 
@@ -8,11 +8,11 @@ export const toTable = (header, rows) =>
   [header, ...rows].map((row) => `${row.map((value) =>
     (typeof value === "string" ? field(value) : value)).join(",")}\r\n`).join("");
 
-/** One path a line; one with a line break would name other files. @type {(paths: string[]) => string} */
+/** Paths with line breaks are omitted, as they would name other files. @type {(paths: string[]) => string} */
 export const toLines = (paths) => paths.filter((path) => !/[\r\n]/.test(path)).map((path) => `${path}\n`).join("");
 
 /**
- * Where an image lies: its whole path if the collection is a folder, else the name it came by.
+ * An image's full path, or its name if it was uploaded.
  * @type {(collection: {folder: string|null}, image: {name: string}) => string}
  */
 export const pathOf = ({ folder }, { name }) =>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The images of a map as points, made for a hundred thousand of them. No DOM.
+// A map's images as points, scaling to 100,000. No DOM.
 
 /**
  * @typedef {[number, number, number, number|null]} Place an image, x and y from -1 to 1, its group
@@ -11,14 +11,14 @@ export class MapPoints {
   /** @param {Place[]} places */
   constructor(places) {
     const { length } = places;
-    /** Numbers of the groups, the largest first; points name them by their index here. */
+    /** Group numbers, largest first. `group` holds indices into this. */
     this.groups = groupsBySize(places);
     const indices = new Map(this.groups.map((group, index) => [group, index]));
     this.length = length;
     this.images = new Float64Array(length);
     this.x = new Float32Array(length);
     this.y = new Float32Array(length);
-    this.group = new Int32Array(length); // -1: in none
+    this.group = new Int32Array(length); // -1: ungrouped
     for (let i = 0; i < length; i++) {
       const place = places[i];
       this.images[i] = place[0];
@@ -37,7 +37,7 @@ export class MapPoints {
     }
   }
 
-  /** Those in a box, each by its index; none if there are more than `most`. @param {Box} box @param {number} [most] */
+  /** Indices of the points in a box; none if there are more than `most`. @param {Box} box @param {number} [most] */
   inBox({ left, top, right, bottom }, most = Infinity) {
     const { x, y, length } = this;
     const found = [];
@@ -51,7 +51,7 @@ export class MapPoints {
     return found;
   }
 
-  /** Those within an outline, which is closed by itself. @param {Point[]} outline */
+  /** Indices of the points in a polygon. @param {Point[]} outline */
   inOutline(outline) {
     const xs = outline.map(({ x }) => x);
     const ys = outline.map(({ y }) => y);
@@ -59,7 +59,7 @@ export class MapPoints {
       bottom: Math.max(...ys) }).filter((i) => isInside(outline, this.x[i], this.y[i]));
   }
 
-  /** The nearest one that is not farther than `reach`, or -1. @param {Point} point @param {number} reach */
+  /** The nearest point within `reach`, or -1. @param {Point} point @param {number} reach */
   nearest(point, reach) {
     let found = -1;
     let least = reach * reach;
@@ -73,7 +73,7 @@ export class MapPoints {
     return found;
   }
 
-  /** The box that holds the images of a group, or all. @param {number} [group] its index @returns {Box} */
+  /** The bounding box of a group, or of all points. @param {number} [group] its index @returns {Box} */
   boxOf(group) {
     const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity };
     for (let i = 0; i < this.length; i++) {

@@ -1,22 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Where on a map each group is at home: the ground is a grid, and a cell belongs to the group whose
-// images lie most densely around it. No DOM.
+// Divides the map into regions: each grid cell belongs to the group that is densest there. No DOM.
 
 import { Slices } from "./slices.js";
 
 /**
  * @typedef {import("./map-points.js").MapPoints} MapPoints
  * @typedef {{size: number, extent: number, owner: Int32Array, strength: Float32Array,
- *   peaks: {x: number, y: number}[]}} Regions `size` cells a side from -extent to extent; of each cell the
- *   index of its group or -1, and from 0 to 1 how surely; of each group where it is densest
+ *   peaks: {x: number, y: number}[]}} Regions `size` cells a side, from -extent to extent. Each cell has a
+ *   group index or -1, and a confidence from 0 to 1; `peaks` are the groups' densest points
  */
 
 const SIZE = 180;
 const EXTENT = 1.4;
-const MOST_CELLS = 11; // that an image reaches
-const SURE = 0.5; // density from which a cell is fully its group's
+const MOST_CELLS = 11; // largest kernel radius
+const SURE = 0.5; // density for full confidence
 
-/** Weights of a round hill, row by row. @param {number} reach */
+/** A radial kernel, row by row. @param {number} reach */
 function hill(reach) {
   const side = 2 * reach + 1;
   return Float32Array.from({ length: side * side }, (_, i) => {
@@ -40,7 +39,7 @@ function byGroup({ group, groups, length }) {
   for (let i = 0; i < length; i++) {
     order[next[group[i] + 1]++] = i;
   }
-  return { order, starts }; // group g has those from starts[g + 1] to starts[g + 2]
+  return { order, starts }; // Group g spans starts[g + 1] to starts[g + 2].
 }
 
 /** @param {MapPoints} points @returns {Promise<Regions>} */
@@ -50,7 +49,7 @@ export async function regionsOf(points) {
   const weights = hill(reach);
   const owner = new Int32Array(SIZE * SIZE).fill(-1);
   const strength = new Float32Array(SIZE * SIZE);
-  const density = new Float32Array(SIZE * SIZE); // of one group at a time
+  const density = new Float32Array(SIZE * SIZE); // reused for each group
   const { order, starts } = byGroup(points);
   const cellOf = (/** @type {number} */ at) =>
     Math.max(0, Math.min(SIZE - 1, Math.floor((at / EXTENT + 1) / 2 * SIZE)));

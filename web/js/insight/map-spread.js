@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Images that show nearly the same lie on one spot of the map. Where there are few enough, they are
-// moved apart until each can be seen. No DOM.
+// Moves overlapping images of a small map apart until each is visible. No DOM.
 
 import { Slices } from "./slices.js";
 
 /** @typedef {import("./map-points.js").MapPoints} MapPoints */
 
 const ROUNDS = 80;
-const TURN = 2.4; // radians between the ways that images on the very same spot take
+const TURN = 2.4; // radians between the directions of coincident points
 
-/** Up to how many images are moved apart; more are seen as points at first. */
+/** Larger maps are not spread, and start as dots. */
 export const MOST_SPREAD = 4000;
 
-/** What neighbours of an even map are apart. @param {{length: number}} points */
+/** The distance between neighbours on an evenly filled map. @param {{length: number}} points */
 export const spacingOf = ({ length }) => 1.1 / Math.sqrt(Math.max(1, length));
 
-/** The points by the cells of a grid that is as wide as they are to be apart. @param {MapPoints} points @param {number} distance */
+/** Bucket the points into grid cells of width `distance`. @param {MapPoints} points @param {number} distance */
 function cellsOf({ x, y, length }, distance) {
   /** @type {Map<number, number[]>} */
   const cells = new Map();
@@ -31,7 +30,10 @@ function cellsOf({ x, y, length }, distance) {
   return cells;
 }
 
-/** Push two points apart by half of what they lack each. @param {MapPoints} points @param {number} i @param {number} j @param {number} distance */
+/**
+ * Push two points apart, each by half of their overlap.
+ * @param {MapPoints} points @param {number} i @param {number} j @param {number} distance
+ */
 function part({ x, y }, i, j, distance) {
   let dx = x[j] - x[i];
   let dy = y[j] - y[i];

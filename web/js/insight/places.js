@@ -8,7 +8,7 @@ import { formatNumber, t } from "../i18n.js";
  * @typedef {import("../api/collections.js").Position} Position
  */
 
-/** As an address and `near` of the server take it: "41.38,2.17". @type {(position: Position) => string} */
+/** The format of URLs and the server's `near`: "41.38,2.17". @type {(position: Position) => string} */
 export const writePlace = ({ latitude, longitude }) =>
   [latitude, longitude].map((degrees) => Number(degrees.toFixed(4))).join(",");
 
@@ -30,7 +30,7 @@ export function coordinatesOf({ latitude, longitude }) {
 export const nameOfPlace = ({ town, region, country }) =>
   [...new Set([town, region, country])].filter(Boolean).join(", ");
 
-/** "Sintra, Portugal", as ica_location_text() has it. @type {(place: Partial<Place>) => string} */
+/** "Sintra, Portugal", as in ica_location_text(). @type {(place: Partial<Place>) => string} */
 export const shortNameOfPlace = ({ town, region, country }) => nameOfPlace({ town: town ?? region, country });
 
 /** The filter for photos from the same place. @type {(place: Place) => {place: string}|{near: string}} */

@@ -10,7 +10,7 @@ export class Refinement {
 
   /**
    * The time until the next search, which doubles while the server makes no progress.
-   * @param {number} pending of the latest answer
+   * @param {number} pending from the latest response
    * @returns {number|null} null: there is nothing to wait for
    */
   next(pending) {
@@ -28,5 +28,8 @@ export const isSameOrder = (a, b) => a.length === b.length && a.every(({ id }, i
 /** @type {(pass: BackgroundPass|null) => pass is BackgroundPass} */
 export const isRunning = (pass) => pass !== null && pass.done < pass.total;
 
-/** Whether it has embedded every image that it can, and at least one. @type {(pass: BackgroundPass|null) => pass is BackgroundPass} */
+/**
+ * Whether the background pass has finished and embedded at least one image.
+ * @type {(pass: BackgroundPass|null) => pass is BackgroundPass}
+ */
 export const isComplete = (pass) => pass !== null && pass.done === pass.total && pass.done > pass.failed;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// Long computations in slices, so that the page answers meanwhile.
+// Time slicing, which keeps the page responsive.
 
 const SLICE_MS = 12;
 
-/** Let the page do something else. @returns {Promise<void>} */
+/** Yield to the event loop. @returns {Promise<void>} */
 export const pause = () => new Promise((resolve) => {
   setTimeout(resolve);
 });
@@ -11,7 +11,7 @@ export const pause = () => new Promise((resolve) => {
 export class Slices {
   #start = performance.now();
 
-  /** The same if this slice has lasted long enough. */
+  /** Yield if the current slice is used up. */
   async rest() {
     if (performance.now() - this.#start > SLICE_MS) {
       await pause();

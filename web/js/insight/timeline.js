@@ -42,12 +42,12 @@ export class Timeline {
     }
   }
 
-  /** @param {number} index of an image */
+  /** @param {number} index an image's index */
   dayOf(index) {
     return this.days[lastPassing(this.days, ({ start }) => start <= index)];
   }
 
-  /** @param {number} index of an image @returns {number} an index of `months` */
+  /** @param {number} index an image's index @returns {number} an index of `months` */
   monthOf(index) {
     return lastPassing(this.months, ({ start }) => start <= index);
   }
@@ -64,7 +64,7 @@ const STYLES = {
 const formats = new Map();
 
 /**
- * A period's date in words. It is the photographer's local date, whatever the reader's time zone.
+ * A period's date in words. It is the photographer's local date, whatever the user's time zone.
  * @param {string} date @param {"month"|"day"|"full"} style @param {string} locale
  */
 export function formatPeriod(date, style, locale) {

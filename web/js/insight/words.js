@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-// What comes nearest to a search by words where the model reads none: tags, colours and names of groups.
+// The fallback for text search without a text model: matches tags, colours and group names.
 
 /**
  * @typedef {import("../api/collections.js").Filters} Filters
- * @typedef {object} Known what a collection has words for
+ * @typedef {object} Known a collection's searchable words
  * @property {{name: string}[]} tags the most frequent first
  * @property {{key: string, title: string, renamed: boolean}[]} groups
  * @property {{name: string, word: string}[]} colours with their words in the page's language
  */
 
-/** Singular and plural alike: "babies" and "baby" are "bab". @type {(word: string) => string} */
+/** A crude stemmer: "babies" and "baby" give "bab". @type {(word: string) => string} */
 const stemOf = (word) => (word.length > 3 ? word.replace(/(?:ies?|es?|y|(?<!s)s)$/, "") : word);
 
-/** Without case and accents, each word behind a space. @type {(text: string) => string} */
+/** Lower case without accents, with a space before each word. @type {(text: string) => string} */
 const plain = (text) => ` ${text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replace(/[\s,]+/g, " ").trim()}`;
 
 /** @type {(text: string) => string} */
 const stems = (text) => `${plain(text).split(" ").map(stemOf).join(" ")} `;
 
-/** The same words are best, then some of its words, then a word's beginning. @type {((name: string, words: string) => boolean)[]} */
+/** Best first: exact match, whole words, word prefix. @type {((name: string, words: string) => boolean)[]} */
 const MATCHES = [
   (name, words) => stems(name) === stems(words),
   (name, words) => stems(name).includes(stems(words)),
@@ -33,7 +33,10 @@ function thingOf(words, { tags, groups }) {
   return MATCHES.map((matches) => things.find(({ name }) => matches(name, words))).find(Boolean)?.filters;
 }
 
-/** "red dresses" is a colour and a tag; what is nothing known is a part of a file's name. @type {(words: string, known: Known) => Filters} */
+/**
+ * "red dresses" is a colour and a tag; unknown words match file names.
+ * @type {(words: string, known: Known) => Filters}
+ */
 export function filtersOf(words, known) {
   const whole = thingOf(words, known);
   const colour = known.colours.find(({ word }) => stems(words).includes(stems(word)));

@@ -53,7 +53,7 @@ export class GridLayout {
     return y + Math.ceil((end - start) / this.#columns) * this.#rowStep;
   }
 
-  /** @param {H} heading @param {number} end of its items */
+  /** @param {H} heading @param {number} end the index after the last item */
   #add(heading, end) {
     let band = this.#bands[this.#bands.length - 1];
     const left = band.headings.at(-1);
@@ -107,7 +107,7 @@ export class GridLayout {
   }
 
   /**
-   * The item some rows below another, or above it if `rows` is negative, as far as there are rows.
+   * The item `rows` below another (above if negative), clamped to the grid.
    * @param {number} index @param {number} rows
    */
   itemBelow(index, rows) {

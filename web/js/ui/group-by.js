@@ -11,7 +11,7 @@ import { menuOf } from "./menu.js";
  * @typedef {import("../collection/criterion.js").Settings} Settings
  * @typedef {object} Groupings
  * @property {() => Settings} shown
- * @property {() => Settings[]} existing those that need no work
+ * @property {() => Settings[]} existing groupings that are already computed
  * @property {boolean} canAdd
  * @property {boolean} hasDates
  * @property {(wanted: Settings, isEdit: boolean) => Promise<void>} choose rejects if the server refuses.

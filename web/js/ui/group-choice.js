@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What can be done with selected images of a collection, wherever they were selected.
+// Actions on a collection's selected images, shared by its views.
 
 import { plural, t } from "../i18n.js";
 import { titleOf } from "./collection/collection-view.js";
@@ -13,16 +13,16 @@ import { ALONE } from "./route.js";
  * @typedef {import("../api/collections.js").Group} Group
  */
 
-/** What the dialog asks of a result of the moment, answered for a collection. */
+/** Adapts a collection to the interface that the move dialog expects. */
 class Choices {
   /** @param {CollectionView} view @param {Group[]} groups */
   constructor({ client, collection: { id } }, groups) {
     const byKey = new Map(groups.map((group) => [String(group.id), group]));
-    const still = () => {}; // pictures follow images whose thumbnails are still made; these are there
+    const still = () => {}; // The server's thumbnails are always ready.
     this.collection = {
       clusters: groups.map((group) =>
         ({ key: String(group.id), cover: group.cover, ids: { length: group.images } })),
-      clusterOf: () => "", // any: they may be taken out of their groups
+      clusterOf: () => "", // never null, so that ungrouping is offered
       image: () => ({ nearest: null }),
     };
     this.images = { get: (/** @type {number} */ cover) => ({ state: "ready", path: "", want: still,
@@ -32,11 +32,11 @@ class Choices {
 }
 
 /**
- * Gather images into a group, and say so.
+ * Move images into a group, and report it.
  * @param {CollectionView} view
  * @param {number[]} images
  * @param {string} target key of a group, "new" or ALONE
- * @param {string} [title] of that group
+ * @param {string} [title] the target's title
  */
 async function gather(view, images, target, title = "") {
   const into = target === "new" ? "new" : target === ALONE ? "none" : null;
@@ -51,7 +51,7 @@ async function gather(view, images, target, title = "") {
 }
 
 /**
- * Ask where the selected images are to go, then gather them there.
+ * Ask for a group, and move the selected images there.
  * @param {CollectionView} view
  * @param {import("./selection.js").Selection} selection
  */
@@ -70,7 +70,7 @@ async function move(view, selection) {
   }
 }
 
-/** <ic-pick-bar>: how many images are selected, and what can be done with them. */
+/** <ic-pick-bar>: the selection's count and actions. */
 export class PickBar extends HTMLElement {
   #text = element("span", { className: "dock-text" });
   #selection;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The line below a one-off result: where it is kept, and the ways to forget it or to review its duplicates.
+// The note below a one-off result: where it is stored, and buttons to delete it or review duplicates.
 
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -7,8 +7,8 @@ import { button, element } from "./element.js";
 /**
  * @param {object} how
  * @param {number} how.copies sets of duplicates, which only a collection can review
- * @param {((view: string) => void)|null} how.keep makes a collection and opens that view of it; null where
- *   the server keeps none
+ * @param {((view: string) => void)|null} how.keep saves the result and opens that view; null without
+ *   collections
  * @param {(() => void)|null} how.forget null unless the browser has the result
  */
 export function keepNote({ copies, keep, forget }) {

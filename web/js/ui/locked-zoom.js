@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Several pictures of the same thing, zoomed and moved as one.
+// Synchronised zoom and pan for several images.
 
 import { wheelFactor } from "./zoom.js";
 
@@ -9,8 +9,8 @@ import { wheelFactor } from "./zoom.js";
  */
 
 const MOST = 24;
-const DOUBLE = 3; // what a double click zooms to
-const PAN = 0.2; // of the picture as it is seen whole, for one press of a key
+const DOUBLE = 3; // zoom after a double click
+const PAN = 0.2; // share of the unzoomed image per key press
 
 /** @type {(value: number, most: number) => number} */
 const clamp = (value, most) => Math.max(-most, Math.min(most, value));
@@ -23,8 +23,8 @@ const middle = (points) => ({ x: points.reduce((sum, { x }) => sum + x, 0) / poi
   y: points.reduce((sum, { y }) => sum + y, 0) / points.length });
 
 /**
- * How far the middle of what is seen may be from that of the picture, as a share of the picture.
- * @type {(space: number, size: number) => number} both in px, of the stage and of the picture
+ * The largest pan offset, as a share of the image.
+ * @type {(space: number, size: number) => number} stage and image size, in px
  */
 export const reach = (space, size) => Math.max(0, (1 - space / size) / 2);
 
@@ -40,7 +40,7 @@ export class LockedZoom {
   /** @type {Held[]} */
   #stages = [];
   #scale = 1;
-  #x = 0; // of what is in the middle, from the middle of the picture, as a share of its width
+  #x = 0; // pan offset from the centre, as a share of the image's width
   #y = 0;
   /** @type {Map<number, Point>} */
   #fingers = new Map();
@@ -56,7 +56,7 @@ export class LockedZoom {
     return this.#scale;
   }
 
-  /** Take these stages, each with a picture that fits it, in place of others. @param {Held[]} stages */
+  /** Replace the stages, each of which contains a fitted image. @param {Held[]} stages */
   hold(stages) {
     this.#observer.disconnect();
     this.#fingers.clear();
@@ -80,7 +80,7 @@ export class LockedZoom {
   }
 
   /**
-   * Zoom all of them, around a point of the window that lies in one of the stages, or the middle.
+   * Zoom around a window point in `stage`, or else the centre.
    * @param {number} factor
    * @param {EventTarget|null} [stage]
    * @param {Point} [point]
@@ -99,7 +99,7 @@ export class LockedZoom {
     this.#apply();
   }
 
-  /** Go on: pan(1, 0) to the right. @type {(x: number, y: number) => void} */
+  /** pan(1, 0) moves one step to the right. @type {(x: number, y: number) => void} */
   pan(x, y) {
     this.#x += x * PAN / this.#scale;
     this.#y += y * PAN / this.#scale;

@@ -4,13 +4,13 @@
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 
-const MARGIN_PX = 8; // of the menu from the edges of the window
+const MARGIN_PX = 8; // least distance from the window's edges
 
 /**
  * Give a button a menu, which is filled whenever it opens.
  * @param {HTMLButtonElement} opener
  * @param {{id: string, label: string, items: () => HTMLElement[]}} how
- * @returns {HTMLElement} the menu, to be put behind the button
+ * @returns {HTMLElement} the menu, to insert after the button
  */
 export function menuOf(opener, { id, label, items }) {
   const menu = element("div", { className: "menu", role: "menu", id, "aria-label": label,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which other models the server can take up, and how far the one is that was chosen.
+// The dialog that switches the server's model and shows the progress.
 
 import { leaveModel, models, modelIsTaken, useModel } from "../api/models.js";
 import { formatSize, t } from "../i18n.js";
@@ -9,7 +9,7 @@ import { WorkBar } from "./collection/work-bar.js";
 
 /** @typedef {import("../api/models.js").Offer} Offer @typedef {import("../api/models.js").Change} Change */
 
-/** What a model brings. @type {(offer: Offer) => "words"|"captions"|"looks"} */
+/** A model's main benefit. @type {(offer: Offer) => "words"|"captions"|"looks"} */
 const kindOf = (offer) => (offer.reads_words ? "words" : offer.writes_captions ? "captions" : "looks");
 
 /** @param {Offer} offer @param {() => void} take */
@@ -25,9 +25,9 @@ function itemOf({ title, name, use, licence, bytes, installed, recommended, unte
 }
 
 /**
- * Let the reader choose, and wait for the server.
- * @param {{onlyWords?: boolean}} [how] onlyWords: offer what images can be searched by words with
- * @returns {Promise<boolean>} whether the server works with another model now
+ * Let the user choose, and wait for the server.
+ * @param {{onlyWords?: boolean}} [how] onlyWords: offer only text models
+ * @returns {Promise<boolean>} whether the model was switched
  */
 export function chooseModel({ onlyWords = false } = {}) {
   const body = element("div", { className: "offers" });
@@ -63,7 +63,7 @@ export function chooseModel({ onlyWords = false } = {}) {
       if (!life.signal.aborted) {
         problem.textContent = /** @type {Error} */ (error).message || t("error.title.connection");
         problem.hidden = false;
-        await list().catch(() => {}); // the problem is said already
+        await list().catch(() => {}); // The error is already shown.
       }
     }
   };

@@ -8,7 +8,7 @@ import { LightBox } from "./light-box.js";
  * Show an image above the page, until it is closed or the browser goes back.
  * @param {import("./collection/collection-view.js").CollectionView} view
  * @param {import("../api/collections.js").Image} image
- * @param {import("../api/collections.js").Image[]} [images] those to leaf through
+ * @param {import("../api/collections.js").Image[]} [images] the images to browse
  */
 export function showPicture({ whole: collection }, image, images = [image]) {
   const life = new AbortController();

@@ -19,7 +19,7 @@ export class ResultNames {
   /**
    * @param {import("../collection/collection.js").Collection} collection
    * @param {import("../images/image-store.js").ImageStore} images
-   * @param {Record<string, string>} options those of the result
+   * @param {Record<string, string>} options the result's options
    */
   constructor(collection, images, options) {
     const { signal } = this.#life;
@@ -31,7 +31,7 @@ export class ResultNames {
     document.addEventListener("siglip", () => this.#isDefault && collection.expireDescriptions(), { signal });
   }
 
-  /** Shows how far the better names are. */
+  /** The progress indicator for the final names. */
   get progress() {
     return this.#work.node;
   }
@@ -40,7 +40,7 @@ export class ResultNames {
     return this.#isDefault ? [siglipOffer()] : [];
   }
 
-  /** @param {{done?: number, total?: number}} progress of the describer */
+  /** @param {{done?: number, total?: number}} progress */
   showProgress({ done = 0, total = 0 }) {
     this.#work.show(t("better.coming"), done, total);
   }
@@ -48,8 +48,8 @@ export class ResultNames {
   /**
    * Take the names of the final answer when it comes.
    * @param {Promise<any>} answer
-   * @param {AbortController} request is aborted by `close`
-   * @returns {Promise<boolean>} whether it came; if not, the groups are described in other requests
+   * @param {AbortController} request aborted by `close`
+   * @returns {Promise<boolean>} whether it arrived; if not, later requests name the groups
    */
   async awaitFinal(answer, request) {
     this.#life.signal.addEventListener("abort", () => request.abort());
@@ -66,7 +66,7 @@ export class ResultNames {
     }
   }
 
-  /** The result is not shown any more. */
+  /** Call when the result is no longer shown. */
   close() {
     this.#life.abort();
   }

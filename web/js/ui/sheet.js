@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A dialog with a title and a button that closes it; it is gone when closed.
+// A dialog with a title and a close button, removed when closed.
 
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -10,7 +10,7 @@ import { icon } from "./icons.js";
  * @param {(HTMLElement|string|false)[]} content
  * @param {{canClose?: () => boolean, className?: string}} [how] canClose: whether a click beside it and
  *   Escape may close it
- * @returns {HTMLDialogElement} open
+ * @returns {HTMLDialogElement} the open dialog
  */
 export function openSheet(title, content, { canClose = () => true, className = "" } = {}) {
   const dialog = /** @type {HTMLDialogElement} */ (element("dialog",

@@ -11,9 +11,9 @@ const SIGLIP = "siglip-base-patch16-224";
 
 /** @typedef {import("../api/models.js").Change} Change */
 
-/** @type {Promise<boolean>|null} the download that an offer of this page follows */
+/** @type {Promise<boolean>|null} the download in progress */
 let download = null;
-/** @type {(change: Change) => void} of the newest offer */
+/** @type {(change: Change) => void} updates the newest offer */
 let showProgress = () => {};
 
 /** Sends "siglip" to the document once the server has it. @param {Change} first */
@@ -31,7 +31,7 @@ function follow(first) {
   return download;
 }
 
-/** An element that stays hidden unless the server lacks SigLIP and the reader may install it. */
+/** An element that stays hidden unless the server lacks SigLIP and the user may install it. */
 export function siglipOffer() {
   const node = element("div", { className: "siglip-offer", hidden: true });
   const work = new WorkBar();

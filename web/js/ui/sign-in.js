@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The dialog in which one shows the key that the server asks for.
+// The dialog that asks for an API key.
 
 import { ApiError } from "../api/client.js";
 import { signIn } from "../api/session.js";
@@ -7,7 +7,7 @@ import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { openSheet } from "./sheet.js";
 
-/** @returns {Promise<boolean>} whether the server took a key */
+/** @returns {Promise<boolean>} whether the server accepted a key */
 export function askForKey() {
   const key = /** @type {HTMLInputElement} */ (element("input", { className: "input", id: "sign-in-key",
     type: "password", required: true, autocomplete: "current-password" }));

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the server does with images of a collection, in a few words.
+// Progress texts for a collection's jobs.
 
 import { formatSize, plural, t } from "../i18n.js";
 
-/** Stages of jobs that have the words of a one-off run. */
+/** Job stages that share the texts of a one-off run. */
 const KNOWN = ["embedding", "clustering", "describing"];
 
 /**
  * @param {string|null} stage "sending" counts bytes, others images
  * @param {number} done
- * @param {number} total 0: not known
- * @param {number} count images in all
+ * @param {number} total 0 if unknown
+ * @param {number} count total images
  */
 export function stageText(stage, done, total, count) {
   if (stage === "sending") {

@@ -32,7 +32,7 @@ function faceOf(theme, actions) {
 }
 
 /**
- * Let the reader type another name for a theme.
+ * Let the user type another name for a theme.
  * @param {HTMLElement|null|undefined} label shows the name
  * @param {string} name
  * @param {Actions} actions
@@ -47,7 +47,7 @@ export class ThemeCards {
   grid = new VirtualGrid();
   #actions;
 
-  /** @param {Actions} actions @param {object} options of the grid that depend on the wall */
+  /** @param {Actions} actions @param {object} options grid options */
   constructor(actions, options) {
     const { grid } = this;
     this.#actions = actions;

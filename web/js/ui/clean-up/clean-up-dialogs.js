@@ -9,7 +9,7 @@ import { openSheet } from "../sheet.js";
 
 /** @typedef {import("../../api/collections.js").Section} Section */
 
-/** A word for a POSIX shell. @type {(text: string) => string} */
+/** Quote a word for a POSIX shell. @type {(text: string) => string} */
 const quoted = (text) => (/^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /**
@@ -46,7 +46,7 @@ export function askAcceptAll({ suggested, certain }) {
 }
 
 /**
- * Say how to gain the space of what is set aside.
+ * Explain how to free the space of set-aside images.
  * @param {{folder: string|null}} collection
  * @param {{summary: string, save: (kind: "csv"|"txt"|"zip") => void, restore: () => void}} how
  */

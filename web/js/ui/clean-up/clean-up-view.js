@@ -21,18 +21,18 @@ import { keyCap } from "./shot-cards.js";
  */
 
 const SHOWN_BY_BROWSERS = new Set(["jpeg", "png", "webp", "gif", "avif", "bmp"]);
-const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // of the decisions that Undo takes back here
+const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // decisions that this view can undo
 
 export class CleanUpView extends CollectionView {
   /** @type {Record<Section, Question[]>} */
   #items = { duplicates: [], bursts: [], bad_shots: [] };
   /** @type {import("../../api/collections.js").MadeDecision[]} */
   #decisions = [];
-  /** @type {Set<number>} the images that are suggested for setting aside, and not decided yet */
+  /** @type {Set<number>} undecided images suggested for setting aside */
   #suggested = new Set();
   /** @type {Map<number, import("../../api/collections.js").Image>} */
   #records = new Map();
-  /** @type {Promise<boolean|undefined>} true once the records of all images in question are there */
+  /** @type {Promise<boolean|undefined>} true once the image records are loaded */
   #learnt = Promise.resolve(false);
   /** @type {Section} */
   #section = "duplicates";
@@ -84,7 +84,7 @@ export class CleanUpView extends CollectionView {
     this.#decisions = decisions;
     this.#suggested = new Set(review.suggested);
     this.#items = { duplicates: [], bursts: [], bad_shots: [] };
-    for (const question of review.questions) { // the best shot first, so that it is in sight however many there are
+    for (const question of review.questions) { // The best shot comes first, so that it is always visible.
       question.shots.sort((a, b) => Number(b.images[0] === question.best) - Number(a.images[0] === question.best));
       this.#items[question.section].push(question);
     }
@@ -141,7 +141,7 @@ export class CleanUpView extends CollectionView {
     this.#drawItem();
   }
 
-  /** Those that are set aside and still in the collection. */
+  /** Set-aside images that are still in the collection. */
   get #asideImages() {
     return [...asideOf(this.#decisions)].filter((image) => this.#records.has(image));
   }
@@ -177,7 +177,7 @@ export class CleanUpView extends CollectionView {
     }
   }
 
-  // ---- Moving about ----
+  // ---- Navigation ----
 
   /** @param {Section} section @param {number} index */
   #go(section, index) {
@@ -196,7 +196,7 @@ export class CleanUpView extends CollectionView {
     return this.#go(section, Math.max(0, this.#items[section].findIndex(({ decided }) => !decided)));
   }
 
-  /** To the next open item: round the end of the section, then in the other sections. */
+  /** Go to the next open item, wrapping within the section before trying the others. */
   #goOn() {
     const items = this.#items[this.#section];
     const next = items.findIndex(({ decided }, index) => index >= this.#index && !decided);
@@ -252,7 +252,7 @@ export class CleanUpView extends CollectionView {
     }
   }
 
-  /** @param {Set<number>} stay shots of the item in sight */
+  /** @param {Set<number>} stay shots of the current item */
   #keep(stay) {
     const item = this.#item;
     if (!item || item !== this.#panel.item) {
@@ -300,7 +300,7 @@ export class CleanUpView extends CollectionView {
     }
   }
 
-  // ---- Gaining the space ----
+  // ---- Freeing space ----
 
   async #showFreeSpace() {
     const aside = await this.#learnt ? this.#asideImages : [];
@@ -312,7 +312,7 @@ export class CleanUpView extends CollectionView {
       restore: () => this.#decideAndRead(() => this.decide(cullOf(aside.map((image) => [image, image])))) });
   }
 
-  /** Export what is set aside, as far as the files are still as they were. @param {"csv"|"txt"|"zip"} kind */
+  /** Export the set-aside images whose files are unchanged. @param {"csv"|"txt"|"zip"} kind */
   async #save(kind) {
     const { questions, removable: rows } = await this.#read();
     await this.#learn(rows.flatMap(({ image, instead }) => [image, instead || image]));

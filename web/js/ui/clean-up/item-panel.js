@@ -14,7 +14,7 @@ import { keyCap, shotCards } from "./shot-cards.js";
  *   pictureOf: (image: Image) => HTMLImageElement, preview: (image: number) => HTMLElement}} Actions
  */
 
-const STEP = 1.5; // of the zoom buttons and keys
+const STEP = 1.5; // zoom factor per step
 const STRIP = 12; // items that the filmstrip shows at once
 
 /** @type {(words: string) => object} */
@@ -38,7 +38,6 @@ export class ItemPanel {
     this.#actions = actions;
   }
 
-  /** The item in sight. */
   get item() {
     return this.#item;
   }
@@ -61,8 +60,8 @@ export class ItemPanel {
   }
 
   /**
-   * @param {Item[]} items of the section
-   * @param {number} index of the one to show
+   * @param {Item[]} items the section's items
+   * @param {number} index the item to show
    * @param {Image[][]} shots its records
    * @param {Set<number>} stay
    */
@@ -81,7 +80,7 @@ export class ItemPanel {
     }
   }
 
-  /** @param {string} text in place of an item */
+  /** @param {string} text shown instead of an item */
   showNone(text) {
     this.#item = null;
     this.node.replaceChildren(element("p", { className: "view-empty" }, text));
@@ -104,7 +103,7 @@ export class ItemPanel {
         button("icon-button", icon("zoomIn"), () => this.#zoom.by(STEP), named("lightbox.zoomIn"))));
   }
 
-  /** The first one is what Enter does. @param {Item} item */
+  /** The decision buttons; Enter triggers the first. @param {Item} item */
   #verdicts({ section }) {
     /** @type {Record<string, [string, string, () => unknown]>} */
     const { ticked, all, none, fine, aside, distinct } = {
@@ -135,7 +134,7 @@ export class ItemPanel {
     return this.#actions.keep(new Set(this.#item?.shots.map(({ images }) => images[0])));
   }
 
-  /** @param {number} index of a shot */
+  /** @param {number} index a shot's index */
   #toggle(index) {
     const card = /** @type {HTMLElement|undefined} */ (this.node.querySelectorAll(".copy")[index]);
     const box = card?.querySelector("input");

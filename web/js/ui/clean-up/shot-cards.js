@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The shots of one clean-up item side by side, each with what tells it from the others.
+// The shots of one clean-up item side by side, with their differences.
 
 import { formatSize, language, plural, t } from "../../i18n.js";
 import { compareCopies } from "../../insight/copies.js";
@@ -14,7 +14,7 @@ import { icon } from "../icons.js";
 
 const KEYED_SHOTS = 9;
 
-/** The key that does the same as a control. @type {(name: string) => HTMLElement} */
+/** A control's keyboard shortcut. @type {(name: string) => HTMLElement} */
 export const keyCap = (name) => element("kbd", { "aria-hidden": "true" }, name);
 
 /** The camera's local time; shots of a burst differ in seconds. @type {(date: string|null, isBurst: boolean) => string} */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What is asked about a kept collection as a whole: its folder, its options, who shares it, whether to forget it.
+// Dialogs for a collection's folder, options, sharing and deletion.
 
 import { info } from "../../api/client.js";
 import * as api from "../../api/collections.js";
@@ -17,8 +17,8 @@ export const createNamed = async (path, isLinked) => (await api.createCollection
   name: [...folderName(path)].slice(0, api.MAX_NAME_LENGTH).join(""), ...(isLinked && { folder: path }) })).id;
 
 /**
- * Ask for a folder of the server's machine, and make a collection of it unless it has one.
- * @returns {Promise<string|null>} its id; null: never mind
+ * Ask for a folder on the server, and create its collection if needed.
+ * @returns {Promise<string|null>} the collection's id; null if cancelled
  */
 export function askFolder() {
   return browseFolders({ title: t("kept.ownFolder"), hint: t("kept.folderWhy") }, async (folder) =>
@@ -26,9 +26,9 @@ export function askFolder() {
 }
 
 /**
- * Ask where the collection's folder is now, and give it that one.
+ * Ask where the collection's folder has moved.
  * @param {KeptCollection} collection
- * @returns {Promise<boolean|null>} true once it has a new one
+ * @returns {Promise<boolean|null>} whether the folder was changed
  */
 export function askNewFolder(collection) {
   return browseFolders({ title: t("kept.relocateTitle"), hint: t("kept.relocateWhy") },
@@ -38,8 +38,8 @@ export function askNewFolder(collection) {
 /**
  * Show the grouping options in a dialog.
  * @param {{title: string, hint: string, submit: string}} texts
- * @param {Record<string, string>} settings shown at first
- * @param {(settings: Record<string, string>) => unknown} use called with those that were chosen
+ * @param {Record<string, string>} settings initial values
+ * @param {(settings: Record<string, string>) => unknown} use receives the chosen settings
  * @returns {Promise<void>} once the dialog is open
  */
 export async function askSettings({ title, hint, submit }, settings, use) {
@@ -70,7 +70,7 @@ export function askOptions(collection) {
 }
 
 /**
- * Ask whether to forget a collection: the photos that were sent are nowhere else.
+ * Confirm deleting a collection, which also deletes its uploads.
  * @param {{name: string, folder: string|null, count: number}} collection
  * @returns {Promise<boolean>}
  */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-collections>: the kept collections, each with covers of its groups.
+// <ic-collections>: the saved collections, each with covers of its groups.
 
 import * as api from "../../api/collections.js";
 import { plural, t } from "../../i18n.js";
@@ -16,14 +16,13 @@ export class CollectionList extends HTMLElement {
   }
 
   /**
-   * Ask the server again.
-   * @returns {Promise<boolean>} whether it keeps collections for this page
+   * @returns {Promise<boolean>} whether collections are available
    */
   async update() {
     try {
       this.#collections = (await api.listCollections(PICTURES)).reverse(); // the newest first
     } catch {
-      return false; // it keeps none for others, or cannot be reached: app.js tells of that
+      return false; // Forbidden or unreachable; app.js reports the latter.
     }
     this.#draw();
     return true;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-collection>: one kept collection at an address of its own, #/c/ID, read from the server.
+// <ic-collection>: the page of a saved collection, #/c/ID.
 
 import * as api from "../../api/collections.js";
 import { ApiError } from "../../api/client.js";
@@ -47,13 +47,13 @@ const VIEWS = {
 /** Former addresses. @type {Record<string, string>} */
 const RENAMED = { duplicates: "clean-up" };
 
-const CHECK_MS = 4000; // between two looks whether another window changed something
+const CHECK_MS = 4000; // polling interval for other clients' changes
 const SCROLL_MS = 300;
-const ADDED_GROUPS = 12; // named after photos were added
-const SCROLL = "scroll"; // where the reader was on the wall
-const GROUPING = "grouping"; // the one that was shown last
+const ADDED_GROUPS = 12; // groups listed after an upload
+const SCROLL = "scroll"; // the scroll position
+const GROUPING = "grouping"; // the last grouping shown
 const THEMES = "themes"; // the last grouping of the tab Themes
-const REGROUP = "regroup-offer"; // the reader has declined it
+const REGROUP = "regroup-offer"; // set once the offer is declined
 
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
@@ -75,7 +75,7 @@ const canRegroup = ({ background, grouping, byCategory, role, isBusy }) =>
 /**
  * Regroup with the same options.
  * @param {KeptCollection} collection
- * @param {string} [model] whose embeddings are grouped; without, the server's
+ * @param {string} [model] defaults to the server's model
  */
 function groupBy(collection, model) {
   const others = Object.entries(collection.grouping.settings).filter(([name]) => name !== "embeddings");
@@ -85,13 +85,13 @@ function groupBy(collection, model) {
 /** @param {api.Grouping} grouping */
 const isByEvent = ({ settings }) => settings.strategy === "events";
 
-/** Sends "gone" when the collection was forgotten or is not there. */
+/** Sends "gone" when the collection is deleted or missing. */
 export class CollectionPage extends HTMLElement {
   /** @type {KeptCollection|null} */
   #collection = null;
   /** @type {string|null} */
   #view = null;
-  #life = new AbortController(); // of the collection shown
+  #life = new AbortController(); // aborted when the collection closes
   #viewLife = new AbortController();
   #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
     ? [suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`), suggestPlacesAndDates(this.#collection.id)] : [])));
@@ -99,7 +99,7 @@ export class CollectionPage extends HTMLElement {
   #work = new WorkBar();
   /** @type {ProgressPlan|null} estimates the time left while a job runs */
   #plan = null;
-  /** @type {any} its messages */
+  /** @type {any} */
   #notices = element("ic-notices", { className: "notices" });
   /** @type {any} messages that must not push the photos down */
   #toasts = element("ic-notices", { className: "toasts" });
@@ -122,7 +122,7 @@ export class CollectionPage extends HTMLElement {
     document.addEventListener("languagechange", () => this.#write());
   }
 
-  /** Show what the address names. */
+  /** Show the current route. */
   async open() {
     const { id, view } = keptPlace() ?? { id: "", view: "" };
     if (this.#collection?.id === id) {
@@ -155,7 +155,6 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
-  /** Leave the collection. */
   close() {
     this.#life.abort();
     this.#life = new AbortController();
@@ -206,9 +205,9 @@ export class CollectionPage extends HTMLElement {
     again();
   }
 
-  // ---- What is shown ----
+  // ---- Drawing ----
 
-  /** The view; one with `takeFiles` has its own use for files that are dropped or pasted. */
+  /** The current view. If it has `takeFiles`, it handles dropped and pasted files. */
   get #shown() {
     return /** @type {any} */ (this.#body.firstElementChild ?? {});
   }
@@ -245,7 +244,7 @@ export class CollectionPage extends HTMLElement {
     this.#drawOffer();
     if (view === "" && !location.hash.includes("?")) {
       const top = kept(SCROLL, collection.id, 0);
-      requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // the wall has its height
+      requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // after layout
     }
   }
 
@@ -262,7 +261,7 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
-  /** Let the address and the tabs agree with the grouping that is shown. @param {KeptCollection} collection */
+  /** Sync the URL and the tabs with the current grouping. @param {KeptCollection} collection */
   #noteGrouping({ id, grouping, byEvent, groupsAddress }) {
     keep(GROUPING, id, grouping.id);
     if (!byEvent) {
@@ -292,7 +291,7 @@ export class CollectionPage extends HTMLElement {
     }
   }
 
-  /** All words but those of the view, which writes its own. */
+  /** Update all labels outside the view. */
   #write() {
     const collection = this.#collection;
     this.#drawViews();
@@ -360,7 +359,7 @@ export class CollectionPage extends HTMLElement {
     this.#drawOffer();
   }
 
-  /** Offer to regroup with SigLIP's embeddings, once all are there. */
+  /** Offer to regroup once SigLIP's embeddings are complete. */
   #drawOffer() {
     const collection = this.#collection;
     if (!collection || this.#view !== "" || !canRegroup(collection) || kept(REGROUP, collection.id, false)) {
@@ -373,7 +372,6 @@ export class CollectionPage extends HTMLElement {
   }
 
   /**
-   * Say what went wrong.
    * @param {any} error
    * @param {() => void} [retry]
    */
@@ -395,7 +393,7 @@ export class CollectionPage extends HTMLElement {
       dismissable: true, actions: retry ? [{ label: t("app.retry"), run: retry }] : [] }));
   }
 
-  // ---- What can be done with all of it ----
+  // ---- Actions ----
 
   /** @param {(collection: KeptCollection) => Promise<unknown>} act */
   async #try(act) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the views of a collection have in common: where they ask, how they decide, what they say.
+// The base class of a collection's views: loading, decisions and messages.
 
 import * as api from "../../api/collections.js";
 import { criterionOf } from "../../collection/criterion.js";
@@ -20,12 +20,12 @@ import { Selection } from "../selection.js";
 
 /** @typedef {(id: string, revision: Shown["revision"]) => Promise<Decided>} Change */
 
-/** What a group is called on the page. @type {(group: import("../../api/collections.js").Group|undefined) => string} */
+/** A group's display name. @type {(group: import("../../api/collections.js").Group|undefined) => string} */
 export const titleOf = (group) => (group?.named_by_user ? group.name : capitalised(group?.name ?? ""))
   || t("cluster.untitled");
 
 /**
- * A function that shows a kept collection in such a view, for the page of the collection.
+ * Makes a view's `show` function for collection-page.js.
  * @type {(View: new (field: HTMLInputElement) => CollectionView) =>
  *   (collection: import("../../collection/kept-collection.js").KeptCollection, signal: AbortSignal,
  *     field: HTMLInputElement) => HTMLElement}
@@ -44,14 +44,14 @@ export const viewOf = (View) => (collection, _signal, field) => {
 };
 
 /**
- * A view is made, put into the page and given a collection by `show`. It sends `decided`, which
- * bubbles, after each change of the collection: detail {revision, group}.
+ * Create a view, attach it, then call `show`. After each change it sends a bubbling `decided` event
+ * with detail {revision, group}.
  */
 export class CollectionView extends HTMLElement {
   #life = new AbortController();
   /** @type {Map<number, Image>} */
   #known = new Map();
-  /** @type {Promise<unknown>} decisions, one after the other */
+  /** @type {Promise<unknown>} serialises decisions */
   #queue = Promise.resolve();
   #exporting = new ExportProgress();
   selection = new Selection();
@@ -62,19 +62,19 @@ export class CollectionView extends HTMLElement {
   constructor() {
     super();
     /** @type {typeof import("../../api/collections.js")} */
-    this.client = /** @type {any} */ (null); // until `show`
-    /** @type {import("../../collection/kept-collection.js").KeptCollection} with all its groups */
+    this.client = /** @type {any} */ (null); // set by `show`
+    /** @type {import("../../collection/kept-collection.js").KeptCollection} the collection with its groups */
     this.whole = /** @type {any} */ (null);
     /** @type {Shown} */
     this.collection = /** @type {any} */ (null);
   }
 
-  /** Ends when the view leaves the page. */
+  /** Aborted when the view leaves the page. */
   get life() {
     return this.#life.signal;
   }
 
-  /** By content if there is such a grouping: a photo belongs to its event whatever it shows. */
+  /** Prefers a grouping by content: a photo belongs to its event whatever it shows. */
   get contentGrouping() {
     const { groupings, grouping } = this.whole;
     return groupings.find(({ settings }) => criterionOf(settings) === criterionOf({})) ?? grouping;
@@ -96,7 +96,7 @@ export class CollectionView extends HTMLElement {
   /**
    * @param {typeof import("../../api/collections.js")} client
    * @param {Shown} collection
-   * @returns {Promise<void>} when it is there, or could not be read
+   * @returns {Promise<void>} resolves after loading, even on failure
    */
   show(client, collection) {
     this.client = client;
@@ -104,7 +104,6 @@ export class CollectionView extends HTMLElement {
     return this.reload();
   }
 
-  /** Ask for everything anew. */
   async reload() {
     this.ariaBusy = "true";
     if (!this.firstChild) {
@@ -119,14 +118,14 @@ export class CollectionView extends HTMLElement {
     this.ariaBusy = "false";
   }
 
-  /** For views: read from the server. */
+  /** Override to read from the server. */
   async load() {}
 
-  /** For views: write everything, in the page's language. */
+  /** Override to render in the page's language. */
   draw() {}
 
   /**
-   * Do something with the server; where it fails, say so and offer to try again.
+   * Run a request; on failure, show the error and offer a retry.
    * @template T
    * @param {() => Promise<T>} work
    * @returns {Promise<T|undefined>}
@@ -148,7 +147,7 @@ export class CollectionView extends HTMLElement {
   }
 
   /**
-   * Say what happened, and offer one thing to do about it.
+   * Show a message with an optional action.
    * @param {string} text
    * @param {Telling} [how]
    */
@@ -172,20 +171,20 @@ export class CollectionView extends HTMLElement {
     say(text, { urgent: bad });
   }
 
-  /** Put the view's content in place of what was there. @param {...(Node|false|null)} nodes */
+  /** Replace the view's content. @param {...(Node|false|null)} nodes */
   fill(...nodes) {
     this.replaceChildren(this.#told, ...nodes.filter((node) => node instanceof Node), this.dock);
   }
 
   /**
-   * Send a decision. What it names are images, so it holds although others decided meanwhile.
+   * Send a decision. It refers to images, so it stays valid after other clients' changes.
    * @param {import("../../api/collections.js").Decision} decision
    */
   decide(decision) {
     return this.change((id, revision) => this.client.decide(id, revision, decision));
   }
 
-  /** The same for any request that makes a decision. @param {Change} request */
+  /** Like `decide`, for any request that makes a decision. @param {Change} request */
   change(request) {
     const answer = this.#queue.then(() => this.#send(request));
     this.#queue = answer.catch(() => {});
@@ -208,7 +207,7 @@ export class CollectionView extends HTMLElement {
   }
 
   /**
-   * What the last decision of a kind says of each image that one names.
+   * Each image's value in the last decision of a kind that names it.
    * @template T
    * @param {string} kind
    * @param {(decision: import("../../api/collections.js").MadeDecision) => T} said
@@ -231,7 +230,7 @@ export class CollectionView extends HTMLElement {
     return this.#exporting.run("zip", this.whole, this.whole.images, { samples, title: "dataset" });
   }
 
-  /** Take the last decisions back, and read everything anew. @param {number} [steps] */
+  /** Undo the last decisions and reload. @param {number} [steps] */
   undo(steps = 1) {
     return this.attempt(async () => {
       for (let i = 0; i < steps; i++) {
@@ -247,7 +246,7 @@ export class CollectionView extends HTMLElement {
     this.dispatchEvent(new CustomEvent("decided", { bubbles: true, detail: { revision, group } }));
   }
 
-  /** What the server knows about images, asked for once. @param {number[]} numbers */
+  /** Image records, cached. @param {number[]} numbers */
   async imagesOf(numbers) {
     const wanted = numbers.filter((number) => !this.#known.has(number));
     (await this.client.imagesByNumber(this.collection.id, wanted, {}, { signal: this.life }))
@@ -255,13 +254,13 @@ export class CollectionView extends HTMLElement {
     return numbers.flatMap((number) => this.#known.get(number) ?? []);
   }
 
-  /** The small picture of an image. @param {number} image @param {object} [properties] */
+  /** @param {number} image @param {object} [properties] */
   preview(image, properties = {}) {
     return /** @type {HTMLImageElement} */ (element("img", { alt: "", decoding: "async",
       draggable: false, src: this.client.previewUrl(this.collection.id, image), ...properties }));
   }
 
-  /** The preview at once, the file itself once that is near the window. @param {Image} image */
+  /** Shows the preview, then the original once it nears the viewport. @param {Image} image */
   photo({ id, name }) {
     const photo = this.preview(id, { alt: name, loading: "lazy" });
     photo.addEventListener("load", () => {
@@ -269,7 +268,7 @@ export class CollectionView extends HTMLElement {
       full.src = this.client.originalUrl(this.collection.id, id);
       full.decode().then(() => {
         photo.src = full.src;
-      }, () => {}); // browsers do not show every format: the preview has to do
+      }, () => {}); // The preview stays if the browser lacks the format.
     }, { once: true });
     return photo;
   }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// "Keep these groups": says what is kept, where and how to forget it, then does so.
+// The dialog that saves a result as a collection.
 
 import { MAX_NAME_LENGTH } from "../../api/collections.js";
 import { keep, settingsOf } from "../../collection/keeping.js";
@@ -22,8 +22,8 @@ function suggestedName(images) {
 /**
  * @param {import("../../collection/collection.js").Collection} collection
  * @param {import("../../images/image-store.js").ImageStore} store
- * @param {Record<string, string>} options that the images were grouped with
- * @returns {Promise<string|null>} the id of the collection; null: nothing is kept
+ * @param {Record<string, string>} options the result's grouping options
+ * @returns {Promise<string|null>} the collection's id; null if not saved
  */
 export function askToKeep(collection, store, options) {
   const images = [...store].filter(({ id }) => collection.image(id));

@@ -58,7 +58,7 @@ export class LibraryBar {
  * The bar of an unsaved result. Whatever needs a collection offers to save it first.
  * @param {import("../../collection/collection.js").Collection} result
  * @param {import("../group-by.js").Groupings} groupings
- * @param {((view: string) => void)|null} save makes a collection and opens that view; null if the server keeps none
+ * @param {((view: string) => void)|null} save saves the result and opens that view; null without collections
  */
 export function unsavedBar(result, groupings, save) {
   const bar = new LibraryBar(new SearchField((words) => save?.(`/search?${new URLSearchParams({ words })}`),

@@ -17,7 +17,7 @@ const folded = (text) => ` ${text.normalize("NFD").replace(/\p{M}/gu, "").toLowe
 /**
  * The themes and groups that are shown.
  * @param {{themes: {name: string}[], clusters: {key: string, title: string}[]}} collection
- * @param {string} prefix of their addresses
+ * @param {string} prefix the start of their URLs
  * @returns {Suggestion[]}
  */
 export function suggestGroups({ themes, clusters }, prefix) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How far some work is: a sentence and a bar.
+// A labelled progress bar.
 
 import { element } from "../element.js";
 
@@ -9,7 +9,7 @@ export class WorkBar {
 
   node = element("div", { className: "work-bar", hidden: true }, this.#text, this.#bar);
 
-  /** @param {string} text @param {number} done @param {number} total 0: nobody knows */
+  /** @param {string} text @param {number} done @param {number} total 0 if unknown */
   show(text, done = 0, total = 0) {
     this.#text.textContent = text;
     this.#bar.setAttribute("aria-label", text);

@@ -21,11 +21,11 @@ import { WorkBar } from "../collection/work-bar.js";
  * @typedef {"before"|"after"} Side
  */
 
-const MOVED = 500; // images that are shown, of those that moved
+const MOVED = 500; // moved images to show
 const NARROW = matchMedia("(max-width: 44rem)");
 const CAPTION_PX = 44;
 
-/** What a grouping is called, or how it was made. @type {(grouping: Grouping) => string} */
+/** A grouping's name, or else its settings. @type {(grouping: Grouping) => string} */
 function nameOf({ id, name, settings, groups }) {
   const { strategy = "auto", clusters } = settings;
   const how = isByCategory(settings) ? criterionName(settings)
@@ -83,7 +83,7 @@ export class ComparisonView extends CollectionView {
       this.#groups[side] = new Map(lists[i].groups.map((group) => [group.id, group]));
     });
     this.#matches = inOrder(found.groups);
-    const merged = new Set(found.merged); // they stayed with their group
+    const merged = new Set(found.merged); // Images of merged groups do not count as moved.
     const moved = found.moved.filter((/** @type {number} */ image) => !merged.has(image));
     this.#movedCount = moved.length;
     const images = await this.imagesOf(moved.slice(0, MOVED));
@@ -141,7 +141,7 @@ export class ComparisonView extends CollectionView {
     return select;
   }
 
-  /** The first grouping is that of the page; others can go. */
+  /** Any grouping but the first can be deleted. */
   #removal() {
     const { after } = this.#sides;
     return after !== this.#groupings[0].id && button("button quiet small edits", t("compare.remove"), () =>
@@ -151,7 +151,7 @@ export class ComparisonView extends CollectionView {
       }));
   }
 
-  // ---- What became of what ----
+  // ---- Matched groups ----
 
   #drawPairs() {
     this.#pairs.configure({ role: "list", label: t("compare.pairs"), gap: 12, minColumn: 440,
@@ -198,7 +198,7 @@ export class ComparisonView extends CollectionView {
 
   // ---- Another grouping ----
 
-  /** Ask how to group, and do so beside what there is: no image is looked at again. */
+  /** Ask for options, and add a grouping from the stored embeddings. */
   #ask() {
     const texts = { title: t("compare.add"), hint: t("compare.why"), submit: t("compare.group") };
     return this.attempt(() => askSettings(texts, {}, (settings) => this.#add(settings)));

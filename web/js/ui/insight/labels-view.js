@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-labels>: folder names taken for labels: how far the groups agree, and which images may lie in the
-// wrong folder, each to be judged.
+// <ic-labels>: compares folder names with groups, and lists images that may be mislabelled.
 
 import { plural, t } from "../../i18n.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
@@ -14,11 +13,11 @@ import { showExport, showLeaks } from "./dataset-dialogs.js";
 
 /** @typedef {{image: number, path: string, label: string, likely: string, decided: string|null, excluded: boolean}} Row */
 
-const MOST = 2000; // doubtful images, the surest first
+const MOST = 2000; // suspect images to show
 const ROW_PX = 208;
 
 export class LabelsView extends CollectionView {
-  /** @type {any} as the server answers it */
+  /** @type {any} the server's response */
   #found = null;
   /** @type {Row[]} */
   #rows = [];

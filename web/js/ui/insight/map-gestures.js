@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What mouse, fingers and wheel do on a map. All points are those of the stage, in px.
+// Mouse, touch and wheel gestures on the map. Points are in px, relative to the stage.
 
 import { wheelFactor } from "../zoom.js";
 
@@ -10,10 +10,9 @@ import { wheelFactor } from "../zoom.js";
  *   draw: (outline: Point[]) => void, drawn: (outline: Point[], adds: boolean) => void}} Doing
  */
 
-const STILL_PX = 5; // a pointer that moves no more than this taps
+const STILL_PX = 5; // largest movement that counts as a tap
 
 /**
- * Listen on a stage.
  * @param {HTMLElement} stage
  * @param {() => boolean} draws whether a single pointer draws an outline rather than moves the map
  * @param {Doing} doing
@@ -24,7 +23,7 @@ export function listenForGestures(stage, draws, doing) {
   /** @type {Point[]} */
   let outline = [];
   /** @type {Point|null} */
-  let start = null; // of what may be a tap
+  let start = null; // the start of a possible tap
 
   /** @type {(event: MouseEvent) => Point} */
   const placeOf = (event) => {

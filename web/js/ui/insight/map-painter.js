@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Paints a map of images: regions, points, small pictures, names. Points are written as pixels, so a
-// hundred thousand of them take a few milliseconds.
+// Paints the map: regions, points, thumbnails, names. Points are written as pixels, so 100,000 take
+// a few milliseconds.
 
 import { MOST_SPREAD, spacingOf } from "../../insight/map-spread.js";
 
@@ -8,19 +8,21 @@ import { MOST_SPREAD, spacingOf } from "../../insight/map-spread.js";
  * @typedef {import("../../insight/map-points.js").MapPoints} MapPoints
  * @typedef {import("../../insight/map-regions.js").Regions} Regions
  * @typedef {import("../../insight/map-points.js").Point} Point
- * @typedef {{x: number, y: number, scale: number}} Camera what is in the middle, and px for 1
- * @typedef {{left: number, top: number, right: number, bottom: number, group: number}} Label on the screen
+ * @typedef {{x: number, y: number, scale: number}} Camera the centre, and px per map unit
+ * @typedef {{left: number, top: number, right: number, bottom: number, group: number}} Label in screen
+ *   coordinates
  * @typedef {{points: MapPoints, regions: Regions, names: string[],
  *   selected: Set<number>,
- *   pictureOf: (image: number) => ImageBitmap|null}} Scene `selected` has indices of points, pictures that are not there yet are null
+ *   pictureOf: (image: number) => ImageBitmap|null}} Scene `selected` has point indices; `pictureOf` is null until
+ *   loaded
  * @typedef {{dark: boolean, text: string, paper: string, accent: string}} Colours
  */
 
-const TURN = 137.508; // degrees between the colours of neighbours in size
-const LEAST_PICTURE = 22; // px, where images were moved apart
-const PICTURE = 52; // px, the least where they lie as they fell
+const TURN = 137.508; // hue step between groups: the golden angle
+const LEAST_PICTURE = 22; // smallest thumbnail on a spread map, in px
+const PICTURE = 52; // smallest thumbnail on other maps, in px
 const MOST_PICTURE = 128;
-const NEAR = 4; // points for each place of a picture, up to which pictures are shown
+const NEAR = 4; // most points per thumbnail area at which thumbnails are shown
 const FONT = "600 13px system-ui, sans-serif";
 const MOST_NAMES = 60;
 
@@ -38,7 +40,7 @@ function colourOf(group, dark) {
   }));
 }
 
-/** The pixels of a disc, as steps from its middle. @param {number} radius @param {number} width of a row */
+/** The pixels of a disc, as offsets from its centre. @param {number} radius @param {number} width pixels per row */
 function disc(radius, width) {
   const steps = [];
   const whole = Math.ceil(radius);
@@ -52,14 +54,14 @@ function disc(radius, width) {
   return steps;
 }
 
-/** How far the images of each group reach up from where they are densest, strays apart. @param {Scene} scene */
+/** How far each group extends above its densest point, ignoring outliers. @param {Scene} scene */
 function liftsOf({ points, regions: { peaks } }) {
   const spacing = spacingOf(points);
   const sizes = new Float32Array(points.groups.length);
   const lifts = new Float32Array(points.groups.length).fill(spacing / 2);
   points.group.forEach((group) => group >= 0 && sizes[group]++);
   points.group.forEach((group, i) => {
-    const reach = group < 0 ? 0 : Math.sqrt(sizes[group]) * spacing; // twice a disc of them
+    const reach = group < 0 ? 0 : Math.sqrt(sizes[group]) * spacing; // about twice the group's radius
     const up = reach && peaks[group].y - points.y[i];
     if (up < reach && Math.abs(points.x[i] - peaks[group].x) < reach) {
       lifts[group] = Math.max(lifts[group], up + spacing / 2);
@@ -73,17 +75,17 @@ export class MapPainter {
   #context;
   #ground = document.createElement("canvas"); // the regions, one pixel a cell
   #dots = document.createElement("canvas");
-  #image = new ImageData(1, 1); // of the dots
+  #image = new ImageData(1, 1); // the dots' pixels
   /** @type {Scene|null} */
   #scene = null;
   /** @type {Colours} */
   #colours = { dark: false, text: "", paper: "", accent: "" };
   #tones = new Uint32Array();
-  /** How far above the middle of its images each group's name stands. */
+  /** The height of each group's label above its centre. */
   #lifts = new Float32Array();
-  /** @type {number[]} of the names that were on the screen, in px */
+  /** @type {number[]} cached label widths, in px */
   #widths = [];
-  /** Names on the screen, and pictures by the index of their point: what a click may mean. */
+  /** Click targets: visible labels, and thumbnails by point index. */
   /** @type {Label[]} */
   labels = [];
   /** @type {Map<number, Point>} */
@@ -102,7 +104,7 @@ export class MapPainter {
     const { groups } = points;
     this.#scene = scene;
     this.#colours = colours;
-    // As they lie in memory: red first, on every machine that browsers run on.
+    // Packed RGBA, assuming little-endian.
     this.#tones = Uint32Array.from({ length: groups.length + 1 }, (_, i) => {
       const [red, green, blue] = colourOf(i - 1, colours.dark);
       return (255 << 24 | blue << 16 | green << 8 | red) >>> 0;
@@ -119,7 +121,7 @@ export class MapPainter {
     this.#ground.getContext("2d")?.putImageData(image, 0, 0);
   }
 
-  /** @param {Camera} camera @param {Point[]} lasso on the screen @param {boolean} hasCross */
+  /** @param {Camera} camera @param {Point[]} lasso in screen coordinates @param {boolean} hasCross */
   paint(camera, lasso, hasCross) {
     const { clientWidth: width, clientHeight: height } = this.#canvas;
     const ratio = Math.min(2, devicePixelRatio);
@@ -190,7 +192,7 @@ export class MapPainter {
     return (255 << 24 | parseInt(blue, 16) << 16 | parseInt(green, 16) << 8 | parseInt(red, 16)) >>> 0;
   }
 
-  /** Where there is room for them, small pictures in place of points; none lies on another. */
+  /** Draw thumbnails instead of points where they fit without overlap. */
   /** @param {Camera} camera @param {number} width @param {number} height */
   #paintPictures({ x, y, scale }, width, height) {
     const { points, selected, pictureOf } = /** @type {Scene} */ (this.#scene);
@@ -204,7 +206,7 @@ export class MapPainter {
       top: y - height / 2 / scale - margin, bottom: y + height / 2 / scale + margin },
     NEAR * width * height / size / size);
     this.pictures.clear();
-    /** @type {Map<string, Point>} by cell of the size of a picture */
+    /** @type {Map<string, Point>} keyed by thumbnail-sized cell */
     const taken = new Map();
     for (const i of seen) {
       const place = { x: width / 2 + (points.x[i] - x) * scale, y: height / 2 + (points.y[i] - y) * scale };
@@ -230,7 +232,7 @@ export class MapPainter {
     }
   }
 
-  /** The largest groups first; a name that would lie on another is left out until there is room. */
+  /** Label the largest groups first, skipping labels that would overlap. */
   /** @param {Camera} camera @param {number} width @param {number} height */
   #paintNames(camera, width, height) {
     const { names, regions } = /** @type {Scene} */ (this.#scene);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-map>: all images of a collection as a map, on which images that show the like lie together.
+// <ic-map>: a map of a collection, on which similar images lie together.
 
 import { plural, t } from "../../i18n.js";
 import { MapPoints } from "../../insight/map-points.js";
@@ -20,30 +20,30 @@ import { showPicture } from "../picture-dialog.js";
  * @typedef {import("../../insight/map-points.js").Box} Box
  */
 
-const STEP = 1.6; // of the zoom buttons and keys
-const PAN_PX = 90; // for one press of a key
-const MOST = 4000; // px for the unit of the map, and more where images lie densely
-const REACH_PX = 14; // from the pointer to a point that it means
-const NAME_PX = 28; // above the topmost images
-const PICTURES = 1500; // kept at a time
+const STEP = 1.6; // zoom factor per step
+const PAN_PX = 90; // per key press
+const MOST = 4000; // largest zoom in px per map unit; dense maps allow more
+const REACH_PX = 14; // hit radius
+const NAME_PX = 28; // room for labels at the top
+const PICTURES = 1500; // cached thumbnails
 const PICTURE_PX = 128;
-const AT_ONCE = 12; // pictures that are fetched
+const AT_ONCE = 12; // concurrent downloads
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
 export class MapView extends CollectionView {
   #points = new MapPoints([]);
   /** @type {import("../../insight/map-regions.js").Regions|null} */
   #regions = null;
-  /** @type {string[]} of the groups, in the order of the points' groups */
+  /** @type {string[]} group names, indexed like the points' groups */
   #names = [];
   #camera = { x: 0, y: 0, scale: 1 };
-  #isWhole = true; // until the reader moves; then it stays as it is
+  #isWhole = true; // Fit the whole map until the user moves it.
   #canvas = /** @type {HTMLCanvasElement} */ (element("canvas", { className: "map", tabIndex: 0,
     role: "application" }));
   #painter = new MapPainter(this.#canvas);
-  /** @type {Map<number, ImageBitmap|null>} the ones used last at the end; null: not there yet */
+  /** @type {Map<number, ImageBitmap|null>} LRU cache, newest last; null while loading */
   #pictures = new Map();
-  /** @type {Set<number>} images whose pictures were asked for */
+  /** @type {Set<number>} images whose thumbnails were requested */
   #asked = new Set();
   #loading = 0;
   /** @type {Point[]} */
@@ -142,7 +142,7 @@ export class MapView extends CollectionView {
         this.#goTo(Number(target.value));
         target.value = "";
       } }, element("option", { value: "" }, t("map.goTo")));
-    goTo.addEventListener("focus", () => // thousands of them take their time
+    goTo.addEventListener("focus", () => // Filled lazily: there may be thousands of groups.
       goTo.append(...this.#names.map((name, group) => element("option", { value: group }, name))),
     { once: true });
     return element("div", { className: "view-tools map-tools" }, goTo, lasso,
@@ -153,7 +153,7 @@ export class MapView extends CollectionView {
 
   // ---- Painting ----
 
-  /** Give the painter what there is, after any of it has changed. */
+  /** Pass the current scene to the painter. */
   #takeScene() {
     if (!this.#regions) {
       return;
@@ -179,14 +179,14 @@ export class MapView extends CollectionView {
     });
   }
 
-  /** The middle of an image's small picture, or null until it is there. @param {number} image */
+  /** An image's cropped thumbnail, or null until loaded. @param {number} image */
   #pictureOf(image) {
     const known = this.#pictures.get(image) ?? null;
     if (known || !this.#pictures.has(image)) {
       this.#pictures.delete(image);
       this.#pictures.set(image, known);
     }
-    if (!known && this.#loading < AT_ONCE && !this.#asked.has(image)) { // later ones at the next painting
+    if (!known && this.#loading < AT_ONCE && !this.#asked.has(image)) { // The rest wait for the next frame.
       this.#asked.add(image);
       this.#fetchPicture(image);
     }
@@ -201,7 +201,7 @@ export class MapView extends CollectionView {
     return known;
   }
 
-  /** Decoded and made small beforehand: painting must not wait for it. @param {number} image */
+  /** Decode and shrink ahead of time, so that painting never waits. @param {number} image */
   async #fetchPicture(image) {
     const picture = this.preview(image);
     this.#loading++;
@@ -217,7 +217,7 @@ export class MapView extends CollectionView {
         small.close();
       }
     } catch {
-      // no picture: its point has to do
+      // The image stays a dot.
     }
     this.#loading--;
     this.#paint();
@@ -225,7 +225,7 @@ export class MapView extends CollectionView {
 
   // ---- Moving ----
 
-  /** A point of the stage on the map. @param {Point} at @returns {Point} */
+  /** Convert stage coordinates to map coordinates. @param {Point} at @returns {Point} */
   #onMap(at) {
     const { x, y, scale } = this.#camera;
     return { x: x + (at.x - this.#canvas.clientWidth / 2) / scale,
@@ -241,7 +241,7 @@ export class MapView extends CollectionView {
     this.#paint();
   }
 
-  /** @param {number} factor @param {Point} [at] what stays where it is */
+  /** @param {number} factor @param {Point} [at] the fixed point */
   #zoom(factor, at = { x: this.#canvas.clientWidth / 2, y: this.#canvas.clientHeight / 2 }) {
     const before = this.#onMap(at);
     const least = Math.min(this.#canvas.clientWidth, this.#canvas.clientHeight) / 3;
@@ -276,9 +276,9 @@ export class MapView extends CollectionView {
     say(this.#names[group]);
   }
 
-  // ---- Choosing ----
+  // ---- Selecting ----
 
-  /** The point that a place on the stage means, or -1. @param {Point} at */
+  /** The point at a stage position, or -1. @param {Point} at */
   #pointAt(at) {
     const half = this.#painter.pictureSize / 2;
     for (const [i, { x, y }] of this.#painter.pictures) {
@@ -306,7 +306,7 @@ export class MapView extends CollectionView {
     }
   }
 
-  /** @param {number[]} points @param {boolean} adds to what is selected */
+  /** @param {number[]} points @param {boolean} adds whether to extend the selection */
   #pick(points, adds) {
     this.selection.set("image", [...(adds ? this.selection.keys : []),
       ...points.map((i) => String(this.#points.images[i]))]);
@@ -321,7 +321,7 @@ export class MapView extends CollectionView {
     }
   }
 
-  /** A look at the image below the mouse, where points are no pictures. @param {Point|null} at */
+  /** Preview the image under the mouse while points are dots. @param {Point|null} at */
   #peekAt(at) {
     const point = at ? this.#pointAt(at) : -1;
     this.#peek.hidden = !at || point < 0 || this.#painter.pictures.has(point);

@@ -98,7 +98,7 @@ export class OutliersView extends CollectionView {
     }
   }
 
-  /** Put an image into a group, or on its own. @param {Outlier} image @param {number|null} group */
+  /** Move an image into a group, or ungroup it. @param {Outlier} image @param {number|null} group */
   async #move(image, group) {
     const place = group === null ? { into: /** @type {const} */ ("none") } : { group };
     const images = [image.id];
@@ -110,7 +110,7 @@ export class OutliersView extends CollectionView {
     }
   }
 
-  /** It fits: do not ask again while it is in this group. @param {Outlier} image */
+  /** Accept the image for as long as it is in this group. @param {Outlier} image */
   #leave(image) {
     return this.attempt(async () => {
       await this.decide({ kind: "fits", images: [image.id], grouping: this.contentGrouping.id, group: Number(image.group) });
@@ -118,7 +118,7 @@ export class OutliersView extends CollectionView {
     });
   }
 
-  /** Show the others, with the focus on the one that takes its place. @param {Outlier} image */
+  /** Remove an image from the list, and focus the next one. @param {Outlier} image */
   #goOn(image) {
     const index = this.#images.indexOf(image);
     this.#images = this.#images.filter((other) => other !== image);

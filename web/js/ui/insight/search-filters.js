@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What narrows a search down, and what there is to choose from among the images found.
+// The search filters and their facets.
 
 import { formatSize, plural, t } from "../../i18n.js";
 import { coordinatesOf, readPlace } from "../../insight/places.js";
@@ -34,7 +34,7 @@ export class SearchFilters {
   #places = element("div", { className: "find-places", role: "group" });
 
   /**
-   * @param {(image: number) => HTMLElement} preview makes the small picture of an image
+   * @param {(image: number) => HTMLElement} preview makes a thumbnail
    * @param {() => void} onChange
    */
   constructor(preview, onChange) {
@@ -51,7 +51,6 @@ export class SearchFilters {
     this.#values = values;
   }
 
-  /** Write all of it, in the page's language. */
   draw() {
     /** @type {(words: string, control: HTMLElement) => HTMLElement} */
     const field = (words, control) => element("label", { className: "field" }, t(words), control);
@@ -76,7 +75,7 @@ export class SearchFilters {
       element("div", { className: "filters-seen" }, this.#colours, this.#places));
   }
 
-  /** Let the reader choose from what the images found have. @param {Facets} facets */
+  /** Offer the facets of the results. @param {Facets} facets */
   offer({ tags, colours, cameras, countries, regions, towns }) {
     this.#fill("tag", tags);
     this.#fill("camera", cameras);
@@ -116,7 +115,7 @@ export class SearchFilters {
         t(`find.${name}`, { size: formatSize(bytes) }))));
   }
 
-  /** Also how many images have it. @param {"tag"|"camera"} name @param {Facet} facet */
+  /** List a facet's values with their counts. @param {"tag"|"camera"} name @param {Facet} facet */
   #fill(name, facet) {
     const select = this.#selects[name];
     const chosen = this.#values[name] ?? "";
@@ -133,7 +132,7 @@ export class SearchFilters {
   }
 
   /**
-   * A button that sets a filter, or takes it back where it is set.
+   * A button that toggles a filter.
    * @param {"colour"|"near"|"place"} name
    * @param {string} value
    * @param {string} words

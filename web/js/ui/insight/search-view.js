@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-search>: images of a collection by words, by likeness and by what is known about them.
+// <ic-search>: searches a collection by text, similarity and metadata.
 
 import { models } from "../../api/models.js";
 import { language, plural, t } from "../../i18n.js";
@@ -30,12 +30,12 @@ import { VirtualGrid } from "../virtual-grid.js";
  *   understood?: import("../../api/collections.js").SearchFilter[], matching?: number, isByDate?: boolean,
  *   hasMore?: boolean, hasWeaker?: boolean}} Page
  * @typedef {{name: string, images: number[]}|{name: string, file: File, picture: string}} Example images
- *   of the collection, or a file and the address of its picture
+ *   of the collection, or a file and its preview URL
  */
 
 const TYPING_MS = 250;
 const PAGE = 500;
-const ALIKE = 200; // results of a search, at first and with each "Show more"
+const ALIKE = 200; // results per "Show more"
 const MAX_HITS = 10000; // the server's limit
 const HEADING_PX = 44;
 /** @type {{limit: number, weaker: true|"auto"}} */
@@ -54,20 +54,20 @@ function headingsOf(images) {
 
 export class SearchView extends CollectionView {
   #words = "";
-  /** @type {Example|null} what is found is to be like it */
+  /** @type {Example|null} the query of a similarity search */
   #example = null;
   /** @type {Page} */
   #page = { found: 0, total: 0, images: [], next: null };
-  #address = ""; // that the results belong to
+  #address = ""; // the URL of the current results
   #asked = new AbortController();
   #timer = 0;
   #refinement = new Refinement();
   #refreshTimer = 0;
-  /** @type {Page|null} a better answer that would move what the reader is working with */
+  /** @type {Page|null} improved results, held back while the user interacts */
   #better = null;
-  #readsWords = true; // until the server says otherwise
-  #canGetWords = false; // it can take up a model that does
-  /** @type {{tags: Facet, colours: Facet}|undefined} of all images, once words were looked for */
+  #readsWords = true; // assumed until the server refuses
+  #canGetWords = false; // whether the server offers a text model
+  /** @type {{tags: Facet, colours: Facet}|undefined} facets of all images, loaded for text search */
   #facets;
   #reach = FIRST_REACH;
   #showMore = button("button", "", () => this.#reachFurther(), { hidden: true });
@@ -121,7 +121,7 @@ export class SearchView extends CollectionView {
     }, { signal: this.life });
     this.whole.addEventListener("background", () => {
       this.#writeStatus();
-      if (!this.#page.pending) { // else it is being refreshed already
+      if (!this.#page.pending) { // Pending results refresh themselves.
         this.#refresh();
       }
     }, { signal: this.life });
@@ -135,14 +135,14 @@ export class SearchView extends CollectionView {
     clearTimeout(this.#refreshTimer);
   }
 
-  /** Find what is like an image of the collection. @param {number} image */
+  /** Search by an image of the collection. @param {number} image */
   async findLike(image) {
     const [{ name }] = await this.imagesOf([image]);
     return this.#findLike({ name, images: [image] });
   }
 
   /**
-   * Find what is like a picture that is chosen, pasted or dropped on the page; of several, the first.
+   * Search by the first chosen, pasted or dropped file.
    * @param {Promise<{files: {file: File, path: string}[]}>} found
    */
   async takeFiles(found) {
@@ -158,7 +158,7 @@ export class SearchView extends CollectionView {
     this.draw();
     const searched = this.#search();
     const { signal } = this.#asked;
-    if (!await searched && !signal.aborted && "file" in example) { // it may be no image: go back to all
+    if (!await searched && !signal.aborted && "file" in example) { // The file may not be an image.
       this.#setExample(null);
       await this.#search();
     }
@@ -174,7 +174,7 @@ export class SearchView extends CollectionView {
     this.#example = example;
   }
 
-  /** The address has the search: a reload, a bookmark and links such as "More like this" find it. */
+  /** The query is in the URL, so that reloads, bookmarks and links work. */
   async load() {
     const { like: numbers = "", words = "", ...filters } = Object.fromEntries(
       new URLSearchParams(location.hash.split("?")[1]));
@@ -227,7 +227,7 @@ export class SearchView extends CollectionView {
     this.#write();
   }
 
-  // ---- Asking ----
+  // ---- Requests ----
 
   /** @param {string} words */
   #type(words) {
@@ -249,7 +249,7 @@ export class SearchView extends CollectionView {
     this.#timer = window.setTimeout(() => this.#search(), TYPING_MS);
   }
 
-  /** @returns {Promise<boolean>} whether it was answered */
+  /** @returns {Promise<boolean>} whether the search succeeded */
   async #search() {
     clearTimeout(this.#timer);
     this.#keepAddress();
@@ -264,7 +264,7 @@ export class SearchView extends CollectionView {
     return isDone;
   }
 
-  /** Read the first page. What was asked before and is not there yet is no longer wanted. */
+  /** Read the first page, cancelling any earlier request. */
   async #ask() {
     this.#asked.abort();
     this.#asked = new AbortController();
@@ -272,7 +272,7 @@ export class SearchView extends CollectionView {
     this.#better = null;
     this.#reach = FIRST_REACH;
     this.#refinement = new Refinement();
-    if (this.#example || this.#words) { // dates and places need no model that reads words
+    if (this.#example || this.#words) { // Dates and places need no text model.
       try {
         this.#page = await this.#findAlike(signal);
         this.#readsWords = true;
@@ -286,7 +286,7 @@ export class SearchView extends CollectionView {
           const { offered = [] } = await models({ signal });
           this.#canGetWords = offered.some((one) => one.reads_words);
         }
-        this.#readsWords = false; // its model does not
+        this.#readsWords = false;
       }
     }
     this.#page = await this.#list(null, signal);
@@ -298,7 +298,7 @@ export class SearchView extends CollectionView {
     return !this.#example && this.#words !== "" && this.#readsWords;
   }
 
-  /** Whether images that change places would get in the reader's way. */
+  /** Whether reordering the results would disturb the user. */
   get #isInUse() {
     return this.#page.images.length > 0 && (this.selection.size > 0 || this.#count.getBoundingClientRect().top < 0
       || this.#grid.contains(document.activeElement) || document.querySelector("dialog[open]") !== null
@@ -353,7 +353,7 @@ export class SearchView extends CollectionView {
     }
   }
 
-  /** Have the server take up a model that reads words, which looks at all images again. */
+  /** Switch the server to a text model, which embeds all images again. */
   async #getWords() {
     if (await chooseModel({ onlyWords: true })) {
       this.ariaBusy = "true";
@@ -374,7 +374,7 @@ export class SearchView extends CollectionView {
     const { id } = this.collection;
     const query = { ...this.#query, ...instead, cursor };
     const page = await this.client.images(id, { ...query, limit: query.copies ? MAX_HITS : PAGE }, { signal });
-    if (query.copies) { // copies of one picture stand side by side
+    if (query.copies) { // Duplicates are shown side by side.
       const { sets } = await this.client.duplicates(id, { signal });
       const places = new Map(sets.flatMap((set) => set.images).map((image, place) => [image, place]));
       page.images.sort((a, b) => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0));
@@ -382,7 +382,7 @@ export class SearchView extends CollectionView {
     return page;
   }
 
-  /** What lists and searches have in common. */
+  /** The parameters that lists and searches share. */
   get #query() {
     const { values } = this.#filters;
     return { ...values, copies: values.copies && "true", grouping: this.whole.grouping.id, facets: true, language };
@@ -425,19 +425,19 @@ export class SearchView extends CollectionView {
     }
   }
 
-  /** The next page of a list, when the reader is near the end of this one. */
+  /** Load the next page as the user nears the end. */
   async #goOn() {
     const { next, isByDate, hasMore } = this.#page;
     if (isByDate && hasMore && this.#reach.limit < MAX_HITS) {
       await this.#reachFurther();
     } else if (next) {
-      this.#page.next = null; // asked for once
+      this.#page.next = null; // prevents a second request
       const page = await this.attempt(() => this.#list(next, this.#asked.signal));
       if (page) {
         this.#page = { ...page, images: [...this.#page.images, ...page.images] };
         this.#grid.items = this.#page.images;
         this.#observer.unobserve(this.#more);
-        this.#observer.observe(this.#more); // it may still be in sight
+        this.#observer.observe(this.#more); // The list's end may still be visible.
       }
     }
   }
@@ -473,7 +473,7 @@ export class SearchView extends CollectionView {
     }
   }
 
-  /** What there is to know about a text search, and about the background pass that improves it. */
+  /** Show the status of a text search and of the background pass. */
   #writeStatus() {
     const { found, unknownWords = [], pending = 0, understood = [], matching, hasMore, hasWeaker } = this.#page;
     const { background } = this.whole;

@@ -21,32 +21,32 @@ import { Scrubber } from "./scrubber.js";
 /**
  * @typedef {import("../../collection/kept-collection.js").KeptCollection} KeptCollection
  * @typedef {import("../../insight/timeline.js").Day} Day
- * @typedef {{image: string, past: number}} Position the first photo in sight, and how far the
- *   window's top is below its row, in px
+ * @typedef {{image: string, past: number}} Position the first visible photo, and the window's
+ *   offset below its row, in px
  */
 
 const MONTH_PX = 52;
 const DAY_PX = 46;
-const REST_MS = 200; // without scrolling, until the position is saved and file names are fetched
+const REST_MS = 200; // idle time before the position is saved and file names are fetched
 const POSITION = "timeline";
 
-/** The reader's regional variant of the page's language: "14 Jul" or "Jul 14". */
+/** The user's regional variant of the page's language: "14 Jul" or "Jul 14". */
 const locale = () => navigator.languages.find((tag) => tag.startsWith(language)) ?? language;
 
 /** @type {(date: string|null, style: "month"|"day"|"full") => string} */
 const dateText = (date, style) => (date ? formatPeriod(date, style, locale()) : t("timeline.undated"));
 
-const EVERYDAY_TITLES = ["Everyday photos", "Dia a dia", "Día a día"]; // say less about a day than its place
+const EVERYDAY_TITLES = ["Everyday photos", "Dia a dia", "Día a día"]; // less informative than a day's place
 
 /** The parts of the view in one language. */
 class TimelineParts {
   #timeline = new Timeline();
-  /** @type {Map<number|null, string>} of events, by group */
+  /** @type {Map<number|null, string>} event titles by group */
   #titles = new Map();
   #loads = 0;
   #timer = 0;
   #width = 0;
-  /** @type {number|null} the month that was jumped to last, while the page stays where that led */
+  /** @type {number|null} the target month of the last jump, until the page scrolls */
   #jumpedTo = null;
   #jumpedY = 0;
   #empty = element("p", { className: "view-empty" }, t("kept.looking"));
@@ -259,7 +259,7 @@ class TimelineParts {
 
   // ---- The viewer ----
 
-  /** Follow the address. */
+  /** Show the current route. */
   async #go() {
     const { route } = this.#actions;
     const { group, image } = route.place;
