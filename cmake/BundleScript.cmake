@@ -1,6 +1,6 @@
-# Copies every library that PROGRAMS need and that is neither the C or C++ run-time library, which
-# every system has in a version that fits it, nor OpenVINO's or libheif's, into LIBRARIES, unless that is "", and what
-# their Debian packages say of author and licence into NOTICES.
+# Copies the shared libraries that PROGRAMS need into LIBRARIES (unless that is ""), and their Debian copyright files
+# into NOTICES. Skips the C and C++ runtimes, which every system has, and OpenVINO and libheif, which are installed
+# separately.
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${PROGRAMS}
   RESOLVED_DEPENDENCIES_VAR found
   PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino" "^libheif" "^libde265"

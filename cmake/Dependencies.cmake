@@ -10,8 +10,8 @@ function(ica_pkg name module)
   target_link_libraries(ica_pkg_${name} INTERFACE PkgConfig::${name})
 endfunction()
 
-# ica_optional_pkg(NAME MODULE ABILITY): the same for a library that the program can do without;
-# ica_pkg_NAME is only there where it is.
+# ica_optional_pkg(NAME MODULE ABILITY): like ica_pkg(), but a missing library only leaves the
+# target undefined.
 function(ica_optional_pkg name module ability)
   pkg_check_modules(${name} IMPORTED_TARGET ${module})
   if(${name}_FOUND)
@@ -34,7 +34,7 @@ ica_pkg(expat expat)
 ica_optional_pkg(rsvg librsvg-2.0 "read SVG")
 ica_optional_pkg(jxl libjxl "read JPEG XL")
 ica_optional_pkg(raw libraw "read camera RAW photos that have no large preview")
-if(raw_FOUND) # the library alone: it brings its C++ and OpenMP, of which nothing is needed to link
+if(raw_FOUND) # Link only LibRaw itself; it loads its own C++ and OpenMP runtimes.
   get_target_property(ica_raw_libraries PkgConfig::raw INTERFACE_LINK_LIBRARIES)
   list(GET ica_raw_libraries 0 ica_raw_library)
   set_target_properties(PkgConfig::raw PROPERTIES

@@ -1,6 +1,6 @@
 # ica_embed(TARGET ARRAY FOLDER): compile all files below a folder into TARGET as `ARRAY[]` (see
-# src/http/routes/embedded.h), each with a compressed twin where that is smaller, so that the program needs
-# no files beside it for its pages.
+# src/http/routes/embedded.h), each with a gzipped copy if that is smaller, so that the program serves its
+# pages without external files.
 find_program(ICA_GZIP gzip REQUIRED)
 
 function(ica_embed target array folder)

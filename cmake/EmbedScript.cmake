@@ -1,5 +1,5 @@
-# Writes OUT: a C source with the bytes of FILES (names relative to FOLDER) as ARRAY. GZIP writes
-# neither name nor time into what it makes, so that the same files give the same source.
+# Writes OUT: a C source with the bytes of FILES (names relative to FOLDER) as ARRAY. GZIP omits
+# names and timestamps, so the output is reproducible.
 set(rows "")
 set(index 0)
 set(packed ${OUT}.gz)

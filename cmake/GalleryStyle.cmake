@@ -1,5 +1,6 @@
 # ica_gallery_style(TARGET): compile the style sheet of the web client's gallery into TARGET, so that
-# there is one for both. It is the module's only template literal; backslashes are escaped as in C.
+# the page and the program share it. It is the module's only template literal; backslashes are
+# escaped as in C.
 function(ica_gallery_style target)
   set(module ${PROJECT_SOURCE_DIR}/web/js/export/gallery-style.js)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${module})

@@ -17,7 +17,7 @@ set(inner_loops
   domain/vectors/unit_length.c)
 set_source_files_properties(${inner_loops} PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
-if(ICA_SANITIZE MATCHES address) # these have many callers, whose wrong lengths must be found
+if(ICA_SANITIZE MATCHES address) # ASan must still catch wrong lengths from these files' many callers.
   list(FILTER inner_loops EXCLUDE REGEX ^domain/vectors/)
 endif()
 if(ICA_SANITIZE)

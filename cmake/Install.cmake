@@ -5,8 +5,8 @@ set(ICA_INSTALL_MODELS "" CACHE STRING "Models whose weights are installed; empt
 set(ica_lib ${CMAKE_INSTALL_LIBDIR}/image-cluster-ai)
 set(ica_share ${CMAKE_INSTALL_DATADIR}/image-cluster-ai)
 
-# RPATH rather than RUNPATH: it counts for what the libraries need in turn too, which the tar.gz of
-# cmake/Package.cmake relies on.
+# RPATH, unlike RUNPATH, also applies to indirect dependencies. The tar.gz of cmake/Package.cmake
+# relies on that.
 foreach(program image-cluster-ai image_cluster_ai ${ICA_HELPERS})
   target_link_options(${program} PRIVATE -Wl,--disable-new-dtags)
 endforeach()
@@ -14,7 +14,7 @@ install(TARGETS image-cluster-ai RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 if(ICA_HELPERS)
   install(TARGETS ${ICA_HELPERS} RUNTIME DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/image-cluster-ai)
 endif()
-# For programs in C and other languages; no part of the packages, and Python needs the first alone.
+# The C library and its header are not in the packages. The Python wheel needs only the library.
 install(TARGETS image_cluster_ai LIBRARY DESTINATION lib
         COMPONENT library NAMELINK_COMPONENT development)
 install(FILES include/image_cluster_ai.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
@@ -22,7 +22,7 @@ install(DIRECTORY models/ DESTINATION ${ica_share}/models FILES_MATCHING PATTERN
 install(DIRECTORY data/concepts DESTINATION ${ica_share})
 install(PROGRAMS tools/export_blip.py DESTINATION ${ica_share}/tools) # for --describer blip
 
-# The man page and what completes commands: the program writes them itself.
+# The program generates its own man page and shell completions.
 if(NOT ICA_SANITIZE)
   set(ica_texts ${CMAKE_BINARY_DIR}/texts)
   file(MAKE_DIRECTORY ${ica_texts})

@@ -22,8 +22,8 @@ if(ICA_SANITIZE MATCHES fuzzer)
     -fsanitize-coverage-ignorelist=${PROJECT_SOURCE_DIR}/tests/fuzz/not-followed.txt)
 endif()
 
-# ica_layer(NAME FOLDER [uses...]): library ica_NAME of all sources below src/FOLDER, whose
-# headers are included as "FOLDER/x.h" by whoever links it. `uses` are other layers or libraries.
+# ica_layer(NAME FOLDER [uses...]): library ica_NAME of all sources below src/FOLDER. Targets that
+# link it include its headers as "FOLDER/x.h". `uses` are other layers or libraries.
 function(ica_layer name folder)
   set(include_root ${CMAKE_BINARY_DIR}/include/${name})
   get_filename_component(parent ${include_root}/${folder} DIRECTORY)

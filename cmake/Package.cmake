@@ -1,6 +1,6 @@
-# Packages of the installed program, made by deploy/package.sh: a .deb, which leaves the libraries
-# to Debian, and a tar.gz, which brings all of them but the C and C++ run-time libraries. What only one
-# of them needs is a component of its own and no part of `cmake --install`.
+# The packages that deploy/package.sh builds: a .deb, which depends on Debian's libraries, and a
+# tar.gz, which bundles all but the C and C++ runtimes. Files for only one package are in separate
+# components, which `cmake --install` skips.
 set(ica_deploy ${PROJECT_SOURCE_DIR}/deploy)
 
 # ---- the .deb ------------------------------------------------------------------------------------
@@ -42,7 +42,7 @@ set(ica_programs "$<TARGET_FILE:image-cluster-ai>")
 foreach(helper ${ICA_HELPERS})
   list(APPEND ica_programs "$<TARGET_FILE:${helper}>")
 endforeach()
-# ica_bundle(COMPONENT LIBRARIES programs...): copies of the libraries that these need, with their notices.
+# ica_bundle(COMPONENT LIBRARIES programs...): bundle the programs' libraries and their licence notices.
 function(ica_bundle component libraries)
   install(CODE "
     set(PROGRAMS \"${ARGN}\")
@@ -52,7 +52,7 @@ function(ica_bundle component libraries)
     COMPONENT ${component} EXCLUDE_FROM_ALL)
 endfunction()
 ica_bundle(bundle "\${CMAKE_INSTALL_PREFIX}/${ica_lib}" ${ica_programs})
-# Of a wheel auditwheel copies the libraries; pyproject.toml leaves this program out.
+# For the wheel, auditwheel copies the libraries, and pyproject.toml omits draw-svg.
 list(FILTER ica_programs EXCLUDE REGEX draw-svg)
 ica_bundle(notices "" ${ica_programs})
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Builds the wheel for pip (PEP 517): scikit-build-core, with what the program needs brought before and the libraries that
-it was linked with put in after."""
+"""The PEP 517 build backend: fetches the dependencies, runs scikit-build-core, then bundles the linked libraries into
+the wheel."""
 
 import pathlib
 import shutil

@@ -1,46 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
-// A client of the HTTP API for browsers and node 18 or newer. What it resolves to is the server's own
-// answer, whose members /docs of the server explains and api.d.ts types.
+// A client of the HTTP API for browsers and Node.js 18 or newer. Methods resolve to the server's
+// responses, which are typed in api.d.ts and documented at the server's /docs.
 
 /** @import * as api from "./api.js" */
 
 /**
- * A picture: a file that was chosen, content with a name, or an address for the server to fetch.
+ * An image: a File, content with a name, or a URL for the server to fetch.
  * @typedef {File | {name: string, data: Blob | BufferSource} | string} Picture
  */
 
 /**
- * `signal` breaks a call off.
+ * `signal` cancels the call.
  * @typedef {{signal?: AbortSignal}} Call
  */
 
 /**
- * `onProgress` hears how far a job is.
+ * `onProgress` receives the job's progress.
  * @typedef {Call & {onProgress?: (job: api.Job) => void}} JobCall
  */
 
 /** @typedef {{method?: string, query?: object, headers?: Record<string, string>, body?: FormData | object}} Request */
 
 const EVENTS = { accept: "text/event-stream" };
-const PAGE = 1000; // entries of a list that are asked for at once
+const PAGE = 1000; // list entries per request
 
-/** What went wrong; `message` is the server's sentence about it. */
+/** A failed request; `message` is the server's explanation. */
 export class ImageClusterError extends Error {
   /** @param {Partial<api.Problem>} problem */
   constructor({ detail = "", status = 0, field = "", limit }) {
     super(detail.includes(field) ? detail : `${field}: ${detail}`);
     this.name = "ImageClusterError";
-    /** The HTTP status; 0 if no answer came. */
+    /** The HTTP status; 0 if there was no response. */
     this.status = status;
-    /** The option, parameter or member that is wrong. */
+    /** The invalid option, parameter or field. */
     this.field = field;
-    /** The limit that was passed: bytes or images. */
+    /** The exceeded limit, in bytes or images. */
     this.limit = limit;
   }
 }
 
 /**
- * What `fetch` and its streams wait for. They throw a TypeError when a connection fails.
+ * Await a fetch or a stream read, converting the TypeError of a failed connection.
  * @template T
  * @param {Promise<T>} answer
  * @returns {Promise<T>}
@@ -58,8 +58,8 @@ async function received(answer) {
 }
 
 /**
- * Follow a stream of events until `hear` makes something of one, and resolve to that. It hears of
- * "open" first, when nothing can be missed any more.
+ * Pass server-sent events to `hear`, and resolve to its first result. The first event is "open"; no
+ * event is missed after it.
  * @template T
  * @param {Response} response
  * @param {(name: string, data?: any) => T | undefined | Promise<T | undefined>} hear
@@ -89,11 +89,11 @@ async function follow({ body }, hear) {
     }
     return found;
   } finally {
-    await reader.cancel().catch(() => {}); // fails again where reading has failed
+    await reader.cancel().catch(() => {}); // Cancelling a failed stream rejects too.
   }
 }
 
-/** What is given of some options. @type {(options?: object) => [string, string][]} */
+/** The options that have a value. @type {(options?: object) => [string, string][]} */
 const given = (options = {}) => Object.entries(options)
   .filter(([, value]) => value !== undefined).map(([name, value]) => [name, String(value)]);
 
@@ -101,7 +101,7 @@ const given = (options = {}) => Object.entries(options)
 function formOf(pictures, options) {
   const form = new FormData();
   for (const [name, value] of given(options)) {
-    form.append(name, value); // before the files, as `model` has to be
+    form.append(name, value); // `model` must precede the files.
   }
   for (const picture of pictures) {
     if (typeof picture === "string") {
@@ -114,14 +114,14 @@ function formOf(pictures, options) {
   return form;
 }
 
-/** A running server, `image-cluster-ai serve`. */
+/** Connects to a server started with `image-cluster-ai serve`. */
 export class Client {
   #url;
   #headers;
 
   /**
    * @param {string} [url]
-   * @param {{key?: string}} [options] `key` is one of `image-cluster-ai keys create`
+   * @param {{key?: string}} [options] `key` comes from `image-cluster-ai keys create`
    */
   constructor(url = "http://127.0.0.1:8001", { key } = {}) {
     this.#url = url.replace(/\/$/, "");
@@ -129,7 +129,7 @@ export class Client {
   }
 
   /**
-   * Any request of the API; rejects with an ImageClusterError unless it succeeds.
+   * Send any API request. Rejects with an ImageClusterError on failure.
    * @param {string} path such as "/v1/info"
    * @param {Request & Call} [request]
    * @returns {Promise<Response>}
@@ -157,10 +157,10 @@ export class Client {
   }
 
   /**
-   * Group pictures.
+   * Group images.
    * @param {Iterable<Picture>} pictures
    * @param {Omit<api.ClusterForm, "files" | "url"> & Call & {onProgress?: (progress: api.Progress) => void}}
-   *   [options] how to group, as the fields of `POST /v1/cluster`
+   *   [options] the fields of `POST /v1/cluster`
    * @returns {Promise<api.Result>}
    */
   async cluster(pictures, { onProgress, signal, ...options } = {}) {
@@ -178,7 +178,7 @@ export class Client {
   }
 
   /**
-   * The vectors that pictures are grouped by.
+   * Compute the embeddings of images.
    * @param {Iterable<Picture>} pictures
    * @param {Pick<api.ClusterForm, "model"> & Call} [options]
    * @returns {Promise<api.Vectors>}
@@ -188,7 +188,7 @@ export class Client {
   }
 
   /**
-   * Find pictures of the server's library by words.
+   * Search the server's library by text.
    * @param {string} text
    * @param {Omit<api.SearchQuery, "text"> & Call} [options]
    * @returns {Promise<api.Found>}
@@ -198,8 +198,8 @@ export class Client {
   }
 
   /**
-   * Find pictures of the server's library that are like one of them.
-   * @param {string} image its `image_id`
+   * Search the server's library by one of its images.
+   * @param {string} image an `image_id`
    * @param {Omit<api.SimilarQuery, "image_id"> & Call} [options]
    * @returns {Promise<api.Found>}
    */
@@ -208,8 +208,8 @@ export class Client {
   }
 
   /**
-   * Give a key a new secret: the client's own, or any for an admin. The old secret ends at once.
-   * @param {string} key its name or id
+   * Replace a key's secret, revoking the old one at once. Only admins can rotate other keys.
+   * @param {string} key a key's name or id
    * @returns {Promise<api.RotatedKey>}
    */
   rotateKey(key) {
@@ -217,7 +217,7 @@ export class Client {
   }
 
   /**
-   * The collections that the server keeps, the oldest first.
+   * The server's collections, oldest first.
    * @param {Call} [call]
    * @returns {Promise<Collection[]>}
    */
@@ -227,17 +227,18 @@ export class Client {
   }
 
   /**
-   * The collection of that name; it is made if there is none.
+   * Open the collection with this name, or create it.
    * @param {string} name
-   * @param {Omit<api.NewCollection, "name"> & Call} [options] how to make it: `settings` are options of
-   *   grouping, `folder` is one of the server's machine
+   * @param {Omit<api.NewCollection, "name"> & Call} [options] used on creation: `settings` are grouping
+   *   options, `folder` is a path on the server
    * @returns {Promise<Collection>}
    */
   async openCollection(name, { signal, ...options } = {}) {
     /** @type {api.Collections} */
     const { collections } = await this.#read("/v1/collections", { signal });
     const named = collections.filter((one) => one.name === name);
-    const known = named.find(({ role }) => role === "owner") ?? named[0]; // the key's own before a shared one
+    // Prefer the key's own collection to a shared one.
+    const known = named.find(({ role }) => role === "owner") ?? named[0];
     if (known) {
       return new Collection(this, known.id, name);
     }
@@ -247,11 +248,9 @@ export class Client {
 }
 
 /**
- * Pictures that the server keeps, with their groups and what was decided about them. Pictures and
- * groups go by their numbers.
- *
- * A decision is made for what was read last: if somebody else has changed the collection since, it is
- * refused with status 412. Read again, then decide anew.
+ * Images stored on the server, with their groups and the users' decisions. Images and groups are
+ * identified by number. A decision applies to the revision that was read last. If the collection has
+ * changed since, it fails with status 412: read again, then retry.
  */
 export class Collection {
   #client;
@@ -278,7 +277,7 @@ export class Collection {
     return received(response.json());
   }
 
-  /** All entries of a list that comes in pages. @type {(name: string, options?: object & Call) => Promise<any[]>} */
+  /** All entries of a paginated list. @type {(name: string, options?: object & Call) => Promise<any[]>} */
   async #list(name, { signal, ...query } = {}) {
     const all = [];
     let cursor = {};
@@ -298,7 +297,7 @@ export class Collection {
     return this.#read(path, { method: "POST", headers: { "if-match": this.#revision }, body });
   }
 
-  /** Wait for a job, which is over then. @type {(job: api.Job, call: JobCall) => Promise<api.Job>} */
+  /** Wait for a job to finish. @type {(job: api.Job, call: JobCall) => Promise<api.Job>} */
   async #finish({ id }, { onProgress, signal }) {
     const stream = await this.#client.request(`/v1/jobs/${id}/events`, { headers: EVENTS, signal });
     return follow(stream, async (event, data) => {
@@ -313,10 +312,10 @@ export class Collection {
   }
 
   /**
-   * Send pictures, in as many requests as the server's limit takes, and wait until they are in their groups.
+   * Upload images in batches within the server's limit, and wait until they are grouped.
    * @param {Iterable<Picture>} pictures
    * @param {JobCall} [call]
-   * @returns {Promise<api.SentImages>} their numbers, and the files that were not taken
+   * @returns {Promise<api.SentImages>} the new images' numbers, and the rejected files
    */
   async add(pictures, call = {}) {
     const { signal } = call;
@@ -335,7 +334,7 @@ export class Collection {
   }
 
   /**
-   * Look for what is new in its folder, and wait until that is in its groups.
+   * Rescan the folder, and wait until new images are grouped.
    * @param {JobCall} [call]
    * @returns {Promise<api.Job>}
    */
@@ -344,7 +343,7 @@ export class Collection {
   }
 
   /**
-   * Say where its folder is now on the server's machine, and update it from there.
+   * Set the folder's new path on the server, and update the collection.
    * @param {string} folder
    * @param {JobCall} [call]
    * @returns {Promise<api.Job>}
@@ -356,7 +355,7 @@ export class Collection {
   }
 
   /**
-   * All pictures that pass the filters.
+   * All images that pass the filters.
    * @param {api.ImagesQuery & Call} [filters]
    * @returns {Promise<api.CollectionImage[]>}
    */
@@ -393,8 +392,8 @@ export class Collection {
   }
 
   /**
-   * Find pictures by words, or those that are like some of them.
-   * @param {string | number[]} wanted words, or numbers of pictures
+   * Search by text or by example images.
+   * @param {string | number[]} wanted a text, or image numbers
    * @param {Omit<api.SearchCollectionQuery, "text" | "images"> & Call} [options]
    * @returns {Promise<api.CollectionHits["images"]>}
    */
@@ -442,7 +441,7 @@ export class Collection {
   }
 
   /**
-   * What was decided, the first first.
+   * The users' decisions, oldest first.
    * @param {Call} [call]
    * @returns {Promise<api.Decision[]>}
    */
@@ -460,7 +459,7 @@ export class Collection {
   }
 
   /**
-   * Take the last decision back.
+   * Undo the last decision.
    * @returns {Promise<api.Decided>}
    */
   undo() {
@@ -468,7 +467,7 @@ export class Collection {
   }
 
   /**
-   * Decide again what was taken back last.
+   * Redo the last undone decision.
    * @returns {Promise<api.Decided>}
    */
   redo() {
@@ -486,17 +485,17 @@ export class Collection {
 
   /**
    * Give a key a role: "read" or "write" shares the collection, "none" withdraws that, "owner" transfers it.
-   * @param {string} key its name or id
+   * @param {string} key a key's name or id
    * @param {api.Role} [role]
    * @returns {Promise<api.Access>}
    */
   async share(key, role = "write") {
     const access = await this.#read("/access", { method: "POST", body: { key, role } });
-    this.#revision = ""; // it has a new one
+    this.#revision = ""; // Sharing changes the revision.
     return access;
   }
 
-  /** Forget it; the files of a folder stay. */
+  /** Delete the collection. The files in its folder are not touched. */
   async remove() {
     await this.#client.request(this.#path, { method: "DELETE" });
   }

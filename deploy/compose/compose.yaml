@@ -43,7 +43,7 @@ x-program: &program
   stop_grace_period: 40s
   tmpfs:
     - /tmp:size=64m,mode=1777
-  volumes: # anonymous: nothing in them has to survive
+  volumes: # anonymous, as they hold only disposable data
     - /var/cache/image-cluster-ai
     - /var/tmp
 

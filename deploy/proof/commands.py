@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The README's two commands, as a new user types them: on a clean Debian that has nothing of the
-project but the files that git tracks."""
+"""Runs the README's commands as a new user would: on a clean Debian with only the files that git
+tracks."""
 import os
 import pathlib
 import re
@@ -12,9 +12,9 @@ from collections.abc import Iterator, Sequence
 from proof import roots
 from proof.report import ROOT, Report, groups_of, request, use_server, wait_until
 
-DEBIAN = "12"  # the oldest that the README names
+DEBIAN = "12"  # the oldest supported release
 CHECKOUT = "/root/image-cluster-ai"
-PORTS = (8001, 8082)  # those that the README names
+PORTS = (8001, 8082)  # the README's ports
 ENVIRONMENT = {"HOME": "/root"}
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE)
 SECTIONS = re.compile(r"^(Skipped|Unexpected skips|Failed)\b.*:\n((?:  .*\n)+)", re.MULTILINE)
@@ -27,7 +27,7 @@ def copy_checkout(target: pathlib.Path) -> None:
     if not names:
         raise roots.CannotProve("git does not say which files belong to a checkout")
     for name in names:
-        if os.path.lexists(ROOT / name):  # else it was deleted and that is not committed yet
+        if os.path.lexists(ROOT / name):  # A tracked file may have been deleted.
             place = target / name
             place.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy2(ROOT / name, place, follow_symlinks=False)
@@ -43,7 +43,7 @@ def prove_cluster(report: Report, root: roots.Root) -> None:
 
 
 def prove_serve(report: Report, root: roots.Root) -> None:
-    """A later start, which needs no network any more; so the ports are free for certain."""
+    """A later start runs without a network, so its ports are certain to be free."""
     def healthy() -> bool:
         try:
             return bool(request(PORTS[0], "GET", "/health")[0] == 200)
@@ -73,7 +73,7 @@ def not_passed(output: str) -> Iterator[str]:
 
 def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
                 log: pathlib.Path) -> None:
-    """Run test.sh; what it says goes to the file `log`."""
+    """Run test.sh, and write its output to `log`."""
     command = " ".join(["./test.sh", *options])
     report.say(f"{command}; its words go to {log.relative_to(ROOT)}")
     with open(log, "wb") as out:
@@ -88,7 +88,7 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
 
 
 def prove_commands(report: Report, store: roots.Store, options: Sequence[str]) -> None:
-    """All of it on one root, as on one machine; `options` are test.sh's."""
+    """Run all steps in one root file system; `options` are passed to test.sh."""
     with tempfile.TemporaryDirectory(dir=store.folder) as upper:
         os.chmod(upper, 0o755)
         with store.mounted(store.debian(DEBIAN), upper) as root:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The Python package as people get it: built and installed by pip from a repository, and installed from the wheel where there
-is no compiler."""
+"""Installs the Python package as users do: with pip from a repository, and from the wheel on a machine without a
+compiler."""
 import os
 import pathlib
 import shutil
@@ -12,13 +12,13 @@ from proof.report import ROOT, Report, groups_of
 
 COMMIT = "git init -q . && git add . && git -c user.name=proof -c user.email=proof@localhost commit -qm all && git rev-parse HEAD"
 USER = 1000
-MAX_MB = 120  # of the wheel and those that it depends on
+MAX_MB = 120  # the wheel and its dependencies
 THREE_LINES = """
 import image_cluster_ai as ica
 result = ica.cluster("/samples")
 print(len(result), len(result.groups))
 """
-# The other thread gets its turn only if the run has let go of Python's lock.
+# The other thread runs only if the native call releases the GIL.
 INTERRUPTED = """
 import os, signal, threading
 import image_cluster_ai as ica, numpy as np
@@ -33,7 +33,7 @@ except KeyboardInterrupt:
 
 
 def prepare(root: roots.Root, packages: list[str]) -> None:
-    """What a machine has before anybody installs the package."""
+    """Install the system packages that a user would already have."""
     root.run(["apt-get", "update", "-q"])
     root.run(["apt-get", "install", "-y", "-q", "--no-install-recommends", "python3-venv", *packages])
     root.run(["python3", "-m", "venv", "/venv"])
@@ -56,14 +56,14 @@ def use_offline(report: Report, root: roots.Root) -> None:
 
 
 def prove_repository(report: Report, store: roots.Store, out: pathlib.Path) -> None:
-    """On a Debian that has pip and git; the build brings what it needs besides. The wheels go to `out`."""
+    """Install on a Debian with only pip and git; the build fetches the rest. The wheels go to `out`."""
     with tempfile.TemporaryDirectory(dir=store.folder) as upper:
         os.chmod(upper, 0o755)
         with store.mounted(store.debian(DEBIAN), upper) as root:
             prepare(root, ["git", "ca-certificates"])
             copy_checkout(root.path / CHECKOUT.lstrip("/"))
             commit = root.run(["sh", "-c", COMMIT], ENVIRONMENT, folder=CHECKOUT).split()[-1]
-            # pip keeps what it has built of a commit, so that the second command does not build again.
+            # pip caches the wheel of a commit, so the second command does not rebuild it.
             source = f"git+file://{CHECKOUT}@{commit}#egg=image-cluster-ai"
             report.say(f"pip install {source}")
             root.run(["/venv/bin/pip", "install", source], ENVIRONMENT)

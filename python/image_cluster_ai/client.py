@@ -88,11 +88,11 @@ class Client:
         connection = connect(address.netloc)
         try:
             connection.connect()
-        except OSError as failure:  # others come from files that are sent
+        except OSError as failure:  # Other OSErrors come from reading the uploaded files.
             raise ConnectionError(failure) from failure
         with ExitStack() as after_failure:
             after_failure.callback(connection.close)
-            with suppress(BrokenPipeError, ConnectionResetError):  # a refusal may come before all is sent
+            with suppress(BrokenPipeError, ConnectionResetError):  # The server may refuse before the upload ends.
                 connection.request(method, address.path + path, body, headers)
             response = connection.getresponse()
             after_failure.pop_all()
@@ -113,7 +113,7 @@ class Client:
             text = response.read()
         try:
             problem = json.loads(text)
-        except ValueError:  # of a proxy, say
+        except ValueError:  # A proxy's error page is not JSON.
             problem = {"status": response.status, "detail": f"{self.url} returned {response.status} {response.reason}."}
         raise _error_of(problem)
 
@@ -198,7 +198,7 @@ class Client:
         """Open the collection with this name, or create it: from `folder` on the server, or else empty, for uploads.
         `settings` are grouping options."""
         listed = self.read("GET", "/v1/collections")["collections"]
-        for known in sorted(listed, key=lambda one: one.get("role") != "owner"):  # the key's own before shared ones
+        for known in sorted(listed, key=lambda one: one.get("role") != "owner"):  # own collections first
             if known["name"] == name:
                 return Collection(self, known["id"])
         settings = {option: as_one_value(option, value) for option, value in settings.items()}

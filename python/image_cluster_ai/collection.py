@@ -75,7 +75,7 @@ class Collection(Curation):
     def regroup(self, name: str | None = None, **options: Option) -> "Collection":
         """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
-        # What the collection was created with must not be nested in what is asked for now.
+        # The collection's original criterion must not be combined with the new one.
         self._options = [option for option in self._options if not option.startswith(("--by=", "--into=", "--strategy="))]
         self._run("regroup", name=name, **options)
         return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self

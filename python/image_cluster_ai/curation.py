@@ -95,7 +95,7 @@ class Curation(ABC):
 
     @abstractmethod
     def _dataset(self, rows: Rows, format: str, options: Mapping[str, Option]) -> bytes:
-        """Those rows of the dataset, as the program writes them."""
+        """The selected rows of the dataset, in one of the program's output formats."""
 
     @abstractmethod
     def _write_folders(self, folder: Path, link: bool, options: Mapping[str, Option]) -> None:

@@ -14,7 +14,7 @@ class Form:
     """Images and fields, encoded as they are sent."""
 
     def __init__(self, images: Iterable[Image], fields: Mapping[str, Option]) -> None:
-        self.names: dict[str, None] = {}  # of the images that were sent, in their order
+        self.names: dict[str, None] = {}  # names of the images sent so far, in order
         self._images = images
         self._fields = fields
         self._boundary = uuid.uuid4().hex

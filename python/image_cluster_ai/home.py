@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Where bin/, lib/ and share/ of the program are."""
+"""Locates the program's bin/, lib/ and share/."""
 
 import os
 import pathlib
 
-# In this package, or in a build folder that the variable names.
+# The package's own folder, unless the environment names a build folder.
 HOME = pathlib.Path(os.environ.get("IMAGE_CLUSTER_AI_HOME") or pathlib.Path(__file__).parent)

@@ -28,7 +28,7 @@ def _png_part(kind: bytes, content: bytes) -> bytes:
 
 
 def _png(pixels: Any) -> bytes:
-    """Uncompressed, because it is decoded again immediately."""
+    """Encode as PNG, without compression because it is decoded again immediately."""
     array = np.asarray(pixels)
     if array.ndim == 2:
         array = array[:, :, None]
@@ -36,7 +36,7 @@ def _png(pixels: Any) -> bytes:
         raise TypeError("An image array must have shape (height, width) or (height, width, 1 to 4) and dtype "
                         f"uint8, not {array.shape} and {array.dtype}.")
     height, width, channels = array.shape
-    rows = np.zeros((height, 1 + width * channels), np.uint8)  # each begins with its filter: none
+    rows = np.zeros((height, 1 + width * channels), np.uint8)  # Each row starts with filter type 0.
     rows[:, 1:] = array.reshape(height, -1)
     header = struct.pack(">2I5B", width, height, 8, _PNG_COLOURS[channels], 0, 0, 0)
     return (b"\x89PNG\r\n\x1a\n" + _png_part(b"IHDR", header) + _png_part(b"IDAT", zlib.compress(rows.tobytes(), 0))
@@ -44,14 +44,14 @@ def _png(pixels: Any) -> bytes:
 
 
 def _from_pillow(picture: Any) -> bytes:
-    """Upright, at its own depth, and with its colour profile."""
+    """Encode a Pillow image, preserving its orientation, bit depth and colour profile."""
     from PIL import Image as Pillow
     from PIL import ImageOps
 
     file = io.BytesIO()
     profile = picture.info.get("icc_profile")
     picture = ImageOps.exif_transpose(picture)
-    if picture.mode.startswith("I;16"):  # of any byte order
+    if picture.mode.startswith("I;16"):  # 16 bits in any byte order
         picture = Pillow.fromarray(np.asarray(picture).astype("<u2"))
     if picture.mode in ("I", "F"):  # too deep for PNG; a new picture has none of the source's tags
         Pillow.fromarray(np.asarray(picture)).save(file, "TIFF", icc_profile=profile)

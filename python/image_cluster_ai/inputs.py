@@ -21,12 +21,13 @@ _LISTING_OPTIONS = ("column", "recursive", "exclude")
 
 
 class Inputs:
-    """What was passed as images. The library reads `paths` itself; `shards` and `others` are read here."""
+    """The `images` argument, sorted by reader: the C library reads `paths`, and Python reads `shards` and
+    `others`."""
 
     def __init__(self, images: Image | Iterable[Image], options: dict[str, Option]) -> None:
         self.paths, self.others = split_paths(images)
         self.shards: list[Shard] = []
-        self.options = options  # those that are for the library
+        self.options = options  # the options for the C library
         locations = [os.fsdecode(path) for path in self.paths]
         recursive = options.get("recursive") in (True, "true")
         if is_dataset(locations, recursive=recursive):

@@ -50,7 +50,7 @@ VISIT = ctypes.CFUNCTYPE(c_int, c_void_p, c_size_t, POINTER(Features))
 _TEXTS = POINTER(c_char_p)
 _OUT = POINTER(c_void_p)
 
-# Result and parameters; those that can fail return an int and have a Failure as the last parameter.
+# Return and parameter types. Functions that can fail return an int and take a Failure last.
 _DECLARATIONS = {
     "icai_engine_open": (c_int, _OUT, _TEXTS),
     "icai_engine_close": (None, c_void_p),
@@ -102,5 +102,5 @@ def call(name: str, *arguments: object) -> str:
 
 
 def texts(values: list[bytes]) -> ctypes.Array[c_char_p]:
-    """An array of strings with NULL after the last."""
+    """A NULL-terminated array of strings."""
     return (c_char_p * (len(values) + 1))(*values)

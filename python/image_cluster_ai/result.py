@@ -21,7 +21,7 @@ from .wall import Tile, draw_wall
 
 _FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson"}
 _COVER_IMAGES = 4
-_GROUPS_NAMED = 3  # beside each theme, when a result is printed
+_GROUPS_NAMED = 3  # group names printed beside each theme
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,7 @@ class Group:
     description: str
     images: list[str]  # the most central first
     representatives: list[str]  # a few images that show its variety
-    first_taken_at: str | None = None  # of an event or a served group, in local time: "2025-07-12T10:05:00"
+    first_taken_at: str | None = None  # local time, "2025-07-12T10:05:00"; set for events and served groups
     last_taken_at: str | None = None
     theme: str | None = None  # the heading that it is listed under, if the result has themes
 
@@ -193,7 +193,7 @@ class Result:
             "outlier_score": self.outlier_scores,
             "error": [errors.get(image) for image in self.images],
         })
-        if not self.document["model"]["name"]:  # vectors
+        if not self.document["model"]["name"]:  # The input was vectors.
             return table.drop(columns=["description", "error"])
         scores = {name: {"flags": quality.flags, **quality.scores} for name, quality in self.quality.items()}
         facts = pd.DataFrame({**image, **image.get("place", {}), **scores.get(image["id"], {})} for image in self.document["images"])

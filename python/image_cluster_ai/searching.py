@@ -28,8 +28,8 @@ class SearchFilter:
     kind: str  # "date" or "place"
     text: str  # as typed
     label: str  # as understood
-    images: int  # that pass this filter alone
-    text_without: str  # the query without it
+    images: int  # how many images pass this filter alone
+    text_without: str  # the query without this filter
 
 
 class Hits(list[Hit]):

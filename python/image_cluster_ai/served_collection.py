@@ -32,7 +32,7 @@ class Collection(Curation):
     def __init__(self, client: "Client", id: str) -> None:
         self._client = client
         self._path = f"/v1/collections/{id}"
-        self._grouping = 0  # the first
+        self._grouping = 0  # 0 selects the first grouping
 
     def _read(self, path: str, **query: object) -> Any:
         return self._client.read("GET", self._path + path, query=query)
@@ -52,7 +52,7 @@ class Collection(Curation):
         path = f"/v1/jobs/{job['id']}"
         with self._client.request("GET", f"{path}/events") as response:
             events = self._client.events(response)
-            job = self._client.read("GET", path)  # asked for now that no event can be missed
+            job = self._client.read("GET", path)  # Read after subscribing, so that no event is missed.
             while job["state"] in ("waiting", "running"):
                 event, data = next(events)
                 job = data if event in ("progress", "end") else self._client.read("GET", path)
@@ -187,7 +187,7 @@ class Collection(Curation):
         raise make_error(f'Group "{group}" not found.', NOT_FOUND)
 
     def _numbers(self, images: tuple[str, ...]) -> list[int]:
-        query = {"name": images[0]} if len(images) == 1 else {}  # a loop over single images must not list all each time
+        query = {"name": images[0]} if len(images) == 1 else {}  # Avoid listing every image to find just one.
         numbers = {image["name"]: image["id"] for image in self._list("images", **query)}
         return [numbers[image] for image in images]
 

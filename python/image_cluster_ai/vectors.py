@@ -29,7 +29,7 @@ def are_vectors(values: object) -> bool:
 
 
 def cluster_vectors(vectors: npt.ArrayLike, progress: bool, options: dict[str, Option]) -> ctypes.c_void_p:
-    """The library's result."""
+    """Cluster the vectors, and return the C library's result handle."""
     rows = as_rows(vectors)
     result = ctypes.c_void_p()
     texts = native.texts([text.encode() for text in as_texts(options)])

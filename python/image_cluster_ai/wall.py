@@ -17,7 +17,7 @@ _NAME = "overflow:hidden;text-overflow:ellipsis;white-space:nowrap"
 @dataclass(frozen=True)
 class Tile:
     name: str
-    jpeg: bytes  # b"": there is none
+    jpeg: bytes  # empty if there is no thumbnail
 
 
 def _draw_tile(tile: Tile) -> str:

@@ -24,7 +24,8 @@ def in_notebook() -> bool:
 def _make_bar() -> Any:
     from tqdm.auto import tqdm
 
-    return tqdm(delay=_SHOWN_AFTER_S, leave=False, disable=False if in_notebook() else None)  # None: unless on a terminal
+    # None shows the bar only on a terminal.
+    return tqdm(delay=_SHOWN_AFTER_S, leave=False, disable=False if in_notebook() else None)
 
 
 class Bar:
@@ -74,7 +75,7 @@ class Watch:
             return work.result()
         except BaseException:
             self._is_stopped = True
-            while not work.done():  # soon; what it works on must not go before
+            while not work.done():  # The cancelled call must end before its arguments are freed.
                 with contextlib.suppress(KeyboardInterrupt):
                     futures.wait([work])
             raise

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What fuzz targets have in common. Each source has one target, and says in its first lines what
- * must hold whatever the bytes are. */
+/* Helpers for fuzz targets. Each source file has one target, and its top comment states the
+ * invariant that must hold for any input. */
 #ifndef ICA_TESTS_FUZZ_FUZZ_H
 #define ICA_TESTS_FUZZ_FUZZ_H
 
@@ -17,7 +17,7 @@
 /* Called by libFuzzer. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-/* End the run, which keeps the bytes, unless it is so. */
+/* Abort unless the condition holds; libFuzzer then saves the input. */
 static inline void ica_fuzz_check(bool condition)
 {
     if (!condition) {
@@ -25,7 +25,7 @@ static inline void ica_fuzz_check(bool condition)
     }
 }
 
-/* A file in memory with these bytes, for parsers that take a path; to be closed. */
+/* An in-memory file with these bytes, for parsers that take a path. The caller closes it. */
 static inline int ica_fuzz_file(const uint8_t *data, size_t size, char path[ICA_FUZZ_PATH_BYTES])
 {
     int file = memfd_create("fuzz", MFD_CLOEXEC);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: BMP files. One that is decoded gives a picture of the size in its header, or, where
- * the end is missing, its upper or lower part. */
+/* Fuzz target: BMP files. A decoded image has the size in its header; a truncated file gives its
+ * upper or lower part. */
 #include "adapters/codecs/bmp/bmp_codec.h"
 #include "fuzz.h"
 
-#define MAX_PIXELS (1u << 12) /* larger pictures take time and nothing else */
+#define MAX_PIXELS (1u << 12) /* Larger images add time but no coverage. */
 #define SHORT_SIDE 8
 
 static void decode(const uint8_t *data, size_t size, const struct ica_image_info *info)

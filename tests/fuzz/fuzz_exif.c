@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: EXIF, as cameras write it and in the boxes of Canon's raw photos. What is known of a
- * photo makes sense, and its texts can be shown. */
+/* Fuzz target: EXIF, plain and in the boxes of Canon's raw photos. The parsed values are in range,
+ * and the texts are printable. */
 #include <math.h>
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: lists of groups, tables and JSON, that others have written. Each image of one has a
- * path, and a list that is refused says what it lacks. */
+/* Fuzz target: imported group lists, as tables or JSON. Each imported image has a path, and a
+ * rejected list has an error message. */
 #include "adapters/metadata/group_list/group_list.h"
 #include "base/text_file.h"
 #include "fuzz.h"

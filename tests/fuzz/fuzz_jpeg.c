@@ -6,7 +6,7 @@
 #include "adapters/codecs/jpeg/jpeg_reader.h"
 #include "fuzz.h"
 
-#define MAX_PIXELS (1U << 15) /* larger pictures take time and nothing else */
+#define MAX_PIXELS (1U << 15) /* Larger images add time but no coverage. */
 #define SHORT_SIDE 8
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: JSON bodies of requests, and members of each type. What a route is given is within
- * the limits that it named, or the request is refused with a reason. */
+/* Fuzz target: JSON request bodies, and fields of each type. A route gets values within its limits,
+ * or the request is rejected with a reason. */
 #include <math.h>
 #include <string.h>
 
@@ -15,7 +15,7 @@
 #define MAX_SIZES      4
 #define MAX_NUMBER     100
 
-/* The whole body has arrived. */
+/* Simulate the arrival of the whole body. */
 static void bring(struct ica_http_exchange *exchange, const uint8_t *data, size_t size)
 {
     *exchange = (struct ica_http_exchange){.is_whole = true};
@@ -78,7 +78,7 @@ static void read_others(struct ica_http_members *members)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const struct ica_http_route route = {.json = ICA_HTTP_JSON_NEEDED};
-    static struct ica_http_request request; /* large */
+    static struct ica_http_request request; /* too large for the stack */
     request = (struct ica_http_request){.route = &route};
     bring(&request.exchange, data, size);
     bool good = ica_http_json_read(&request);

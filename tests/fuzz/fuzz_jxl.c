@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: the helper that reads JPEG XL, as a part of this process. Where it would ended, it
- * jumps back here, and what it has left to the system is cleared up. */
+/* Fuzz target: the JPEG XL helper, run in this process. Instead of exiting it jumps back here, and
+ * the resources that it left open are freed. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -21,7 +21,7 @@ static jmp_buf ended;
 static void *kept_blocks[MAX_KEPT];
 static void *kept_decoders[MAX_KEPT];
 
-/* Put `now` into the place of `before`; NULL is a free one. */
+/* Replace `before` with `now` in the list; NULL marks a free slot. */
 static void *replace(void *list[MAX_KEPT], const void *before, void *now)
 {
     size_t i = 0;

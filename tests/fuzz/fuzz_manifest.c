@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: manifests of models. The files of one that is read lie in the model's own folder;
- * and what is written of a complete one, as when it is installed, is read as the same. */
+/* Fuzz target: model manifests. The files of an accepted manifest lie in the model's folder, and a
+ * complete manifest survives being written and read again. */
 #include <string.h>
 
 #include "adapters/model_formats/manifest/manifest_reader.h"
@@ -16,7 +16,7 @@ static void check_files(const struct ica_model_package *package)
     }
 }
 
-/* Read a manifest, and write what was understood of it; false if it is none, or not complete. */
+/* Parse a manifest and serialise it again; false if it is invalid or incomplete. */
 static bool translate(const uint8_t *data, size_t size, struct ica_buffer *out)
 {
     struct ica_model model = {0};

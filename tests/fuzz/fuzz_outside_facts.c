@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: a photo's name, a line feed, and Takeout's JSON, which lies beside it under the
- * names that may be looked for. A date that comes out is well-formed. */
+/* Fuzz target: a photo's file name, a line feed, and the content of its Google Takeout sidecar. Any
+ * resulting date is well-formed. */
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: raw photos as they are told from TIFF files, and where their preview is; and what is
- * taken for a drawing. */
+/* Fuzz target: distinguishing raw photos from TIFF files, locating their previews, and detecting
+ * SVG. */
 #include <stdint.h>
 #include <stdlib.h>
 

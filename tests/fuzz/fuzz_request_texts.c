@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: small texts of a request: `traceparent`, and the cursors of long lists. Whatever
- * they are, a trace can be passed on, and a cursor is one that was given out, or refused. */
+/* Fuzz target: the `traceparent` header and pagination cursors. Any input gives a trace context
+ * that can be propagated, and only cursors that the server would issue are accepted. */
 #include <string.h>
 
 #include "base/trace.h"
@@ -24,10 +24,10 @@ static void check_trace(const char *text)
     ica_fuzz_check(next.is_sampled == trace.is_sampled);
 }
 
-/* Whether the list may begin at the cursor. */
+/* Whether the cursor is accepted. */
 static bool read_cursor(const char *cursor, char position[ICA_MAX_HTTP_POSITION])
 {
-    static struct ica_http_request request; /* large */
+    static struct ica_http_request request; /* too large for the stack */
     const struct ica_http_page page = {.cursor = cursor};
     request.problem = (struct ica_http_problem){0};
     bool good = ica_http_page_begin(&request, &page, "images", position);
@@ -35,7 +35,7 @@ static bool read_cursor(const char *cursor, char position[ICA_MAX_HTTP_POSITION]
     return good;
 }
 
-/* A page that ends at `position` gives the cursor from which the next one begins there. */
+/* End a page at `position`, which gives the cursor of the next page. */
 static json_t *end_page(const char *position)
 {
     json_t *answer = ica_http_page_end(json_object(), "images", position);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: text files that users write. Whatever the bytes are, what comes of them is text with
- * plain line ends, and lines that say something. */
+/* Fuzz target: text files that users write. Any accepted input gives text with normalised line
+ * ends, and non-empty lines. */
 #include <string.h>
 
 #include "base/text_file.h"

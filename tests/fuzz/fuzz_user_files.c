@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: the JSON files among a user's data, which people edit and disks damage: keys, and
- * own concepts. What is read of them is complete and within its limits. */
+/* Fuzz target: the JSON files for API keys and user-defined concepts. Accepted entries are complete
+ * and within their limits. */
 #include "adapters/stores/concept_file/concept_file.h"
 #include "adapters/stores/key_file/key_file.h"
 #include "fuzz.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: files of vectors that are kept. Each three bytes change one byte of a whole file, a
- * rest cuts it: what is read of it is what was written, or nothing. */
+/* Fuzz target: stored vector files. Every three input bytes corrupt one byte of a valid file, and
+ * any remainder truncates it. Reading gives the original vectors or nothing. */
 #include <string.h>
 
 #include "adapters/stores/vector_files/vector_files.h"
@@ -8,7 +8,7 @@
 
 #define N          3
 #define DIM        5
-#define FILE_BYTES 512 /* more than there are */
+#define FILE_BYTES 512 /* upper bound on the file's size */
 #define PATH_BYTES 64
 
 static const char key[ICA_SHA256_TEXT_SIZE] = "0";
@@ -18,7 +18,7 @@ static char path[PATH_BYTES];
 static struct ica_vector_cache *cache;
 static uint8_t whole[FILE_BYTES];
 static size_t whole_bytes;
-static int changed = -1; /* what is at `path` */
+static int changed = -1; /* descriptor of the corrupted file at `path` */
 
 static void clean_up(void)
 {
@@ -27,7 +27,7 @@ static void clean_up(void)
     ica_vector_cache_destroy(cache);
 }
 
-/* Once, for all runs, which write into memory. */
+/* Write the valid file once; each run corrupts a copy in memory. */
 static void write_whole(void)
 {
     char target[ICA_FUZZ_PATH_BYTES];

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: XMP sidecars, read and given another keyword. What comes out has it, and is left as
- * it is when that is done again. The same bytes as a photo's XMP or IPTC give a valid sidecar. */
+/* Fuzz target: adding a keyword to XMP sidecars. The output has the keyword, and adding it again
+ * changes nothing. The same bytes as a photo's XMP or IPTC give a valid sidecar. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

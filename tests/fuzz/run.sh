@@ -1,9 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
-# run.sh PROGRAM CORPUS [SEEDS]: tries what is in both folders, and changes of it. Always the same few
-# thousand in a test, or, with ICA_FUZZ_SECONDS, new ones for so long; what reaches new code is put into
-# CORPUS. What ends the program is kept beside that, as CORPUS-crash-..., and does so again when the program
-# is given it.
+# run.sh PROGRAM CORPUS [SEEDS]: fuzzes with the inputs of both folders and their mutations. A test uses a
+# fixed seed and count; ICA_FUZZ_SECONDS explores new inputs for that long. Inputs that add coverage go into
+# CORPUS. A crashing input is saved as CORPUS-crash-...; pass it to PROGRAM to reproduce the crash.
 set -eu
 program=$1
 corpus=$2

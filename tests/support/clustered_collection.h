@@ -11,7 +11,7 @@
 
 struct test_clustered {
     const char *id;
-    const struct ica_model *model; /* without classes */
+    const struct ica_model *model; /* has no classes */
     size_t n_images;
 };
 

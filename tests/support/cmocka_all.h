@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* cmocka with the headers it wants before it. */
+/* Includes cmocka and the headers that must precede it. */
 #ifndef ICA_TESTS_SUPPORT_CMOCKA_ALL_H
 #define ICA_TESTS_SUPPORT_CMOCKA_ALL_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The embedder port without a model: the mean colours of a grid of cells. For tests, and honest
- * enough to tell a red picture from a blue one. */
+/* A test embedder without a model: the embedding is the mean colour of each grid cell, which is
+ * enough to distinguish a red image from a blue one. */
 #ifndef ICA_ADAPTERS_MEMORY_MEMORY_EMBEDDER_H
 #define ICA_ADAPTERS_MEMORY_MEMORY_EMBEDDER_H
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A small made-up result, with everything in it that a report has to cope with: names that
- * need quoting, an undescribed group, an image in no group, damaged files, numbers that are none.
+/* A small synthetic result with the edge cases of reports: names that need quoting, an undescribed
+ * group, an ungrouped image, damaged files, non-finite numbers.
  */
 #ifndef ICA_TESTS_SUPPORT_SAMPLE_RESULT_H
 #define ICA_TESTS_SUPPORT_SAMPLE_RESULT_H
 
 #include "domain/result.h"
 
-/* Six images in three groups and one alone; one of the thumbnails is there. To be cleared. */
+/* Six images in three groups and one ungrouped, with one thumbnail. The caller clears it. */
 void ica_sample_result_init(struct ica_result *result);
 
 /* Give the clusters these themes, in order. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Pictures for captioning models, and what the library transformers says of them. */
+/* Test images for captioning models, and their reference captions from `transformers`. */
 #ifndef ICA_TESTS_SUPPORT_TEST_CAPTIONS_H
 #define ICA_TESTS_SUPPORT_TEST_CAPTIONS_H
 
@@ -12,8 +12,8 @@
  * them. */
 void test_draw_squares(struct ica_pixels *picture, uint32_t side, uint32_t number);
 
-/* The caption of picture `number` is that of the reference, token by token, and so is its text.
- * `kind` is "greedy" or "beams". */
+/* Assert that the tokens and text of image `number` match the reference. `kind` is "greedy" or
+ * "beams". */
 void test_check_caption(const json_t *reference, const char *kind, size_t number,
                         const struct ica_caption *caption);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A small HTTP server for tests of clients: each connection brings one request and has a thread of
- * its own, in which the test writes whatever bytes it wants to answer. */
+/* A small HTTP server for testing clients. Each connection carries one request and has its own
+ * thread, in which the test writes the raw response. */
 #ifndef ICA_TESTS_SUPPORT_TEST_HTTP_SERVER_H
 #define ICA_TESTS_SUPPORT_TEST_HTTP_SERVER_H
 
@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 struct test_http_request {
-    size_t number; /* 0 for the server's first */
+    size_t number; /* request counter, from 0 */
     char *head;    /* request line and headers, with their line ends */
     char *body;
     size_t body_size;
@@ -25,23 +25,23 @@ struct test_http_server *test_http_server_open(test_http_handler *handler, void 
 
 uint16_t test_http_server_port(const struct test_http_server *server);
 
-/* How many requests came. */
+/* The number of requests received. */
 size_t test_http_server_count(struct test_http_server *server);
 
 /* End all connections, wait for their threads, and free. */
 void test_http_server_close(struct test_http_server *server);
 
-/* The value of a header into `value`; false if there is none, or more than one. */
+/* Copy a header's value; false if it is missing or repeated. */
 bool test_http_header(const struct test_http_request *request, const char *name, char *value,
                       size_t size);
 
 /* Send bytes; false when the client has gone. */
 bool test_http_send(int fd, const void *bytes, size_t size);
 
-/* Send a whole answer. `headers` are further ones, each with its line end, or "". */
+/* Send a complete response. `headers` has extra headers with their line ends, or is "". */
 void test_http_answer(int fd, int status, const char *headers, const char *type, const char *body);
 
-/* Wait until the client goes, or for `ms`. */
+/* Wait up to `ms` for the client to disconnect. */
 void test_http_linger(int fd, int ms);
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What libjpeg-turbo alone makes of a file: the reference for the JPEG codec's shortcuts. */
+/* Decodes with plain libjpeg-turbo, as the reference for the JPEG codec's shortcuts. */
 #ifndef ICA_TESTS_SUPPORT_TEST_JPEG_H
 #define ICA_TESTS_SUPPORT_TEST_JPEG_H
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A monitor that cancels. */
+/* A progress callback that cancels the operation. */
 #ifndef ICA_TESTS_SUPPORT_TEST_MONITOR_H
 #define ICA_TESTS_SUPPORT_TEST_MONITOR_H
 
 #include "base/parallel.h"
 #include "support/cmocka_all.h"
 
-/* A monitor's context: it cancels when `left` steps were let pass. */
+/* The callback's context: it cancels after `left` steps. */
 struct test_countdown {
-    const char *stage; /* that it expects to hear of */
+    const char *stage; /* the expected stage */
     size_t left;
 };
 

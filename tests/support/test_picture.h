@@ -14,10 +14,10 @@
 
 enum test_picture_look {
     LOOK_COLOUR,      /* red, green / blue, yellow */
-    LOOK_GREY,        /* the same in grey */
+    LOOK_GREY,        /* LOOK_COLOUR in grey */
     LOOK_BLACK_WHITE, /* black but for the yellow quarter */
     LOOK_ALPHA,       /* green half transparent, yellow wholly, over white */
-    LOOK_GREY_ALPHA,  /* the same in grey */
+    LOOK_GREY_ALPHA,  /* LOOK_ALPHA in grey */
     LOOK_CUT_OUT,     /* yellow transparent, over white */
     LOOK_EXCHANGED,   /* red and green exchanged */
 };

@@ -30,7 +30,7 @@ static inline size_t test_random_below(struct test_random *random, size_t bound)
     return (size_t)(test_random_double(random) * (double)bound);
 }
 
-/* The numbers below `n`, in any order. */
+/* A random permutation of the numbers below `n`. */
 static inline void test_random_shuffle(size_t *order, size_t n, struct test_random *random)
 {
     for (size_t i = 0; i < n; i++) {

@@ -25,9 +25,9 @@ struct life {
     int day;
     struct ica_position home;
     bool gps_is_off;
-    int64_t clock_error_s; /* of the second camera, which also stays on home time */
+    int64_t clock_error_s; /* clock offset of the second camera, which also stays on home time */
     int32_t n_events;
-    /* Of the event at hand */
+    /* The current event */
     int32_t event;
     size_t themes[N_THEMES];
     bool has_partner;

@@ -23,15 +23,15 @@ struct test_subjects {
 struct test_habit {
     const char *name;
     double snapshot_days; /* share of the days at home that have everyday snapshots */
-    double occasions;     /* a month: parties, matches, days out */
-    double trips;         /* a year */
-    double scenes;        /* that are photographed at an occasion or on a day of a trip */
+    double occasions;     /* parties, matches and days out per month */
+    double trips;         /* per year */
+    double scenes;        /* scenes photographed per occasion or day of a trip */
     double long_haul;     /* share of the trips that go overseas, some across the date line */
     double without_gps;   /* share of the phone's photos; half of it in whole weeks */
     double second_camera; /* share of the events that a camera without GPS is taken to */
     double secondhand;    /* screenshots, received and undated pictures a day */
     bool writes_offsets;
-    bool has_partner; /* with a phone of their own, who stays at home during some trips */
+    bool has_partner; /* The partner has a phone too, and stays at home during some trips. */
     bool moves_house;
 };
 
@@ -41,10 +41,10 @@ struct test_roll {
     struct ica_capture *captures;
     float *embeddings;
     int32_t *events; /* from 0, or TEST_EVERYDAY */
-    int32_t *days;   /* on which it was really taken, from 0 */
+    int32_t *days;   /* true capture day, from 0 */
 };
 
-/* Made-up embeddings. Aborts when memory is short, as does test_roll_make(). */
+/* Synthetic embeddings. Aborts when out of memory, as does test_roll_make(). */
 struct test_subjects test_subjects_make(size_t n, size_t dim);
 
 /* Ends after `n_days` or `max_photos`, whichever comes first. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sanitizers look at each access to memory and make arithmetic up to fifty times as slow. What they
- * can find, a quarter of the rounds of a test shows. */
+/* Sanitizers make arithmetic up to fifty times slower. A quarter of a test's rounds is enough to
+ * reach the errors that they detect. */
 #ifndef ICA_TESTS_SUPPORT_TEST_ROUNDS_H
 #define ICA_TESTS_SUPPORT_TEST_ROUNDS_H
 

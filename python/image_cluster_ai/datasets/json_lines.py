@@ -66,7 +66,7 @@ class JsonLinesShard(SingleFileShard):
             with self.file.open() as stream:
                 if self.start:
                     stream.seek(self.start - 1)
-                    _read_line(stream)  # the previous shard's last
+                    _read_line(stream)  # This line belongs to the previous shard.
                 while (offset := stream.tell()) < self.stop and (line := _read_line(stream)):
                     if line.strip():
                         yield functools.partial(self._row, line, offset)

@@ -24,7 +24,7 @@ _THREADS = 16  # hide the latency of object storage
 
 class _Found(NamedTuple):
     file: File
-    is_named: bool  # rather than found in a folder, where unrelated files are normal
+    is_named: bool  # False if found in a folder, where unrelated files are normal
 
 
 def _walk(storage: Storage, folder: str, depth: float, exclude: Sequence[str]) -> Iterator[File]:
@@ -89,7 +89,7 @@ def _find(location: str, recursive: bool, exclude: Sequence[str]) -> Iterator[_F
 
 
 def _once(found: Iterable[_Found]) -> list[_Found]:
-    """Each file once: under its own name rather than a symbolic link's, else under the first."""
+    """Deduplicate files, preferring the real name to a symbolic link's, and otherwise the first name."""
     unique: dict[object, _Found] = {}
     for one in found:
         file = one.file

@@ -30,7 +30,7 @@ class NpyShard(SingleFileShard):
     file: File
     rows: range
     total_rows: int
-    offset: int  # of the data
+    offset: int  # where the array's data starts
     dtype: str
     is_column_major: bool
     dimensions: int = 0

@@ -30,7 +30,7 @@ class Row(NamedTuple):
     error: str | None = None
 
 
-# A row, or a function that reads it, so that rows nobody wants cost nothing. It is valid until the next entry is taken.
+# A row, or a function that reads it, so that skipped rows cost nothing. It is valid until the next entry is taken.
 Entry = Row | Callable[[], Row]
 
 
@@ -41,17 +41,17 @@ class UnsuitableFileError(Exception):
 class Shard(ABC):
     """Subclasses are frozen dataclasses of files with their sizes and modification times."""
 
-    dimensions: int = 0  # of its embeddings; 0 if it holds images
+    dimensions: int = 0  # embedding size; 0 if the shard holds images
 
     @property
     def key(self) -> str:
-        """The same in every process and run, until the data changes."""
+        """An identifier that is stable across processes and runs, until the data changes."""
         return hashlib.sha256(ascii(self).encode()).hexdigest()[:32]
 
     @property
     @abstractmethod
     def name(self) -> str:
-        """For error messages."""
+        """The shard's name in error messages."""
 
     @property
     def has_remote_rows(self) -> bool:
@@ -60,7 +60,7 @@ class Shard(ABC):
 
     @abstractmethod
     def entries(self) -> Iterator[Entry]:
-        """Always in the same order. Damaged data gives error rows; only StorageError is raised."""
+        """Yield the entries in a stable order. Damaged data gives error rows; only StorageError is raised."""
 
 
 class SingleFileShard(Shard):
@@ -83,7 +83,7 @@ def _read(entry: Entry) -> Row:
 
 
 def read_rows(shard: Shard, numbers: Collection[int] | None = None) -> Iterator[Row]:
-    """All rows of a shard, or those with the given numbers, counted from 0 with error rows. Both in the shard's order."""
+    """All rows of a shard, or those with the given numbers (from 0, counting error rows), in the shard's order."""
     entries = shard.entries() if numbers is None else _select(shard.entries(), numbers)
     if not shard.has_remote_rows:
         yield from map(_read, entries)

@@ -169,7 +169,7 @@ def _connect(storage: "RemoteStorage", _process: int) -> tuple[Any, str]:
 @dataclass(frozen=True)
 class RemoteStorage:
     prefix: str  # "s3://bucket"
-    uri: str = field(repr=False)  # with credentials and options
+    uri: str = field(repr=False)  # includes credentials and options
 
     def connect(self) -> tuple[Any, str]:
         """pyarrow's file system, and what its paths start with: the bucket, for example. Each process has its own."""

@@ -56,7 +56,7 @@ class Counts(NamedTuple):
     """The rows of a finished shard."""
     images: int
     errors: int
-    has_pixels: bool  # rather than just embeddings
+    has_pixels: bool  # False if the input was embeddings
 
 
 class Output:

@@ -35,7 +35,7 @@ _REACH = 2  # a part of an oversized partition is compared with this many parts 
 
 
 def _content_hashes(embeddings: Vectors) -> Integers:
-    """32 bits per row. Equal embeddings get the same, so they are never separated."""
+    """A 32-bit hash per row. Equal embeddings hash alike, so they are never separated."""
     return np.array([zlib.crc32(row.tobytes()) for row in embeddings], np.int64)
 
 

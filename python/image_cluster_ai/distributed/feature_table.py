@@ -56,7 +56,7 @@ class FeatureTable:
         self.output = output
         self.parts: list[Part] = []
         self.n_images = self.n_errors = 0
-        self.has_pixels = False  # rather than just embeddings
+        self.has_pixels = False  # False if the input was embeddings
         self._with_errors: list[str] = []
         n_rows = _ROWS_PER_PART
         for number, (key, counts) in enumerate(shards):

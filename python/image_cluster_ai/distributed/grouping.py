@@ -46,7 +46,7 @@ _COMPLETE_LINKAGE_EXEMPLARS = 15_000  # the engine takes 20,000, and small parti
 _LEAST_DENSITY_COUNT = 5  # with fewer neighbours, HDBSCAN finds groups in sampling noise
 _MAX_ROUNDS = 4
 _SETTLED = 0.05  # stop when at most this fraction of all rows is left, or was placed by the last round
-_LEAST_QUOTA = 0.25  # of the mean number of exemplars per partition
+_LEAST_QUOTA = 0.25  # share of the mean number of exemplars per partition
 _DENSITY_STRATEGIES = ("hdbscan", "poc")
 
 

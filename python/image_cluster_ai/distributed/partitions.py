@@ -18,12 +18,12 @@ _ROWS_PER_PARTITION = 5000
 _MAX_SAMPLE = 50_000
 _SAMPLE_PER_PARTITION = 50
 _MAX_BRANCHES = 64
-_MAX_PRODUCTS = 1 << 22  # in memory at a time
+_MAX_PRODUCTS = 1 << 22  # dot products in memory at a time
 _SCALE = 2048
 
 
 def unit(embeddings: npt.ArrayLike) -> Vectors:
-    """The rows at length 1. A row of zeros stays as it is."""
+    """Normalise the rows to length 1. A row of zeros stays as it is."""
     rows = np.ascontiguousarray(embeddings, np.float32)
     scaled = np.empty_like(rows)
     for chunk in chunks(*rows.shape):

@@ -41,7 +41,7 @@ _CONTEXT = {
 class Summary:
     """What a run found. The tables are in the folders `images`, `clusters` and `errors` of `output`."""
     output: str
-    n_images: int  # readable ones
+    n_images: int  # readable images only
     n_clusters: int
     n_duplicate_sets: int
     n_errors: int

@@ -23,7 +23,7 @@ from .settings import Settings
 
 class Groups(NamedTuple):
     clusters: pa.Table  # tables.CLUSTERS
-    representatives: dict[int, str]  # their paths by id
+    representatives: dict[int, str]  # paths by row id
     n_duplicate_sets: int
 
 

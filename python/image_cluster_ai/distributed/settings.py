@@ -38,7 +38,8 @@ class Settings:
                      for names in (_ENGINE, _DECODING, _NAMING, _DUPLICATES, _GROUPING)))
 
     def fingerprint(self, engine: Engine) -> dict[str, str]:
-        """What stored features depend on. Tries all options on one image, so that a bad one fails now and not hours later."""
+        """The settings that stored features depend on. Tries all options on one image, so that a bad one fails
+        early."""
         probe = engine.cluster([np.zeros((32, 32, 3), np.uint8)], thumbnails=False, progress=False,
                                **self.decoding, **self.naming, **self.duplicates, **self.grouping)
         given = {**self.engine, **self.decoding}

@@ -106,7 +106,7 @@ def _embed_shards(shards: Sequence[datasets.Shard], output: Output, options: Map
 
 
 class FileSource:
-    """Whatever datasets.list_shards() reads."""
+    """Any input that datasets.list_shards() accepts."""
 
     def __init__(self, locations: datasets.Source, column: str | None, exclude: Sequence[str]) -> None:
         self._shards = datasets.list_shards(locations, column=column, exclude=exclude, images_per_shard=_IMAGES_PER_SHARD)
@@ -187,7 +187,7 @@ class DatasetSource:
             self._prepare = lambda table: _embedding_rows(table, chosen, dimensions)
 
     def _dimensions(self, column: str) -> int:
-        """Of the first embedding; 0 if the column holds images."""
+        """The size of the first embedding; 0 if the column holds images."""
         values = (row[column] for row in self._dataset.select_columns([column]).iter_rows())
         first = next((value for value in values if value is not None), None)
         return len(first) if isinstance(first, (list, np.ndarray)) and np.ndim(first) == 1 else 0

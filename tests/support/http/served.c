@@ -55,7 +55,7 @@ static struct ica_embedder embedder = {
     .model = {.name = "test", .crop = {.short_side = SIDE, .size = SIDE}, .dim = 4},
 };
 
-/* A report that takes its time when the image's name asks for it. */
+/* A report that is slow if the image's name asks for it. */
 static enum ica_status write_report(const struct ica_result *result,
                                     const struct ica_report_options *options,
                                     struct ica_buffer *out, struct ica_error *err)

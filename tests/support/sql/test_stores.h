@@ -12,10 +12,10 @@
 
 bool test_uses_postgres(void);
 
-/* These fail the test if they cannot open it. The caller releases or destroys what they return. */
+/* These fail the test if the store cannot be opened. The caller releases or destroys the result. */
 struct ica_sql_pool *test_pool_open(const char *path);
 struct ica_collection_store *test_collection_store_open(const char *path);
 struct ica_job_store *test_job_store_open(const char *path);
-struct ica_key_store *test_key_store_open(const char *path); /* without PostgreSQL, a key file */
+struct ica_key_store *test_key_store_open(const char *path); /* a key file unless on PostgreSQL */
 
 #endif
