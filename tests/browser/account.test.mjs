@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A server that asks for a key: the page asks for it once, and forgets it when told to.
+// With a server that requires a key, the page asks for it once, and forgets it on log-out.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -32,7 +32,7 @@ pageTest("the page asks for the key", () => server.url, REFUSED, async (page) =>
   const dialog = page.getByRole("dialog");
   await client.notices.getByText(t("account.needed")).waitFor();
   await client.choose(samples().slice(0, 4));
-  await client.start(); // whoever overlooks the notice is asked all the same
+  await client.start(); // A user who ignores the notice is still asked.
   await dialog.getByLabel(t("account.key"), { exact: true }).fill("ica_wrong");
   await dialog.getByRole("button", { name: t("account.signIn") }).click();
   await dialog.getByText(t("account.wrong")).waitFor();

@@ -106,7 +106,7 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
   await page.keyboard.press("u");
   await view.getByText(t("cleanUp.position.duplicates", { index: 1, count: COPIES })).waitFor();
 
-  await view.locator(".copy input").first().focus(); // as after a click on it
+  await view.locator(".copy input").first().focus(); // A click leaves the focus here.
   await page.keyboard.press("Enter");
   await view.getByText(t("cleanUp.position.duplicates", { index: 2, count: COPIES })).waitFor();
   await button(page, "cleanUp.previous").click();

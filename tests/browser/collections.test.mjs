@@ -13,7 +13,7 @@ import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
-const KINDS = 6; // of samples
+const KINDS = 6; // subjects among the samples
 let server;
 
 before(async () => { server = await Server.start(); });
@@ -68,7 +68,7 @@ pageTest("what was kept survives a reload and a killed server", url, { tolerate:
     await page.locator(".collection", { hasText: `Kept ${width}` }).locator("img").first().waitFor();
     await assertAccessible(page, "the list of collections");
 
-    await client.cluster(samples(2)); // as before, beside what is kept
+    await client.cluster(samples(2)); // One-off grouping still works beside collections.
     const [own] = await client.groups();
     await client.rename(own.key, "Not kept");
     await client.restart();

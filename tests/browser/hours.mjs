@@ -17,7 +17,7 @@ import { photosOf, Scratch, SHARED } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const OUT = process.env.ICA_TEST_SCREENSHOTS;
-const LONG_MS = 600_000; // for all photos to be looked at
+const LONG_MS = 600_000; // time to embed all photos
 const SETTLE_MS = 700; // pictures come and fade in
 const HOW = { widths: [1440], tolerate: /ERR_CONNECTION|Failed to fetch|status of 400/ }; // a restart; no words
 const scratch = new Scratch();
@@ -37,7 +37,7 @@ const imagesOf = (archive) => readArchive(archive).filter(({ name }) => name.end
 
 /** Somebody at the page of a collection. */
 class Visitor extends Client {
-  /** Do something, tell how long it took, and look at the page as it is then. */
+  /** Run a step, print its duration, and check the page afterwards. */
   async step(name, act) {
     const { page } = this;
     const start = performance.now();

@@ -27,7 +27,7 @@ let collection;
 let letGo; // the last file that the hub holds back
 const isHeld = new Promise((resolve) => { letGo = resolve; });
 
-/** A model with its own hashes, at a hub that keeps the last file until it is told to give it. */
+/** A hub with a test model, which withholds the last file until the test releases it. */
 async function openHub() {
   const there = join(scratch.path, "hub");
   const tiny = join(MODELS, "clip-tiny");
@@ -76,7 +76,7 @@ after(async () => {
 
 const modelInUse = async () => (await (await fetch(`${server.api}/v1/info`)).json()).model.name;
 
-// The model reads no words; the server cannot be reached while it begins anew.
+// Expected errors: the model has no text encoder, and the server is unreachable while it restarts.
 const TOLERATED = /status of 400|ERR_CONNECTION_REFUSED|ERR_EMPTY_RESPONSE|ERR_CONNECTION_RESET|status of 503/;
 
 pageTest("a model that reads words comes from the page", () => `${server.url}#/c/${collection.id}/search`,
@@ -95,7 +95,7 @@ pageTest("a model that reads words comes from the page", () => `${server.url}#/c
     await assertAccessible(page, "the models");
     await dialog.getByRole("button", { name: `${t("models.download")}: Tiny CLIP` }).click();
     await dialog.getByRole("progressbar").waitFor();
-    await dialog.getByText(/^Tiny CLIP: [1-9]/).waitFor(); // of what has come so far
+    await dialog.getByText(/^Tiny CLIP: [1-9]/).waitFor(); // partial progress
     letGo();
     await view.locator(".found").getByText(plural("find.alike", N_PHOTOS)).waitFor();
     await eventually(async () => assert.equal(await modelInUse(), WORDS));

@@ -79,7 +79,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     isDown = false;
     await install.click();
     await offer.getByText(/^SigLIP: [1-9]/).waitFor();
-    await page.reload(); // the download goes on, and is shown again
+    await page.reload(); // The download continues, and is shown again.
     await client.adjust();
     await offer.getByRole("progressbar").waitFor();
     await assertFits(page, "the download");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What may come next on a command line. */
+/* Shell completion of the command line. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>
@@ -57,7 +57,7 @@ static void test_options(void **state)
     assert_offers("health --min-", "");
     assert_offers("cluster --strategy h", "hdbscan");
     assert_offers("cluster --strategy=h", "--strategy=hdbscan");
-    assert_offers("cluster --strategy = h", "hdbscan"); /* as bash cuts it */
+    assert_offers("cluster --strategy = h", "hdbscan"); /* Bash splits at "=". */
     assert_offers("cluster --linkage =", "average complete ward");
     assert_offers("--log-level error cluster --no", "--noise --no-cache");
     assert_offers("cluster -r --noise g", "group");

@@ -90,7 +90,7 @@ static void copy_all(const char *const paths[], char names[MAX_PATH * 4])
     (void)close(parent);
 }
 
-/* The same names come out when the same files are copied again into what is there. */
+/* Also checks that copying the same files again gives the same names. */
 static void assert_names(const char *const paths[], const char *expected)
 {
     char names[MAX_PATH * 4];
@@ -154,7 +154,7 @@ static void test_long_names(void **state)
     assert_string_equal(second + strlen(second) - 9, " (2).jpeg");
 }
 
-/* Names made of what is troublesome: each comes out as one that every system takes, and once. */
+/* Random troublesome names become unique names that are valid on every system. */
 static void test_random_names(void **state)
 {
     (void)state;
@@ -235,7 +235,7 @@ static void test_companions(void **state)
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         make_file(paths[i], paths[i]);
     }
-    /* What belongs together keeps one stem, which no other photo's file has. */
+    /* A photo and its companions share a stem that no other photo has. */
     assert_names((const char *const[]){"a/IMG_1.HEIC", "a/IMG_2.JPG", "b/IMG_2.JPG", "b/IMG_1.JPG",
                                        "b/x.jpg", "c/x.png", NULL},
                  "IMG_1.HEIC IMG_1.HEIC.xmp IMG_1.MOV IMG_1.aae, IMG_2.JPG IMG_2.CR2 IMG_2.xmp, "

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the blob store port promises, by the folder of files, or by the bucket that ICA_TEST_S3
- * names (integration/s3_server.py). */
+/* The contract of the blob store, tested on a folder, or on the bucket that ICA_TEST_S3 names
+ * (integration/s3_server.py). */
 #include "support/cmocka_all.h"
 
 #include <pthread.h>
@@ -16,13 +16,13 @@
 #include "adapters/stores/s3/s3_client.h"
 #include "base/file_io.h"
 
-/* Of "abc". */
+/* SHA-256 of "abc". */
 #define HASH "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"
-/* Of "abd". */
+/* SHA-256 of "abd". */
 #define OTHER_HASH "a52d159f262b2c6ddb724a61840befc36eb30c88877a4030b65cbe86298449c9"
 
 #define N_ROUNDS  20
-#define PAGE_SIZE 1000 /* of an S3 listing */
+#define PAGE_SIZE 1000 /* keys per S3 listing */
 
 struct fixture {
     char folder[64];
@@ -39,7 +39,7 @@ static int set_up(void **state)
     assert_non_null(mkdtemp(f->folder));
     const char *bucket = getenv("ICA_TEST_S3");
     if (bucket) {
-        char url[200]; /* with characters that a signature has to encode */
+        char url[200]; /* has characters that a signature must encode */
         (void)snprintf(url, sizeof url, "%s%s/a b+c&d=é", bucket, f->folder);
         assert_int_equal(ica_s3_blob_store_open(&f->store, url, &f->err), ICA_OK);
         assert_int_equal(ica_s3_client_open(&f->bucket, url, &f->err), ICA_OK);

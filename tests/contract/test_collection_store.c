@@ -29,7 +29,7 @@ static void open_store(struct fixture *f)
     f->store = test_collection_store_open(f->path);
 }
 
-/* Where an adapter keeps what it has, what follows is read from there. */
+/* Reopen the store, so that later reads come from its persistent data. */
 static void open_again(struct fixture *f)
 {
     ica_collection_store_destroy(f->store);
@@ -302,7 +302,7 @@ static void test_images_are_replaced(void **state)
     put_images(f);
     struct ica_image_entry entries[] = {entry(2, "moved"), entry(3, "c"), entry(1, "a")};
     entries[0].is_new = entries[1].is_new = entries[2].is_new = false;
-    entries[0].image.is_embedded = true; /* what was seen stays */
+    entries[0].image.is_embedded = true; /* The embedding is kept. */
     entries[1].image.problem = "cut";
     entries[2].image.is_gone = true;
     change(f, &(struct ica_collection_change){.images = entries, .n_images = 3});
@@ -525,9 +525,9 @@ static void test_uses(void **state)
 /* ---- Several at once ------------------------------------------------------------------------- */
 
 #define N_WRITERS 4
-#define N_IMAGES  12 /* of each */
+#define N_IMAGES  12 /* per writer */
 
-/* Add images like somebody who shares the store with others: look, try, and look again. */
+/* Add images as one of several writers: read, try to write, and retry on conflict. */
 static void write_images(void *context, size_t writer)
 {
     struct fixture *f = context;

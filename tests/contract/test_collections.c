@@ -168,7 +168,7 @@ static void test_folder(void **state)
     assert_int_not_equal(group_of(snapshot, "r1.jpg"), group_of(snapshot, "b1.jpg"));
     assert_int_equal(group_of(snapshot, "bad.jpg"), ICA_NO_CLUSTER);
     ica_snapshot_release(snapshot);
-    /* Nothing is looked at twice. */
+    /* No image is embedded twice. */
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 0);
     /* There is one collection of a folder. */
@@ -317,7 +317,7 @@ static void test_files_that_nobody_needs(void **state)
     assert_int_equal(room.n, 0);
 }
 
-/* Another process that was killed has looked at images, and did not come to say so. */
+/* Another process embedded images, and was killed before it announced them. */
 static void test_news_of_the_killed(void **state)
 {
     struct fixture *f = *state;

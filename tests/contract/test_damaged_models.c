@@ -27,12 +27,12 @@
 #define MAX_BYTES  ((size_t)1 << 20)
 #define PIECE      64
 #define N_FAILURES 2000
-#define MAX_GROWTH ((size_t)1 << 17) /* of the heap; a message has some 270 bytes */
+#define MAX_GROWTH ((size_t)1 << 17) /* heap growth; a message has about 270 bytes */
 
 struct fixture {
     struct ica_inference *engine;
     struct ica_model_catalogue *catalogue;
-    struct ica_catalogue_entry entry; /* of the tiny model, whose file is copied to `folder` */
+    struct ica_catalogue_entry entry; /* the tiny model, whose file is copied to `folder` */
     char folder[64];
     char graph[96];
     char cache[96];
@@ -207,7 +207,7 @@ static void test_large_files_of_other_graphs_are_not_read(void **state)
     assert_int_equal(look(fixture, vector), ICA_ENOTFOUND);
 }
 
-/* What a copy with its old time brings: the engine alone takes them for the ones it has compiled.
+/* A copy can keep its old time, and the engine alone would then reuse its stale compiled model.
  */
 static void test_new_weights_of_the_same_size_and_time(void **state)
 {

@@ -7,7 +7,7 @@
 
 #include "support/cmocka_all.h"
 
-/* An engine that only tells where it was asked to compute. */
+/* An engine that only records which device was requested. */
 struct fake {
     struct ica_inference base;
     const char *devices[4];

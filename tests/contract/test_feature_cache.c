@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What every feature cache promises. */
+/* The contract of the feature cache. */
 #include "ports/feature_cache.h"
 
 #include <sqlite3.h>
@@ -107,7 +107,7 @@ static bool has(struct fixture *f, int number)
     assert_true(found.sharpness == 0.5 && found.colours.share[0] == 1);
     assert_true(found.numbers[N_NUMBERS - 1] == (float)number + (N_NUMBERS - 1.F) / N_NUMBERS);
     assert_int_equal(found.miniature.colours[0][0][0], 7);
-    bool is_whole = ica_miniature_take(&found.miniature, &miniature); /* which lies elsewhere */
+    bool is_whole = ica_miniature_take(&found.miniature, &miniature); /* stored separately */
     assert_true(!is_whole || miniature.samples[SIDE * SIDE] == number % 256);
     ica_miniature_clear(&miniature);
     free(found.numbers);
@@ -140,7 +140,7 @@ static uint64_t file_bytes(const struct fixture *f)
     return (uint64_t)facts.st_size;
 }
 
-/* As if nobody had asked for anything since yesterday. */
+/* Age all entries by a day. */
 static void let_a_day_pass(struct fixture *f)
 {
     sqlite3 *database;

@@ -40,7 +40,7 @@ int getaddrinfo(const char *name, const char *service, const struct addrinfo *re
     return look_up(strcmp(name, "inner.test") == 0 ? "0.0.0.0" : "127.0.0.1", service, req, pai);
 }
 
-/* Whether a request tells its server nothing but what it wants: no cookie, no password, no trace.
+/* Whether a request has no cookie, password or trace header.
  */
 static bool is_bare(const struct test_http_request *request)
 {
@@ -78,7 +78,7 @@ static void handle(void *context, const struct test_http_request *request, int f
 struct fixture {
     struct test_http_server *server;
     unsigned port;
-    char found[2048]; /* what came of each address, a line each */
+    char found[2048]; /* one line with the outcome of each URL */
     size_t n_asked;   /* whether it may go on */
     size_t n_allowed;
 };
@@ -162,7 +162,7 @@ static enum ica_status fetch(struct fixture *it, const char *hosts, bool is_list
     return fetch_urls(it, list, urls, n);
 }
 
-/* All hosts are allowed, but these lead into this machine: nobody connects. */
+/* Assert that these local hosts are refused without a connection, even if all hosts are allowed. */
 static void assert_inner(struct fixture *it, const char *const hosts[])
 {
     for (size_t i = 0; hosts[i]; i++) {
@@ -198,7 +198,7 @@ static void test_inner_addresses_are_refused_in_all_spellings(void **state)
     assert_inner(it, hosts);
 }
 
-/* This machine's address of IPv6 is listened at as well, so that nobody else can be asked there. */
+/* The test listens on IPv6 loopback too, so that a failure cannot reach another server. */
 static void test_inner_addresses_of_ipv6_are_refused(void **state)
 {
     struct fixture *it = *state;

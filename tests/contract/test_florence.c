@@ -28,7 +28,7 @@
 
 struct fixture {
     char store_path[32];
-    char folder[32 + ICA_MAX_MODEL_NAME]; /* of the installed model */
+    char folder[32 + ICA_MAX_MODEL_NAME]; /* the installed model's folder */
     struct ica_model_store *store;
     struct ica_inference *engine;
     struct ica_model model;

@@ -211,7 +211,7 @@ static void test_shapes_are_measured(void **state)
     ica_network_destroy(network);
 }
 
-/* What does not fit is refused, and the network goes on to work. */
+/* Mismatched tensors are rejected, and the network stays usable. */
 static void test_tensors_that_do_not_fit(void **state)
 {
     struct fixture *fixture = *state;

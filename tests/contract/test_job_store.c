@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the job store port promises, by the database of the collections. */
+/* The contract of the job store, tested on the collections' database. */
 #include "support/cmocka_all.h"
 
 #include <pthread.h>
@@ -98,9 +98,9 @@ static void test_one_at_a_time(void **state)
     assert_string_equal(add(f, 1).id, first.id); /* one that waits is enough */
     struct ica_job taken = take(f, "a", LEASE_MS);
     assert_string_equal(taken.id, first.id);
-    struct ica_job second = add(f, 1); /* what came since is not in the first one's list */
+    struct ica_job second = add(f, 1); /* The first job does not cover later changes. */
     assert_string_not_equal(second.id, first.id);
-    assert_string_equal(take(f, "b", LEASE_MS).id, ""); /* somebody works on the collection */
+    assert_string_equal(take(f, "b", LEASE_MS).id, ""); /* The collection is busy. */
     struct ica_job other = add(f, 2);
     assert_string_equal(take(f, "b", LEASE_MS).id, other.id);
     assert_true(report(f, "a", &taken, ICA_JOB_DONE));
@@ -265,7 +265,7 @@ static void test_a_batch_is_written_once(void **state)
     assert_int_equal(f->store->ops->sum_batches(f->store, job.id, &totals, &f->err), ICA_OK);
     assert_int_equal(totals.n_done, 1);
 
-    /* The next owner plans anew. */
+    /* The next owner plans again. */
     assert_int_equal(f->store->ops->release(f->store, "owner", &f->err), ICA_OK);
     assert_string_equal(take(f, "heir", LEASE_MS).id, job.id);
     assert_int_equal(write_image(f, &b), ICA_ECANCELLED);
@@ -332,7 +332,7 @@ struct taker {
     pthread_t thread;
     struct ica_job_store *store;
     char owner[2];
-    atomic_int *n_taken; /* by collection */
+    atomic_int *n_taken; /* one counter per collection */
     enum ica_status status;
 };
 

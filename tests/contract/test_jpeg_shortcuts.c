@@ -227,7 +227,7 @@ static void test_mpf_preview_is_used_only_if_it_shows_the_image(void **state)
         {400, 300, LARGE_THUMBNAIL, .is_used = true},
         {400, 300, STEREO_VIEW, .is_used = false},
         {400, 300, GAIN_MAP, .is_used = false},
-        {400, 300, LARGE_THUMBNAIL, .is_negative = true}, /* of another picture */
+        {400, 300, LARGE_THUMBNAIL, .is_negative = true}, /* shows another image */
         {400, 300, LARGE_THUMBNAIL, .gap = 7},            /* the main image was rewritten */
         {400, 300, LARGE_THUMBNAIL, .missing = 100},
         {450, 300, LARGE_THUMBNAIL, .is_used = false}, /* the main image was cropped */
@@ -255,7 +255,7 @@ static void test_a_damaged_mpf_index_gives_the_right_preview_or_none(void **stat
     recipe.width = 400;
     recipe.height = 300;
     struct file file = join(primary, recipe, LARGE_THUMBNAIL, 0);
-    for (size_t bit = 48; bit < 544; bit += 9) { /* of the index */
+    for (size_t bit = 48; bit < 544; bit += 9) { /* the bits of the preview index */
         file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
         uint32_t width = preview_width(file, 450, 200);
         assert_true(width == 0 || width == recipe.width);

@@ -14,7 +14,7 @@
 
 struct fixture {
     char folder[64];
-    char path[128]; /* in a folder that is not there yet */
+    char path[128]; /* Its folder does not exist yet. */
     struct ica_key_store *store;
 };
 

@@ -13,7 +13,7 @@
 
 #define MAX_BYTES ((size_t)4 * ICA_MAX_MANIFEST_BYTES)
 
-/* Read the manifest and write it anew; false if it is to be completed first. */
+/* Parse the manifest and serialise it again; false if it is incomplete. */
 static bool copy(const char *path, struct ica_buffer *out)
 {
     struct ica_model model = {0};

@@ -20,7 +20,7 @@
 struct fixture {
     struct ica_text_embedder encoder;
     size_t n_encoded;
-    size_t last_done; /* of the progress reports */
+    size_t last_done; /* from the last progress report */
     size_t last_total;
     struct ica_phrases names;
     struct ica_vector_cache *cache;

@@ -7,7 +7,7 @@
 #include "adapters/codecs/png/png_xmp.h"
 
 #define MANY          300000 /* texts; 4 MB */
-#define MOST_SECONDS  5      /* of the processor, for what takes a few milliseconds */
+#define MOST_SECONDS  5      /* processor time, for work that should take milliseconds */
 #define MAX_XMP_BYTES 1000
 
 static void add_chunk(struct ica_buffer *png, const char *data, uint8_t size)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a file may not do that takes its decoder over, and what is left of it when that dies. */
+/* The sandbox confines a compromised decoder, and its caller survives the decoder's crash. */
 #include "support/cmocka_all.h"
 
 #include <errno.h>
@@ -31,7 +31,7 @@ static const struct ica_sandbox_config config = {
     .max_seconds = MAX_SECONDS,
 };
 
-/* What works in the sandbox though it should not, or the other way round; NULL: nothing. */
+/* Describes an operation that the sandbox wrongly allows or forbids; NULL if there is none. */
 static const char *find_hole(enum ica_sandbox_files files)
 {
     static const char font_settings[] = "/etc/fonts";
@@ -62,7 +62,7 @@ static const char *find_hole_with_files(void)
     return find_hole(ICA_SANDBOX_SYSTEM_FILES);
 }
 
-/* Run a check that changes its process in one of its own; it returns what is wrong, or NULL. */
+/* Run a check in a child process. The check returns a failure message, or NULL. */
 static void check_apart(const char *(*check)(void))
 {
     pid_t pid = fork();

@@ -200,7 +200,7 @@ static void test_the_oldest_login_is_dropped(void **state)
 
 /* ---- Quotas ---- */
 
-/* Of two in a minute; the seconds to wait. */
+/* Take one of a quota of two a minute. Returns the seconds to wait. */
 static int take(const struct ica_server_state *server, const char *key, const char *unit)
 {
     const struct ica_quota quota = {.key = key, .unit = unit, .max = 2, .period_s = 60};

@@ -17,7 +17,7 @@
 struct fixture {
     char folder[32];
     struct ica_sql_pool *pool;
-    const struct ica_database *database; /* for writing */
+    const struct ica_database *database; /* a write connection */
     struct ica_error err;
 };
 

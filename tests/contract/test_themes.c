@@ -298,7 +298,7 @@ static void sort(const struct ica_shelf given[], size_t n_given)
     assert_int_equal(ica_sort_by_names(&sorting, it.shelves, NULL), ICA_OK);
 }
 
-/* The shelf of that row is written like this, and is found again by what was written. */
+/* Assert a row's theme and name, and that these texts identify the same pair again. */
 static void expect_shelf(size_t row, const char *expected_theme, const char *expected_text)
 {
     for (int language = ICA_LANGUAGE_COUNT - 1; language >= 0; language--) {

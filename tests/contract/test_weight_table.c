@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The learnt tables: the shipped ones fit the classes, and what is wrong in one is named. */
+/* Learnt weight tables: the shipped ones match the classes, and errors in a table are reported. */
 #include "adapters/describers/concepts/weight_table.h"
 
 #include <stdio.h>

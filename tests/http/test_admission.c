@@ -47,7 +47,7 @@ static void test_nobody_takes_all_slots(void **state)
     assert_int_equal(ica_http_admission_enter(admission, &more, BEN), ICA_HTTP_OVER_FAIR_SHARE);
     assert_int_equal(ica_http_admission_enter(admission, &tickets[n++], CARL), ICA_HTTP_ADMITTED);
 
-    ica_http_admission_leave(admission, &more); /* who never came in */
+    ica_http_admission_leave(admission, &more); /* never admitted */
     for (size_t i = 0; i < SLOTS / 2; i++) {
         ica_http_admission_leave(admission, &tickets[i]);
     }

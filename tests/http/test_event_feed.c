@@ -85,7 +85,7 @@ static void read_until(int fd, const char *words)
     }
 }
 
-/* The id of the last event that came. */
+/* The id of the last event received. */
 static uint64_t last_id(void)
 {
     const char *last = NULL;
@@ -140,7 +140,7 @@ static void test_goes_on_where_it_broke(void **state)
     (void)close(fd);
 }
 
-/* Nobody waits for a client that does not read; it is told what it has lost. */
+/* A client that does not read blocks no other, and is notified of the events that it missed. */
 static void test_a_slow_client_is_told(void **state)
 {
     static char data[ICA_MAX_FEED_EVENT / 8];

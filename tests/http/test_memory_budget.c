@@ -14,7 +14,7 @@ static const size_t sizes[N_SHARES] = {LITTLE, 4 * LITTLE, 5 * LITTLE};
 static struct ica_http_memory_budget *budget;
 static struct ica_http_share shares[N_SHARES];
 
-/* All of the memory is in use, and nobody waits yet. */
+/* Use up the whole budget, with no request waiting yet. */
 static int fill(void **state)
 {
     (void)state;

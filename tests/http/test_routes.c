@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What routes are made of: open parts, JSON bodies, parameters, revisions and pages, in the real
- * server with addresses of this test. */
+/* Path parameters, JSON bodies, query parameters, revisions and pagination, tested in the real
+ * server with test routes. */
 #include "support/cmocka_all.h"
 
 #include <ctype.h>
@@ -76,7 +76,7 @@ static enum MHD_Result remove_thing(struct ica_http_request *request)
 
 static const struct ica_choice colours[] = {{"red", 1}, {"blue", 2}, {0}};
 
-/* Say what was read. */
+/* Echo the parsed fields. */
 static enum MHD_Result read_members(struct ica_http_request *request)
 {
     struct ica_http_members members = ica_http_members_of(request);
@@ -334,7 +334,7 @@ static void test_size_of_json(void **state)
     served_assert_reply(reply, "413", "\"limit\":64");
 }
 
-/* What came is a whole object, but not what was announced. */
+/* The body is a valid object, but shorter than its Content-Length. */
 static void test_half_a_body_changes_nothing(void **state)
 {
     static const char half[] = "PATCH /v1/things/a HTTP/1.1\r\nHost: test\r\nIf-Match: *\r\n" JSON

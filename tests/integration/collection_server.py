@@ -46,7 +46,7 @@ def photos(*wanted):
 
 
 class Keeper(Server):
-    """A server that keeps collections, and what is asked of it again and again."""
+    """A server with collections, and helpers for common requests."""
 
     def send_json(self, method, path, body=None, etag=None):
         headers = {"Content-Type": "application/json"} if body is not None else {}

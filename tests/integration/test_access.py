@@ -121,7 +121,7 @@ class Access(CollectionTest):
         file.write_text(kept)
 
     def check_doors(self, server, writer, reader):
-        """What is open without a key, and what a key may do."""
+        """Check which routes are public, and what each key's role allows."""
         refused = server.cluster([RED])
         self.assertEqual((refused.status, refused.headers["WWW-Authenticate"]), (401, "Bearer"))
         for path in ("/health", "/livez", "/readyz", "/v1/info", "/openapi.json"):
@@ -134,7 +134,7 @@ class Access(CollectionTest):
         self.assertEqual(server.status("POST", "/v1/collections", {"name": "a"}), 403)
 
     def check_ownership(self, server, anna, ben, chief):
-        """What is another's looks as if it were not there."""
+        """Another key's resources appear not to exist."""
         server.key = anna
         shop = server.create("Shop")
         job = server.send(shop, photos(("red", 2))).json["job"]["id"]

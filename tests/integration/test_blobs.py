@@ -70,7 +70,7 @@ class FolderTest(BlobsTest):
 
     def test_clean_up_removes_only_its_own_unused_files(self):
         self.upload(photos(("red", 2)), store=self.folder / "other")
-        place = self.folder / "other" / "files"  # by mistake
+        place = self.folder / "other" / "files"  # a misconfigured location
         shop = self.upload(photos(("blue", 1)), "--blobs", str(place))
         own, = place.glob("*/files")
 
@@ -84,7 +84,7 @@ class FolderTest(BlobsTest):
         with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database, database:
             database.execute("UPDATE previews SET jpeg = ?", (preview.name.encode(),))
         kept = [path for path in place.rglob("*") if path.is_file()]
-        unused = put(b"unused", "f" * 64)  # the last one that is looked at
+        unused = put(b"unused", "f" * 64)  # sorts last, so clean-up reaches it last
         for path in [*kept, unused]:
             os.utime(path, (0, 0))
         with self.serve("--blobs", str(place)) as server:
@@ -150,7 +150,7 @@ class CopiedDatabases(BlobsTest):
     def test_the_grace_period_counts_from_the_removal(self):
         self.upload(photos(("red", 1)), *self.flags)
         self.command("remove", "shop", *self.flags)
-        stray = next(self.place.glob("*/files")) / "ff" / ("f" * 64)  # This one is looked at last.
+        stray = next(self.place.glob("*/files")) / "ff" / ("f" * 64)  # Clean-up reaches this one last.
         stray.parent.mkdir(exist_ok=True)
         stray.write_bytes(b"stray")
         self.clean_up(self.store)

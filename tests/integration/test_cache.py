@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Nothing is looked at twice: what one command has found out about images, the next one knows."""
+"""The feature cache: an image that one command has embedded is not embedded by the next."""
 import contextlib
 import json
 import os
@@ -69,7 +69,7 @@ class Cache(unittest.TestCase):
         self.assertIn(SAMPLES[0].name, found.splitlines()[0])
 
     def test_facts_of_photos(self):
-        """What the photo says is remembered; what stands beside it is read each time."""
+        """Embedded metadata is cached; sidecars are read each time."""
         data = pathlib.Path(__file__).resolve().parents[1] / "data"
         shutil.copy2(data / "images/photo.jpg", self.photos)
         first = self.cluster()
@@ -133,7 +133,7 @@ class Cache(unittest.TestCase):
             self.run_program(*commands[first])
             for command in commands[first + 1:] + commands[:first]:
                 loads = self.loads(*command)
-                if command[0] != "collections":  # which loads its model in any case
+                if command[0] != "collections":  # `collections` always loads its model.
                     self.assertEqual(loads, 0, command)
                 self.assertEqual(self.count_embedded(), len(SAMPLES), command)
             with contextlib.closing(sqlite3.connect(self.folder / "store/collections.db")) as database:

@@ -19,7 +19,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tools"))
 import make_tiny_florence
 
-RELEASED = ROOT / "tests" / "data" / "blip"  # as tools/export_blip.py once wrote it
+RELEASED = ROOT / "tests" / "data" / "blip"  # an earlier export of tools/export_blip.py
 ONNX = ROOT / "tests" / "data" / "captioner" / "blip"  # the same weights, exported today
 TINY = ROOT / "tests" / "data" / "models" / "dinov2-tiny"
 PHOTOS = sorted((ROOT / "samples").glob("*.jpg"))[:10]

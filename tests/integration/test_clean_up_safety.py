@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`clean-up --accept all` takes only what is certain, and never a photo that somebody wants."""
+"""`clean-up --accept all` takes only certain suggestions, and never a photo that a user has marked."""
 import datetime
 import json
 import pathlib
@@ -60,7 +60,7 @@ MARKS = [*map(embedded, PROPERTIES), *({"beside": ("{}.xmp", xmp(one))} for one 
          {"tags": {0x10e: "At home"}}, {"ending": "-edited"}, {"ending": "~2"},
          *({"beside": (name, b"settings")} for name in (
              "{}.AAE", "{}.jpg.pp3", "{}.jpg.dop", "NKSC_PARAM/{}.jpg.nksc", "CaptureOne/Settings153/{}.jpg.cos"))]
-# What cameras and programs write by themselves.
+# Default metadata of cameras and programs, which is not a user's mark.
 NO_MARKS = [{}, takeout(favorited=False, description=""), {"tags": {0x10e: "OLYMPUS DIGITAL CAMERA  "}},
             embedded(face("rs:Type='Face'") + "<xmp:Rating>0</xmp:Rating><digiKam:PickLabel>0</digiKam:PickLabel>"),
             {"beside": ("{}.xmp", xmp(listed("dc:subject", "mugs") + listed("ica:AddedKeywords", "mugs")))}]

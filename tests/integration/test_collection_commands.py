@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The verbs of `collections` that find, compare, correct and hand on what is kept."""
+"""The `collections` subcommands that search, compare, correct and export."""
 import csv
 import json
 import os

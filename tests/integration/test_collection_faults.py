@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What collections survive: processes that are killed, disks that are full, read-only or away,
-several processes at once, clients that vanish, and damage."""
+"""Collections survive killed processes, full, read-only or missing disks, concurrent processes,
+disconnected clients, and corruption."""
 import http.client
 import itertools
 import os
@@ -20,14 +20,14 @@ from server import Server, form
 N_KILLS = 50
 MAX_ROUNDS = 100  # a decision is refused when a job changes the collection first
 GROUPS = {"strategy": "kmeans", "clusters": 3}
-NEVER = ("--library-interval", "1000000")  # folders are looked at when the test says so
+NEVER = ("--library-interval", "1000000")  # Folders are scanned only on request.
 REFUSED_UPDATE = "warning jobs: The collection store"
 MEMORY = pathlib.Path("/dev/shm")
 BROKEN = (OSError, http.client.HTTPException)
 
 
 def in_memory():
-    """A folder on a disk that nobody waits for; a process that is killed leaves the same there."""
+    """A folder in memory: fsync is fast, and a killed process leaves the same state as on a disk."""
     return pathlib.Path(tempfile.mkdtemp(prefix="ica-collections-",
                                          dir=MEMORY if os.access(MEMORY, os.W_OK) else None))
 
@@ -182,7 +182,7 @@ class Disks(FaultTest):
                                         group=server.get(shop + "/groups")["groups"][0]["id"])
                 self.assertIn(decided.status, (200, 412, 507), decided.body)  # 412: the job changed it first
                 self.assertEqual(server.request("GET", shop + "/images").status, 200)
-                time.sleep(0.05)  # for the job to fail in its turn
+                time.sleep(0.05)  # Let the job fail too.
                 ballast.unlink()
             self.assertGreater(refused, 0)
             self.assertEqual(server.send_json("POST", shop + "/update").status, 202)
@@ -293,7 +293,7 @@ class Others(FaultTest):
             self.assertEqual(len(server.names(shop)), 3)
 
     def test_clients_vanish(self):
-        """What was whole when the client went is kept and looked at; the rest leaves nothing."""
+        """Files that arrived whole before a disconnect are kept and embedded; partial ones leave nothing."""
         with self.serve(*NEVER) as server:
             shop = server.create("Shop", settings=GROUPS)
             body, content_type = form(photos(("red", 4)))
@@ -355,7 +355,7 @@ class Damage(FaultTest):
         done = self.run_command()
         self.assertNotEqual(done.returncode, 0)
         self.assertIn("collections.db", done.stderr)
-        # A server of which nobody wants collections serves all the rest.
+        # A server that was not asked for collections works without a usable store.
         with Server(*support.SMALL_MODEL, environment={"XDG_DATA_HOME": "/proc/none"}) as server:
             self.assertEqual(server.cluster(photos(("red", 2))).status, 200)
             answer = server.request("GET", "/v1/collections")

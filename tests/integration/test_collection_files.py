@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What collections copy out: uploads come from the store, and related files come along."""
+"""Exports of collections: uploads come from the store, and companion files are included."""
 import server as support
 from collection_server import CollectionTest, local_store_only, photo
 
@@ -44,7 +44,7 @@ class CollectionFiles(CollectionTest):
         self.command("add", self.photos)
         self.command("show", "photos", "--copy-to", self.folder / "out")
         self.assertCountEqual([path.name for path in self.folder.glob("out/*/*")], images + related)
-        (self.photos / "IMG_2_02.PNG.xmp").unlink()  # what is left is no photo's own XMP file
+        (self.photos / "IMG_2_02.PNG.xmp").unlink()  # The remaining XMP file is no photo's own.
         self.command("rename", "photos", 0, "Red")
         self.command("sidecars", "photos", self.folder / "xmp")
         for inside in (self.photos / "sorted", self.store / "sorted"):

@@ -101,7 +101,7 @@ class Identity(Watched):
 
     @local_store_only
     def test_interrupted_update(self):
-        """The store fails after the new paths are written, and before any image is looked at."""
+        """The store fails after the new paths are written, and before any image is embedded."""
         self.write((f"{n}.png", encode(draw(n))) for n in range(3))
         self.command("add", self.photos)
         self.command("split", "photos", "1.png")

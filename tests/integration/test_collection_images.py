@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What narrows the images of a collection down, with how many are left, and the map with its groups."""
+"""A collection's image filters and facet counts, and its map."""
 import os
 import struct
 

@@ -27,7 +27,7 @@ class CollectionLists(CollectionTest):
         self.assertRegex(done.stdout,
                          r" 2  Röses (.|\n)* 1  Seas (.|\n)*5 images in 2 groups, 2 ungrouped")
         self.assertIn("5 images in 2 groups, 0 ungrouped", self.command("import", "photos"))
-        # What is written can be read: as a grouping of its own, with the same groups.
+        # Each export can be imported as a new grouping with the same groups.
         for kind in ("json", "ndjson", "csv", "coco", "fiftyone"):
             with self.subTest(kind):
                 written = self.command("show", "photos", "--grouping", "2", "--format", kind)

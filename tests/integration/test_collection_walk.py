@@ -126,7 +126,7 @@ class User:
 
 
 class View:
-    """What the server lists of a collection."""
+    """A collection's state, as the server lists it."""
 
     def __init__(self, user):
         self.images = {image["id"]: image for image in user.get("/images?limit=1000")["images"]}

@@ -37,7 +37,7 @@ class Collections(CollectionTest):
             blue = server.group_of(shop, "blue-0")
             named = server.decide(shop, seen, kind="name", group=red, text="Roses")
             self.assertEqual(named.status, 200, named.body)
-            # Somebody else has not seen that, and somebody does not say what was seen.
+            # Edits with an outdated revision, or with none, are refused.
             late = server.decide(shop, seen, kind="name", group=red, text="Tulips")
             self.assertEqual(late.status, 412, late.body)
             blind = server.send_json("POST", shop + "/decisions",
@@ -134,7 +134,7 @@ class Collections(CollectionTest):
             self.assertEqual({place[0] for place in places}, set(names))
 
     def test_folder(self):
-        """Photos that come, move and go while nobody looks, and a disk that is not there."""
+        """Photos are added, moved and deleted between scans, and the disk goes missing."""
         self.write(photos(("red", 3), ("blue", 3)))
         self.command("add", self.photos, "--name", "family", "--strategy", "kmeans", "--clusters", "2")
         with self.serve("--library-interval", "1000000") as server:

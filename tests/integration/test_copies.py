@@ -95,7 +95,7 @@ class Copies(unittest.TestCase):
         self.assertIn("not empty", messages)
 
     def test_a_finished_run_again(self):
-        """It tells that all is there, or adds what is new; among anything else it puts nothing."""
+        """A repeated run adds only new files, and refuses a folder with other content."""
         for i in range(2):
             self.put(f"photos/{i}.jpg")
         commands = {
@@ -152,7 +152,7 @@ class Copies(unittest.TestCase):
         for path in SAMPLES[:3]:
             self.put(f"photos/{path.name}", path)
         self.put(f"photos/sorted/00 other/{SAMPLES[0].name}")
-        (self.folder / "photos/sorted" / MARK).touch()  # as a run leaves it that was stopped
+        (self.folder / "photos/sorted" / MARK).touch()  # left by an interrupted run
         answer, _ = self.run_program("cluster", "-r", "photos", "--copy-to", "photos/sorted", "-f", "json")
         self.assertEqual(len(json.loads(answer)["images"]), 3)
         self.assertFalse((self.folder / "photos/sorted" / MARK).exists())

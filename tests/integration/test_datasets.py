@@ -10,7 +10,7 @@ from collection_server import CollectionTest, photo
 from planted_dataset import read_coco
 
 NAMES = ("turned.jpg", "a.png", "a.webp", "tagged.png", "sub/v1.2.png", "sub/b.png")
-UPRIGHT = (48, 32)  # of orientation-6.jpg
+UPRIGHT = (48, 32)  # size of orientation-6.jpg
 
 
 def fiftyone_files(labels, data_path):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`image-cluster-ai doctor`: what it finds in an installation that is intact, and in one that is not."""
+"""`image-cluster-ai doctor` on intact and broken installations."""
 
 import contextlib
 import http.server

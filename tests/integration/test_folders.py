@@ -101,7 +101,7 @@ class Folders(unittest.TestCase):
         return sorted(ODD_NAMES)
 
     def documents(self, *arguments):
-        """What each format that programs read says of the paths."""
+        """The paths in each machine-readable format."""
         yield [exact_path(image, "id") for image in json.loads(self.run_program(*arguments, "-f", "json")[0])["images"]]
         lines = self.run_program(*arguments, "-f", "ndjson")[0].splitlines()
         yield [exact_path(json.loads(line), "id") for line in lines]

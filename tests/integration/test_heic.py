@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The HEIC files of phones: what is read, what is refused and why, and when blur is judged."""
+"""HEIC files of phones: supported and refused kinds, and when blur is judged."""
 import contextlib
 import json
 import os

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Many clients, idle and slow ones, large pictures, and a server that is told to stop."""
+"""Many clients, idle and slow ones, large images, and graceful shutdown."""
 
 import json
 import struct
@@ -31,7 +31,7 @@ def black_page(width, height):
 class TestCase(api.TestCase):
     def start(self, *flags, **limits):
         """A server for one test, which must end well."""
-        model = () if limits else SMALL_MODEL  # with a small one, the few files go further
+        model = () if limits else SMALL_MODEL  # A small model would need fewer files.
         server = Server(*model, *flags, **limits)
         self.addCleanup(server.__exit__)
         self.addCleanup(lambda: self.assertEqual(server.stop(), 0))
@@ -147,7 +147,7 @@ class ManyAtOnce(TestCase):
 
 class Stop(TestCase):
     def begin_to_stop(self, server):
-        """Tell the server to stop while an upload is coming; its client and what it still has."""
+        """Stop the server during an upload. Returns the client and its unsent data."""
         client = self.dial(server)
         rest = begin_upload(client, RED)
         server.process.terminate()

@@ -103,7 +103,8 @@ class ModelChange(api.TestCase):
             slow.send(body)
             self.assertEqual(support.Answer(slow.getresponse()).json["model"]["name"], SMALL)
 
-            # The open stream does not hold the old model, and tells of the collection's new embeddings.
+            # The open stream does not hold the old model, and announces the collection's new
+            # embeddings.
             self.wait_until(lambda: "previous model is unloaded" in server.read_log())
             self.assertEqual(stream.next()[0], "changed")
             server.wait()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What tells operators how a server is: metrics, request ids, readiness."""
+"""Observability: metrics, request ids, readiness."""
 import http.client
 import http.server
 import json
@@ -176,7 +176,7 @@ class Observing(unittest.TestCase):
                          r"5\.\..* or vector\(0\)")
 
     def test_not_ready_while_it_stops(self):
-        """It says so, or does not answer any more; what it has begun it finishes."""
+        """A stopping server reports that or refuses connections, and finishes its running requests."""
         with Server(*SMALL_MODEL) as server, \
                 socket.create_connection(("127.0.0.1", server.port)) as slow:
             balancer = http.client.HTTPConnection("127.0.0.1", server.port)

@@ -51,7 +51,7 @@ def facts_of(report):
 
 class OutsideFacts(CollectionTest):
     def facts(self):
-        """What the collection knows after an update, which is what `cluster` says."""
+        """The collection's metadata after an update, which must equal that of `cluster`."""
         self.command("update", "photos")
         kept = facts_of(self.command("show", "photos", "-f", "json"))
         report = subprocess.run([support.PROGRAM, "cluster", "-f", "json", self.photos, *support.SMALL_MODEL],
@@ -94,7 +94,7 @@ class OutsideFacts(CollectionTest):
         self.assertIsNone(self.facts()["a.dng"][0])
 
     def test_uploads(self):
-        """They have the dates of their names, are taken once, and a refusal lists what was taken."""
+        """Uploads are dated by their names and stored once, and a refusal lists the accepted files."""
         files = [(name, encode(draw(name))) for name in list(NAMES)[:3]]
         keys = ("--keys", str(self.folder / "keys.json"))
         key = subprocess.run([support.PROGRAM, "keys", "create", "shop", "--quota", "7", *keys],

@@ -136,7 +136,7 @@ class Quality(CollectionTest):
     def test_older_images_are_measured_without_embedding(self):
         self.command("add", self.photos, *ONE_GROUP)
         with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database:
-            database.executescript("UPDATE images SET quality = NULL, flags = 0")  # as the migration leaves them
+            database.executescript("UPDATE images SET quality = NULL, flags = 0")  # the state after the migration
             embeddings = database.execute("SELECT id FROM vectors").fetchall()
             before = self.run_command("issues", "photos")
             self.assertEqual(before.stdout, "")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What programs may rely on since a release: flags, variables, config keys and form fields with
-their values, exit codes, routes with their parameters, and members of answers."""
+"""The released interface stays compatible: flags, variables, config keys and form fields with their
+values, exit codes, routes with their parameters, and response fields."""
 
 import json
 import os
@@ -26,14 +26,14 @@ class Options(unittest.TestCase):
 
     def test_flags(self):
         for command, flags in self.release["flags"].items():
-            for end in (0, -1):  # of a range, or a list
+            for end in (0, -1):  # both ends of a range or list
                 given = [f"--{name}" if values is None else f"--{name}={values[end]}"
                          for name, values in flags.items()]
                 done = run(command, *given, "--help")
                 self.assertEqual((done.returncode, done.stderr), (0, ""), command)
 
     def test_variables_and_config_keys(self):
-        """`health` reads them all and says that nobody answers, or what is wrong with one."""
+        """`health` parses all settings, then reports either an invalid one or that no server responds."""
         flags = self.release["flags"]["health"]
         values = {name: values[0] for name, values in flags.items() if values and values != ["x"]}
         values |= {"listen": "127.0.0.1", "port": "1"}

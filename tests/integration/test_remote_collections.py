@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`collections --server` does on another machine's collections what it does on those here."""
+"""`collections --server` behaves on a server's collections as it does on local ones."""
 import re
 
 import server as support
@@ -33,7 +33,7 @@ class RemoteCollections(CollectionTest):
         for path in (self.photos / "red-0.png", "red-0.png"):  # the groups that change, and no others
             self.assertRegex(self.ask("split", "photos", path), r"examples\n +\d+ +3  .*\n +\d+ +1  .*\n7 ")
             self.ask("undo", "photos")
-        # It is what is seen there, and nothing was kept here.
+        # The output matches the server's, and nothing is stored locally.
         self.assertEqual(self.ask("show", "photos"), self.command("show", "photos"))
         self.assertFalse((self.folder / "none").exists())
         self.ask("remove", "photos")

@@ -17,7 +17,7 @@ from server import PROGRAM
 
 TIMEOUT_S = 60
 PROMPT = "READY:"
-SHELLS = {  # how to start each without the user's own settings, and what it has to be told
+SHELLS = {  # How to start each shell without the user's settings, and its set-up commands.
     "bash": (["--norc", "--noprofile", "-i"],
              "source <(image-cluster-ai completion bash); PS1=" + PROMPT[:3] + "''" + PROMPT[3:]),
     "zsh": (["-f", "-i"],

@@ -97,7 +97,7 @@ class SetUp(Case):
         self.assertEqual(self.hub.n_requests, n_requests)
 
     def test_the_program_finds_it_among_its_own_weights(self) -> None:
-        """That is where the Docker image has it."""
+        """The Docker image installs SigLIP there."""
         weights = self.hub.data_dir / "weights"
         weights.unlink()
         self.set_up(ICA_MODELS_DIR=str(weights))

@@ -104,7 +104,7 @@ class SmolVLMTest(unittest.TestCase):
             self.assertEqual(texts(described.cluster(server, support.samples(), **OPTIONS)), expected)
 
     def embedder_bytes(self):
-        """What the default model counts against the limit."""
+        """The default model's size, as counted against the limit."""
         manifest = json.loads((pathlib.Path(support.SAMPLES).parent / "models" / "efficientnet-lite2.json").read_text())
         return sum(file["size"] for file in manifest["files"] if file["name"] in (manifest["graph"], manifest["weights"]))
 

@@ -194,7 +194,7 @@ class Estimators(unittest.TestCase):
 
 
 def missing():
-    """What these tests need and do not have; None when all is there."""
+    """The missing prerequisite of these tests, or None."""
     if os.environ.get("ICA_TEST_SANITIZE"):
         return "Python does not load an instrumented library"
     if not (PROGRAM.parent.parent / "lib/libimage_cluster_ai.so.1").exists():

@@ -79,7 +79,7 @@ def check_python(files: list[str]) -> bool:
 
 
 def has_right_types(files: list[str]) -> bool:
-    """Of what tsc says of all that is imported, only what concerns these files."""
+    """Run tsc, ignoring its findings in other files that these import."""
     command = (NODE, NODE_TOOLS / "typescript/bin/tsc", *TYPES, *files)
     said = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False, text=True).stdout
     findings = [line for line in said.splitlines() if line.startswith(tuple(f"{file}(" for file in files))]
@@ -100,7 +100,7 @@ def check_javascript(files: list[str]) -> bool:
 
 
 def changed_sources(build: pathlib.Path, since: float) -> set[str]:
-    """The object file tells of headers and flags: it is made anew when they change."""
+    """The object file's time covers headers and flags, because it is rebuilt when they change."""
     changed = set()
     for entry in json.loads((build / "compile_commands.json").read_text()):
         words = shlex.split(entry["command"])

@@ -21,7 +21,7 @@ static void test_allowance_comes_back_evenly(void **state)
     assert_float_equal(ica_allowance_take(&allowance, 3, MINUTE_S, 1015), 5, 1e-9);
     assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 1020) == 0);
     assert_float_equal(ica_allowance_take(&allowance, 3, MINUTE_S, 1020), 20, 1e-9);
-    /* What nobody takes does not add up. */
+    /* Unused quota does not accumulate. */
     for (int i = 0; i < 3; i++) {
         assert_true(ica_allowance_take(&allowance, 3, MINUTE_S, 9000) == 0);
     }

@@ -30,7 +30,7 @@ static void test_groups_and_labels(void **state)
     const int64_t labels[] = {0, 0, 0, 5, 5, 5, NONE, 5, NONE};
     struct ica_agreement a = agreement_of(groups, labels, 9);
     assert_near(a.precision, 4.0 / 9); /* 3 + 1 of 6 + 3 pairs */
-    assert_near(a.recall, 4.0 / 9);    /* of 3 + 6 */
+    assert_near(a.recall, 4.0 / 9);    /* 3 + 6 true pairs */
     assert_near(a.rand_index, (4 - 81.0 / 36) / (9 - 81.0 / 36));
     assert_near(a.purity, 5.0 / 6);
     assert_int_equal(a.n_groups, 2);

@@ -22,7 +22,7 @@ struct shot {
     const char *path; /* NULL: a serial name */
     int second;
     unsigned scene;
-    unsigned item; /* in the middle of the scene; 0: none */
+    unsigned item; /* an object in the middle of the scene; 0: none */
     double shift;  /* share of the width */
     double degrees;
     double dimming; /* share of the light that is missing */

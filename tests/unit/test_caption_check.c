@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is left of a caption by the classes of three images: dogs, one of them with a ball. */
+/* Captions are pruned by the classes of three images: dogs, one of them with a ball. */
 #include "domain/description/concepts/caption_check.h"
 
 #include <stdio.h>
@@ -37,7 +37,7 @@ static void test_what_is_left(void **state)
         {"two hot dogs", ""},
         {"an orange dog on top of grass", "an orange dog on top of grass"},
         {"a dog beside an orange", "a dog"},
-        {"a dog and people", "a dog and people"}, /* of which the classes know nothing */
+        {"a dog and people", "a dog and people"}, /* no class covers people */
         {"", ""},
     };
     struct ica_taxonomy taxonomy = {0};

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a clustering can be told: the table of options, and what is told to no avail. */
+/* The table of clustering options, and the detection of options that have no effect. */
 #include "support/cmocka_all.h"
 
 #include <stdlib.h>

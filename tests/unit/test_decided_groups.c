@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What users decided about groups, applied to groups as a strategy finds them. */
+/* Applying users' decisions to the groups that a strategy finds. */
 #include "support/cmocka_all.h"
 
 #include <string.h>
@@ -82,7 +82,7 @@ static void test_new_group_and_undo(void **state)
                                  .last_image = 6,
                                  .text = "",
                                  IMAGES(1, 2)};
-    /* Image 7 came to the new group afterwards. */
+    /* Image 7 joined the new group afterwards. */
     struct ica_decided_groups split_up = apply("aaaabbf", &split, 1);
     expect(&split_up, "ffaabbf");
     ica_decided_groups_clear(&split_up);
@@ -126,7 +126,7 @@ static void test_names_follow_their_images(void **state)
     struct ica_decided_groups swallowed = apply("dddddddd", &name, 1);
     assert_false(swallowed.holds[0]);
     ica_decided_groups_clear(&swallowed);
-    /* What came later makes a group no other one. */
+    /* Images added later do not change a group's identity. */
     name.last_image = 2;
     struct ica_decided_groups grown = apply("dddddddd", &name, 1);
     assert_true(grown.holds[0]);

@@ -29,7 +29,7 @@ static const struct photo {
     {"f.jpg", "2025:07:12 10:00:00", 38.714, -9.139},  /* Lisbon */
     {"g.jpg", "2025:07:12 14:00:00", 0, 0},            /* a second camera */
     {"h.jpg", "2025:07:12 19:00:00", 38.711, -9.141},  /* Lisbon */
-    {"i.jpg", "2025:07:13 01:00:00", 0, 0},            /* on the way */
+    {"i.jpg", "2025:07:13 01:00:00", 0, 0},            /* taken in transit */
     {"j.jpg", "2025:07:13 09:00:00", 41.150, -8.611},  /* Porto */
     {"k.jpg", "2025:10:01 09:00:00", 40.714, -74.006}, /* New York */
     {"l/IMG_2024.jpg", "2026:01:05 09:00:00", 0, 0},
@@ -205,7 +205,7 @@ static void test_without_any_dates_a_date_beside_content_is_content(void **state
     (void)state;
     assert_int_equal(understand("dog in January", &none).filters.n, 0);
     assert_int_equal(understand("2019 dress", &none).filters.n, 0);
-    struct ica_filtered_text alone = understand("2019", &none); /* for the folder "2019" */
+    struct ica_filtered_text alone = understand("2019", &none); /* matches the folder "2019" */
     assert_int_equal(alone.filters.n, 1);
     ica_search_filters_clear(&alone.filters);
 }

@@ -44,7 +44,7 @@ static void test_each_suffix_leads_to_its_format(void **state)
     assert_null(ica_format_by_suffix("photos.jpg/LICENSE"));
 }
 
-/* What a person calls the file, if that can be. */
+/* Unsupported files get their format's common name where possible. */
 static void test_kinds_that_are_not_read(void **state)
 {
     (void)state;

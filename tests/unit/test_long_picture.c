@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which pictures are long, and which squares are looked at. */
+/* Detection of long images, and the square crops that are embedded. */
 #include "domain/image/long_picture.h"
 
 #include "support/cmocka_all.h"
@@ -71,7 +71,7 @@ static void test_squares_reach_from_end_to_end(void **state)
     check_square(7, 100, ICA_PIXELS_CMYK, 0, 3, 0);
     check_square(7, 100, ICA_PIXELS_CMYK, 1, 3, 46);
     check_square(7, 100, ICA_PIXELS_CMYK, 2, 3, 93);
-    check_square(9, 9, ICA_PIXELS_RGB, 2, 3, 0); /* rows are missing: what is there */
+    check_square(9, 9, ICA_PIXELS_RGB, 2, 3, 0); /* a truncated image */
 }
 
 static void test_thumbnails_fill_their_tiles(void **state)

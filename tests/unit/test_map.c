@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The map of images: neighbours stay neighbours, nothing but the vectors decides, and whoever comes
- * later moves nobody. */
+/* The similarity map preserves neighbours, depends only on the vectors, and keeps existing points
+ * fixed when images are added. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>

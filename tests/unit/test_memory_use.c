@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the process takes, as far as that can be said of any machine. */
+/* The process's memory use, within bounds that hold on any machine. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>

@@ -47,7 +47,7 @@ static void test_names(void **state)
     assert_fits("a \\[1].jpg", "photos//a [1].jpg");
     assert_differs("raw", "photos//raws");
     assert_differs("raw", "photos//Raw");
-    assert_differs("raw", "photos//raw/a.jpg"); /* whoever walks never comes there */
+    assert_differs("raw", "photos//raw/a.jpg"); /* The folder walk never gets there. */
     assert_differs("photos*", "photos//a");
     assert_differs("", "photos//a");
     assert_differs("*", "."); /* is no name */
@@ -59,7 +59,7 @@ static void test_paths(void **state)
     (void)state;
     assert_fits("2019/raw", "photos//2019/raw");
     assert_fits("2019/raw", "photos//old/2019/raw");
-    assert_fits("photos/2019/raw", "photos//2019/raw"); /* as results show it */
+    assert_fits("photos/2019/raw", "photos//2019/raw"); /* the path as shown in results */
     assert_fits("2019/*", "photos//2019/raw");
     assert_differs("2019/*", "photos//2019");
     assert_differs("a*c", "photos//a/c");
@@ -112,7 +112,7 @@ static void test_files_in_folders_that_fit(void **state)
     assert_false(ica_path_patterns_cover(NULL, "/photos", "x.jpg"));
 }
 
-/* What "**" means, said the slow way. */
+/* A slow reference implementation of "**". */
 static bool fits_slowly(const char *pattern, const char *path)
 {
     if (!*pattern) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which addresses pictures may come from. They are only looked at here, never connected to. */
+/* Which IP addresses images may be fetched from. These tests never connect to any. */
 #include "support/cmocka_all.h"
 
 #include <arpa/inet.h>
@@ -20,7 +20,7 @@ static bool is_public(const char *text)
     return ica_is_public_address((const struct sockaddr *)&address);
 }
 
-/* The first and the last address of each range of the registries, and what is next to them. */
+/* The first and last address of each special-purpose range, and their neighbours. */
 static void test_special_addresses_are_not_public(void **state)
 {
     (void)state;

@@ -119,7 +119,7 @@ static void test_odd_files(void **state)
     ASSERT_TEXT("\xEF\xBB\xBF", "");
     ASSERT_TEXT("\xFF\xFE", "");
     ASSERT_TEXT("\r\r\n\n", "\n\n\n");
-    ASSERT_TEXT("caf\xE9", "caf\xE9"); /* Latin-1: whoever needs UTF-8 says so */
+    ASSERT_TEXT("caf\xE9", "caf\xE9"); /* Latin-1 passes; callers check for UTF-8. */
     ASSERT_NONE("a\nb\0c", "Line 2 ");
     ASSERT_NONE("\xFF\xFE\0\0a\0\0\0", "Line 1 "); /* UTF-32 */
     ASSERT_NONE("\xFF\xFE"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the views of a collection compute: copies, filters, lists, the map.
+// The logic of a collection's views: copies, filters, lists, the map.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

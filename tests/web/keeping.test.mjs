@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// From a one-off result to a kept collection: what is decided so that the groups stay as they were.
+// Saving a one-off result as a collection: the decisions that preserve its groups.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -14,7 +14,7 @@ afterEach(() => {
   globalThis.fetch = realFetch;
 });
 
-/** What the real one answers, as far as these tests ask. */
+/** A fake server with the responses that these tests need. */
 class SmallServer {
   revision = 1;
   groups = [{ id: 0, name: "cats", members: [1, 2, 3] }, { id: 4, name: "dogs", members: [4, 5] }];

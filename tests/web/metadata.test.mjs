@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a smaller copy tells of its photo.
+// The metadata of a photo's smaller copy.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -11,7 +11,7 @@ import { cleanThemeName, listThemes } from "../../web/js/collection/themes.js";
 import { toCsv } from "../../web/js/export/csv.js";
 import { makeAnswer } from "./support/answers.mjs";
 
-const THEMES = ["Other photos", "Dogs", "Dogs", "Food", "Food", "Sports"]; // of the groups, the largest first
+const THEMES = ["Other photos", "Dogs", "Dogs", "Food", "Food", "Sports"]; // one per group, largest group first
 
 function themedAnswer(themes = THEMES) {
   const answer = makeAnswer({ n: 120, groups: themes.length, alone: 2 });

@@ -36,7 +36,7 @@ static struct {
     bool has_pgvector;
     struct ica_sql_pool *pool;
     struct ica_collection_store *store;
-    float rows[N_IMAGES + 2][DIM]; /* by number; what the store should have */
+    float rows[N_IMAGES + 2][DIM]; /* expected embeddings, by image number */
     bool is_shown[N_IMAGES + 2];
     struct ica_error err;
 } f;
