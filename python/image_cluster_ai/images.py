@@ -74,7 +74,7 @@ def as_file(image: Image) -> bytes:
     raise TypeError(f"An image must be a path, bytes, a Pillow image or an array, not {type(image).__name__}.")
 
 
-def _is_one(images: object) -> bool:
+def _is_single_image(images: object) -> bool:
     """Whether this is a single image, such as an array of shape (height, width, 1 to 4), rather than several."""
     return (_is_path(images) or isinstance(images, (bytes, bytearray, memoryview)) or hasattr(images, "mode")
             or (isinstance(images, np.ndarray) and images.ndim == 3 and images.shape[2] in _PNG_COLOURS))
@@ -83,7 +83,7 @@ def _is_one(images: object) -> bool:
 def split_paths(images: Image | Iterable[Image]) -> tuple[list[bytes], Iterator[Image]]:
     """The leading paths, which the library reads itself, and an iterator over the remaining images."""
     paths: list[bytes] = []
-    others: Iterator[Image] = iter([images] if _is_one(images) else images)  # type: ignore[arg-type]
+    others: Iterator[Image] = iter([images] if _is_single_image(images) else images)  # type: ignore[arg-type]
     for image in others:
         if not _is_path(image):
             return paths, chain([image], others)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
 from .bursts import Burst, bursts_of
 from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
@@ -15,12 +15,10 @@ from .images import Image
 from .options import Option, as_one_value
 from .result import Group, Place, Quality, Theme, places_of, quality_of
 from .searching import Hits, hits_of
-
-if TYPE_CHECKING:
-    from .client import Client
+from .transport import Transport
 
 _PAGE = 1000
-_MOST_DOUBTS = 10_000
+_MAX_LABEL_ERRORS = 10_000
 _RETRIES = 4
 _ALL = 1_000_000
 _CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
@@ -29,7 +27,7 @@ _CRITERION = {"strategy", "by", "into"}  # the options that say what images are 
 class Collection(Curation):
     """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
-    def __init__(self, client: "Client", id: str) -> None:
+    def __init__(self, client: Transport, id: str) -> None:
         self._client = client
         self._path = f"/v1/collections/{id}"
         self._grouping = 0  # 0 selects the first grouping
@@ -222,7 +220,7 @@ class Collection(Curation):
         self._change("/decisions", {"kind": "theme", "group": self._label(group), "text": theme})
 
     def label_errors(self) -> Records[Mislabelled]:
-        doubts = self._read("/labels", limit=_MOST_DOUBTS)["doubts"]
+        doubts = self._read("/labels", limit=_MAX_LABEL_ERRORS)["doubts"]
         return Records(Mislabelled, (doubt for doubt in doubts if not doubt["decided"] and not doubt["excluded"]))
 
     def outliers(self, limit: int = 20) -> Records[Outlier]:

@@ -2,18 +2,16 @@
 """The output tables, which are the same on one machine and on a cluster. Needs pyarrow."""
 
 import uuid
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 import numpy as np
+import numpy.typing as npt
 import pyarrow as pa
 import pyarrow.parquet as pq
 from pyarrow.fs import FileSelector
 
 from .datasets.storage import locate
 from .errors import InvalidInputError
-
-if TYPE_CHECKING:
-    from .result import Result
 
 _FILE = "result.parquet"
 _MARK = {b"written_by": b"image-cluster-ai"}
@@ -52,6 +50,19 @@ ERRORS = pa.schema([
 ])
 
 
+class Clustering(Protocol):
+    """The parts of a Result that the tables are made from."""
+
+    labels: npt.NDArray[np.int32]
+    probabilities: npt.NDArray[np.float64]
+
+    @property
+    def document(self) -> dict[str, Any]: ...
+
+    @property
+    def groups(self) -> list[Any]: ...
+
+
 def conform(table: pa.Table, schema: pa.Schema) -> pa.Table:
     """The columns of `schema`, in its order and with its types. Those that `table` lacks are null."""
     columns = [table[field.name].cast(field.type) if field.name in table.column_names else pa.nulls(len(table), field.type)
@@ -67,19 +78,19 @@ def _image_row(image: dict[str, Any], label: int) -> dict[str, Any]:
     return {**row, "quality_flags": quality.get("flags"), **quality.get("scores", {})}
 
 
-def images_of(result: "Result") -> pa.Table:
+def images_of(result: Clustering) -> pa.Table:
     labels = result.labels[~np.isnan(result.probabilities)].tolist()
     return pa.Table.from_pylist([_image_row(image, label) for image, label in zip(result.document["images"], labels, strict=True)], IMAGES)
 
 
-def clusters_of(result: "Result") -> pa.Table:
+def clusters_of(result: Clustering) -> pa.Table:
     return pa.Table.from_pylist([
         {"cluster": group.label, "description": group.description, "size": len(group), "representatives": group.representatives,
          "theme": group.theme}
         for group in result.groups], CLUSTERS)
 
 
-def tables_of(result: "Result") -> dict[str, pa.Table]:
+def tables_of(result: Clustering) -> dict[str, pa.Table]:
     """The tables of a result on one machine, by the names of their folders."""
     errors = [{"path": error["file"], "error": error["reason"]} for error in result.document["errors"]]
     return {"images": images_of(result), "clusters": clusters_of(result), "errors": pa.Table.from_pylist(errors, ERRORS)}

@@ -11,8 +11,8 @@ from typing import Any
 
 from . import native
 
-_DRAWN_EVERY_S = 0.1
-_SHOWN_AFTER_S = 1
+_REDRAW_INTERVAL_S = 0.1
+_BAR_DELAY_S = 1
 
 
 def in_notebook() -> bool:
@@ -25,7 +25,7 @@ def _make_bar() -> Any:
     from tqdm.auto import tqdm
 
     # None shows the bar only on a terminal.
-    return tqdm(delay=_SHOWN_AFTER_S, leave=False, disable=False if in_notebook() else None)
+    return tqdm(delay=_BAR_DELAY_S, leave=False, disable=False if in_notebook() else None)
 
 
 class Bar:
@@ -54,27 +54,27 @@ class Watch:
     """Python does not handle signals during a native call, so the library runs in another thread while this one waits."""
 
     def __init__(self, progress: bool) -> None:
-        self._step = native.STEP(self._hear)  # kept as long as the library may call it
+        self._step = native.STEP(self._on_progress)  # kept as long as the library may call it
         self.monitor = ctypes.byref(native.Monitor(self._step, None))
-        self._is_stopped = False
-        self._heard = (b"", 0, 0)
+        self._is_cancelled = False
+        self._progress = (b"", 0, 0)
         self._bar = Bar(progress)
         self._thread = futures.ThreadPoolExecutor(1)
 
-    def _hear(self, _context: int | None, stage: bytes, done: int, total: int) -> int:
-        self._heard = (stage, done, total)
-        return not self._is_stopped
+    def _on_progress(self, _context: int | None, stage: bytes, done: int, total: int) -> int:
+        self._progress = (stage, done, total)
+        return not self._is_cancelled
 
     def call(self, name: str, *arguments: object) -> str:
         """native.call() that can be interrupted."""
         work = self._thread.submit(native.call, name, *arguments)
         try:
-            while not futures.wait([work], _DRAWN_EVERY_S).done:
-                stage, done, total = self._heard
+            while not futures.wait([work], _REDRAW_INTERVAL_S).done:
+                stage, done, total = self._progress
                 self._bar.show(stage.decode(), done, total)
             return work.result()
         except BaseException:
-            self._is_stopped = True
+            self._is_cancelled = True
             while not work.done():  # The cancelled call must end before its arguments are freed.
                 with contextlib.suppress(KeyboardInterrupt):
                     futures.wait([work])

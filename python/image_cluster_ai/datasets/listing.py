@@ -88,7 +88,7 @@ def _find(location: str, recursive: bool, exclude: Sequence[str]) -> Iterator[_F
         raise Error(f"No such file or folder: {File(storage, pattern).name}", NOT_FOUND)
 
 
-def _once(found: Iterable[_Found]) -> list[_Found]:
+def _deduplicate(found: Iterable[_Found]) -> list[_Found]:
     """Deduplicate files, preferring the real name to a symbolic link's, and otherwise the first name."""
     unique: dict[object, _Found] = {}
     for one in found:
@@ -161,7 +161,7 @@ def list_shards(source: Source, *, column: str | None = None, recursive: bool = 
     """
     locations = [os.fspath(one) for one in ([source] if isinstance(source, (str, os.PathLike)) else source)]
     exclude = [exclude] if isinstance(exclude, str) else exclude
-    found = _without_sidecars(_once(one for location in locations for one in _find(location, recursive, exclude)))
+    found = _without_sidecars(_deduplicate(one for location in locations for one in _find(location, recursive, exclude)))
     shard_files = [one for one in found if _is_shard_file(one.file)]
     with ThreadPoolExecutor(_THREADS) as pool:
         parts = dict(zip(shard_files, pool.map(lambda one: _split(one, column, images_per_shard), shard_files), strict=True))

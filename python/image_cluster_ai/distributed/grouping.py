@@ -43,10 +43,10 @@ EXEMPLARS = 20_000  # per round
 REPRESENTATIVES = 16  # per group
 MAX_CLUSTERS = EXEMPLARS // 4  # the most that `clusters` accepts: each needs a few exemplars
 _COMPLETE_LINKAGE_EXEMPLARS = 15_000  # the engine takes 20,000, and small partitions add up to a quarter
-_LEAST_DENSITY_COUNT = 5  # with fewer neighbours, HDBSCAN finds groups in sampling noise
+_MIN_DENSITY_COUNT = 5  # with fewer neighbours, HDBSCAN finds groups in sampling noise
 _MAX_ROUNDS = 4
 _SETTLED = 0.05  # stop when at most this fraction of all rows is left, or was placed by the last round
-_LEAST_QUOTA = 0.25  # share of the mean number of exemplars per partition
+_MIN_QUOTA = 0.25  # share of the mean number of exemplars per partition
 _DENSITY_STRATEGIES = ("hdbscan", "poc")
 
 
@@ -125,7 +125,7 @@ def _count(scan: Scan, partitions: Partitions, assigner: Assigner, n_groups: int
 
 def _rates(sizes: npt.NDArray[np.float64], n_exemplars: int) -> npt.NDArray[np.float64]:
     """Which fraction of each partition becomes exemplars. Small partitions get more, so that rare groups are seen."""
-    return np.maximum(n_exemplars / sizes.sum(), _LEAST_QUOTA * n_exemplars / len(sizes) / np.maximum(sizes, 1))
+    return np.maximum(n_exemplars / sizes.sum(), _MIN_QUOTA * n_exemplars / len(sizes) / np.maximum(sizes, 1))
 
 
 def _join_options(options: Mapping[str, Option], rate: float) -> dict[str, Option]:
@@ -133,7 +133,7 @@ def _join_options(options: Mapping[str, Option], rate: float) -> dict[str, Optio
     scaled = {**options, "duplicate_threshold": 0}
     for name in ("min_cluster_size", "min_samples"):
         if count := int(str(options.get(name) or 0)):
-            scaled[name] = max(round(count * rate), min(count, _LEAST_DENSITY_COUNT))
+            scaled[name] = max(round(count * rate), min(count, _MIN_DENSITY_COUNT))
     if options.get("linkage") == "ward" and (cost := float(str(options.get("distance_threshold") or 0))) > 0:
         scaled["distance_threshold"] = cost * rate
     return scaled
