@@ -61,7 +61,7 @@ test("a job is followed to its end", async () => {
   const job = { id: "7", state: "running", done: 1, total: 2 };
   answers({ json: { ...job, done: 2 } }, { json: { ...job, state: "done", done: 2 } });
   const heard = [];
-  const last = await api.jobEnd(job, { onProgress: ({ done, state }) => heard.push([done, state]) });
+  const last = await api.waitForJob(job, { onProgress: ({ done, state }) => heard.push([done, state]) });
   assert.equal(last.state, "done");
   assert.deepEqual(heard, [[1, "running"], [2, "running"], [2, "done"]]);
 });

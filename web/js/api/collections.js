@@ -61,8 +61,8 @@ const ALL_MEMBERS = 1_000_000;
 
 const PAGE = 1000; // groups per request
 const IMAGES_PAGE = 10_000;
-const NAMED_IMAGES = 100; // image numbers per request
-const JOB_MS = 700; // polling interval
+const MAX_IMAGE_NUMBERS = 100; // image numbers per request
+const POLL_MS = 700; // polling interval
 const BATCH_BYTES = 256 * 2 ** 20; // per request, which limits the cost of a failed upload
 const BATCH_FILES = 1000;
 
@@ -87,7 +87,7 @@ const revisionOf = (etag) => etag.replace(/^W\//, "").replace(/-\w+"$/, '"');
  * The response body, with its revision if any.
  * @type {(text: string, etag?: string|null) => any}
  */
-function readAnswer(text, etag) {
+function parseResponse(text, etag) {
   try {
     const answer = text ? JSON.parse(text) : {};
     return etag ? { ...answer, revision: revisionOf(etag) } : answer;
@@ -115,7 +115,7 @@ export async function ask(path, { method = "GET", revision, body, signal } = {})
     if (!response.ok) {
       throw problem(text, response.status, response.headers.get("retry-after"));
     }
-    return readAnswer(text, response.headers.get("etag"));
+    return parseResponse(text, response.headers.get("etag"));
   } catch (error) {
     throw error instanceof ApiError || signal?.aborted ? error : new ApiError("connection");
   }
@@ -155,7 +155,7 @@ export const relocateCollection = (id, revision, folder) =>
  * Delete a collection, but never the files of its folder.
  * @type {(id: string) => Promise<void>}
  */
-export const forgetCollection = (id) => ask(pathOf(id), { method: "DELETE" });
+export const deleteCollection = (id) => ask(pathOf(id), { method: "DELETE" });
 
 /** @typedef {{role: Role, shared_with: {id: string, name: string|null, role: Role}[]}} Access */
 
@@ -279,9 +279,9 @@ export async function allImages(id, filters, how) {
  */
 export async function imagesByNumber(id, numbers, filters, how) {
   const found = [];
-  for (let i = 0; i < numbers.length; i += NAMED_IMAGES) {
-    const some = numbers.slice(i, i + NAMED_IMAGES).join();
-    found.push(...(await images(id, { ...filters, images: some, limit: NAMED_IMAGES }, how)).images);
+  for (let i = 0; i < numbers.length; i += MAX_IMAGE_NUMBERS) {
+    const some = numbers.slice(i, i + MAX_IMAGE_NUMBERS).join();
+    found.push(...(await images(id, { ...filters, images: some, limit: MAX_IMAGE_NUMBERS }, how)).images);
   }
   return found;
 }
@@ -353,7 +353,7 @@ function upload(path, files, onSent, signal) {
           throw problem(request.responseText, request.status,
             request.getResponseHeader("retry-after"));
         }
-        resolve(readAnswer(request.responseText));
+        resolve(parseResponse(request.responseText));
       } catch (error) {
         reject(error);
       }
@@ -373,7 +373,7 @@ function upload(path, files, onSent, signal) {
  * @returns {Promise<{images: number[], errors: {name: string, reason: string}[], job: Job|null}>}
  *   `images` are the new images' numbers in the order of the files, without those in `errors`
  */
-export async function sendImages(id, files, onProgress = () => {}, { signal } = {}) {
+export async function uploadImages(id, files, onProgress = () => {}, { signal } = {}) {
   const sizeOf = (/** @type {NamedFile[]} */ some) => some.reduce((sum, { file }) => sum + file.size, 0);
   const total = sizeOf(files);
   const answers = [];
@@ -397,18 +397,18 @@ export const job = (number, how) => ask(`v1/jobs/${encodeURIComponent(number)}`,
 export const jobs = async (id, how) => (await ask(withQuery("v1/jobs", { collection: id }), how)).jobs;
 
 /** @type {(job: Job) => boolean} */
-export const isOver = ({ state }) => state !== "waiting" && state !== "running";
+export const isFinished = ({ state }) => state !== "waiting" && state !== "running";
 
 /**
  * Poll a job until it ends, and return its final state.
  * @type {(first: Job, how?: How & {onProgress?: (job: Job) => void}) => Promise<Job>}
  */
-export async function jobEnd(first, { onProgress = () => {}, signal } = {}) {
+export async function waitForJob(first, { onProgress = () => {}, signal } = {}) {
   let now = first;
   onProgress(now);
-  while (!isOver(now)) {
+  while (!isFinished(now)) {
     await new Promise((resolve) => {
-      setTimeout(resolve, JOB_MS);
+      setTimeout(resolve, POLL_MS);
     });
     signal?.throwIfAborted();
     now = await job(first.id, { signal });

@@ -14,8 +14,8 @@ import { ask } from "./collections.js";
  *   offered?: Offer[], change?: Change|null}} Models `offered` needs the right to change models
  */
 
-const LOOK_MS = 700; // polling interval
-const AWAY_MS = 180_000; // time allowed for the server to load a large model
+const POLL_MS = 700; // polling interval
+const LOAD_TIMEOUT_MS = 180_000; // time allowed for the server to load a large model
 
 /** @type {(how?: import("./collections.js").How) => Promise<Models>} */
 export const models = (how) => ask("v1/models", how);
@@ -30,7 +30,7 @@ export const useModel = (name) => ask(pathOf(name), { method: "POST" });
 export const installModel = (name) => ask(`v1/models/${encodeURIComponent(name)}/install`, { method: "POST" });
 
 /** Cancel a model's download. @type {(name: string) => Promise<void>} */
-export const leaveModel = (name) => ask(pathOf(name), { method: "DELETE" });
+export const cancelDownload = (name) => ask(pathOf(name), { method: "DELETE" });
 
 /**
  * Wait until the server has switched to a model.
@@ -39,7 +39,7 @@ export const leaveModel = (name) => ask(pathOf(name), { method: "DELETE" });
  *   onlyInstalled: it need not become the default model
  * @returns {Promise<boolean>} false if the server keeps its previous model
  */
-export async function modelIsTaken(first, { onProgress = () => {}, signal, onlyInstalled = false } = {}) {
+export async function waitForModel(first, { onProgress = () => {}, signal, onlyInstalled = false } = {}) {
   /** @type {Change|null} */
   let change = first;
   let seen = Date.now();
@@ -49,7 +49,7 @@ export async function modelIsTaken(first, { onProgress = () => {}, signal, onlyI
     }
     onProgress(change);
     await new Promise((resolve) => {
-      setTimeout(resolve, LOOK_MS);
+      setTimeout(resolve, POLL_MS);
     });
     try {
       const { data, captioners, change: next = null } = await models({ signal });
@@ -62,7 +62,7 @@ export async function modelIsTaken(first, { onProgress = () => {}, signal, onlyI
       seen = Date.now();
     } catch (error) {
       const { code } = /** @type {ApiError} */ (error);
-      if (signal?.aborted || !["connection", "busy"].includes(code) || Date.now() - seen > AWAY_MS) {
+      if (signal?.aborted || !["connection", "busy"].includes(code) || Date.now() - seen > LOAD_TIMEOUT_MS) {
         throw error;
       }
       change = { ...change, state: "ready" }; // The network may be down briefly.

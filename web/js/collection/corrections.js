@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Replays moves and merges on another cut of the hierarchy. The server does the same for saved
-// collections (src/domain/collection/decided_groups.h).
+// Replays moves and merges on another cut of the hierarchy. The server has a similar rule for
+// saved collections (src/domain/collection/decided_groups.h).
 
 import { withMore, without } from "./group.js";
 

@@ -188,13 +188,13 @@ async function withRetries(attempts, act) {
 export async function keep(shown, images, { name, settings, onProgress, signal }) {
   const { id } = await api.createCollection({ name, settings: INTERIM_SETTINGS });
   try {
-    const sent = await api.sendImages(id,
+    const sent = await api.uploadImages(id,
       images.map((image) => ({ file: image.file, name: image.id, sidecar: sidecarOf(image) })),
       (done, total) => onProgress({ stage: "sending", done, total }), { signal });
     const refused = new Set(sent.errors.map((error) => error.name));
     const numbers = new Map(images.filter((image) => !refused.has(image.id))
       .map((image, i) => [image.id, sent.images[i]]));
-    const job = sent.job && await api.jobEnd(sent.job, { signal,
+    const job = sent.job && await api.waitForJob(sent.job, { signal,
       onProgress: ({ stage, done, total }) => onProgress({ stage: stage ?? "embedding", done, total }) });
     if (job?.state !== "done") {
       throw new ApiError("server", job?.message ?? "");
@@ -203,7 +203,7 @@ export async function keep(shown, images, { name, settings, onProgress, signal }
     await withRetries(ATTEMPTS + shown.clusters.length, () => decideAll(id, shown, numbers));
     return id;
   } catch (error) {
-    await api.forgetCollection(id).catch(() => {});
+    await api.deleteCollection(id).catch(() => {});
     throw error;
   }
 }

@@ -5,21 +5,19 @@
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { nameOfPlace } from "../insight/places.js";
-import { criterionOf, isByCategory, withCriterion } from "./criterion.js";
-import { KeptImages } from "./kept-images.js";
+import { criterionOf, withCriterion } from "./criterion.js";
+import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, lastDone, nextToRedo, placesOf } from "./kept-state.js";
+import { actionOf, lastDone, nextToRedo } from "./kept-state.js";
 import { stopsOf } from "./slider-stops.js";
-import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
+import { renameAction } from "./themes.js";
 
 /**
- * @typedef {import("./kept-state.js").KeptGroup} KeptGroup
  * @typedef {import("./kept-state.js").Action} Action
  * @typedef {import("./kept-reading.js").State} State
  */
 
-const NAMED_LOOSE = 100; // ungrouped images whose names are loaded
-const SETTLE_MS = 350; // slider debounce
+const DEBOUNCE_MS = 350; // slider debounce
 const IMPORT_GROWTH = 1.2; // A first import is read again whenever it has grown by this factor.
 const CORRECTIONS = ["date", "place"];
 const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
@@ -41,43 +39,20 @@ class CollectionEvent extends Event {
  * Events: "change" (groups), "images" (details loaded), "job" and "background" (progress), "trouble"
  * (an edit failed; `detail` is the error), "grouping" (another one is shown).
  */
-export class KeptCollection extends EventTarget {
-  answer = {}; // Only one-off results have measures.
-  errors = /** @type {{file: string, reason: string}[]} */ ([]);
-  outliers = /** @type {string[]} */ ([]);
-  suggested = null;
-  showsHidden = false;
-  /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
-  selected = { kind: null, keys: [] };
+export class KeptCollection extends KeptContents {
   /** @type {api.Job|null} the current or last job */
   job = null;
-  /** @type {State} */
-  #state;
-  /** @type {Map<string, string|null>|null} */
-  #placesOnce = null;
-  /** @type {Map<string, string|null>} cache of each image's most similar other group */
-  #nearest = new Map();
   /** @type {Promise<unknown>} serialises edits */
   #queue = Promise.resolve();
   /** @type {{decisions: number[], action: Action}|null} this page's last edit */
-  #own = null;
+  #lastEdit = null;
   /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
   /** @type {{scope: string, index: number}|null} finer stops gave fewer groups */
   #finest = null;
-  #isGone = false;
-  #isBehind = false;
-  /** @type {Set<string|null>} keys of the groups being loaded */
-  #learning = new Set();
-
-  /** @param {State} state */
-  constructor(state) {
-    super();
-    this.#state = state;
-    this.images = new KeptImages(state.collection.id);
-    this.#take(state);
-  }
+  #isDeleted = false;
+  #isStale = false;
 
   /**
    * @param {string} id
@@ -91,200 +66,22 @@ export class KeptCollection extends EventTarget {
     return collection;
   }
 
-  // ---- What there is ----
-
-  get id() {
-    return this.#state.collection.id;
-  }
-
-  get name() {
-    return this.#state.collection.name;
-  }
-
-  /** The folder on the server, or null. */
-  get folder() {
-    return this.#state.collection.folder;
-  }
-
-  /** The role of the user's key. */
-  get role() {
-    return this.#state.role;
-  }
-
-  /** The collection's route. */
-  get address() {
-    return `/c/${encodeURIComponent(this.id)}`;
-  }
-
-  /** The route of the current grouping. */
-  get groupsAddress() {
-    return this.address + (this.byEvent ? "/events" : "");
-  }
-
-  get revision() {
-    return this.#state.collection.revision;
-  }
-
-  /** The number of images, including unprocessed ones. */
-  get count() {
-    return this.#state.collection.images;
-  }
-
-  /** The grouping that is shown. */
-  get grouping() {
-    return this.#state.grouping;
-  }
-
-  get byEvent() {
-    return this.grouping?.settings.strategy === "events";
-  }
-
-  get byCategory() {
-    return isByCategory(this.grouping?.settings ?? {});
-  }
-
-  get groupings() {
-    return this.#state.collection.groupings;
-  }
-
-  /** Progress of SigLIP's background pass, or null. */
-  get background() {
-    return this.#state.collection.background ?? null;
-  }
-
-  get reason() {
-    return this.grouping?.reason ?? "";
-  }
-
-  get language() {
-    return this.grouping?.settings.language ?? "en";
-  }
-
-  get clusters() {
-    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
-  }
-
-  /** Empty if the grouping has none. */
-  get themes() {
-    return listThemes(this.clusters, this.themeOf);
-  }
-
-  /** @param {KeptGroup} group */
-  themeOf({ theme }) {
-    return theme;
-  }
-
-  get hiddenCount() {
-    return this.#state.groups.filter(({ hidden }) => hidden).length;
-  }
-
-  /** How many images Clean up has set aside; no group shows them. */
-  get asideCount() {
-    return this.#state.asideCount;
-  }
-
-  get unclustered() {
-    return this.#state.loose;
-  }
-
-  /** Includes the members of selected groups. @returns {string[]} */
-  get selectedImages() {
-    const { kind, keys } = this.selected;
-    return kind === "group" ? keys.flatMap((key) => this.cluster(key)?.ids ?? []) : keys;
-  }
-
-  /** The number of images shown. */
-  get size() {
-    return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
-  }
-
-  /** Whether moves or merges have outdated the server's reason. Categories get a new one after each. */
-  get rearranged() {
-    return !this.byCategory && this.#state.decisions.some(({ kind, undone, holds }) => kind === "gather" && !undone && holds);
-  }
-
-  get edited() {
-    return this.rearranged;
-  }
-
-  /** Each image's group, computed on first use. */
-  get #places() {
-    const { groups, loose, problems } = this.#state;
-    this.#placesOnce ??= placesOf(groups, [...loose, ...problems.map(({ file }) => file)]);
-    return this.#placesOnce;
-  }
-
-  /** @param {string} key */
-  cluster(key) {
-    return this.#state.groups.find((group) => group.key === key) ?? null;
-  }
-
-  /** @param {string} id */
-  clusterOf(id) {
-    return this.#places.get(id) ?? null;
-  }
-
-  /** Whether the page shows this image. @param {string} id */
-  has(id) {
-    return this.#places.has(id);
-  }
-
-  /** The images that the page shows now, for `addedSince`. */
-  get imageIds() {
-    return new Set(this.#places.keys());
-  }
-
-  /**
-   * Counts the new images per group, most first. A null title means ungrouped.
-   * @param {Set<string>} known
-   * @returns {{title: string|null, count: number}[]}
-   */
-  addedSince(known) {
-    return [...this.#state.groups, { title: null, ids: this.unclustered }]
-      .map(({ title, ids }) => ({ title, count: ids.filter((/** @type {string} */ id) => !known.has(id)).length }))
-      .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
-  }
-
-  /** The date of a group's newest photo, or "". @param {KeptGroup} group */
-  dateOf({ date }) {
-    return date;
-  }
-
-  /** Capture dates; "" if unknown or not loaded. @param {string[]} ids */
-  datesOf(ids) {
-    return ids.map((id) => this.images.get(id).record?.taken_at ?? "");
-  }
-
-  /** An image's details, or null. @param {string} id */
-  image(id) {
-    const record = this.images.get(id).record;
-    return !this.#places.has(id) ? null : { id: record?.name ?? id, format: record?.format,
-      taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
-      camera: record?.camera, place: record?.place, quality: record?.quality,
-      nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
-  }
-
-  /** Whether the slider waits for its groups. */
-  get isCutting() {
-    return this.#level !== null;
-  }
-
   // ---- Edits ----
 
   get canUndo() {
-    return lastDone(this.#state.decisions) !== undefined;
+    return lastDone(this.state.decisions) !== undefined;
   }
 
   get canRedo() {
-    return nextToRedo(this.#state.decisions) !== undefined;
+    return nextToRedo(this.state.decisions) !== undefined;
   }
 
   get lastAction() {
-    return this.#actionOf(lastDone(this.#state.decisions));
+    return this.#actionOf(lastDone(this.state.decisions));
   }
 
   get nextAction() {
-    return this.#actionOf(nextToRedo(this.#state.decisions));
+    return this.#actionOf(nextToRedo(this.state.decisions));
   }
 
   /** @param {api.MadeDecision|undefined} decision */
@@ -293,7 +90,7 @@ export class KeptCollection extends EventTarget {
       const place = this.images.get(String(decision.images[0])).record?.place;
       return { kind: "place", count: decision.images.length, title: place ? nameOfPlace(place) : "", key: null };
     }
-    return decision && this.#own?.decisions.includes(decision.id) ? this.#own.action
+    return decision && this.#lastEdit?.decisions.includes(decision.id) ? this.#lastEdit.action
       : actionOf(decision, (key) => this.cluster(key)?.title ?? "");
   }
 
@@ -314,7 +111,7 @@ export class KeptCollection extends EventTarget {
 
   /** Merge into a group that the user named, or else the largest. @param {string[]} keys */
   merge(keys) {
-    const groups = this.#state.groups.filter(({ key }) => keys.includes(key))
+    const groups = this.state.groups.filter(({ key }) => keys.includes(key))
       .sort((a, b) => Number(b.renamed) - Number(a.renamed) || b.ids.length - a.ids.length);
     const [first, ...others] = groups.map(({ key }) => Number(key));
     return this.#decide({ kind: "gather", group: first, groups: others },
@@ -353,11 +150,11 @@ export class KeptCollection extends EventTarget {
   }
 
   undo() {
-    return this.#travel("undo", lastDone);
+    return this.#undoOrRedo("undo", lastDone);
   }
 
   redo() {
-    return this.#travel("redo", nextToRedo);
+    return this.#undoOrRedo("redo", nextToRedo);
   }
 
   /**
@@ -365,11 +162,11 @@ export class KeptCollection extends EventTarget {
    * @param {"undo"|"redo"} direction
    * @param {typeof lastDone} findNext
    */
-  #travel(direction, findNext) {
+  #undoOrRedo(direction, findNext) {
     return this.#change(direction, async (first) => {
-      const next = findNext(this.#state.decisions);
-      const own = this.#state.decisions
-        .filter(({ id, undone }) => this.#own?.decisions.includes(id) && undone === next?.undone);
+      const next = findNext(this.state.decisions);
+      const own = this.state.decisions
+        .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
       let revision = first;
       for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
         ({ revision } = await api[direction](this.id, revision));
@@ -391,9 +188,9 @@ export class KeptCollection extends EventTarget {
       }
       const key = group === null ? null : String(group);
       return () => {
-        const made = lastDone(this.#state.decisions);
-        const ids = this.#state.decisions.filter(({ undone }) => !undone).slice(-together).map(({ id }) => id);
-        this.#own = made ? { decisions: ids, action: { count: made.images.length,
+        const made = lastDone(this.state.decisions);
+        const ids = this.state.decisions.filter(({ undone }) => !undone).slice(-together).map(({ id }) => id);
+        this.#lastEdit = made ? { decisions: ids, action: { count: made.images.length,
           title: key === null ? "" : this.cluster(key)?.title ?? "", key, ...action } } : null;
       };
     });
@@ -406,7 +203,7 @@ export class KeptCollection extends EventTarget {
    *   reload
    */
   #change(kind, act) {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       try {
         const then = await act(this.revision);
         await this.#read();
@@ -423,20 +220,20 @@ export class KeptCollection extends EventTarget {
           await this.#read().catch(() => {}); // so that the user can retry
           this.dispatchEvent(new CollectionEvent("elsewhere"));
         }
-        this.#tell(error);
+        this.#reportError(error);
       }
     });
   }
 
   /** @template T @param {() => Promise<T>} act @returns {Promise<T>} */
-  #inTurn(act) {
+  #enqueue(act) {
     const done = this.#queue.then(act);
     this.#queue = done.catch(() => {});
     return done;
   }
 
   /** @param {unknown} error */
-  #tell(error) {
+  #reportError(error) {
     this.dispatchEvent(new CustomEvent("trouble", { detail: error }));
   }
 
@@ -444,7 +241,7 @@ export class KeptCollection extends EventTarget {
     const { records, ...state } = await readState(this.id, grouping);
     const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
-    this.#take(state);
+    this.state = state;
     if (this.grouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
@@ -455,23 +252,14 @@ export class KeptCollection extends EventTarget {
    * @param {State} state
    */
   #outdatedBy({ decisions }) {
-    const wasUndone = new Map(this.#state.decisions.map(({ id, undone }) => [id, undone]));
+    const wasUndone = new Map(this.state.decisions.map(({ id, undone }) => [id, undone]));
     return decisions.filter(({ id, kind, undone }) => CORRECTIONS.includes(kind) && undone !== wasUndone.get(id))
       .flatMap(({ images }) => images.filter((image, i) => i === 0 || this.images.get(String(image)).record));
   }
 
-  /** @param {State} state */
-  #take(state) {
-    this.#state = state;
-    this.#placesOnce = null;
-    this.#nearest = new Map();
-    this.errors = state.problems;
-    this.learn(null, NAMED_LOOSE);
-  }
-
   /** @param {string} name */
-  call(name) {
-    return this.#inTurn(async () => {
+  setName(name) {
+    return this.#enqueue(async () => {
       await api.renameCollection(this.id, this.revision, name);
       await this.#read();
     });
@@ -479,16 +267,16 @@ export class KeptCollection extends EventTarget {
 
   /** Point the collection to its moved folder. @param {string} folder */
   relocate(folder) {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await api.relocateCollection(this.id, this.revision, folder);
       await this.#read();
     });
   }
 
   forget() {
-    return this.#inTurn(async () => {
-      await api.forgetCollection(this.id);
-      this.#isGone = true;
+    return this.#enqueue(async () => {
+      await api.deleteCollection(this.id);
+      this.#isDeleted = true;
     });
   }
 
@@ -503,7 +291,7 @@ export class KeptCollection extends EventTarget {
     clearTimeout(this.#timer); // A pending slider move belongs to the previous grouping.
     this.#level = null;
     try {
-      const { id, job } = await this.#inTurn(async () => {
+      const { id, job } = await this.#enqueue(async () => {
         const { groupings, revision } = await api.collection(this.id);
         const { id: shown, settings } = this.grouping;
         const existing = groupings.find((one) => criterionOf(one.settings) === criterionOf(wanted));
@@ -515,14 +303,19 @@ export class KeptCollection extends EventTarget {
         this.job = job;
         this.dispatchEvent(new Event("job"));
       }
-      await this.#inTurn(() => this.#read(id));
+      await this.#enqueue(() => this.#read(id));
       await (job && this.follow(job));
     } catch (error) {
       if (error instanceof ApiError && error.code === "refused") {
         throw error;
       }
-      this.#tell(error);
+      this.#reportError(error);
     }
+  }
+
+  /** Whether the slider waits for its groups. */
+  get isCutting() {
+    return this.#level !== null;
   }
 
   get levels() {
@@ -564,7 +357,7 @@ export class KeptCollection extends EventTarget {
   setLevel(index) {
     this.#level = index;
     clearTimeout(this.#timer);
-    this.#timer = Number(setTimeout(() => this.cutAt(index), SETTLE_MS));
+    this.#timer = Number(setTimeout(() => this.cutAt(index), DEBOUNCE_MS));
     this.dispatchEvent(new Event("level"));
   }
 
@@ -574,11 +367,11 @@ export class KeptCollection extends EventTarget {
    * @param {number} index
    */
   async cutAt(index) {
-    const [from, before, timer] = [this.#storedLevel, this.#state.groups.length, this.#timer];
+    const [from, before, timer] = [this.#storedLevel, this.state.groups.length, this.#timer];
     for (let level = index; ; level--) {
       await this.regroup({ ...this.grouping.settings, granularity: String(this.levels[level]) });
       const hasMovedOn = timer !== this.#timer || this.#storedLevel !== level;
-      if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.#state.groups.length >= before) {
+      if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.state.groups.length >= before) {
         return;
       }
       this.#level = level - 1;
@@ -593,14 +386,14 @@ export class KeptCollection extends EventTarget {
    */
   async regroup(settings) {
     try {
-      const { job } = await this.#inTurn(async () => {
+      const { job } = await this.#enqueue(async () => {
         const revision = (await api.collection(this.id)).revision;
         return api.changeGrouping(this.id, revision, this.grouping.id, { settings });
       });
       await this.follow(job, "level");
     } catch (error) {
       this.#level = null;
-      this.#tell(error);
+      this.#reportError(error);
       this.dispatchEvent(new Event("level"));
     }
   }
@@ -611,27 +404,27 @@ export class KeptCollection extends EventTarget {
    * @param {string} [kind] the change event's kind
    */
   async follow(first, kind = "grown") {
-    let isLooking = false;
-    const job = await api.jobEnd(first, { onProgress: (now) => {
+    let isReading = false;
+    const job = await api.waitForJob(first, { onProgress: (now) => {
       this.job = now;
       this.dispatchEvent(new Event("job"));
-      const hasNewPhotos = now.stage === "embedding" && this.#state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
-      if (!isLooking && !api.isOver(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
-        isLooking = true;
-        this.#inTurn(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
+      const hasNewPhotos = now.stage === "embedding" && this.state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
+      if (!isReading && !api.isFinished(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
+        isReading = true;
+        this.#enqueue(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
           .catch(() => {}) // The final reload follows.
-          .finally(() => { isLooking = false; });
+          .finally(() => { isReading = false; });
       }
     } });
-    await this.#inTurn(() => this.#showWork(kind));
+    await this.#enqueue(() => this.#showWork(kind));
     if (job.state === "failed") {
-      this.#tell(new ApiError("server", job.message ?? ""));
+      this.#reportError(new ApiError("server", job.message ?? ""));
     }
   }
 
   /** A signature of the groups that ignores their names. */
   get #shape() {
-    return [this.count, ...this.#state.groups.map(({ key, ids }) => `${key} ${ids.length}`)].join();
+    return [this.count, ...this.state.groups.map(({ key, ids }) => `${key} ${ids.length}`)].join();
   }
 
   /** Groups are stored before their better names, and are shown at once. @param {string} kind */
@@ -656,15 +449,15 @@ export class KeptCollection extends EventTarget {
   // ---- Other clients ----
 
   get isBusy() {
-    return this.job !== null && !api.isOver(this.job);
+    return this.job !== null && !api.isFinished(this.job);
   }
 
   /** Reload after a view's own decision. Calls in quick succession share one reload. */
   catchUp() {
-    if (!this.#isBehind) {
-      this.#isBehind = true;
-      this.#inTurn(async () => {
-        this.#isBehind = false;
+    if (!this.#isStale) {
+      this.#isStale = true;
+      this.#enqueue(async () => {
+        this.#isStale = false;
         await this.#read();
         this.dispatchEvent(new CollectionEvent("grown"));
       }).catch(() => {}); // `check` retries soon.
@@ -673,18 +466,18 @@ export class KeptCollection extends EventTarget {
 
   /** Poll for other clients' changes and running jobs. */
   async check() {
-    const work = await this.#inTurn(async () => {
-      if (this.isBusy || this.#isGone) {
+    const work = await this.#enqueue(async () => {
+      if (this.isBusy || this.#isDeleted) {
         return null;
       }
       const [newest] = await api.jobs(this.id);
-      if (newest && !api.isOver(newest)) {
+      if (newest && !api.isFinished(newest)) {
         return newest;
       }
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);
       if (revision !== this.revision) {
-        const last = () => [lastDone, nextToRedo].map((find) => find(this.#state.decisions)?.id).join();
+        const last = () => [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
         const [before, shape] = [last(), this.#shape];
         await this.#read();
         this.dispatchEvent(new CollectionEvent(last() !== before ? "elsewhere"
@@ -700,87 +493,8 @@ export class KeptCollection extends EventTarget {
   /** The pass advances without a new revision. @param {api.BackgroundPass|null} background */
   #noteBackground(background) {
     if (JSON.stringify(background ?? null) !== JSON.stringify(this.background)) {
-      this.#state.collection.background = background;
+      this.state.collection.background = background;
       this.dispatchEvent(new Event("background"));
     }
-  }
-
-  // ---- Image details ----
-
-  /**
-   * Load the details of a group's images; null means the ungrouped ones.
-   * @param {string|null} key
-   * @param {number} [limit]
-   */
-  async learn(key, limit) {
-    const group = key === null ? null : this.cluster(key);
-    const ids = (group?.ids ?? this.unclustered).slice(0, limit);
-    if (this.#learning.has(key) || ids.every((id) => this.images.get(id).record)) {
-      return;
-    }
-    this.#learning.add(key);
-    const filters = { grouping: this.grouping.id, group: group ? Number(key) : /** @type {const} */ ("none") };
-    try {
-      this.images.learn(limit ? (await api.images(this.id, { ...filters, limit })).images
-        : await api.allImages(this.id, filters));
-      this.dispatchEvent(new Event("images"));
-    } catch {
-      // The images are shown without names.
-    }
-    this.#learning.delete(key);
-  }
-
-  /** Load missing image details. @param {string[]} ids */
-  async learnImages(ids) {
-    const unknown = ids.filter((id) => !this.images.get(id).record);
-    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number)));
-  }
-
-  /**
-   * Load the most similar other group, if the image is an outlier.
-   * @param {string} id
-   * @returns {Promise<boolean>} whether one was newly found
-   */
-  async learnNearest(id) {
-    const nearest = this.#nearest;
-    if (nearest.has(id)) {
-      return false;
-    }
-    nearest.set(id, null); // prevents a second request
-    const { images: [image] } = await api.outliers(this.id,
-      { images: id, grouping: this.grouping.id, threshold: api.OUTLIER_SCORE }).catch(() => ({ images: [] }));
-    nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
-    return nearest === this.#nearest && nearest.get(id) !== null;
-  }
-
-  /** Load all image details, for exports. */
-  async complete() {
-    this.images.learn(await api.allImages(this.id, {}));
-  }
-
-  /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
-  exportFiles(all, how) {
-    return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
-  }
-
-  /** The number of a group in galleries: its id, as on the command line. @param {number} index */
-  numberOf(index) {
-    return Number(this.clusters[index].key);
-  }
-
-  /** The groups in the form of the server's result documents, for exports; see `complete`. */
-  toDocument() {
-    const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
-    const lots = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, group: null, loose: true, theme: other }))];
-    const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
-    return withThemes({
-      language: this.language,
-      clusters: lots.map(({ ids, title, cover, group, loose, theme }, name) => ({ name, group, description: title, theme,
-        size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
-      images: lots.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
-        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
-      errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
-    });
   }
 }

@@ -10,7 +10,7 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
  *   decisions: api.MadeDecision[], role: api.Role}} State
  */
 
-const READINGS = 5; // attempts to read one revision during concurrent changes
+const MAX_ATTEMPTS = 5; // attempts to read one revision during concurrent changes
 
 /**
  * Read everything that the page shows, at one revision.
@@ -26,7 +26,7 @@ export async function readState(id, wanted, how) {
     const [{ groups, ungrouped, revision }, unread, decisions, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.access(id, how)]);
-    if (revision === collection.revision || attempt === READINGS) {
+    if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
       const aside = asideOf(decisions);
       const isShown = (/** @type {number} */ image) => !aside.has(image);
       const shown = narrowGroups(groups, isShown).map(readGroup);

@@ -28,7 +28,7 @@ export function readGroup({ id, name, named_by_user: renamed, images, flagged, c
 
 /** Maps each image to its group's key, or null. */
 /** @type {(groups: KeptGroup[], others: string[]) => Map<string, string|null>} */
-export function placesOf(groups, others) {
+export function groupKeysOf(groups, others) {
   /** @type {Map<string, string|null>} */
   const places = new Map(others.map((id) => [id, null]));
   for (const { key, ids } of groups) {

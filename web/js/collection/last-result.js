@@ -4,7 +4,7 @@
 
 const FORMAT = 1; // the database's version
 const MAX_PHOTO_BYTES = 2e9; // The browser stores copies.
-const PART = 200; // photos per transaction
+const BATCH = 200; // photos per transaction
 
 /**
  * @typedef {import("./collection.js").Collection} Collection
@@ -121,8 +121,8 @@ export class LastResult extends EventTarget {
   /** @param {number} run @param {Photo[]} all */
   async #savePhotos(run, all) {
     const bytes = all.flatMap((photo) => [photo, ...photo.companions]).reduce((sum, { file }) => sum + file.size, 0);
-    for (let at = 0; at < all.length && bytes <= MAX_PHOTO_BYTES && this.#held?.id === run; at += PART) {
-      const photos = all.slice(at, at + PART).map(({ id, file, path, companions }) => ({ id, file, path, companions }));
+    for (let at = 0; at < all.length && bytes <= MAX_PHOTO_BYTES && this.#held?.id === run; at += BATCH) {
+      const photos = all.slice(at, at + BATCH).map(({ id, file, path, companions }) => ({ id, file, path, companions }));
       await transact(["photos"], (store) => store.put({ id: run, photos }, [run, at]));
     }
   }

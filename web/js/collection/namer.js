@@ -12,7 +12,7 @@
 
 const SAMPLE = 12; // images per group
 const BATCH = 8; // groups per request, plus as many with clashing names
-const SETTLE_MS = 150; // slider debounce
+const DEBOUNCE_MS = 150; // slider debounce
 
 /**
  * Spread evenly, so that each part of a merged group has its share.
@@ -79,7 +79,7 @@ export function keepNamed(collection, describe, signal) {
   };
   const look = () => {
     clearTimeout(timer);
-    timer = isBusy ? 0 : Number(setTimeout(work, SETTLE_MS));
+    timer = isBusy ? 0 : Number(setTimeout(work, DEBOUNCE_MS));
   };
   collection.addEventListener("change", look, { signal });
   look();

@@ -24,7 +24,7 @@ function changedMuch(before, now) {
 }
 
 /** The finaliser of MurmurHash3. @param {number} number */
-function scrambled(number) {
+function mixBits(number) {
   let hash = Math.imul(number ^ (number >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return (hash ^ (hash >>> 16)) >>> 0;
@@ -108,7 +108,7 @@ export class Texts {
   /** An order-independent hash of the images. @param {string[]} ids */
   #keyOf(ids) {
     const key = this.#keys.get(ids)
-      ?? `${ids.length} ${ids.reduce((sum, id) => sum + scrambled(1 + (this.#rows.get(id) ?? 0)), 0)}`;
+      ?? `${ids.length} ${ids.reduce((sum, id) => sum + mixBits(1 + (this.#rows.get(id) ?? 0)), 0)}`;
     this.#keys.set(ids, key);
     return key;
   }

@@ -28,9 +28,7 @@ setFileTypes([
  */
 export const formatOf = (name) => formats.get(suffixOf(name));
 
-/**
- * @param {string} name
- */
+/** @param {string} name */
 export const isImageName = (name) => types.has(suffixOf(name));
 
 /**

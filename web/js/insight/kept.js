@@ -22,9 +22,7 @@ export function kept(what, collection, otherwise) {
   }
 }
 
-/**
- * @type {(what: string, collection: string, value: unknown) => void}
- */
+/** @type {(what: string, collection: string, value: unknown) => void} */
 export function keep(what, collection, value) {
   try {
     localStorage.setItem(nameOf(what, collection), JSON.stringify(value));

@@ -12,11 +12,11 @@ import { Slices } from "./slices.js";
 
 const SIZE = 180;
 const EXTENT = 1.4;
-const MOST_CELLS = 11; // largest kernel radius
-const SURE = 0.5; // density for full confidence
+const MAX_RADIUS = 11; // largest kernel radius
+const FULL_DENSITY = 0.5; // density for full confidence
 
 /** A radial kernel, row by row. @param {number} reach */
-function hill(reach) {
+function radialKernel(reach) {
   const side = 2 * reach + 1;
   return Float32Array.from({ length: side * side }, (_, i) => {
     const x = i % side - reach;
@@ -45,8 +45,8 @@ function byGroup({ group, groups, length }) {
 /** @param {MapPoints} points @returns {Promise<Regions>} */
 export async function regionsOf(points) {
   const slices = new Slices();
-  const reach = Math.round(Math.min(MOST_CELLS, Math.max(2, 1.6 * SIZE / EXTENT / 2 / Math.sqrt(points.length || 1))));
-  const weights = hill(reach);
+  const reach = Math.round(Math.min(MAX_RADIUS, Math.max(2, 1.6 * SIZE / EXTENT / 2 / Math.sqrt(points.length || 1))));
+  const weights = radialKernel(reach);
   const owner = new Int32Array(SIZE * SIZE).fill(-1);
   const strength = new Float32Array(SIZE * SIZE);
   const density = new Float32Array(SIZE * SIZE); // reused for each group
@@ -93,5 +93,5 @@ export async function regionsOf(points) {
     });
   }
   return { size: SIZE, extent: EXTENT, owner, peaks,
-    strength: strength.map((value) => Math.min(1, value / SURE)) };
+    strength: strength.map((value) => Math.min(1, value / FULL_DENSITY)) };
 }

@@ -6,10 +6,10 @@ import { Slices } from "./slices.js";
 /** @typedef {import("./map-points.js").MapPoints} MapPoints */
 
 const ROUNDS = 80;
-const TURN = 2.4; // radians between the directions of coincident points
+const GOLDEN_ANGLE = 2.4; // radians between the directions of coincident points
 
 /** Larger maps are not spread, and start as dots. */
-export const MOST_SPREAD = 4000;
+export const MAX_SPREAD = 4000;
 
 /** The distance between neighbours on an evenly filled map. @param {{length: number}} points */
 export const spacingOf = ({ length }) => 1.1 / Math.sqrt(Math.max(1, length));
@@ -34,7 +34,7 @@ function cellsOf({ x, y, length }, distance) {
  * Push two points apart, each by half of their overlap.
  * @param {MapPoints} points @param {number} i @param {number} j @param {number} distance
  */
-function part({ x, y }, i, j, distance) {
+function pushApart({ x, y }, i, j, distance) {
   let dx = x[j] - x[i];
   let dy = y[j] - y[i];
   let apart = Math.hypot(dx, dy);
@@ -42,8 +42,8 @@ function part({ x, y }, i, j, distance) {
     return false;
   }
   if (apart < 1e-6) {
-    dx = Math.cos(TURN * j);
-    dy = Math.sin(TURN * j);
+    dx = Math.cos(GOLDEN_ANGLE * j);
+    dy = Math.sin(GOLDEN_ANGLE * j);
     apart = 1;
   }
   const push = (distance - Math.min(apart, distance)) / 2 / apart || distance / 4;
@@ -58,7 +58,7 @@ function part({ x, y }, i, j, distance) {
 export async function spread(points) {
   const slices = new Slices();
   const distance = spacingOf(points);
-  let moved = points.length <= MOST_SPREAD;
+  let moved = points.length <= MAX_SPREAD;
   for (let round = 0; round < ROUNDS && moved; round++) {
     const cells = cellsOf(points, distance);
     await slices.rest();
@@ -69,7 +69,7 @@ export async function spread(points) {
         for (const i of cell) {
           for (const j of others) {
             if (step !== 0 || j > i) {
-              moved = part(points, i, j, distance) || moved;
+              moved = pushApart(points, i, j, distance) || moved;
             }
           }
         }

@@ -26,7 +26,7 @@ const MATCHES = [
 ];
 
 /** The user's own names come before tags, the program's after them. @type {(words: string, known: Known) => Filters|undefined} */
-function thingOf(words, { tags, groups }) {
+function matchSubject(words, { tags, groups }) {
   const named = (/** @type {boolean} */ byUser) => groups.filter(({ renamed }) => renamed === byUser)
     .map(({ key, title }) => ({ name: title, filters: { group: key } }));
   const things = [...named(true), ...tags.map(({ name }) => ({ name, filters: { tag: name } })), ...named(false)];
@@ -38,7 +38,7 @@ function thingOf(words, { tags, groups }) {
  * @type {(words: string, known: Known) => Filters}
  */
 export function filtersOf(words, known) {
-  const whole = thingOf(words, known);
+  const whole = matchSubject(words, known);
   const colour = known.colours.find(({ word }) => stems(words).includes(stems(word)));
   if (!colour) {
     return whole ?? { name: words };
@@ -47,6 +47,6 @@ export function filtersOf(words, known) {
   if (!rest) {
     return { colour: colour.name };
   }
-  const thing = thingOf(rest, known);
+  const thing = matchSubject(rest, known);
   return whole ?? (thing ? { ...thing, colour: colour.name } : { name: words });
 }

@@ -56,7 +56,7 @@ export class GroupBy {
   }
 
   #listen() {
-    this.#field.addEventListener("input", () => this.#tell(""));
+    this.#field.addEventListener("input", () => this.#showProblem(""));
     this.#field.addEventListener("keydown", (event) => {
       if (event.key === "Enter" && !event.shiftKey && !event.isComposing) {
         event.preventDefault();
@@ -95,26 +95,26 @@ export class GroupBy {
   #askForNames() {
     this.#isEdit = this.#form.hidden = false;
     this.#field.value = "";
-    this.#tell("");
+    this.#showProblem("");
     this.#field.focus();
   }
 
   /** @param {Settings} wanted @param {boolean} isEdit */
   async #choose(wanted, isEdit) {
-    this.#tell("");
+    this.#showProblem("");
     if (criterionOf(wanted) === criterionOf(this.#groupings.shown())) {
       return;
     }
     try {
       await this.#groupings.choose(wanted, isEdit);
     } catch (error) {
-      this.#tell(/** @type {Error} */ (error).message);
+      this.#showProblem(/** @type {Error} */ (error).message);
       (wanted.into ? this.#field : this.#opener).focus();
     }
   }
 
   /** @param {string} problem "" if there is none */
-  #tell(problem) {
+  #showProblem(problem) {
     this.#problem.textContent = problem;
     this.#problem.hidden = !problem;
     this.#field.setAttribute("aria-invalid", String(Boolean(problem)));

@@ -8,7 +8,7 @@ import { wheelFactor } from "./zoom.js";
  * @typedef {{stage: HTMLElement, img: HTMLImageElement}} Held
  */
 
-const MOST = 24;
+const MAX_ZOOM = 24;
 const DOUBLE = 3; // zoom after a double click
 const PAN = 0.2; // share of the unzoomed image per key press
 
@@ -86,7 +86,7 @@ export class LockedZoom {
    * @param {Point} [point]
    */
   by(factor, stage = null, point = { x: 0, y: 0 }) {
-    const scale = Math.max(1, Math.min(MOST, this.#scale * factor));
+    const scale = Math.max(1, Math.min(MAX_ZOOM, this.#scale * factor));
     const held = this.#stages.find((one) => one.stage === stage);
     if (held) {
       const box = boxOf(held);

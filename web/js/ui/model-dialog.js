@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog that switches the server's model and shows the progress.
 
-import { leaveModel, models, modelIsTaken, useModel } from "../api/models.js";
+import { cancelDownload, models, waitForModel, useModel } from "../api/models.js";
 import { formatSize, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { openSheet } from "./sheet.js";
@@ -41,8 +41,8 @@ export function chooseModel({ onlyWords = false } = {}) {
   /** @param {Change} change @param {string} title */
   const follow = async (change, title) => {
     body.replaceChildren(element("p", { className: "sheet-buttons" },
-      button("button", t("models.stop"), () => leaveModel(change.name))));
-    isTaken = await modelIsTaken(change, { signal: life.signal, onProgress: ({ state, done, total }) => {
+      button("button", t("models.stop"), () => cancelDownload(change.name))));
+    isTaken = await waitForModel(change, { signal: life.signal, onProgress: ({ state, done, total }) => {
       body.hidden = state === "ready";
       work.show(state === "ready" ? t("models.starts", { title })
         : t("models.comes", { title, done: formatSize(done), total: formatSize(total) }), done, total);

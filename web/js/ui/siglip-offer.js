@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The button that installs SigLIP, and the progress of the download.
 
-import { installModel, leaveModel, modelIsTaken, models } from "../api/models.js";
+import { installModel, cancelDownload, waitForModel, models } from "../api/models.js";
 import { formatSize, t } from "../i18n.js";
 import { WorkBar } from "./collection/work-bar.js";
 import { button, element } from "./element.js";
@@ -18,7 +18,7 @@ let showProgress = () => {};
 
 /** Sends "siglip" to the document once the server has it. @param {Change} first */
 function follow(first) {
-  download ??= modelIsTaken(first, { onlyInstalled: true, onProgress: (change) => showProgress(change) })
+  download ??= waitForModel(first, { onlyInstalled: true, onProgress: (change) => showProgress(change) })
     .then((isInstalled) => {
       if (isInstalled) {
         say(t("better.done"));
@@ -37,7 +37,7 @@ export function siglipOffer() {
   const work = new WorkBar();
   const problem = element("p", { className: "problem", role: "alert", hidden: true });
   const install = button("button small", "", () => attempt(() => installModel(SIGLIP)), { title: t("better.why") });
-  const stop = button("button quiet small", t("models.stop"), () => leaveModel(SIGLIP), { hidden: true });
+  const stop = button("button quiet small", t("models.stop"), () => cancelDownload(SIGLIP), { hidden: true });
   node.append(install, work.node, stop, problem);
 
   /** @param {boolean} isRunning */

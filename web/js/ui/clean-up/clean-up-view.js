@@ -33,7 +33,7 @@ export class CleanUpView extends CollectionView {
   /** @type {Map<number, import("../../api/collections.js").Image>} */
   #records = new Map();
   /** @type {Promise<boolean|undefined>} true once the image records are loaded */
-  #learnt = Promise.resolve(false);
+  #recordsLoaded = Promise.resolve(false);
   /** @type {Section} */
   #section = "duplicates";
   #index = 0;
@@ -46,7 +46,7 @@ export class CleanUpView extends CollectionView {
   #panel = new ItemPanel({
     go: (index) => this.#go(this.#section, index),
     keep: (stay) => this.#keep(stay),
-    tellDistinct: () => this.#tellDistinct(),
+    tellDistinct: () => this.#markDistinct(),
     preview: (image) => this.preview(image),
     pictureOf: (image) => (SHOWN_BY_BROWSERS.has(image.format ?? "") && !this.#item?.shots.some(({ changed }) => changed)
       ? this.photo(image) : this.preview(image.id, { alt: image.name })),
@@ -88,12 +88,12 @@ export class CleanUpView extends CollectionView {
       question.shots.sort((a, b) => Number(b.images[0] === question.best) - Number(a.images[0] === question.best));
       this.#items[question.section].push(question);
     }
-    this.#learnt = this.attempt(() => this.#learn([...review.suggested, ...asideOf(decisions)]));
+    this.#recordsLoaded = this.attempt(() => this.#loadRecords([...review.suggested, ...asideOf(decisions)]));
     return review;
   }
 
   /** @param {number[]} numbers */
-  async #learn(numbers) {
+  async #loadRecords(numbers) {
     const images = await this.imagesOf([...new Set(numbers)].filter((number) => !this.#records.has(number)));
     images.forEach((image) => this.#records.set(image.id, image));
     return true;
@@ -157,7 +157,7 @@ export class CleanUpView extends CollectionView {
   }
 
   async #summarize() {
-    if (await this.#learnt) {
+    if (await this.#recordsLoaded) {
       const gained = this.#bytesOf(this.#asideImages);
       const total = gained + this.#bytesOf(this.#suggested);
       this.#summary.replaceChildren(
@@ -170,7 +170,7 @@ export class CleanUpView extends CollectionView {
     const item = this.#item;
     if (!item) {
       this.#panel.showNone(t(`cleanUp.none.${this.#section}`));
-    } else if (await this.attempt(() => this.#learn(imagesOf(item))) && item === this.#item) {
+    } else if (await this.attempt(() => this.#loadRecords(imagesOf(item))) && item === this.#item) {
       const shots = item.shots.map(({ images }) => images.flatMap((image) => this.#records.get(image) ?? []));
       this.#panel.show(this.#items[this.#section], this.#index, shots.filter(({ length }) => length > 0),
         new Set(item.shots.filter(({ keep }) => keep).map(({ images }) => images[0])));
@@ -197,7 +197,7 @@ export class CleanUpView extends CollectionView {
   }
 
   /** Go to the next open item, wrapping within the section before trying the others. */
-  #goOn() {
+  #advance() {
     const items = this.#items[this.#section];
     const next = items.findIndex(({ decided }, index) => index >= this.#index && !decided);
     const section = [this.#section, ...SECTIONS].find((one) => this.#items[one].some(({ decided }) => !decided));
@@ -221,7 +221,7 @@ export class CleanUpView extends CollectionView {
     this.#isDeciding = true;
     await this.attempt(async () => {
       await work();
-      this.#goOn();
+      this.#advance();
     });
     this.#isDeciding = false;
   }
@@ -264,7 +264,7 @@ export class CleanUpView extends CollectionView {
     return this.#step(() => this.#answer(item, decisionOf(item, stay, asideOf(this.#decisions))));
   }
 
-  #tellDistinct() {
+  #markDistinct() {
     const item = this.#item;
     if (item?.decided && item.shots.some(({ keep }) => !keep)) {
       return this.tell(t("cleanUp.keepAllFirst"));
@@ -303,7 +303,7 @@ export class CleanUpView extends CollectionView {
   // ---- Freeing space ----
 
   async #showFreeSpace() {
-    const aside = await this.#learnt ? this.#asideImages : [];
+    const aside = await this.#recordsLoaded ? this.#asideImages : [];
     if (aside.length === 0) {
       this.tell(t("cleanUp.nothingAside"));
       return;
@@ -315,7 +315,7 @@ export class CleanUpView extends CollectionView {
   /** Export the set-aside images whose files are unchanged. @param {"csv"|"txt"|"zip"} kind */
   async #save(kind) {
     const { questions, removable: rows } = await this.#read();
-    await this.#learn(rows.flatMap(({ image, instead }) => [image, instead || image]));
+    await this.#loadRecords(rows.flatMap(({ image, instead }) => [image, instead || image]));
     const heldBack = this.#asideImages.length - rows.length;
     this.#resume(new Set(questions.filter(({ shots }) => shots.some(({ changed }) => changed)).flatMap(imagesOf)));
     this.#refresh();

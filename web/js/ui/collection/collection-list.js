@@ -15,9 +15,7 @@ export class CollectionList extends HTMLElement {
     document.addEventListener("languagechange", () => this.#draw());
   }
 
-  /**
-   * @returns {Promise<boolean>} whether collections are available
-   */
+  /** @returns {Promise<boolean>} whether collections are available */
   async update() {
     try {
       this.#collections = (await api.listCollections(PICTURES)).reverse(); // the newest first

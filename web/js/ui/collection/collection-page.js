@@ -47,7 +47,7 @@ const VIEWS = {
 /** Former addresses. @type {Record<string, string>} */
 const RENAMED = { duplicates: "clean-up" };
 
-const CHECK_MS = 4000; // polling interval for other clients' changes
+const POLL_MS = 4000; // polling interval for other clients' changes
 const SCROLL_MS = 300;
 const ADDED_GROUPS = 12; // groups listed after an upload
 const SCROLL = "scroll"; // the scroll position
@@ -91,8 +91,8 @@ export class CollectionPage extends HTMLElement {
   #collection = null;
   /** @type {string|null} */
   #view = null;
-  #life = new AbortController(); // aborted when the collection closes
-  #viewLife = new AbortController();
+  #lifetime = new AbortController(); // aborted when the collection closes
+  #viewLifetime = new AbortController();
   #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
     ? [suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`), suggestPlacesAndDates(this.#collection.id)] : [])));
   #body = element("div", { className: "kept-body" });
@@ -130,7 +130,7 @@ export class CollectionPage extends HTMLElement {
       return;
     }
     this.close();
-    const life = this.#life;
+    const life = this.#lifetime;
     this.#work.show(t("kept.opening"));
     try {
       const collection = await KeptCollection.open(id, { signal: life.signal, grouping: kept(GROUPING, id, 0) });
@@ -150,15 +150,15 @@ export class CollectionPage extends HTMLElement {
     } catch (error) {
       if (!life.signal.aborted) {
         this.#work.hide();
-        this.#tell(error, () => this.open());
+        this.#showError(error, () => this.open());
       }
     }
   }
 
   close() {
-    this.#life.abort();
-    this.#life = new AbortController();
-    this.#viewLife.abort();
+    this.#lifetime.abort();
+    this.#lifetime = new AbortController();
+    this.#viewLifetime.abort();
     this.#collection = this.#view = this.#plan = null;
     this.classList.remove("read-only");
     this.#bar.search.input.value = "";
@@ -178,7 +178,7 @@ export class CollectionPage extends HTMLElement {
     collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
     collection.addEventListener("trouble", (event) =>
-      this.#tell(/** @type {CustomEvent} */ (event).detail), { signal });
+      this.#showError(/** @type {CustomEvent} */ (event).detail), { signal });
     let timer = 0;
     addEventListener("scroll", () => {
       clearTimeout(timer);
@@ -191,7 +191,7 @@ export class CollectionPage extends HTMLElement {
     const look = async () => {
       if (document.visibilityState === "visible") {
         await collection.check().then(() => this.#notices.remove("trouble-connection"),
-          (error) => signal.aborted || this.#tell(error));
+          (error) => signal.aborted || this.#showError(error));
       }
     };
     document.addEventListener("visibilitychange", look, { signal });
@@ -199,7 +199,7 @@ export class CollectionPage extends HTMLElement {
     const again = async () => {
       await look();
       if (!signal.aborted) {
-        setTimeout(again, CHECK_MS);
+        setTimeout(again, POLL_MS);
       }
     };
     again();
@@ -232,9 +232,9 @@ export class CollectionPage extends HTMLElement {
       this.#bar.search.input.value = "";
     }
     this.#notices.remove("added");
-    this.#viewLife.abort();
-    this.#viewLife = new AbortController();
-    const { signal } = this.#viewLife;
+    this.#viewLifetime.abort();
+    this.#viewLifetime = new AbortController();
+    const { signal } = this.#viewLifetime;
     const { show } = await VIEWS[view]();
     if (signal.aborted) {
       return;
@@ -375,7 +375,7 @@ export class CollectionPage extends HTMLElement {
    * @param {any} error
    * @param {() => void} [retry]
    */
-  #tell(error, retry) {
+  #showError(error, retry) {
     const code = error instanceof ApiError ? error.code : "page";
     if (code === "page") {
       console.error(error);
@@ -400,7 +400,7 @@ export class CollectionPage extends HTMLElement {
     try {
       await (this.#collection && act(this.#collection));
     } catch (error) {
-      this.#tell(error);
+      this.#showError(error);
     }
   }
 
@@ -423,7 +423,7 @@ export class CollectionPage extends HTMLElement {
       const files = images.map((image) =>
         ({ file: image.file, name: image.path, sidecar: sidecarOf(image) }));
       const before = collection.imageIds;
-      const { errors, job } = await api.sendImages(collection.id, files, (done, total) =>
+      const { errors, job } = await api.uploadImages(collection.id, files, (done, total) =>
         this.#work.show(stageText("sending", done, total, files.length), done, total));
       if (errors.length) {
         this.#notices.show("refused", () => ({ tone: "warn", dismissable: true,
@@ -473,7 +473,7 @@ export class CollectionPage extends HTMLElement {
     return this.#try(async (collection) => {
       const name = (await renameInPlace(this.#bar.title, collection.name))?.trim();
       if (name && name !== collection.name) {
-        await collection.call(name);
+        await collection.setName(name);
         this.#write();
       }
     });

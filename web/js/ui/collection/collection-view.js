@@ -57,7 +57,7 @@ export class CollectionView extends HTMLElement {
   selection = new Selection();
   /** Stays at the bottom of the window. */
   dock = element("div", { className: "dock" }, this.#exporting.node);
-  #told = element("div", { className: "notice told", hidden: true });
+  #message = element("div", { className: "notice told", hidden: true });
 
   constructor() {
     super();
@@ -111,7 +111,7 @@ export class CollectionView extends HTMLElement {
     }
     await this.attempt(async () => {
       await this.load();
-      this.#told.hidden = true;
+      this.#message.hidden = true;
       this.draw();
     });
     this.querySelector(".view-waits")?.remove();
@@ -153,10 +153,10 @@ export class CollectionView extends HTMLElement {
    */
   tell(text, { bad = false, label = "", act } = {}) {
     const hide = () => {
-      this.#told.hidden = true;
+      this.#message.hidden = true;
     };
-    this.#told.classList.toggle("bad", bad);
-    this.#told.replaceChildren(icon(bad ? "alert" : "check"),
+    this.#message.classList.toggle("bad", bad);
+    this.#message.replaceChildren(icon(bad ? "alert" : "check"),
       element("p", { className: "words" }, text),
       ...(act ? [button("button small", label, () => {
         hide();
@@ -164,16 +164,16 @@ export class CollectionView extends HTMLElement {
       })] : []),
       button("icon-button", icon("close", 18), hide,
         { "aria-label": t("edit.dismiss"), title: t("edit.dismiss") }));
-    this.#told.hidden = false;
-    if (this.#told.parentNode !== this) {
-      this.prepend(this.#told);
+    this.#message.hidden = false;
+    if (this.#message.parentNode !== this) {
+      this.prepend(this.#message);
     }
     say(text, { urgent: bad });
   }
 
   /** Replace the view's content. @param {...(Node|false|null)} nodes */
   fill(...nodes) {
-    this.replaceChildren(this.#told, ...nodes.filter((node) => node instanceof Node), this.dock);
+    this.replaceChildren(this.#message, ...nodes.filter((node) => node instanceof Node), this.dock);
   }
 
   /**

@@ -208,7 +208,7 @@ export class ComparisonView extends CollectionView {
   async #add(settings) {
     await this.attempt(async () => {
       const { id, job } = await this.client.createGrouping(this.collection.id, { settings });
-      const { state, message } = await this.client.jobEnd(job, { signal: this.life,
+      const { state, message } = await this.client.waitForJob(job, { signal: this.life,
         onProgress: ({ stage, done, total }) => this.#work.show(
           stageText(stage, done, total, this.collection.images), done, total) });
       if (state === "failed") {

@@ -11,7 +11,7 @@ import { openSheet } from "../sheet.js";
 
 /** @typedef {import("../collection/collection-view.js").CollectionView} View */
 
-const MOST_LEAKS = 200; // sets that are shown; the table has all
+const MAX_LEAKS = 200; // sets that are shown; the table has all
 
 /** @type {(words: string, act: () => unknown) => HTMLElement} */
 const downloadButton = (words, act) => button("button small", [icon("download", 18), words], act);
@@ -29,7 +29,7 @@ export async function showLeaks(view) {
   openSheet(t("labels.leaks"), [
     element("p", {}, plural("labels.leakCount", sets.length)),
     sets.length > 0 && downloadButton(t("copies.csv"), () => save(view, "leaks.csv", { rows: "leaks", format: "csv" })),
-    ...sets.slice(0, MOST_LEAKS).map((set) => element("div", { className: "leak" },
+    ...sets.slice(0, MAX_LEAKS).map((set) => element("div", { className: "leak" },
       ...leaks.filter((leak) => leak.duplicate_set === set).map(({ image, path }) => element("figure", {},
         view.preview(image, { loading: "lazy" }), element("figcaption", { className: "hint" }, path))))),
   ], { className: "dataset-sheet" });

@@ -13,7 +13,7 @@ import { showExport, showLeaks } from "./dataset-dialogs.js";
 
 /** @typedef {{image: number, path: string, label: string, likely: string, decided: string|null, excluded: boolean}} Row */
 
-const MOST = 2000; // suspect images to show
+const MAX_IMAGES = 2000; // suspect images to show
 const ROW_PX = 208;
 
 export class LabelsView extends CollectionView {
@@ -41,7 +41,7 @@ export class LabelsView extends CollectionView {
   }
 
   async load() {
-    this.#found = await this.client.labels(this.collection.id, { limit: MOST }, { signal: this.life });
+    this.#found = await this.client.labels(this.collection.id, { limit: MAX_IMAGES }, { signal: this.life });
     this.#rows = this.#found.doubts;
   }
 

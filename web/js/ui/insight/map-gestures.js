@@ -10,14 +10,14 @@ import { wheelFactor } from "../zoom.js";
  *   draw: (outline: Point[]) => void, drawn: (outline: Point[], adds: boolean) => void}} Doing
  */
 
-const STILL_PX = 5; // largest movement that counts as a tap
+const TAP_SLOP_PX = 5; // largest movement that counts as a tap
 
 /**
  * @param {HTMLElement} stage
  * @param {() => boolean} draws whether a single pointer draws an outline rather than moves the map
- * @param {Doing} doing
+ * @param {Doing} handlers
  */
-export function listenForGestures(stage, draws, doing) {
+export function listenForGestures(stage, draws, handlers) {
   /** @type {Map<number, Point>} */
   const pointers = new Map();
   /** @type {Point[]} */
@@ -41,18 +41,18 @@ export function listenForGestures(stage, draws, doing) {
     const isFirst = pointers.size === 1;
     start = isFirst ? at : null;
     outline = isFirst && (draws() || event.shiftKey) ? [at] : [];
-    doing.draw([]); // a second finger zooms
-    doing.hover(null);
+    handlers.draw([]); // a second finger zooms
+    handlers.hover(null);
   });
 
   stage.addEventListener("pointermove", (event) => {
     const now = placeOf(event);
     const before = pointers.get(event.pointerId);
     if (!before) {
-      doing.hover(event.pointerType === "mouse" ? now : null);
+      handlers.hover(event.pointerType === "mouse" ? now : null);
       return;
     }
-    if (start && Math.hypot(now.x - start.x, now.y - start.y) <= STILL_PX) {
+    if (start && Math.hypot(now.x - start.x, now.y - start.y) <= TAP_SLOP_PX) {
       return;
     }
     start = null;
@@ -60,13 +60,13 @@ export function listenForGestures(stage, draws, doing) {
     pointers.set(event.pointerId, now);
     if (other) {
       const distance = (/** @type {Point} */ { x, y }) => Math.max(1, Math.hypot(x - other.x, y - other.y));
-      doing.zoom(distance(now) / distance(before), { x: (now.x + other.x) / 2, y: (now.y + other.y) / 2 });
-      doing.pan((now.x - before.x) / 2, (now.y - before.y) / 2);
+      handlers.zoom(distance(now) / distance(before), { x: (now.x + other.x) / 2, y: (now.y + other.y) / 2 });
+      handlers.pan((now.x - before.x) / 2, (now.y - before.y) / 2);
     } else if (outline.length) {
       outline.push(now);
-      doing.draw(outline);
+      handlers.draw(outline);
     } else {
-      doing.pan(now.x - before.x, now.y - before.y);
+      handlers.pan(now.x - before.x, now.y - before.y);
     }
   });
 
@@ -75,21 +75,21 @@ export function listenForGestures(stage, draws, doing) {
     const adds = event.ctrlKey || event.metaKey;
     pointers.delete(event.pointerId);
     if (event.type === "pointercancel") {
-      doing.draw([]);
+      handlers.draw([]);
     } else if (start) {
-      doing.tap(start, adds || event.shiftKey);
+      handlers.tap(start, adds || event.shiftKey);
     } else if (outline.length > 2) {
-      doing.drawn(outline, adds);
+      handlers.drawn(outline, adds);
     }
     start = null;
     outline = [];
   };
   stage.addEventListener("pointerup", end);
   stage.addEventListener("pointercancel", end);
-  stage.addEventListener("pointerleave", () => doing.hover(null));
+  stage.addEventListener("pointerleave", () => handlers.hover(null));
 
   stage.addEventListener("wheel", (event) => {
     event.preventDefault();
-    doing.zoom(wheelFactor(event), placeOf(event));
+    handlers.zoom(wheelFactor(event), placeOf(event));
   }, { passive: false });
 }

@@ -2,7 +2,7 @@
 // Paints the map: regions, points, thumbnails, names. Points are written as pixels, so 100,000 take
 // a few milliseconds.
 
-import { MOST_SPREAD, spacingOf } from "../../insight/map-spread.js";
+import { MAX_SPREAD, spacingOf } from "../../insight/map-spread.js";
 
 /**
  * @typedef {import("../../insight/map-points.js").MapPoints} MapPoints
@@ -18,20 +18,20 @@ import { MOST_SPREAD, spacingOf } from "../../insight/map-spread.js";
  * @typedef {{dark: boolean, text: string, paper: string, accent: string}} Colours
  */
 
-const TURN = 137.508; // hue step between groups: the golden angle
-const LEAST_PICTURE = 22; // smallest thumbnail on a spread map, in px
+const HUE_STEP = 137.508; // hue step between groups: the golden angle
+const MIN_PICTURE = 22; // smallest thumbnail on a spread map, in px
 const PICTURE = 52; // smallest thumbnail on other maps, in px
-const MOST_PICTURE = 128;
+const MAX_PICTURE = 128;
 const NEAR = 4; // most points per thumbnail area at which thumbnails are shown
 const FONT = "600 13px system-ui, sans-serif";
-const MOST_NAMES = 60;
+const MAX_LABELS = 60;
 
 /** @type {(group: number, dark: boolean) => [number, number, number]} red, green and blue */
 function colourOf(group, dark) {
   if (group < 0) {
     return dark ? [150, 158, 160] : [120, 126, 128];
   }
-  const hue = group * TURN % 360 / 30;
+  const hue = group * HUE_STEP % 360 / 30;
   const light = dark ? 0.66 : 0.44;
   const range = 0.55 * Math.min(light, 1 - light);
   return /** @type {[number, number, number]} */ ([0, 8, 4].map((shift) => {
@@ -55,7 +55,7 @@ function disc(radius, width) {
 }
 
 /** How far each group extends above its densest point, ignoring outliers. @param {Scene} scene */
-function liftsOf({ points, regions: { peaks } }) {
+function labelOffsetsOf({ points, regions: { peaks } }) {
   const spacing = spacingOf(points);
   const sizes = new Float32Array(points.groups.length);
   const lifts = new Float32Array(points.groups.length).fill(spacing / 2);
@@ -82,7 +82,7 @@ export class MapPainter {
   #colours = { dark: false, text: "", paper: "", accent: "" };
   #tones = new Uint32Array();
   /** The height of each group's label above its centre. */
-  #lifts = new Float32Array();
+  #labelOffsets = new Float32Array();
   /** @type {number[]} cached label widths, in px */
   #widths = [];
   /** Click targets: visible labels, and thumbnails by point index. */
@@ -109,7 +109,7 @@ export class MapPainter {
       const [red, green, blue] = colourOf(i - 1, colours.dark);
       return (255 << 24 | blue << 16 | green << 8 | red) >>> 0;
     });
-    this.#lifts = liftsOf(scene);
+    this.#labelOffsets = labelOffsetsOf(scene);
     this.#widths = [];
     const image = new ImageData(size, size);
     owner.forEach((group, cell) => {
@@ -197,9 +197,9 @@ export class MapPainter {
   #paintPictures({ x, y, scale }, width, height) {
     const { points, selected, pictureOf } = /** @type {Scene} */ (this.#scene);
     const context = this.#context;
-    const isSpread = points.length <= MOST_SPREAD;
-    const size = Math.max(isSpread ? LEAST_PICTURE : PICTURE,
-      Math.min(MOST_PICTURE, 0.82 * spacingOf(points) * scale));
+    const isSpread = points.length <= MAX_SPREAD;
+    const size = Math.max(isSpread ? MIN_PICTURE : PICTURE,
+      Math.min(MAX_PICTURE, 0.82 * spacingOf(points) * scale));
     const margin = size / scale;
     this.pictureSize = size;
     const seen = points.inBox({ left: x - width / 2 / scale - margin, right: x + width / 2 / scale + margin,
@@ -241,13 +241,13 @@ export class MapPainter {
     context.textAlign = "center";
     context.textBaseline = "middle";
     this.labels = [];
-    for (let group = 0; group < names.length && this.labels.length < MOST_NAMES; group++) {
+    for (let group = 0; group < names.length && this.labels.length < MAX_LABELS; group++) {
       const peak = width / 2 + (regions.peaks[group].x - camera.x) * camera.scale;
       const middle = height / 2 + (regions.peaks[group].y - camera.y) * camera.scale;
       if (peak < 0 || peak > width || middle < 0 || middle > height) {
         continue;
       }
-      const y = Math.max(14, middle - this.#lifts[group] * camera.scale - 12);
+      const y = Math.max(14, middle - this.#labelOffsets[group] * camera.scale - 12);
       this.#widths[group] ??= context.measureText(names[group]).width;
       const half = this.#widths[group] / 2 + 9;
       const x = Math.max(half + 2, Math.min(width - half - 2, peak)); // no name is cut off

@@ -22,12 +22,12 @@ import { showPicture } from "../picture-dialog.js";
 
 const STEP = 1.6; // zoom factor per step
 const PAN_PX = 90; // per key press
-const MOST = 4000; // largest zoom in px per map unit; dense maps allow more
-const REACH_PX = 14; // hit radius
+const MAX_ZOOM = 4000; // largest zoom in px per map unit; dense maps allow more
+const HIT_RADIUS_PX = 14; // hit radius
 const NAME_PX = 28; // room for labels at the top
 const PICTURES = 1500; // cached thumbnails
 const PICTURE_PX = 128;
-const AT_ONCE = 12; // concurrent downloads
+const MAX_DOWNLOADS = 12; // concurrent downloads
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
 export class MapView extends CollectionView {
@@ -44,7 +44,7 @@ export class MapView extends CollectionView {
   /** @type {Map<number, ImageBitmap|null>} LRU cache, newest last; null while loading */
   #pictures = new Map();
   /** @type {Set<number>} images whose thumbnails were requested */
-  #asked = new Set();
+  #requested = new Set();
   #loading = 0;
   /** @type {Point[]} */
   #lasso = [];
@@ -186,8 +186,8 @@ export class MapView extends CollectionView {
       this.#pictures.delete(image);
       this.#pictures.set(image, known);
     }
-    if (!known && this.#loading < AT_ONCE && !this.#asked.has(image)) { // The rest wait for the next frame.
-      this.#asked.add(image);
+    if (!known && this.#loading < MAX_DOWNLOADS && !this.#requested.has(image)) { // The rest wait for the next frame.
+      this.#requested.add(image);
       this.#fetchPicture(image);
     }
     for (const [oldest, picture] of this.#pictures) {
@@ -196,7 +196,7 @@ export class MapView extends CollectionView {
       }
       picture?.close();
       this.#pictures.delete(oldest);
-      this.#asked.delete(oldest);
+      this.#requested.delete(oldest);
     }
     return known;
   }
@@ -211,7 +211,7 @@ export class MapView extends CollectionView {
       const side = Math.min(width, height);
       const small = await createImageBitmap(picture, (width - side) / 2, (height - side) / 2, side, side,
         { resizeWidth: PICTURE_PX, resizeHeight: PICTURE_PX, resizeQuality: "medium" });
-      if (this.#asked.has(image)) {
+      if (this.#requested.has(image)) {
         this.#pictures.set(image, small);
       } else {
         small.close();
@@ -245,7 +245,7 @@ export class MapView extends CollectionView {
   #zoom(factor, at = { x: this.#canvas.clientWidth / 2, y: this.#canvas.clientHeight / 2 }) {
     const before = this.#onMap(at);
     const least = Math.min(this.#canvas.clientWidth, this.#canvas.clientHeight) / 3;
-    const most = MOST * Math.max(1, Math.sqrt(this.#points.length) / 30);
+    const most = MAX_ZOOM * Math.max(1, Math.sqrt(this.#points.length) / 30);
     this.#camera.scale = Math.max(least, Math.min(most, this.#camera.scale * factor));
     const after = this.#onMap(at);
     this.#isWhole = false;
@@ -286,7 +286,7 @@ export class MapView extends CollectionView {
         return i;
       }
     }
-    return this.#points.nearest(this.#onMap(at), REACH_PX / this.#camera.scale);
+    return this.#points.nearest(this.#onMap(at), HIT_RADIUS_PX / this.#camera.scale);
   }
 
   /** @param {Point} at @param {boolean} adds */

@@ -14,7 +14,7 @@ import { VirtualGrid } from "../virtual-grid.js";
  * @typedef {import("../../api/collections.js").Image & {nearest: number|null}} Outlier
  */
 
-const MOST = 500;
+const MAX_IMAGES = 500;
 const ROW_PX = 208;
 
 export class OutliersView extends CollectionView {
@@ -35,7 +35,7 @@ export class OutliersView extends CollectionView {
     listenForKeys({ m: withFocused((image) => image.nearest !== null && this.#move(image, image.nearest)),
       a: withFocused((image) => image.group !== null && this.#move(image, null)),
       x: withFocused((image) => this.#exclude(image)),
-      f: withFocused((image) => image.group !== null && this.#leave(image)) }, this.life);
+      f: withFocused((image) => image.group !== null && this.#accept(image)) }, this.life);
   }
 
   async load() {
@@ -43,7 +43,7 @@ export class OutliersView extends CollectionView {
     const { id: grouping, settings } = this.contentGrouping;
     const how = { signal: this.life };
     const [{ images }, { groups }] = await Promise.all([
-      this.client.outliers(id, { limit: MOST, threshold: this.client.OUTLIER_SCORE, grouping }, how),
+      this.client.outliers(id, { limit: MAX_IMAGES, threshold: this.client.OUTLIER_SCORE, grouping }, how),
       this.client.allGroups(id, { ...how, grouping, members: 0 })]);
     this.#groups = new Map(groups.map((group) => [group.id, group]));
     const fitting = await this.decidedOfImages("fits", ({ group }) => group);
@@ -86,14 +86,14 @@ export class OutliersView extends CollectionView {
       element("div", { className: "doubt-choices edits" },
         other && choice(t("outliers.move", { group: titleOf(other) }), () => this.#move(image, nearest)),
         group !== null && choice(t("outliers.alone"), () => this.#move(image, null)),
-        group !== null && choice(t("outliers.fits"), () => this.#leave(image)),
+        group !== null && choice(t("outliers.fits"), () => this.#accept(image)),
         choice(t("labels.exclude"), () => this.#exclude(image))));
   }
 
   /** @param {Outlier} image */
   async #exclude(image) {
     if (await this.attempt(() => this.decide({ kind: "cull", images: [image.id] }))) {
-      this.#goOn(image);
+      this.#dismiss(image);
       this.tell(t("outliers.excluded", { name: image.name }), { label: t("edit.undo"), act: () => this.undo() });
     }
   }
@@ -103,7 +103,7 @@ export class OutliersView extends CollectionView {
     const place = group === null ? { into: /** @type {const} */ ("none") } : { group };
     const images = [image.id];
     if (await this.attempt(() => this.decide({ kind: "gather", images, grouping: this.contentGrouping.id, ...place }))) {
-      this.#goOn(image);
+      this.#dismiss(image);
       this.tell(plural(group === null ? "edit.movedAway" : "edit.moved", 1,
         { title: titleOf(this.#groups.get(Number(group))) }),
       { label: t("edit.undo"), act: () => this.undo() });
@@ -111,15 +111,15 @@ export class OutliersView extends CollectionView {
   }
 
   /** Accept the image for as long as it is in this group. @param {Outlier} image */
-  #leave(image) {
+  #accept(image) {
     return this.attempt(async () => {
       await this.decide({ kind: "fits", images: [image.id], grouping: this.contentGrouping.id, group: Number(image.group) });
-      this.#goOn(image);
+      this.#dismiss(image);
     });
   }
 
   /** Remove an image from the list, and focus the next one. @param {Outlier} image */
-  #goOn(image) {
+  #dismiss(image) {
     const index = this.#images.indexOf(image);
     this.#images = this.#images.filter((other) => other !== image);
     this.#write();

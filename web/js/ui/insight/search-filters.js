@@ -16,7 +16,7 @@ import { element } from "../element.js";
 /** @type {(filters: Filters) => boolean} */
 export const isEmpty = (filters) => Object.values(filters).every((value) => !value);
 
-const MOST_PLACES = 12;
+const MAX_PLACES = 12;
 /** @type {["min_size"|"max_size", number][]} */
 const SIZES = [["max_size", 1e5], ["max_size", 1e6], ["min_size", 1e6], ["min_size", 1e7]];
 
@@ -180,7 +180,7 @@ export class SearchFilters {
     const position = near ? t("find.near", { position: coordinatesOf(readPlace(near)) }) : "";
     this.#places.replaceChildren(
       ...(near ? [this.#toggle("near", near, position, { className: "find-place" }, element("span", {}, position))] : []),
-      ...towns.slice(0, MOST_PLACES).map(({ id, name, images, image }) =>
+      ...towns.slice(0, MAX_PLACES).map(({ id, name, images, image }) =>
         this.#toggle("place", String(id), plural("find.takenAt", images, { place: name }),
           { className: "find-place" }, this.#preview(image), element("span", {}, name))));
   }

@@ -35,11 +35,11 @@ import { VirtualGrid } from "../virtual-grid.js";
 
 const TYPING_MS = 250;
 const PAGE = 500;
-const ALIKE = 200; // results per "Show more"
+const HITS_STEP = 200; // results per "Show more"
 const MAX_HITS = 10000; // the server's limit
 const HEADING_PX = 44;
 /** @type {{limit: number, weaker: true|"auto"}} */
-const FIRST_REACH = { limit: ALIKE, weaker: "auto" };
+const FIRST_REACH = { limit: HITS_STEP, weaker: "auto" };
 
 /** A heading wherever the matches become less certain. @param {Image[]} images */
 function headingsOf(images) {
@@ -65,12 +65,12 @@ export class SearchView extends CollectionView {
   #refreshTimer = 0;
   /** @type {Page|null} improved results, held back while the user interacts */
   #better = null;
-  #readsWords = true; // assumed until the server refuses
-  #canGetWords = false; // whether the server offers a text model
+  #hasTextModel = true; // assumed until the server refuses
+  #offersTextModel = false; // whether the server offers a text model
   /** @type {{tags: Facet, colours: Facet}|undefined} facets of all images, loaded for text search */
   #facets;
   #reach = FIRST_REACH;
-  #showMore = button("button", "", () => this.#reachFurther(), { hidden: true });
+  #showMore = button("button", "", () => this.#loadMoreHits(), { hidden: true });
   #count = element("p", { className: "found", role: "status" });
   #note = element("p", { className: "hint find-note" });
   #unknown = element("p", { className: "hint find-unknown" });
@@ -86,7 +86,7 @@ export class SearchView extends CollectionView {
   #more = element("div", { className: "more find-more" }, this.#showMore);
   #grid = new VirtualGrid();
   #filters = new SearchFilters((image) => this.preview(image), () => this.#later());
-  #observer = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && this.#goOn(),
+  #observer = new IntersectionObserver(([{ isIntersecting }]) => isIntersecting && this.#loadNextPage(),
     { rootMargin: "800px" });
 
   #field;
@@ -188,7 +188,7 @@ export class SearchView extends CollectionView {
     const group = like.length > 1 ? this.whole.cluster(String(like[0].group)) : null;
     this.#setExample(like.length === 0 ? null
       : { name: group?.title || like[0].name, images: like.map(({ id }) => id) });
-    await this.#ask();
+    await this.#loadFirstPage();
   }
 
   #keepAddress() {
@@ -254,7 +254,7 @@ export class SearchView extends CollectionView {
     clearTimeout(this.#timer);
     this.#keepAddress();
     const isDone = await this.attempt(async () => {
-      await this.#ask();
+      await this.#loadFirstPage();
       return true;
     }) ?? false;
     if (isDone) {
@@ -265,7 +265,7 @@ export class SearchView extends CollectionView {
   }
 
   /** Read the first page, cancelling any earlier request. */
-  async #ask() {
+  async #loadFirstPage() {
     this.#asked.abort();
     this.#asked = new AbortController();
     const { signal } = this.#asked;
@@ -275,18 +275,18 @@ export class SearchView extends CollectionView {
     if (this.#example || this.#words) { // Dates and places need no text model.
       try {
         this.#page = await this.#findAlike(signal);
-        this.#readsWords = true;
+        this.#hasTextModel = true;
         this.#refreshLater(this.#page.pending ?? 0);
         return;
       } catch (error) {
         if (this.#example || /** @type {{code?: string}} */ (error).code !== "refused") {
           throw error;
         }
-        if (this.#readsWords) {
+        if (this.#hasTextModel) {
           const { offered = [] } = await models({ signal });
-          this.#canGetWords = offered.some((one) => one.reads_words);
+          this.#offersTextModel = offered.some((one) => one.reads_words);
         }
-        this.#readsWords = false;
+        this.#hasTextModel = false;
       }
     }
     this.#page = await this.#list(null, signal);
@@ -295,7 +295,7 @@ export class SearchView extends CollectionView {
   // ---- Results that improve ----
 
   get #isTextSearch() {
-    return !this.#example && this.#words !== "" && this.#readsWords;
+    return !this.#example && this.#words !== "" && this.#hasTextModel;
   }
 
   /** Whether reordering the results would disturb the user. */
@@ -354,15 +354,15 @@ export class SearchView extends CollectionView {
   }
 
   /** Switch the server to a text model, which embeds all images again. */
-  async #getWords() {
+  async #chooseTextModel() {
     if (await chooseModel({ onlyWords: true })) {
       this.ariaBusy = "true";
       await this.attempt(async () => {
         const { id } = this.collection;
-        await this.client.jobEnd(await this.client.updateCollection(id), { signal: this.life });
+        await this.client.waitForJob(await this.client.updateCollection(id), { signal: this.life });
         this.collection = await this.client.collection(id);
       });
-      this.#readsWords = true;
+      this.#hasTextModel = true;
       await this.#search();
       this.ariaBusy = "false";
     }
@@ -414,9 +414,9 @@ export class SearchView extends CollectionView {
   }
 
   /** Search again for more results, since their order may have improved meanwhile. */
-  async #reachFurther() {
+  async #loadMoreHits() {
     const { images, hasMore, isByDate } = this.#page;
-    const limit = Math.min(isByDate && hasMore ? 4 * images.length : images.length + ALIKE, MAX_HITS);
+    const limit = Math.min(isByDate && hasMore ? 4 * images.length : images.length + HITS_STEP, MAX_HITS);
     this.#reach = { limit, weaker: hasMore ? this.#reach.weaker : true };
     const page = await this.attempt(() => this.#findAlike(this.#asked.signal));
     if (page) {
@@ -426,10 +426,10 @@ export class SearchView extends CollectionView {
   }
 
   /** Load the next page as the user nears the end. */
-  async #goOn() {
+  async #loadNextPage() {
     const { next, isByDate, hasMore } = this.#page;
     if (isByDate && hasMore && this.#reach.limit < MAX_HITS) {
-      await this.#reachFurther();
+      await this.#loadMoreHits();
     } else if (next) {
       this.#page.next = null; // prevents a second request
       const page = await this.attempt(() => this.#list(next, this.#asked.signal));
@@ -448,9 +448,9 @@ export class SearchView extends CollectionView {
     const { found, total, images, facets, understood = [], isByDate } = this.#page;
     const isByLikeness = this.#example || (this.#isTextSearch && !isByDate);
     this.#chips.show(understood);
-    this.#note.hidden = !this.#words || this.#readsWords;
+    this.#note.hidden = !this.#words || this.#hasTextModel;
     this.#note.replaceChildren(t("find.noWords"), " ", element("code", {}, "image-cluster-ai models"),
-      ...(this.#canGetWords ? [" ", button("button small", t("models.get"), () => this.#getWords())] : []));
+      ...(this.#offersTextModel ? [" ", button("button small", t("models.get"), () => this.#chooseTextModel())] : []));
     this.#count.textContent = found === 0 ? t("find.none")
       : isByLikeness ? plural("find.alike", found)
         : found === total ? plural("wall.images", found) : plural("find.count", found, { total });

@@ -27,7 +27,7 @@ import { Scrubber } from "./scrubber.js";
 
 const MONTH_PX = 52;
 const DAY_PX = 46;
-const REST_MS = 200; // idle time before the position is saved and file names are fetched
+const IDLE_MS = 200; // idle time before the position is saved and file names are fetched
 const POSITION = "timeline";
 
 /** The user's regional variant of the page's language: "14 Jul" or "Jul 14". */
@@ -240,7 +240,7 @@ class TimelineParts {
     const y = jumped ? layout.cellOf(jumped.start).top : Math.max(0, offset);
     this.#scrubber.show(this.#timeline.monthOf(layout.rowAt(y + 1)[0]), y / layout.height);
     clearTimeout(this.#timer);
-    this.#timer = window.setTimeout(() => this.#rest(), REST_MS);
+    this.#timer = window.setTimeout(() => this.#onIdle(), IDLE_MS);
   }
 
   #savePosition() {
@@ -249,11 +249,11 @@ class TimelineParts {
     }
   }
 
-  async #rest() {
+  async #onIdle() {
     const { layout, offset } = this.#grid;
     this.#savePosition();
     const [from, to] = layout.itemsBetween(offset, offset + innerHeight);
-    await this.#collection.learnImages(this.#timeline.ids.slice(from, to)).catch(() => {}); // names can wait
+    await this.#collection.loadImages(this.#timeline.ids.slice(from, to)).catch(() => {}); // names can wait
     this.#grid.markAll();
   }
 
@@ -268,7 +268,7 @@ class TimelineParts {
     if (group !== null) { // "Show" after a move
       location.replace(`#${this.#collection.groupsAddress}?${new URLSearchParams({ group })}`);
     } else if (image !== null && index >= 0) {
-      await this.#collection.learnImages(ids.slice(Math.max(0, index - 1), index + 2))
+      await this.#collection.loadImages(ids.slice(Math.max(0, index - 1), index + 2))
         .catch((error) => this.#fail(error));
       if (route.place.image === image && !this.#signal.aborted) {
         this.#lightBox.show(image, ids);

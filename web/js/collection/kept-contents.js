@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: Apache-2.0
+// The read side of a saved collection: queries on its last loaded state, image details that are
+// loaded on demand, and exports. KeptCollection adds everything that changes it.
+
+import * as api from "../api/collections.js";
+import { isByCategory } from "./criterion.js";
+import { KeptImages } from "./kept-images.js";
+import { groupKeysOf } from "./kept-state.js";
+import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
+
+/**
+ * @typedef {import("./kept-state.js").KeptGroup} KeptGroup
+ * @typedef {import("./kept-reading.js").State} State
+ */
+
+const PRELOADED_UNGROUPED = 100; // ungrouped images whose names are loaded
+
+export class KeptContents extends EventTarget {
+  answer = {}; // Only one-off results have measures.
+  errors = /** @type {{file: string, reason: string}[]} */ ([]);
+  outliers = /** @type {string[]} */ ([]);
+  suggested = null;
+  showsHidden = false;
+  /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
+  selected = { kind: null, keys: [] };
+  #state = /** @type {State} */ ({});
+  /** @type {Map<string, string|null>|null} */
+  #groupKeysCache = null;
+  /** @type {Map<string, string|null>} cache of each image's most similar other group */
+  #nearest = new Map();
+  /** @type {Set<string|null>} keys of the groups being loaded */
+  #loading = new Set();
+
+  /** @param {State} state */
+  constructor(state) {
+    super();
+    this.images = new KeptImages(state.collection.id);
+    this.state = state;
+  }
+
+  get state() {
+    return this.#state;
+  }
+
+  /** @param {State} state */
+  set state(state) {
+    this.#state = state;
+    this.#groupKeysCache = null;
+    this.#nearest = new Map();
+    this.errors = state.problems;
+    this.learn(null, PRELOADED_UNGROUPED);
+  }
+
+  get id() {
+    return this.#state.collection.id;
+  }
+
+  get name() {
+    return this.#state.collection.name;
+  }
+
+  /** The folder on the server, or null. */
+  get folder() {
+    return this.#state.collection.folder;
+  }
+
+  /** The role of the user's key. */
+  get role() {
+    return this.#state.role;
+  }
+
+  /** The collection's route. */
+  get address() {
+    return `/c/${encodeURIComponent(this.id)}`;
+  }
+
+  /** The route of the current grouping. */
+  get groupsAddress() {
+    return this.address + (this.byEvent ? "/events" : "");
+  }
+
+  get revision() {
+    return this.#state.collection.revision;
+  }
+
+  /** The number of images, including unprocessed ones. */
+  get count() {
+    return this.#state.collection.images;
+  }
+
+  /** The grouping that is shown. */
+  get grouping() {
+    return this.#state.grouping;
+  }
+
+  get byEvent() {
+    return this.grouping?.settings.strategy === "events";
+  }
+
+  get byCategory() {
+    return isByCategory(this.grouping?.settings ?? {});
+  }
+
+  get groupings() {
+    return this.#state.collection.groupings;
+  }
+
+  /** Progress of SigLIP's background pass, or null. */
+  get background() {
+    return this.#state.collection.background ?? null;
+  }
+
+  get reason() {
+    return this.grouping?.reason ?? "";
+  }
+
+  get language() {
+    return this.grouping?.settings.language ?? "en";
+  }
+
+  get clusters() {
+    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
+  }
+
+  /** Empty if the grouping has none. */
+  get themes() {
+    return listThemes(this.clusters, this.themeOf);
+  }
+
+  /** @param {KeptGroup} group */
+  themeOf({ theme }) {
+    return theme;
+  }
+
+  get hiddenCount() {
+    return this.#state.groups.filter(({ hidden }) => hidden).length;
+  }
+
+  /** How many images Clean up has set aside; no group shows them. */
+  get asideCount() {
+    return this.#state.asideCount;
+  }
+
+  get unclustered() {
+    return this.#state.loose;
+  }
+
+  /** Includes the members of selected groups. @returns {string[]} */
+  get selectedImages() {
+    const { kind, keys } = this.selected;
+    return kind === "group" ? keys.flatMap((key) => this.cluster(key)?.ids ?? []) : keys;
+  }
+
+  /** The number of images shown. */
+  get size() {
+    return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
+  }
+
+  /** Whether moves or merges have outdated the server's reason. Categories get a new one after each. */
+  get rearranged() {
+    return !this.byCategory && this.#state.decisions.some(({ kind, undone, holds }) => kind === "gather" && !undone && holds);
+  }
+
+  get edited() {
+    return this.rearranged;
+  }
+
+  /** Each image's group, computed on first use. */
+  get #groupKeys() {
+    const { groups, loose, problems } = this.#state;
+    this.#groupKeysCache ??= groupKeysOf(groups, [...loose, ...problems.map(({ file }) => file)]);
+    return this.#groupKeysCache;
+  }
+
+  /** @param {string} key */
+  cluster(key) {
+    return this.#state.groups.find((group) => group.key === key) ?? null;
+  }
+
+  /** @param {string} id */
+  clusterOf(id) {
+    return this.#groupKeys.get(id) ?? null;
+  }
+
+  /** Whether the page shows this image. @param {string} id */
+  has(id) {
+    return this.#groupKeys.has(id);
+  }
+
+  /** The images that the page shows now, for `addedSince`. */
+  get imageIds() {
+    return new Set(this.#groupKeys.keys());
+  }
+
+  /**
+   * Counts the new images per group, most first. A null title means ungrouped.
+   * @param {Set<string>} known
+   * @returns {{title: string|null, count: number}[]}
+   */
+  addedSince(known) {
+    return [...this.#state.groups, { title: null, ids: this.unclustered }]
+      .map(({ title, ids }) => ({ title, count: ids.filter((/** @type {string} */ id) => !known.has(id)).length }))
+      .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
+  }
+
+  /** The date of a group's newest photo, or "". @param {KeptGroup} group */
+  dateOf({ date }) {
+    return date;
+  }
+
+  /** Capture dates; "" if unknown or not loaded. @param {string[]} ids */
+  datesOf(ids) {
+    return ids.map((id) => this.images.get(id).record?.taken_at ?? "");
+  }
+
+  /** An image's details, or null. @param {string} id */
+  image(id) {
+    const record = this.images.get(id).record;
+    return !this.#groupKeys.has(id) ? null : { id: record?.name ?? id, format: record?.format,
+      taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
+      camera: record?.camera, place: record?.place, quality: record?.quality,
+      nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
+  }
+
+  // ---- Image details ----
+
+  /**
+   * Load the details of a group's images; null means the ungrouped ones.
+   * @param {string|null} key
+   * @param {number} [limit]
+   */
+  async learn(key, limit) {
+    const group = key === null ? null : this.cluster(key);
+    const ids = (group?.ids ?? this.unclustered).slice(0, limit);
+    if (this.#loading.has(key) || ids.every((id) => this.images.get(id).record)) {
+      return;
+    }
+    this.#loading.add(key);
+    const filters = { grouping: this.grouping.id, group: group ? Number(key) : /** @type {const} */ ("none") };
+    try {
+      this.images.learn(limit ? (await api.images(this.id, { ...filters, limit })).images
+        : await api.allImages(this.id, filters));
+      this.dispatchEvent(new Event("images"));
+    } catch {
+      // The images are shown without names.
+    }
+    this.#loading.delete(key);
+  }
+
+  /** Load missing image details. @param {string[]} ids */
+  async loadImages(ids) {
+    const unknown = ids.filter((id) => !this.images.get(id).record);
+    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number)));
+  }
+
+  /**
+   * Load the most similar other group, if the image is an outlier.
+   * @param {string} id
+   * @returns {Promise<boolean>} whether one was newly found
+   */
+  async learnNearest(id) {
+    const nearest = this.#nearest;
+    if (nearest.has(id)) {
+      return false;
+    }
+    nearest.set(id, null); // prevents a second request
+    const { images: [image] } = await api.outliers(this.id,
+      { images: id, grouping: this.grouping.id, threshold: api.OUTLIER_SCORE }).catch(() => ({ images: [] }));
+    nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
+    return nearest === this.#nearest && nearest.get(id) !== null;
+  }
+
+  // ---- Exports ----
+
+  /** Load all image details, for exports. */
+  async complete() {
+    this.images.learn(await api.allImages(this.id, {}));
+  }
+
+  /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
+  exportFiles(all, how) {
+    return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
+  }
+
+  /** The number of a group in galleries: its id, as on the command line. @param {number} index */
+  numberOf(index) {
+    return Number(this.clusters[index].key);
+  }
+
+  /** The groups in the form of the server's result documents, for exports; see `complete`. */
+  toDocument() {
+    const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
+    const parts = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
+      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, group: null, loose: true, theme: other }))];
+    const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
+    return withThemes({
+      language: this.language,
+      clusters: parts.map(({ ids, title, cover, group, loose, theme }, name) => ({ name, group, description: title, theme,
+        size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
+      images: parts.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
+        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
+      errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
+    });
+  }
+}
