@@ -45,9 +45,9 @@ before(async () => {
   makeFolder();
   server = await Server.start("--collections", kept.path);
   collection = await ask("collections", { name: "Samples", folder: photos.path });
-  for (let isOver = false; !isOver;) {
+  for (let isFinished = false; !isFinished;) {
     const { jobs } = await ask("jobs");
-    isOver = jobs.every(({ state }) => state === "done");
+    isFinished = jobs.every(({ state }) => state === "done");
     await new Promise((resolve) => { setTimeout(resolve, 200); });
   }
 });

@@ -20,9 +20,9 @@ before(async () => {
   server = await Server.start();
   collection = await (await fetch(`${server.api}/v1/collections`, { method: "POST",
     headers: { "content-type": "application/json" }, body: JSON.stringify({ name: "Roll", folder: photos.path }) })).json();
-  for (let isOver = false; !isOver;) {
+  for (let isFinished = false; !isFinished;) {
     await new Promise((resolve) => { setTimeout(resolve, 200); });
-    isOver = (await (await fetch(`${server.api}/v1/jobs`)).json()).jobs.every(({ state }) => state === "done");
+    isFinished = (await (await fetch(`${server.api}/v1/jobs`)).json()).jobs.every(({ state }) => state === "done");
   }
 });
 

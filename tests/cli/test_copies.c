@@ -111,25 +111,20 @@ static void assert_portable(const char *name, const char *expected)
 static void test_names_that_every_system_takes(void **state)
 {
     (void)state;
-    static const char *const kept[] = {"photo.jpg",    "\xC3\x9Cn\xC3\xAF \xF0\x9F\x98\x80.jpeg",
-                                       "no extension", "a.tar.gz",
-                                       "CONSOLE.jpg",  "com10.jpg",
-                                       "it's.jpg",     " a .jpg"};
-    for (size_t i = 0; i < sizeof kept / sizeof *kept; i++) {
-        assert_portable(kept[i], kept[i]);
+    FILE *cases = fopen(ICA_TEST_DATA "/shared-rules/file-names.tsv", "r");
+    assert_non_null(cases);
+    for (char line[MAX_PATH]; fgets(line, sizeof line, cases);) {
+        char name[64];
+        char expected[64];
+        if (line[0] != '#') {
+            assert_int_equal(sscanf(line, "%63[^\t]%*c%63[^\n]", name, expected), 2);
+            assert_portable(name, expected);
+        }
     }
-    assert_portable("a:b*c?\"d\"<e>|f\\.jpg", "a_b_c__d__e__f_.jpg");
+    assert_int_equal(fclose(cases), 0);
     assert_portable("new\nline\t.jpg", "new_line_.jpg");
     assert_portable("caf\xE9.jpg", "caf\xC3\xA9.jpg"); /* Latin-1 */
     assert_portable("\x80.jpg", "_.jpg");
-    assert_portable("end. .", "end");
-    assert_portable("b.jpg. ", "b.jpg");
-    assert_portable("con", "_con");
-    assert_portable("NUL.jpg", "_NUL.jpg");
-    assert_portable("com1.tar.gz", "_com1.tar.gz");
-    assert_portable("LPT\xC2\xB9.png", "_LPT\xC2\xB9.png");
-    assert_portable("aux .jpg", "_aux .jpg");
-    assert_portable("...", "image");
 }
 
 static void test_long_names(void **state)

@@ -2,6 +2,7 @@
 /* Applying users' decisions to the groups that a strategy finds. */
 #include "support/cmocka_all.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "domain/collection/decided_groups.h"
@@ -71,6 +72,44 @@ static void test_merge_holds_in_other_groupings(void **state)
     struct ica_decided_groups coarser = apply("dddccccc", &merge, 1);
     expect(&coarser, "ddddddcc");
     ica_decided_groups_clear(&coarser);
+}
+
+/* The edits that shared-rules/corrections.txt describes. */
+static void expect_replay(const char *edit, const char *before, const char *after)
+{
+    const char *const names[] = {"merge", "move", "split", "ungroup"};
+    struct ica_decision edits[] = {
+        {ABOUT(0, 8, 1, 2, 3), IMAGES(1, 2, 3, 4, 5, 6)},
+        {ABOUT(0, 8, 1, 2, 3), IMAGES(4)},
+        {.group = 'z' - 'a', .last_image = 8, .text = "", IMAGES(1, 2)},
+        {.group = ICA_NO_CLUSTER, .last_image = 8, .text = "", IMAGES(3)},
+    };
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        if (strcmp(edit, names[i]) == 0) {
+            edits[i].number = 1;
+            edits[i].kind = ICA_DECISION_GATHER;
+            struct ica_decided_groups found = apply(before, &edits[i], 1);
+            expect(&found, after);
+            ica_decided_groups_clear(&found);
+            return;
+        }
+    }
+    fail_msg("unknown edit: %s", edit);
+}
+
+static void test_cases_shared_with_the_page(void **state)
+{
+    (void)state;
+    FILE *cases = fopen(ICA_TEST_DATA "/shared-rules/corrections.txt", "r");
+    assert_non_null(cases);
+    for (char line[128]; fgets(line, sizeof line, cases);) {
+        char words[3][N + 1];
+        if (line[0] != '#') {
+            assert_int_equal(sscanf(line, "%10s %10s %10s", words[0], words[1], words[2]), 3);
+            expect_replay(words[0], words[1], words[2]);
+        }
+    }
+    assert_int_equal(fclose(cases), 0);
 }
 
 static void test_new_group_and_undo(void **state)
@@ -252,6 +291,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_merge_holds_in_other_groupings),
+        cmocka_unit_test(test_cases_shared_with_the_page),
         cmocka_unit_test(test_new_group_and_undo),
         cmocka_unit_test(test_taken_out_of_a_group),
         cmocka_unit_test(test_names_follow_their_images),
