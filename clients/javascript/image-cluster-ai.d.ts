@@ -1,89 +1,87 @@
-/** What went wrong; `message` is the server's sentence about it. */
+/** A failed request; `message` is the server's explanation. */
 export class ImageClusterError extends Error {
     /** @param {Partial<api.Problem>} problem */
     constructor({ detail, status, field, limit }: Partial<api.Problem>);
-    /** The HTTP status; 0 if no answer came. */
+    /** The HTTP status; 0 if there was no response. */
     status: number;
-    /** The option, parameter or member that is wrong. */
+    /** The invalid option, parameter or field. */
     field: string;
-    /** The limit that was passed: bytes or images. */
+    /** The exceeded limit, in bytes or images. */
     limit: number | undefined;
 }
-/** A running server, `image-cluster-ai serve`. */
+/** Connects to a server started with `image-cluster-ai serve`. */
 export class Client {
     /**
      * @param {string} [url]
-     * @param {{key?: string}} [options] `key` is one of `image-cluster-ai keys create`
+     * @param {{key?: string}} [options] `key` comes from `image-cluster-ai keys create`
      */
     constructor(url?: string, { key }?: {
         key?: string;
     });
     /**
-     * Any request of the API; rejects with an ImageClusterError unless it succeeds.
+     * Send any API request. Rejects with an ImageClusterError on failure.
      * @param {string} path such as "/v1/info"
      * @param {Request & Call} [request]
      * @returns {Promise<Response>}
      */
     request(path: string, { query, headers, body, ...others }?: Request & Call): Promise<Response>;
     /**
-     * Group pictures.
+     * Group images.
      * @param {Iterable<Picture>} pictures
      * @param {Omit<api.ClusterForm, "files" | "url"> & Call & {onProgress?: (progress: api.Progress) => void}}
-     *   [options] how to group, as the fields of `POST /v1/cluster`
+     *   [options] the fields of `POST /v1/cluster`
      * @returns {Promise<api.Result>}
      */
     cluster(pictures: Iterable<Picture>, { onProgress, signal, ...options }?: Omit<api.ClusterForm, "files" | "url"> & Call & {
         onProgress?: (progress: api.Progress) => void;
     }): Promise<api.Result>;
     /**
-     * The vectors that pictures are grouped by.
+     * Compute the embeddings of images.
      * @param {Iterable<Picture>} pictures
      * @param {Pick<api.ClusterForm, "model"> & Call} [options]
      * @returns {Promise<api.Vectors>}
      */
     embed(pictures: Iterable<Picture>, { signal, ...options }?: Pick<api.ClusterForm, "model"> & Call): Promise<api.Vectors>;
     /**
-     * Find pictures of the server's library by words.
+     * Search the server's library by text.
      * @param {string} text
      * @param {Omit<api.SearchQuery, "text"> & Call} [options]
      * @returns {Promise<api.Found>}
      */
     search(text: string, { signal, ...query }?: Omit<api.SearchQuery, "text"> & Call): Promise<api.Found>;
     /**
-     * Find pictures of the server's library that are like one of them.
-     * @param {string} image its `image_id`
+     * Search the server's library by one of its images.
+     * @param {string} image an `image_id`
      * @param {Omit<api.SimilarQuery, "image_id"> & Call} [options]
      * @returns {Promise<api.Found>}
      */
     similar(image: string, { signal, ...query }?: Omit<api.SimilarQuery, "image_id"> & Call): Promise<api.Found>;
     /**
-     * Give a key a new secret: the client's own, or any for an admin. The old secret ends at once.
-     * @param {string} key its name or id
+     * Replace a key's secret, revoking the old one at once. Only admins can rotate other keys.
+     * @param {string} key a key's name or id
      * @returns {Promise<api.RotatedKey>}
      */
     rotateKey(key: string): Promise<api.RotatedKey>;
     /**
-     * The collections that the server keeps, the oldest first.
+     * The server's collections, oldest first.
      * @param {Call} [call]
      * @returns {Promise<Collection[]>}
      */
     collections(call?: Call): Promise<Collection[]>;
     /**
-     * The collection of that name; it is made if there is none.
+     * Open the collection with this name, or create it.
      * @param {string} name
-     * @param {Omit<api.NewCollection, "name"> & Call} [options] how to make it: `settings` are options of
-     *   grouping, `folder` is one of the server's machine
+     * @param {Omit<api.NewCollection, "name"> & Call} [options] used on creation: `settings` are grouping
+     *   options, `folder` is a path on the server
      * @returns {Promise<Collection>}
      */
     openCollection(name: string, { signal, ...options }?: Omit<api.NewCollection, "name"> & Call): Promise<Collection>;
     #private;
 }
 /**
- * Pictures that the server keeps, with their groups and what was decided about them. Pictures and
- * groups go by their numbers.
- *
- * A decision is made for what was read last: if somebody else has changed the collection since, it is
- * refused with status 412. Read again, then decide anew.
+ * Images stored on the server, with their groups and the users' decisions. Images and groups are
+ * identified by number. A decision applies to the revision that was read last. If the collection has
+ * changed since, it fails with status 412: read again, then retry.
  */
 export class Collection {
     /**
@@ -95,27 +93,27 @@ export class Collection {
     id: string;
     name: string;
     /**
-     * Send pictures, in as many requests as the server's limit takes, and wait until they are in their groups.
+     * Upload images in batches within the server's limit, and wait until they are grouped.
      * @param {Iterable<Picture>} pictures
      * @param {JobCall} [call]
-     * @returns {Promise<api.SentImages>} their numbers, and the files that were not taken
+     * @returns {Promise<api.SentImages>} the new images' numbers, and the rejected files
      */
     add(pictures: Iterable<Picture>, call?: JobCall): Promise<api.SentImages>;
     /**
-     * Look for what is new in its folder, and wait until that is in its groups.
+     * Rescan the folder, and wait until new images are grouped.
      * @param {JobCall} [call]
      * @returns {Promise<api.Job>}
      */
     update(call?: JobCall): Promise<api.Job>;
     /**
-     * Say where its folder is now on the server's machine, and update it from there.
+     * Set the folder's new path on the server, and update the collection.
      * @param {string} folder
      * @param {JobCall} [call]
      * @returns {Promise<api.Job>}
      */
     relocate(folder: string, call?: JobCall): Promise<api.Job>;
     /**
-     * All pictures that pass the filters.
+     * All images that pass the filters.
      * @param {api.ImagesQuery & Call} [filters]
      * @returns {Promise<api.CollectionImage[]>}
      */
@@ -140,8 +138,8 @@ export class Collection {
      */
     themes(query?: api.ThemesQuery, call?: Call): Promise<api.CollectionTheme[]>;
     /**
-     * Find pictures by words, or those that are like some of them.
-     * @param {string | number[]} wanted words, or numbers of pictures
+     * Search by text or by example images.
+     * @param {string | number[]} wanted a text, or image numbers
      * @param {Omit<api.SearchCollectionQuery, "text" | "images"> & Call} [options]
      * @returns {Promise<api.CollectionHits["images"]>}
      */
@@ -179,7 +177,7 @@ export class Collection {
         language?: string;
     }, call?: Call): Promise<api.Timeline["periods"]>;
     /**
-     * What was decided, the first first.
+     * The users' decisions, oldest first.
      * @param {Call} [call]
      * @returns {Promise<api.Decision[]>}
      */
@@ -191,12 +189,12 @@ export class Collection {
      */
     decide(decision: api.NewDecision): Promise<api.Decided>;
     /**
-     * Take the last decision back.
+     * Undo the last decision.
      * @returns {Promise<api.Decided>}
      */
     undo(): Promise<api.Decided>;
     /**
-     * Decide again what was taken back last.
+     * Redo the last undone decision.
      * @returns {Promise<api.Decided>}
      */
     redo(): Promise<api.Decided>;
@@ -208,30 +206,30 @@ export class Collection {
     access(call?: Call): Promise<api.Access>;
     /**
      * Give a key a role: "read" or "write" shares the collection, "none" withdraws that, "owner" transfers it.
-     * @param {string} key its name or id
+     * @param {string} key a key's name or id
      * @param {api.Role} [role]
      * @returns {Promise<api.Access>}
      */
     share(key: string, role?: api.Role): Promise<api.Access>;
-    /** Forget it; the files of a folder stay. */
+    /** Delete the collection. The files in its folder are not touched. */
     remove(): Promise<void>;
     #private;
 }
 /**
- * A picture: a file that was chosen, content with a name, or an address for the server to fetch.
+ * An image: a File, content with a name, or a URL for the server to fetch.
  */
 export type Picture = File | {
     name: string;
     data: Blob | BufferSource;
 } | string;
 /**
- * `signal` breaks a call off.
+ * `signal` cancels the call.
  */
 export type Call = {
     signal?: AbortSignal;
 };
 /**
- * `onProgress` hears how far a job is.
+ * `onProgress` receives the job's progress.
  */
 export type JobCall = Call & {
     onProgress?: (job: api.Job) => void;

@@ -58,19 +58,19 @@ async function received(answer) {
 }
 
 /**
- * Pass server-sent events to `hear`, and resolve to its first result. The first event is "open"; no
+ * Pass server-sent events to `onEvent`, and resolve to its first result. The first event is "open"; no
  * event is missed after it.
  * @template T
  * @param {Response} response
- * @param {(name: string, data?: any) => T | undefined | Promise<T | undefined>} hear
+ * @param {(name: string, data?: any) => T | undefined | Promise<T | undefined>} onEvent
  * @returns {Promise<T>}
  */
-async function follow({ body }, hear) {
+async function follow({ body }, onEvent) {
   const reader = /** @type {ReadableStream} */ (body).pipeThrough(new TextDecoderStream()).getReader();
   let name = "";
   let line = "";
   try {
-    let found = await hear("open");
+    let found = await onEvent("open");
     while (!found) {
       const { done, value } = await received(reader.read());
       if (done) {
@@ -82,7 +82,7 @@ async function follow({ body }, hear) {
         if (line.startsWith("event: ")) {
           name = line.slice(7);
         } else if (line.startsWith("data: ")) {
-          found ??= await hear(name, JSON.parse(line.slice(6)));
+          found ??= await onEvent(name, JSON.parse(line.slice(6)));
         }
         line = next;
       }
