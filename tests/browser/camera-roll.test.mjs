@@ -119,7 +119,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await page.locator(".find-cell").first().click({ modifiers: ["Control"] });
       await client.dock.getByRole("button", { name: t("edit.moveTo"), exact: true }).click();
       await client.moveDialog.getByText(/Rome, 20.22 September 2024$/).click();
-      const undone = page.waitForResponse(/\/undo\b/); // the message goes before the server is asked
+      const undone = page.waitForResponse(/\/undo\b/); // The message closes before the request is sent.
       await page.locator(".told", { hasText: "Rome" }).getByRole("button", { name: t("edit.undo") }).click();
       await page.locator(".told").waitFor({ state: "hidden" });
       assert.ok((await undone).ok());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The other views of a kept collection: duplicates, search, the map and folders, each used as people use them.
+// A saved collection's views: duplicates, search, the map and folders.
 
 import assert from "node:assert/strict";
 import { readFileSync, renameSync } from "node:fs";
@@ -12,7 +12,7 @@ import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
-const COPIES = 2; // photos that are there twice
+const COPIES = 2; // duplicated photos
 const photos = new Scratch();
 const kept = new Scratch();
 let server;
@@ -21,8 +21,8 @@ let collection;
 const titleOf = ({ name }) => name[0].toUpperCase() + name.slice(1);
 const kindOf = (path) => basename(path).split(/-\d/)[0];
 
-/** Each kind of sample in a folder of its own but the last photo, which is with the first ones; some
- *  have a heavier copy. */
+/** One folder per subject, except that the last photo is misfiled. Some photos have a larger
+ * copy. */
 function makeFolder() {
   for (const [index, path] of samples().entries()) {
     const bytes = readFileSync(path);
@@ -69,7 +69,7 @@ const at = (view) => () => `${server.url}#/c/${collection.id}/${view}`;
 const count = samples().length + COPIES;
 const button = (page, key, values) => page.getByRole("button", { name: t(key, values), exact: true });
 
-/** Press Undo, and wait for the server: the message goes before the server is asked. */
+/** Press Undo, and wait for the response: the message closes before the request is sent. */
 async function undo(page) {
   const [response] = await Promise.all([page.waitForResponse(/\/undo\b/), button(page, "edit.undo").click()]);
   assert.ok(response.ok(), `undo: ${response.status()}`);
@@ -101,7 +101,7 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
     assert.ok(one > 1 && one === other, `${one} and ${other}`);
   });
 
-  await page.keyboard.press("n"); // these are none
+  await page.keyboard.press("n"); // not duplicates
   await view.getByText(t("cleanUp.position.duplicates", { index: 1, count: COPIES - 1 })).waitFor();
   await page.keyboard.press("u");
   await view.getByText(t("cleanUp.position.duplicates", { index: 1, count: COPIES })).waitFor();

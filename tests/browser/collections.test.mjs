@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Results that are kept: by the page, by the server that is killed, and for other windows.
+// Saved results survive a server crash, and are shared between windows.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
@@ -59,7 +59,7 @@ pageTest("what was kept survives a reload and a killed server", url, { tolerate:
     await client.waitForCards(KINDS - 1);
     await eventually(async () => assert.deepEqual(await sizes(client), before));
     await client.waitForPictures("ic-collection");
-    await client.undo(); // the last edit of before the crash
+    await client.undo(); // the last edit before the crash
     await client.card(other.key).getByText(other.title, { exact: true }).waitFor();
     await assertFits(page, "a kept collection");
     await assertAccessible(page, "a kept collection");

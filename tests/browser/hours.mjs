@@ -18,8 +18,9 @@ import { Server } from "./support/server.mjs";
 
 const OUT = process.env.ICA_TEST_SCREENSHOTS;
 const LONG_MS = 600_000; // time to embed all photos
-const SETTLE_MS = 700; // pictures come and fade in
-const HOW = { widths: [1440], tolerate: /ERR_CONNECTION|Failed to fetch|status of 400/ }; // a restart; no words
+const SETTLE_MS = 700; // time for images to load and fade in
+// errors from a restart, or from lacking a text model
+const HOW = { widths: [1440], tolerate: /ERR_CONNECTION|Failed to fetch|status of 400/ };
 const scratch = new Scratch();
 let server;
 
@@ -35,7 +36,7 @@ const evenly = (list, count) => Array.from({ length: count }, (_, i) => list[Mat
 const linesOf = (path) => readFileSync(path, "utf8").trim().split(/\r?\n/);
 const imagesOf = (archive) => readArchive(archive).filter(({ name }) => name.endsWith(".jpg"));
 
-/** Somebody at the page of a collection. */
+/** A user of a collection's page. */
 class Visitor extends Client {
   /** Run a step, print its duration, and check the page afterwards. */
   async step(name, act) {
@@ -85,7 +86,7 @@ class Visitor extends Client {
     await this.backToWall();
   }
 
-  /** The server is killed and started again, and the browser knows nothing, like another device. */
+  /** Kill and restart the server, and return with an empty browser profile. */
   async comeBack() {
     await server.kill();
     await server.start();

@@ -81,7 +81,7 @@ pageTest("photos that the browser has no room for are chosen again", url, { widt
 pageTest("a result describes the photo, not the copy that was sent", url, { widths: [1440] }, async (page) => {
   const client = new Client(page);
   const exif = Buffer.concat([Buffer.from("ffe100544578696600004d4d002a000000080002" // two entries:
-    + "011200030000000100060000" + "87690004000000010000002600000000" // turned right; where more are
+    + "011200030000000100060000" + "87690004000000010000002600000000" // the orientation; the offset of more tags
     + "0001" + "90030002000000140000003800000000", "hex"), Buffer.from("2024:05:01 10:20:30\0")]);
   const jpeg = Buffer.from(await page.evaluate(async () => {
     const canvas = new OffscreenCanvas(1600, 1200);

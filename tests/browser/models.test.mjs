@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Other models from the page: a collection whose model reads no words gets one that does, from a hub
-// that is played here, and the server goes back to the first one.
+// Switching models from the page: a text model is installed from a mock hub, and the server then
+// returns to the first model.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -24,7 +24,7 @@ const photos = new Scratch();
 let hub;
 let server;
 let collection;
-let letGo; // the last file that the hub holds back
+let letGo; // releases the hub's last file
 const isHeld = new Promise((resolve) => { letGo = resolve; });
 
 /** A hub with a test model, which withholds the last file until the test releases it. */

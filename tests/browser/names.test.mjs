@@ -19,7 +19,7 @@ let captions;
 let server;
 let gate = Promise.resolve();
 
-/** The describer says nothing until the function that this returns is called. */
+/** Block the describer until the returned function is called. */
 function holdCaptions() {
   const { promise, resolve } = Promise.withResolvers();
   gate = promise;

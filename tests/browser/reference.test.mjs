@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The readable reference of the API, /docs: it shows every operation, whatever it takes and answers.
+// The API reference at /docs shows every operation with its requests and responses.
 
 import assert from "node:assert/strict";
 import { after, before } from "node:test";

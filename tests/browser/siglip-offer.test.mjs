@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The button that installs SigLIP, with a tiny checkpoint of that name at a hub that is played here.
+// The button that installs SigLIP, with a tiny checkpoint of that name on a mock hub.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

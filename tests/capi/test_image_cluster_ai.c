@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The C library as its users have it: its header, its shared object, and nothing else of ours. */
+/* The C library, tested only through its public header and shared object. */
 #include "image_cluster_ai.h"
 
 #include <math.h>
@@ -17,7 +17,7 @@
 #define N_EACH    (N_VECTORS / 2)
 #define SKIPPED   77
 
-/* Two bundles of directions, one after the other. */
+/* Two clusters of vectors, one after the other. */
 static void make_vectors(float vectors[N_VECTORS][DIM])
 {
     memset(vectors, 0, sizeof(float[N_VECTORS][DIM]));

@@ -37,7 +37,7 @@ static void test_words(void **state)
 {
     (void)state;
     assert_offers("cl", "cluster");
-    assert_offers("complet", "completion"); /* and not what the scripts ask */
+    assert_offers("complet", "completion"); /* The internal command is not offered. */
     assert_offers("help se", "search serve");
     assert_offers("-q s", "search serve");
     assert_offers("models re", "remove");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names for copies, and what belongs to a photo. */
+/* File names of exported copies, and companion files. */
 #include "support/cmocka_all.h"
 
 #include <fcntl.h>
@@ -18,7 +18,7 @@
 
 #define MAX_PATH 256
 
-/* Each test works in an empty folder of its own, which is its current one. */
+/* Each test runs in its own empty working directory. */
 static int set_up(void **state)
 {
     static char folder[MAX_PATH];
@@ -197,7 +197,7 @@ static void test_names_that_differ_in_case_only(void **state)
     make_file("img_1.jpg", "2");
     make_file("x/IMG_1.JPG", "3");
     make_file("x/\xC3\x89.jpg", "4");
-    make_file("x/e\xCC\x81.jpg", "5"); /* composed of two */
+    make_file("x/e\xCC\x81.jpg", "5"); /* a decomposed accent */
     assert_names((const char *const[]){"IMG_1.JPG", "img_1.jpg", "x/IMG_1.JPG", "x/\xC3\x89.jpg",
                                        "x/e\xCC\x81.jpg", NULL},
                  "IMG_1.JPG, img_1 (2).jpg, IMG_1 (3).JPG, \xC3\x89.jpg, e\xCC\x81 (2).jpg");

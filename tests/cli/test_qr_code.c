@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Codes as an independent encoder, python-qrcode with mask 0, makes them. */
+/* QR codes match those of an independent encoder, python-qrcode with mask 0. */
 #include "support/cmocka_all.h"
 
 #include <string.h>

@@ -21,7 +21,7 @@ const picture = (path) => ({ name: basename(path), data: readFileSync(path) });
 const addressOf = (listening) => `127.0.0.1:${listening.address().port}`;
 const names = (images) => images.map(({ name }) => name);
 
-/** A server that gives the sample images; whatever else it is asked for breaks off, answers to POST after their beginning. */
+/** A server for the sample images. It drops all other connections, for POST in the middle of the response. */
 const other = createServer(({ method, url }, response) => {
   const path = samples().find((one) => url === `/${basename(one)}`);
   if (path) {

@@ -137,7 +137,7 @@ static void test_removal(void **state)
     char text[8];
     assert_int_equal(f->store->ops->remove(f->store, HASH, INT64_MAX, &f->err), ICA_OK);
     put(f);
-    /* Somebody has sent it again after it was found to be unused. */
+    /* The blob was uploaded again after it was found unused. */
     assert_int_equal(f->store->ops->remove(f->store, HASH, time(NULL) - 60, &f->err), ICA_OK);
     assert_int_equal(read_blob(f, text), ICA_OK);
     assert_int_equal(f->store->ops->remove(f->store, HASH, time(NULL) + 1, &f->err), ICA_OK);
@@ -186,7 +186,7 @@ static void test_damage(void **state)
     write_directly(f, keys.last);
     assert_int_equal(read_blob(f, text), ICA_ECORRUPT);
     assert_non_null(strstr(f->err.text, keys.last));
-    put(f); /* sent again, it is whole again */
+    put(f); /* Uploading it again repairs it. */
     assert_int_equal(read_blob(f, text), ICA_OK);
     assert_string_equal(text, "abc");
 }

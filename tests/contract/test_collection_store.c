@@ -93,7 +93,7 @@ static struct ica_collection head(struct fixture *f, const char *id)
     return found;
 }
 
-/* ---- Visitors that write down what they see -------------------------------------------------- */
+/* ---- Recording visitors ---------------------------------------------------------------------- */
 
 struct notes {
     char text[2000];
@@ -253,7 +253,7 @@ static struct ica_image_entry entry(int64_t number, const char *path)
     };
 }
 
-/* Put images 1 to 3, of which the model has seen the last two. */
+/* Store images 1 to 3; the last two have embeddings. */
 static void put_images(struct fixture *f)
 {
     float numbers[2][DIM + 2] = {{2, 0, 0, 20, 0.5F, 0.5F}, {3, 0, 0, 30, 1, 0}};
@@ -464,8 +464,8 @@ static void test_all_or_nothing(void **state)
     assert_string_equal(head(f, ID).name, "Other");
 }
 
-/* Which part has the revision of the last change: images, groupings, decisions; and whether there
- * are news. */
+/* Assert which parts the last revision changed (images, groupings, decisions), and whether
+ * unannounced changes are pending. */
 static void assert_changed(struct fixture *f, const char *expected)
 {
     struct ica_collection now = head(f, ID);
@@ -485,7 +485,7 @@ static void test_revisions(void **state)
     put_images(f);
     assert_changed(f, "i---");
     change(f, &(struct ica_collection_change){.images = &photo, .n_images = 1, .is_quiet = true});
-    assert_changed(f, "i--n"); /* who has seen the last revision need not look again */
+    assert_changed(f, "i--n"); /* Up-to-date clients need not reload. */
     change(f, &(struct ica_collection_change){.grouping = &first_grouping});
     assert_changed(f, "-g-n");
     change(f, &(struct ica_collection_change){.decision = &decision});

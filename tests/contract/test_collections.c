@@ -162,7 +162,7 @@ static void test_folder(void **state)
     assert_int_equal(f->summary.n_seen, 4);
     assert_int_equal(f->summary.n_failed, 1);
     struct ica_snapshot *snapshot = look(f, collection.id);
-    assert_int_equal(snapshot->images->n, 5); /* the note is no image */
+    assert_int_equal(snapshot->images->n, 5); /* The note is not an image. */
     assert_int_equal(snapshot->groups[0].n_groups, 2);
     assert_int_equal(group_of(snapshot, "r1.jpg"), group_of(snapshot, "r2.jpg"));
     assert_int_not_equal(group_of(snapshot, "r1.jpg"), group_of(snapshot, "b1.jpg"));
@@ -171,7 +171,7 @@ static void test_folder(void **state)
     /* No image is embedded twice. */
     update(f, collection.id);
     assert_int_equal(f->summary.n_seen, 0);
-    /* There is one collection of a folder. */
+    /* A folder can have only one collection. */
     assert_int_equal(
         ica_collections_create(f->collections, "Again", f->photos, "", "", &collection, &f->err),
         ICA_EINVALID);
@@ -221,7 +221,7 @@ static void test_decisions_survive(void **state)
     assert_int_equal(
         ica_collections_edit(f->collections, collection.id, revision, &name, NULL, &f->err),
         ICA_OK);
-    /* Somebody who has not seen that overwrites nothing. */
+    /* An edit of an outdated revision overwrites nothing. */
     assert_int_equal(
         ica_collections_edit(f->collections, collection.id, revision, &merge, NULL, &f->err),
         ICA_ECONFLICT);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Nothing is computed with wrong bytes: compiled graphs that were kept, and the files of a model,
- * are what they were. On OpenVINO, with a tiny model. */
+/* Corruption of cached compiled graphs and of model files is detected. Uses OpenVINO and a tiny
+ * model. */
 #include <fcntl.h>
 #include <ftw.h>
 #include <glob.h>
@@ -79,7 +79,7 @@ static int tear_down(void **state)
     return 0;
 }
 
-/* Open the model and let it look at a picture. */
+/* Open the model and embed an image. */
 static enum ica_status look(struct fixture *fixture, float vector[DIM])
 {
     const struct ica_network_config config = {
@@ -124,7 +124,7 @@ static void change_middle(const char *path)
     assert_int_equal(close(fd), 0);
 }
 
-/* The one compiled graph that was kept. */
+/* Find the only cached compiled graph. */
 static void find_kept(const struct fixture *fixture, char path[256])
 {
     glob_t found;
@@ -222,7 +222,7 @@ static void test_new_weights_of_the_same_size_and_time(void **state)
     assert_memory_not_equal(new, old, sizeof old);
 }
 
-/* The picture that a model has to see as it did where it was brought. */
+/* The model must embed its test image as it did when it was installed. */
 static void test_another_picture_is_noticed(void **state)
 {
     struct fixture *fixture = *state;
@@ -240,7 +240,7 @@ static void test_another_picture_is_noticed(void **state)
     assert_non_null(strstr(fixture->err.text, "Self-test failed"));
 }
 
-/* The manifests of this program's own models hold the numbers; these are right. */
+/* The fingerprints in the bundled models' manifests are correct. */
 static void test_own_models_are_proven(void **state)
 {
     struct fixture *fixture = *state;

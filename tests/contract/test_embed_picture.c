@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The vector and the classes of a picture, be it one square or several. */
+/* The embedding and classes of an image, from one square crop or several. */
 #include "application/models/embed_picture.h"
 
 #include <math.h>

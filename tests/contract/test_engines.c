@@ -77,7 +77,7 @@ static void test_each_device_has_its_engine(void **state)
 {
     static ica_open_inference *const engines[] = {open_first, open_second};
     static const char *const cases[][3] = {
-        /* wanted, of both engines, of the first alone */
+        /* request, choice with both engines, choice with only the first */
         {"auto", "second on gpu.0", "first on cpu"},
         {"gpu", "second on gpu.0", ""},
         {"gpu.1", "second on gpu.1", ""},

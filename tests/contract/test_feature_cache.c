@@ -60,7 +60,7 @@ static struct ica_feature_key key_of(int number)
     return key;
 }
 
-/* Features that are another image's for each number. */
+/* Store features that differ for each number. */
 static void keep(struct fixture *f, int number)
 {
     char notes[] = "\ndog\n";
@@ -176,7 +176,7 @@ static void test_is_full_for_today(void **state)
         keep(f, i);
     }
     reopen(f, MAX_BYTES);
-    assert_true(file_bytes(f) <= 3 << 19); /* what waits to be written comes on top */
+    assert_true(file_bytes(f) <= 3 << 19); /* Pending writes add to the limit. */
     assert_true(has(f, 0));
     assert_false(has(f, 999));
 }
@@ -199,7 +199,7 @@ static void test_damage_costs_time_only(void **state)
     assert_int_equal(fclose(file), 0);
     reopen(f, MAX_BYTES);
     for (int i = 0; i < 100; i++) {
-        (void)has(f, i); /* right or not there */
+        (void)has(f, i); /* correct or absent */
     }
     assert_int_equal(truncate(f->path, 5), 0);
     reopen(f, MAX_BYTES);

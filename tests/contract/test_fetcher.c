@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images by address, from a small real server on this machine. Names are looked up here: no test
- * asks another machine, whatever the fetcher gets wrong. */
+/* Fetching images by URL from a small local server. DNS is replaced, so that no test can contact
+ * another machine even if the fetcher is wrong. */
 #include "support/cmocka_all.h"
 
 #include <arpa/inet.h>
@@ -79,7 +79,7 @@ struct fixture {
     struct test_http_server *server;
     unsigned port;
     char found[2048]; /* one line with the outcome of each URL */
-    size_t n_asked;   /* whether it may go on */
+    size_t n_asked;   /* cancellation checks so far */
     size_t n_allowed;
 };
 
@@ -230,7 +230,7 @@ static void test_images_come_in_order(void **state)
         "bytes.\n/gone The host returned status 404.\n/picture " PICTURE "\n");
 }
 
-/* Where an allowed server leads to is checked like what the user asks for. */
+/* Redirect targets are checked like the original URL. */
 static void test_redirects_are_checked_again(void **state)
 {
     struct fixture *it = *state;
@@ -261,7 +261,7 @@ static void test_it_can_be_cancelled(void **state)
     assert_string_equal(it->found, "");
 }
 
-/* Whatever else an address may be is refused before its server is looked for. */
+/* Other kinds of URL are refused before any DNS lookup. */
 static void test_other_addresses_are_refused(void **state)
 {
     struct fixture *it = *state;
@@ -335,7 +335,7 @@ static void test_host_lists(void **state)
 
 int main(void)
 {
-    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* only then libcurl reads names that are not ASCII */
+    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* libcurl needs this for non-ASCII host names. */
     const struct CMUnitTest tests[] = {
         TEST(test_inner_addresses_are_refused_in_all_spellings),
         TEST(test_inner_addresses_of_ipv6_are_refused),

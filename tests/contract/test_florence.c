@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Florence-2 against what the transformers library makes of the same pictures with the same
- * weights, which are made up and few: tools/make_tiny_florence.py writes them while the tests are
- * built, tools/export_florence.py --random tiny the reference. The files are as the published ones,
- * and installed as these are. */
+/* Compares Florence-2 with `transformers` on the same images and tiny random weights.
+ * tools/make_tiny_florence.py writes the weights during the build, and tools/export_florence.py
+ * --random tiny the reference. The files have the published layout. */
 #include "support/cmocka_all.h"
 
 #include <ftw.h>
@@ -143,7 +142,7 @@ static void test_beams_are_as_transformers(void **state)
     check_all(it, "beams", (size_t)json_integer_value(json_object_get(it->reference, "n_beams")));
 }
 
-/* Among the pictures, then among the words; the next caption is right again. */
+/* Cancel during image encoding, then during text decoding; the next caption is still correct. */
 static void test_cancellation(void **state)
 {
     const struct fixture *it = *state;

@@ -49,7 +49,7 @@ static const char *const lists[][2] = {
     {"{\"id\":\"a.jpg\",\"cluster\":2,\"noise\":false,\"description\":\"dogs\"}\n"
      "{\"id\":\"b.jpg\",\"cluster\":3,\"noise\":true}\n{\"id\":\"c.jpg\",\"error\":\"broken\"}\n",
      "a.jpg|2|dogs;b.jpg||;c.jpg||;"},
-    /* Others' */
+    /* Other programs' JSON */
     {"{\"images\":[{\"id\":7,\"file_name\":\"a.jpg\"},{\"id\":8,\"file_name\":\"b.jpg\"}],"
      "\"annotations\":[{\"image_id\":7,\"category_id\":2},{\"image_id\":7,\"category_id\":1},"
      "{\"image_id\":9,\"category_id\":2}],\"categories\":[{\"id\":2,\"name\":\"dog\"}]}",

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The port of inference engines: each registered engine keeps to it, on each device that it
- * has. The graphs are tools/make_test_graphs.py's. */
+/* The contract of the inference port, for each registered engine on each of its devices. The graphs
+ * come from tools/make_test_graphs.py. */
 #include "ports/inference.h"
 
 #include <ctype.h>
@@ -20,7 +20,7 @@
 #define N_STREAMS 3
 #define TOLERANCE 1e-3
 
-static ica_open_inference *tried; /* the engine whose turn it is */
+static ica_open_inference *tried; /* the engine under test */
 
 struct fixture {
     struct ica_inference *engine;
@@ -163,7 +163,7 @@ static void test_any_number_of_rows(void **state)
     }
 }
 
-/* As many as there are streams, ended in another order than begun; the engine is gone by then. */
+/* One run per stream, finished out of order after the engine is closed. */
 static void test_runs_side_by_side(void **state)
 {
     struct fixture *fixture = *state;
@@ -263,7 +263,7 @@ static void test_what_cannot_be_opened(void **state)
     }
 }
 
-/* Nothing is computed with other files than those of the package. */
+/* Files that do not match the package's hashes are rejected. */
 static void test_files_have_their_hashes(void **state)
 {
     struct fixture *fixture = *state;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The key store port's promises, kept by the file and by PostgreSQL. */
+/* The contract of the key store, tested on a file and on PostgreSQL. */
 #include "ports/key_store.h"
 
 #include <stdio.h>

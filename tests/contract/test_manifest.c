@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model that is installed gets a manifest of its own: it must say what the program's did. */
+/* An installed model's manifest must match the catalogue's. */
 #include "support/cmocka_all.h"
 
 #include <glob.h>

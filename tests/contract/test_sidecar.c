@@ -85,7 +85,7 @@ static void test_reads_what_programs_write(void **state)
     }
 }
 
-/* The sidecar counts more than the photo, which keeps what the sidecar does not say. */
+/* The sidecar's values override the photo's; missing ones fall back to the photo. */
 static void test_counts_more_than_the_photo(void **state)
 {
     (void)state;

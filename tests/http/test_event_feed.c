@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Events that clients listen to: who gets which, what a broken connection misses, and ends. */
+/* The event feed: subscriptions, resuming after a broken connection, and closing. */
 #include "support/cmocka_all.h"
 
 #include <inttypes.h>
@@ -46,7 +46,7 @@ static int close_server(void **state)
     return 0;
 }
 
-/* Listen to a job from after event `last` on; 0 = from now on. */
+/* Subscribe to a job's events after `last`; 0 means only new ones. */
 static int start_listening(const struct ica_http_server *server, int job, uint64_t last)
 {
     char request[256];
@@ -126,7 +126,7 @@ static void test_goes_on_where_it_broke(void **state)
     tell("jobs/1", "1");
     tell("jobs/1", "2");
     fd = start_listening(*state, 1, 999);
-    read_until(fd, "data: 2\n\n"); /* an id that is none of ours, so all that there is */
+    read_until(fd, "data: 2\n\n"); /* An unknown id replays all events. */
     assert_non_null(strstr(got, "event: missed\ndata: {}\n\n"));
     assert_non_null(strstr(got, "data: 1\n\n"));
     uint64_t last = last_id();

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Places and thread pools: first come, first served, and no more than fit. */
+/* Request slots and thread pools: first come, first served, within their capacity. */
 #include "support/cmocka_all.h"
 
 #include <pthread.h>
@@ -15,8 +15,8 @@
 struct waiter {
     struct ica_http_semaphore *semaphore;
     atomic_bool gives_up;
-    atomic_bool was_asked; /* so it is in line */
-    atomic_int state;      /* 0, or when it got its place: 1, 2, ...; -1 = it gave up */
+    atomic_bool was_asked; /* set once it is queued */
+    atomic_int state;      /* 0: waiting; -1: gave up; else the order of admission */
 };
 
 static atomic_int n_served;
@@ -92,7 +92,7 @@ static void wait_at_gate(void *context)
     (void)sem_wait(work->gate);
 }
 
-/* One thread and a line for two: a fourth job is refused, and the others begin in their order. */
+/* With one thread and a queue of two, a fourth job is refused and the others start in order. */
 static void test_a_full_thread_pool_refuses(void **state)
 {
     (void)state;

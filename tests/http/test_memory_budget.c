@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Memory that requests share: who has to wait when it is used up. */
+/* The memory budget of requests, and which of them wait when it is used up. */
 #include "support/cmocka_all.h"
 
 #include "http/capacity/memory_budget.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Addresses with open parts: which fit, and what stands in them. */
+/* Matching routes with path parameters. */
 #include "support/cmocka_all.h"
 
 #include <string.h>

@@ -28,7 +28,7 @@
 #define MAKING_MS 200
 #define KEY       "Idempotency-Key: \"a-1\"\r\n"
 
-/* ---- The addresses --------------------------------------------------------------------------- */
+/* ---- Test routes ----------------------------------------------------------------------------- */
 
 /* A thing that can be read and changed. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -193,11 +193,11 @@ static int close_server(void **state)
     return 0;
 }
 
-/* ---- What they do ---------------------------------------------------------------------------- */
+/* ---- Tests ----------------------------------------------------------------------------------- */
 
 static char reply[SERVED_MAX_REPLY];
 
-/* Ask, and expect this status and these words. */
+/* Send a request, and expect this status and text. */
 static void expect(void **state, const char *method, const char *path, const char *headers,
                    const char *body, int status, const char *words)
 {
@@ -444,7 +444,7 @@ static void test_a_request_that_is_sent_again_too_soon(void **state)
     expect(state, "POST", "/v1/things", KEY, "", 202, "{\"made\":2}");
 }
 
-/* ---- The API's own addresses ----------------------------------------------------------------- */
+/* ---- The API's routes ------------------------------------------------------------------------ */
 
 static json_t *read_document(void)
 {

@@ -94,7 +94,7 @@ class Keeper(Server):
         return {image["id"]: image["name"] for image in images}
 
     def groups(self, collection, grouping=0):
-        """{what a user called a group, or else the names of its images: their names}"""
+        """{a group's user-given name, or else its image names: its image names}"""
         names = self.names(collection)
         groups = self.get(f"{collection}/groups?limit=1000&grouping={grouping}")["groups"]
         found = {}

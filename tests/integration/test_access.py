@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Who may use a server that others can reach: keys, log-in, and what belongs to whom."""
+"""Access control: keys, log-in and ownership."""
 import http.client
 import json
 import re
@@ -23,7 +23,7 @@ PLACES_OF_ONE = 256  # requests with images that one caller may have in progress
 
 
 class Guarded(Keeper):
-    """A server of which each request shows the key that `key` holds at the moment."""
+    """A server whose requests carry the current `key`."""
 
     key = None
 
@@ -39,7 +39,7 @@ class Guarded(Keeper):
 
 
 class Encrypted(Guarded):
-    """A server that shows the certificate in `file`."""
+    """A TLS server with the certificate in `file`."""
 
     def __init__(self, file, *flags):
         super().__init__("--tls-certificate", str(file), *flags)
@@ -66,7 +66,7 @@ class Access(CollectionTest):
                        *SMALL_MODEL, *flags)
 
     def reload(self, server, is_done):
-        """Send SIGHUP and wait until that shows."""
+        """Send SIGHUP, and wait for its effect."""
         server.process.send_signal(signal.SIGHUP)
         end = time.monotonic() + PATIENCE_S
         while not is_done():
@@ -78,7 +78,7 @@ class Access(CollectionTest):
 
     def test_keys(self):
         with self.guard(*EVERYBODY) as server:
-            # Nobody has made a key yet: images are grouped, and nothing that is kept is shown.
+            # Without any key, grouping works but stored data is hidden.
             self.assertEqual(server.cluster([RED, BLUE]).status, 200)
             self.assertEqual(server.status("GET", "/v1/collections"), 403)
             self.assertIn("until an API key exists", server.read_log())
@@ -172,7 +172,7 @@ class Access(CollectionTest):
         self.assertIn("Shop", self.run_command(*remote, variables={"ICA_KEY": anna}).stdout)
 
     def check_log_in(self, server, key):
-        """The page shows the key once; its cookie is of no use to other pages."""
+        """The page sends the key once, and other origins cannot use its cookie."""
         server.key = None
         self.assertTrue(server.get("/v1/session")["needs_key"])
         self.assertEqual(server.status("POST", "/v1/session", {"key": "ica_wrong"}), 401)
@@ -191,7 +191,7 @@ class Access(CollectionTest):
         self.assertEqual(server.status("GET", "/v1/collections", Cookie=cookie), 401)
 
     def write_certificate(self, path):
-        """A new one and its key, in one file; returns the certificate."""
+        """Write a new certificate and its key to one file, and return the certificate."""
         subprocess.run(
             ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
              "-nodes", "-days", "2", "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1",
@@ -234,7 +234,7 @@ class Access(CollectionTest):
             self.assertEqual(max_images(), 1)
 
     def test_nobody_takes_all_places(self):
-        """Somebody who sends next to nothing on many connections keeps others waiting briefly."""
+        """A slow client with many connections delays others only briefly."""
         robot, anna = self.keys("create", "robot"), self.keys("create", "Anna")
         start = raw_request(b"", "multipart/form-data; boundary=b", 1000)
         start = start.replace(b"\r\n", f"\r\nAuthorization: Bearer {robot}\r\n".encode(), 1)

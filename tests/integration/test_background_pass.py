@@ -51,7 +51,7 @@ class BackgroundPass(CollectionTest):
             return database.execute(sql).fetchall()
 
     def embeddings(self):
-        """{name: row} of SigLIP's."""
+        """SigLIP's embeddings, as {name: row}."""
         return dict(self.query("SELECT CAST(path AS TEXT), vectors.id FROM vectors JOIN images ON images.id = image"
                                f" JOIN models ON models.id = model WHERE name = '{SIGLIP}'"))
 

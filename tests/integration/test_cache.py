@@ -45,7 +45,7 @@ class Cache(unittest.TestCase):
         return answer
 
     def spoil(self):
-        """Make photos unreadable without anybody noticing, so that who shows them has not looked."""
+        """Corrupt the photos undetectably, so that any correct result must come from the cache."""
         for path in self.photos.iterdir():
             facts = path.stat()
             path.write_bytes(b"x" * facts.st_size)

@@ -71,7 +71,7 @@ class CaptionersTest(unittest.TestCase):
         return [entry for entry in captioners if entry["state"]["installed"] != "pull"]
 
     def data_folder(self):
-        """An installation's: the weights lie beside the program."""
+        """The data folder of an installation, with the weights beside the program."""
         data = self.folder / "data"
         (data / "weights").mkdir(parents=True)
         shutil.copytree(ROOT / "models", data / "models")
@@ -148,7 +148,7 @@ class CaptionersTest(unittest.TestCase):
         self.assertTrue(pathlib.Path(tool).is_file())
 
     def offer(self, data, folder):
-        """Let the program's own list have the model of this folder, at a hub of ours."""
+        """Add this folder's model to the catalogue, served by a mock hub."""
         handler = functools.partial(QuietFiles, directory=os.fspath(folder))
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()

@@ -40,7 +40,7 @@ class FaultTest(CollectionTest):
         self.store = fast / "store"
 
     def ask(self, sql):
-        """Rows of the store, from behind the program's back."""
+        """Query the store directly."""
         database = sqlite3.connect(self.store / "collections.db")
         try:
             rows = database.execute(sql).fetchall()
@@ -61,7 +61,7 @@ class FaultTest(CollectionTest):
         return disk
 
     def count_looks(self):
-        """From now on, write down each vector that is kept."""
+        """Record each embedding that is stored from now on."""
         self.ask("CREATE TABLE looked (image)")
         self.ask("CREATE TRIGGER look AFTER INSERT ON vectors BEGIN"
                  " INSERT INTO looked VALUES (new.image); END")

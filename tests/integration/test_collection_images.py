@@ -61,7 +61,7 @@ class Images(CollectionTest):
             self.assertEqual((image["taken_at"], image["modified_at"]), (None, "2019-06-01T00:00:00Z"))
 
     def test_pictures_are_asked_for_once(self):
-        """Until the file is another one."""
+        """Images stay cached until their file changes."""
         self.write([("a.png", photo("red", 0))])
         self.command("add", self.photos)
         with self.serve() as server:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Groups brought along from lists and folders, and copies that are moved out of the way."""
+"""Importing groups from lists and folders, and moving duplicates out."""
 import json
 import subprocess
 

@@ -26,7 +26,7 @@ class TextSearch(CollectionTest):
         self.flags = ("--collections", str(self.store), "--models-dir", str(self.models))
 
     def add_samples(self):
-        """Under names that say nothing: 0 to 2 are mushrooms, 3 to 5 clocks."""
+        """Add samples under neutral names: 0 to 2 are mushrooms, 3 to 5 clocks."""
         for number, name in enumerate(f"{kind}-{n}.jpg" for kind in ("mushroom", "clock") for n in (1, 2, 3)):
             shutil.copy(pathlib.Path(support.SAMPLES, name), self.photos / f"{number}.jpg")
         self.run_program("collections", "add", self.photos, "--strategy", "kmeans", "--clusters", "2")

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Collections as people use them: sent or from a folder, decided about, and still there after the
-server was killed."""
+"""Collections of uploads and of folders: edits, and recovery after the server is killed."""
 import os
 import pathlib
 import re
@@ -105,7 +104,7 @@ class Collections(CollectionTest):
             self.assertGreater(len(server.groups(family, made.json["id"])), 2)
             self.assertEqual(server.groups(family), before)
             compared = server.get(f"{family}/comparison?before=1&after={made.json['id']}")
-            self.assertEqual(compared["agreement"]["recall"], 1)  # no finer group is of two
+            self.assertEqual(compared["agreement"]["recall"], 1)  # No finer group spans two coarser ones.
             names = server.names(family)
             number = {name: image for image, name in names.items()}
             like = server.get(f"{family}/search?images={number['blue/blue-1.png']}&limit=4")["images"]
@@ -235,7 +234,7 @@ class Collections(CollectionTest):
 
     @local_store_only
     def test_formats(self):
-        """Stores of all formats that ever were are opened, whole."""
+        """Stores of every earlier format open without loss."""
         if "ICA_TEST_UPDATE" in os.environ:
             self.write([*photos(("red", 2), ("blue", 2)), ("bad.png", b"no image")])
             self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""--copy-to and --link-to: photos on their way into folders, whatever comes between."""
+"""--copy-to and --link-to, including interrupted runs."""
 
 import hashlib
 import json
@@ -176,7 +176,7 @@ class Copies(unittest.TestCase):
         first, second, third = (pathlib.Path(name).stem for name in answer["clusters"][0]["image_ids"])
         film = self.folder / f"photos/{second}.MOV"
         command = self.command(*grouping, "--copy-to", "out")
-        for megabytes in (200, 2000):  # takes long enough for someone to come between
+        for megabytes in (200, 2000):  # large enough to interrupt the copy
             shutil.rmtree(self.folder / "out", ignore_errors=True)
             with film.open("wb") as file:
                 file.truncate(megabytes << 20)

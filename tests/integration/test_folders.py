@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Folders as people have them: what lies in them beside the photos, and what the user leaves out."""
+"""Realistic folders: files other than photos, and exclusions."""
 
 import base64
 import csv
@@ -50,7 +50,7 @@ class Folders(unittest.TestCase):
         return done.stdout.decode(), done.stderr.decode()
 
     def paths(self, *arguments, **variables):
-        """Those that a command for people and programs looks at."""
+        """The paths that a command reads."""
         lines, _ = self.run_program("embed", *arguments, **variables)
         return [json.loads(line)["path"] for line in lines.splitlines()]
 

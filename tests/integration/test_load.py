@@ -48,7 +48,7 @@ class IdleConnections(TestCase):
         """A connection that made one good request and stays open."""
         connection = server.connect()
         self.addCleanup(connection.close)
-        # Less than idle connections are kept: it must not be one of them that makes room.
+        # Shorter than the idle timeout, so that an expiring connection cannot be what makes room.
         connection.timeout = 200 if support.SANITIZED else 25
         connection.request("GET", "/health")
         answer = support.Answer(connection.getresponse())

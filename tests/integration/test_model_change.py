@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A server that takes up another model: who may ask for it, what happens when it fails, and that
-connections and requests survive. tests/browser/models.test.mjs shows it on the page."""
+"""Switching a server's model: permissions, failures, and that connections and requests survive.
+tests/browser/models.test.mjs covers the page."""
 import functools
 import http.server
 import json
@@ -45,7 +45,7 @@ class ModelChange(api.TestCase):
         return done.stdout.strip()
 
     def offer_damaged(self):
-        """A data folder whose only model is at a hub of ours, which gives other files than promised."""
+        """A data folder whose only model is on a mock hub that serves corrupt files."""
         hub = functools.partial(QuietFiles, directory=os.fspath(MODELS / "siglip-tiny"))
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), hub)
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -64,7 +64,7 @@ class ModelChange(api.TestCase):
         return server.request(method, path, headers={"Authorization": f"Bearer {key}"})
 
     def change_end(self, server, key):
-        """The models, once none is on its way. The server answers all the time."""
+        """The list of models, once no switch is in progress. The server must respond throughout."""
         while True:
             answer = self.ask(server, "GET", "/v1/models", key)
             self.assertEqual(answer.status, 200, answer.body)
@@ -132,7 +132,8 @@ class ModelChange(api.TestCase):
             self.assertIn("model.onnx", change["message"])
             self.assertEqual(self.ask(server, "DELETE", f"/v1/models/{DAMAGED}/use", chief).status, 204)
 
-            # It reads no words, which the server's describer needs: the one before it comes back.
+            # This model lacks the text encoder that the describer needs, so the previous one is
+            # restored.
             self.assertEqual(self.ask(server, "POST", f"/v1/models/{SMALL}/use", chief).status, 202)
             self.assertEqual(self.change_end(server, chief)["data"][0]["name"], READS_WORDS)
             self.assertIn(f"could not switch to {SMALL}", server.read_log())

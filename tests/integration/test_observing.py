@@ -103,7 +103,7 @@ class Observing(unittest.TestCase):
                     self.assertRegex(answer.headers["X-Request-Id"], f"^{wanted}$")
 
     def test_a_request_is_followed(self):
-        """In its answer, the log and the spans that a collector gets."""
+        """A request can be traced through its response, the log and the collector's spans."""
         trace, parent = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
         body, content_type = form([("a.png", png(8, 8, [9, 9, 9])), ("b\"\\.png", b"no picture")])
         with Collector() as collector:

@@ -30,7 +30,7 @@ class Preview(unittest.TestCase):
         return response
 
     def events(self, **fields: str) -> Iterator[tuple[str, Any]]:
-        """All but those of progress."""
+        """All events except progress."""
         name = ""
         for line in self.post(PHOTOS, "text/event-stream", **fields):
             field, _, value = line.decode().strip().partition(": ")

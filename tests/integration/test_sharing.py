@@ -50,7 +50,7 @@ class Sharing(CollectionTest):
         return stream
 
     def assert_ends(self, stream):
-        """Before a second sign of life."""
+        """Assert that the stream ends before a second keep-alive."""
         signs = 0
         while line := stream.readline():
             signs += line.startswith(b":")

@@ -32,7 +32,7 @@ class TextSearch(unittest.TestCase):
         self.kinds = {}
 
     def add(self, kind, paths):
-        """Under names that give nothing away."""
+        """Add photos under names that do not reveal their subject."""
         for path in paths:
             name = f"{len(self.kinds):03}.jpg"
             self.kinds[name] = kind

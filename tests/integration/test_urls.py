@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Images that requests name by their addresses, fetched from a server of this test."""
+"""Images given by URL, fetched from a local test server."""
 import http.server
 import threading
 import unittest

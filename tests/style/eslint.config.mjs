@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The recommended rules, and who knows which globals. Paths are from the root.
+// The recommended rules, and the globals of each folder. Paths are relative to the root.
 
 import { createRequire } from "node:module";
 
@@ -13,5 +13,6 @@ export default [
   { files: ["web/**/*-worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["clients/**"], languageOptions: { globals: globals["shared-node-browser"] } },
   { files: ["tests/**", "bench/**", "tools/**"], languageOptions: { globals: globals.node } },
-  { files: ["tests/browser/**", "bench/**"], languageOptions: { globals: globals.browser } }, // what the page is given to run
+  // These also contain code that runs in the page.
+  { files: ["tests/browser/**", "bench/**"], languageOptions: { globals: globals.browser } },
 ];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keys, and how much one may have in a while. */
+/* API keys and rate limits. */
 #include "support/cmocka_all.h"
 
 #include <stdio.h>

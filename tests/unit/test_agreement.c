@@ -58,7 +58,7 @@ static void test_nothing_to_compare(void **state)
     ica_agreement_clear(&a);
 }
 
-/* The same as by a look at each pair. */
+/* Matches a brute-force count over all pairs. */
 static void test_all_pairs(void **state)
 {
     enum { N = 40 };

@@ -51,7 +51,7 @@ static void test_what_counts(void **state)
     assert_best((struct ica_result_image[]){image(200, 9, 5, ""), image(200, 20, 5, ""),
                                             image(200, 20, 5, date)},
                 2, "CD");
-    /* Enlarged: many pixels, of which none shows more. */
+    /* Upscaled: more pixels, but no more detail. */
     assert_best((struct ica_result_image[]){image(900, 90, 1, ""), image(400, 30, 5, ""),
                                             image(300, 20, 5, "")},
                 1, "SR");

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Bounds from a few bits: never below the truth, and near enough to it to be of use. */
+/* Quantized bounds are never below the exact value, and are tight enough to be useful. */
 #include <stdlib.h>
 
 #include "domain/vectors/byte_packs.h"

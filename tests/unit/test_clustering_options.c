@@ -61,8 +61,8 @@ static void test_what_is_unused(void **state)
     assert_non_null(strstr(unused[1].reason, "when the number of groups is set"));
 }
 
-/* As many groups as were asked for, images that are alone among them; the same image twice is
- * parted only where there are fewer different ones. */
+/* Gives the requested number of groups, counting singletons. Identical images are separated only if
+ * there are too few distinct ones. */
 static void test_auto_takes_a_number(void **state)
 {
     (void)state;

@@ -156,7 +156,7 @@ static void test_names_follow_their_images(void **state)
     assert_string_equal(ica_decided_groups_find(&other, 3)->name, "Anna");
     assert_null(ica_decided_groups_find(&other, 4)->name);
     ica_decided_groups_clear(&other);
-    /* Spread out, or one of many: it is said that the name does not hold. */
+    /* The name no longer applies if its images are scattered, or a small part of a group. */
     struct ica_decided_groups spread = apply("ddeebbbb", &name, 1);
     assert_false(spread.holds[0]);
     ica_decided_groups_clear(&spread);

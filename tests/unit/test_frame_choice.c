@@ -28,7 +28,7 @@ static void test_the_first_frame_is_enough(void **state)
     assert_true(choice.take);
 }
 
-/* Nothing, nothing, then a picture that grows until it stands. */
+/* Two empty frames, then an image that builds up until it is stable. */
 static void test_waits_until_a_picture_has_come_in(void **state)
 {
     (void)state;

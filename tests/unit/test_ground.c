@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which ground lies under a transparent picture. */
+/* Choosing the background for a transparent image. */
 #include "support/cmocka_all.h"
 
 #include <string.h>
@@ -8,8 +8,8 @@
 
 #define PIXELS 100
 
-/* The ground under a picture of which `painted` pixels have the colour `painted_grey`, `dark` more
- * are black, and the rest is bare. */
+/* The background for an image with `painted` pixels of `painted_grey`, `dark` black ones, and the
+ * rest transparent. */
 static uint8_t ground_of(size_t painted, uint8_t painted_grey, size_t dark)
 {
     uint8_t samples[PIXELS * 4];

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The context of a growth has what new images need to find their clusters. */
+/* The context of incremental clustering suffices to assign new images. */
 #include "support/cmocka_all.h"
 
 #include <stdlib.h>

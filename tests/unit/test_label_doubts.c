@@ -14,7 +14,7 @@
 #define NONE (-1)
 #define DIM  3
 
-/* Two heaps at right angles, and one image between them. */
+/* Two orthogonal clusters, and one image between them. */
 static const float vectors[][DIM] = {
     {1, 0, 0},    {1, 0.1F, 0}, {1, 0, 0.1F},    {1, 0.1F, 0.1F}, {0, 1, 0},
     {0.1F, 1, 0}, {0, 1, 0.1F}, {0.1F, 1, 0.1F}, {0.6F, 0.5F, 0},
@@ -113,7 +113,7 @@ static void test_order_does_not_matter(void **state)
     ica_label_doubts_clear(&doubts[1]);
 }
 
-/* The share of the wrong labels among as many first ones of the list. */
+/* R-precision: the share of the k wrong labels that are among the first k of the list. */
 static double try_photos(const struct test_photos *photos, struct ica_parallel *parallel,
                          uint64_t seed)
 {

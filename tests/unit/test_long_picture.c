@@ -29,7 +29,7 @@ static void test_photos_are_one_square(void **state)
     }
 }
 
-/* Samples say where they are. */
+/* Each sample encodes its own position. */
 static struct ica_pixels ruler(uint32_t width, uint32_t height, enum ica_pixel_layout layout)
 {
     struct ica_pixels pixels = {0};

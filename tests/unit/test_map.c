@@ -63,7 +63,7 @@ static double distance(struct ica_point a, struct ica_point b)
     return hypot(a.x - b.x, a.y - b.y);
 }
 
-/* All on the map, and none on another. */
+/* Assert that all points are within the map, and none coincide. */
 static void check_places(const struct ica_point *points, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
@@ -106,7 +106,7 @@ static void test_groups_lie_together(void **state)
     clear(&f);
 }
 
-/* Few images take their pairs, many a grid and threads. */
+/* Small sets use exact pairs; large ones use a grid and threads. */
 static void test_order_and_threads_do_not_matter(void **state)
 {
     (void)state;
@@ -136,7 +136,7 @@ static void test_order_and_threads_do_not_matter(void **state)
     }
 }
 
-/* From no image on: where there is nothing to say, there is still a place for each. */
+/* Empty, tiny and identical sets still get a position for each image. */
 static void test_few_and_equal_images(void **state)
 {
     (void)state;

@@ -44,7 +44,7 @@ static void test_least_of_all_around_counts(void **state)
     remove_root(root);
 }
 
-/* Version 1, in a container: the group has its name of outside, and lies at the top. */
+/* cgroup v1 in a container: the group is named as on the host, but mounted at the root. */
 static void test_version_1(void **state)
 {
     (void)state;

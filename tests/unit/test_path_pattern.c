@@ -50,7 +50,7 @@ static void test_names(void **state)
     assert_differs("raw", "photos//raw/a.jpg"); /* The folder walk never gets there. */
     assert_differs("photos*", "photos//a");
     assert_differs("", "photos//a");
-    assert_differs("*", "."); /* is no name */
+    assert_differs("*", "."); /* "." is not a name */
     assert_fits("*", "a.jpg");
 }
 

@@ -65,7 +65,7 @@ static void test_other_addresses_are_public(void **state)
     }
 }
 
-/* A socket of files has no address of the internet. */
+/* A Unix socket has no IP address. */
 static void test_other_families_are_not_public(void **state)
 {
     (void)state;

@@ -15,7 +15,7 @@
 struct copy {
     uint32_t width;
     uint32_t height;
-    double cut[4]; /* shares that go at the left, right, top and bottom */
+    double cut[4]; /* shares cropped at the left, right, top and bottom */
     double brightness;
     bool mirrored;
 };
@@ -135,7 +135,7 @@ static void plain(double x, double y, unsigned variant, double rgb[3])
     rgb[0] = rgb[1] = rgb[2] = variant ? 20 : 240;
 }
 
-/* Nothing to lay over each other, a single pixel included. */
+/* Plain images, down to one pixel, have nothing to align. */
 static void test_plain_pictures(void **state)
 {
     static const struct copy pixel = {.width = 1, .height = 1, .brightness = 1};

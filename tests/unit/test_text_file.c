@@ -61,7 +61,7 @@ static void write_text(struct writer *writer, const uint32_t *text, bool with_ma
     }
 }
 
-/* A text that begins with a Latin character, as texts without a mark must to be known. */
+/* The text starts with a Latin character, which detection needs if there is no byte order mark. */
 static void random_text(uint32_t *text, size_t size, struct test_random *random)
 {
     static const uint32_t some[] = {'a', '#', '"', '=', ' ', '\n', 0xE9, 0x3A9, 0x20AC, 0x1F600};

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The API of kept collections: revisions, refusals, uploads and jobs, with a server of answers.
+// The page's collections API against canned responses: revisions, errors, uploads and jobs.
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";

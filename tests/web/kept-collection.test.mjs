@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A kept collection as the page holds it, with a small server of its own.
+// A saved collection in the page, against a fake server.
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";

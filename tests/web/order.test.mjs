@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The orders of the wall.
+// The sort orders of groups.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
