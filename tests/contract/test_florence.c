@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares Florence-2 with `transformers` on the same images and tiny random weights.
- * tools/make_tiny_florence.py writes the weights during the build, and tools/export_florence.py
- * --random tiny the reference. The files have the published layout. */
+ * tools/fixtures/make_tiny_florence.py writes the weights during the build, and
+ * tools/export_florence.py --random tiny the reference. The files have the published layout. */
 #include "support/cmocka_all.h"
 
 #include <ftw.h>
@@ -15,7 +15,7 @@
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/model_formats/onnx/onnx_graph_files.h"
 #include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
-#include "application/models/add_folder.h"
+#include "application/models/add_model.h"
 #include "domain/stages.h"
 #include "support/test_captions.h"
 #include "support/test_monitor.h"

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
@@ -60,7 +61,7 @@ static enum MHD_Result change_thing(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     (void)pthread_mutex_lock(&mutex);
-    bool may = ica_http_may_change(request, revision, 0, true);
+    bool may = ica_http_check_if_match(request, revision, 0, true);
     if (may && is_named) {
         memcpy(thing_name, name, sizeof name);
         revision++;
@@ -86,7 +87,7 @@ static enum MHD_Result read_members(struct ica_http_request *request)
     double real = 0;
     int colour = 0;
     bool flag = false;
-    ica_http_members_need(&members, "size");
+    ica_http_members_require(&members, "size");
     (void)ica_http_member_size(&members, "size", 1, 10, &size);
     (void)ica_http_member_real(&members, "real", -1, 1, &real);
     (void)ica_http_member_flag(&members, "flag", &flag);
@@ -277,7 +278,7 @@ static void test_members(void **state)
         {"{\"size\":1,\"colours\":1}", "colours",
          "expected one of size, real, flag, colour, sizes."},
     };
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(wrong); i++) {
         char field[64];
         (void)snprintf(field, sizeof field, "\"field\":\"%s\"", wrong[i][1]);
         expect(state, "POST", "/v1/members", JSON, wrong[i][0], 422, field);
@@ -369,7 +370,7 @@ static void test_parameters(void **state)
         {"cursor=", "cursor", "a string"},
         {"limit=6", "limit", "from 1 to 5"},
     };
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(wrong); i++) {
         char path[64];
         char field[64];
         (void)snprintf(path, sizeof path, "/v1/numbers?%s", wrong[i][0]);

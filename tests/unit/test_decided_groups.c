@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/collection/decided_groups.h"
 #include "domain/collection/theme_list.h"
 
@@ -84,7 +85,7 @@ static void expect_replay(const char *edit, const char *before, const char *afte
         {.group = 'z' - 'a', .last_image = 8, .text = "", IMAGES(1, 2)},
         {.group = ICA_NO_CLUSTER, .last_image = 8, .text = "", IMAGES(3)},
     };
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
         if (strcmp(edit, names[i]) == 0) {
             edits[i].number = 1;
             edits[i].kind = ICA_DECISION_GATHER;

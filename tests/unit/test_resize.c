@@ -6,13 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/image/orientation.h"
+#include "domain/image/pixels.h"
 #include "domain/image/resize.h"
 
 #define REFERENCE_CROP 16
 #define REFERENCE_SIDE 20
 
-/* The pattern of tools/make_test_images.py: detail in all directions, no value near 0 or 255. */
+/* The pattern of tools/fixtures/make_test_images.py: detail in all directions, no value near 0 or
+ * 255. */
 static struct ica_pixels pattern(uint32_t width, uint32_t height)
 {
     struct ica_pixels pixels = {0};

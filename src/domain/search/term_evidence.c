@@ -6,7 +6,6 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
-#include "domain/vectors/unit_length.h"
 
 #define SHARPNESS              100.0 /* inverse temperature of the soft maximum over the rivals' cosines */
 #define LEAST_CLASS_EVIDENCE   (-10.0)
@@ -14,7 +13,8 @@
 
 enum { TERM, MEAN, FIRST_NARROWER };
 
-/* Log-odds per unit of cosine, from tools/fit_search.py; about one image in a hundred matches. */
+/* Log-odds per unit of cosine, from tools/training/fit_search.py; about one image in a hundred
+ * matches. */
 static const struct weights {
     double term, narrower, mean, rivals, bias, classes, constant;
 } weights[ICA_SPACE_COUNT] = {

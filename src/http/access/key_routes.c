@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "http/access/key_routes.h"
-
+/* POST /v1/keys/rotate: a new secret for a key. */
 #include <string.h>
 
-#include "application/access/new_key.h"
+#include "application/access/access.h"
 #include "base/log.h"
 #include "http/access/keyring.h"
-#include "http/collections/collection_events.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
+#include "http/routes/handlers.h"
 
 /* A cookie is not enough: it would turn an expiring session into a permanent secret. */
 static bool may_rotate(struct ica_http_request *request, bool is_own)
@@ -44,7 +43,7 @@ enum MHD_Result ica_http_key_rotate_reply(struct ica_http_request *request)
     struct ica_access_key key;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_need(&members, "key");
+    ica_http_members_require(&members, "key");
     (void)ica_http_member_text(&members, "key", given, sizeof given);
     bool is_own = strcmp(given, caller->key) == 0 || strcmp(given, caller->name) == 0;
     if (!ica_http_members_end(&members) || !may_rotate(request, is_own)) {

@@ -5,11 +5,11 @@
 #include "domain/best_copy.h"
 #include "domain/bursts/burst.h"
 #include "http/collections/collection_request.h"
-#include "http/collections/collection_routes.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
-#include "http/server/client_monitor.h"
-#include "support/json/quality_json.h"
+#include "http/request/request.h"
+#include "http/routes/handlers.h"
+#include "support/json/domain_json.h"
 
 static const struct ica_choice trait_names[] = {
     {"chosen", ICA_TRAIT_CHOSEN}, {"described", ICA_TRAIT_DESCRIBED}, {"edited", ICA_TRAIT_EDITED},

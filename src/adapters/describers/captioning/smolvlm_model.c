@@ -18,7 +18,7 @@
 
 /* The token ids that ask SmolVLM for the caption of one image.
  * The layout is that of transformers' Idefics3Processor without image splitting. After changing the
- * words, change tools/make_smolvlm_reference.py too and record the reference again. */
+ * words, change tools/fixtures/make_smolvlm_reference.py too and record the reference again. */
 
 struct smolvlm_prompt {
     int64_t *ids; /* owned */
@@ -138,8 +138,7 @@ static enum ica_status run_text(const struct smolvlm_model *model, const struct 
          {2 * shape->n_layers, n_rows, shape->n_heads, n, shape->head_size},
          run->fresh},
     };
-    return ica_network_run(model->language, sizeof inputs / sizeof *inputs, inputs, 2, outputs,
-                           err);
+    return ica_network_run(model->language, ICA_ARRAY_LEN(inputs), inputs, 2, outputs, err);
 }
 
 static enum ica_status forward(void *context, struct ica_text_decoder *decoder,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "adapters/describers/concepts/theme_tables.h"
+/* themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which describes its columns. */
+#include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -10,7 +11,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/text.h"
-#include "domain/vectors/unit_length.h"
+#include "domain/vectors/dot.h"
 
 #define DEFAULT_THEME      "objects"
 #define MAX_ASPECT_PROMPTS 1024
@@ -249,8 +250,8 @@ static bool link_scene(const struct reader *reader, size_t index)
     return fits;
 }
 
-/* A scene is the mean of its prompts in the singular and the plural; tools/vocabulary.py builds the
- * same ones. */
+/* A scene is the mean of its prompts in the singular and the plural; tools/training/vocabulary.py
+ * builds the same ones. */
 static void write_prompts(const struct ica_name *scene, char prompts[2][MAX_PROMPT])
 {
     const struct ica_noun *noun = &scene->nouns[ICA_LANGUAGE_EN];

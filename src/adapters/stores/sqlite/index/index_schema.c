@@ -4,6 +4,8 @@
  * filling a dropped one cannot write into another. */
 #include "adapters/stores/sqlite/index/index_schema.h"
 
+#include "base/memory.h"
+
 /* Pages hold several vectors; their size must be set before the first table is created. The
  * write-ahead log lets searches read during an update, and loses nothing if the process is
  * killed. */
@@ -61,7 +63,8 @@ static bool compiles(const struct ica_database *database, const char *sql)
     "CREATE TEMP VIEW files AS SELECT *, " columns "NULL AS taken_at, NULL AS date_kind,"          \
     " NULL AS latitude, NULL AS longitude, NULL AS facts_stamp FROM main.files"
 
-enum ica_status ica_index_adapt(const struct ica_database *database, struct ica_error *err)
+/* Let the tables of an older version be read like those of this one: nothing is written. */
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
     if (compiles(database, "SELECT facts_stamp FROM files LIMIT 0")) {
         return ICA_OK;
@@ -81,7 +84,7 @@ const struct ica_schema ica_index_schema = {
     .application = ICA_INDEX_APPLICATION,
     .settings = settings,
     .upgrades = upgrades,
-    .n_upgrades = sizeof upgrades / sizeof *upgrades,
+    .n_upgrades = ICA_ARRAY_LEN(upgrades),
     .version = 4,
-    .adapt = ica_index_adapt,
+    .adapt = adapt,
 };
