@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
 from .bursts import Burst, bursts_of
 from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
@@ -15,12 +15,10 @@ from .images import Image
 from .options import Option, as_one_value
 from .result import Group, Place, Quality, Theme, places_of, quality_of
 from .searching import Hits, hits_of
-
-if TYPE_CHECKING:
-    from .client import Client
+from .transport import Transport
 
 _PAGE = 1000
-_MOST_DOUBTS = 10_000
+_MAX_LABEL_ERRORS = 10_000
 _RETRIES = 4
 _ALL = 1_000_000
 _CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
@@ -29,10 +27,10 @@ _CRITERION = {"strategy", "by", "into"}  # the options that say what images are 
 class Collection(Curation):
     """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
-    def __init__(self, client: "Client", id: str) -> None:
+    def __init__(self, client: Transport, id: str) -> None:
         self._client = client
         self._path = f"/v1/collections/{id}"
-        self._grouping = 0  # the first
+        self._grouping = 0  # 0 selects the first grouping
 
     def _read(self, path: str, **query: object) -> Any:
         return self._client.read("GET", self._path + path, query=query)
@@ -52,7 +50,7 @@ class Collection(Curation):
         path = f"/v1/jobs/{job['id']}"
         with self._client.request("GET", f"{path}/events") as response:
             events = self._client.events(response)
-            job = self._client.read("GET", path)  # asked for now that no event can be missed
+            job = self._client.read("GET", path)  # Read after subscribing, so that no event is missed.
             while job["state"] in ("waiting", "running"):
                 event, data = next(events)
                 job = data if event in ("progress", "end") else self._client.read("GET", path)
@@ -187,7 +185,7 @@ class Collection(Curation):
         raise make_error(f'Group "{group}" not found.', NOT_FOUND)
 
     def _numbers(self, images: tuple[str, ...]) -> list[int]:
-        query = {"name": images[0]} if len(images) == 1 else {}  # a loop over single images must not list all each time
+        query = {"name": images[0]} if len(images) == 1 else {}  # Avoid listing every image to find just one.
         numbers = {image["name"]: image["id"] for image in self._list("images", **query)}
         return [numbers[image] for image in images]
 
@@ -222,7 +220,7 @@ class Collection(Curation):
         self._change("/decisions", {"kind": "theme", "group": self._label(group), "text": theme})
 
     def label_errors(self) -> Records[Mislabelled]:
-        doubts = self._read("/labels", limit=_MOST_DOUBTS)["doubts"]
+        doubts = self._read("/labels", limit=_MAX_LABEL_ERRORS)["doubts"]
         return Records(Mislabelled, (doubt for doubt in doubts if not doubt["decided"] and not doubt["excluded"]))
 
     def outliers(self, limit: int = 20) -> Records[Outlier]:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The button that installs SigLIP, with a tiny checkpoint of that name at a hub that is played here.
+// The button that installs SigLIP, with a tiny checkpoint of that name on a mock hub.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -79,7 +79,7 @@ pageTest("one button installs SigLIP, and the result is named again", () => serv
     isDown = false;
     await install.click();
     await offer.getByText(/^SigLIP: [1-9]/).waitFor();
-    await page.reload(); // the download goes on, and is shown again
+    await page.reload(); // The download continues, and is shown again.
     await client.adjust();
     await offer.getByRole("progressbar").waitFor();
     await assertFits(page, "the download");

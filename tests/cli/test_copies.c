@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names for copies, and what belongs to a photo. */
+/* File names of exported copies, and companion files. */
 #include "support/cmocka_all.h"
 
 #include <fcntl.h>
@@ -19,7 +19,7 @@
 
 #define MAX_PATH 256
 
-/* Each test works in an empty folder of its own, which is its current one. */
+/* Each test runs in its own empty working directory. */
 static int set_up(void **state)
 {
     static char folder[MAX_PATH];
@@ -91,7 +91,7 @@ static void copy_all(const char *const paths[], char names[MAX_PATH * 4])
     (void)close(parent);
 }
 
-/* The same names come out when the same files are copied again into what is there. */
+/* Also checks that copying the same files again gives the same names. */
 static void assert_names(const char *const paths[], const char *expected)
 {
     char names[MAX_PATH * 4];
@@ -112,25 +112,20 @@ static void assert_portable(const char *name, const char *expected)
 static void test_names_that_every_system_takes(void **state)
 {
     (void)state;
-    static const char *const kept[] = {"photo.jpg",    "\xC3\x9Cn\xC3\xAF \xF0\x9F\x98\x80.jpeg",
-                                       "no extension", "a.tar.gz",
-                                       "CONSOLE.jpg",  "com10.jpg",
-                                       "it's.jpg",     " a .jpg"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(kept); i++) {
-        assert_portable(kept[i], kept[i]);
+    FILE *cases = fopen(ICA_TEST_DATA "/shared-rules/file-names.tsv", "r");
+    assert_non_null(cases);
+    for (char line[MAX_PATH]; fgets(line, sizeof line, cases);) {
+        char name[64];
+        char expected[64];
+        if (line[0] != '#') {
+            assert_int_equal(sscanf(line, "%63[^\t]%*c%63[^\n]", name, expected), 2);
+            assert_portable(name, expected);
+        }
     }
-    assert_portable("a:b*c?\"d\"<e>|f\\.jpg", "a_b_c__d__e__f_.jpg");
+    assert_int_equal(fclose(cases), 0);
     assert_portable("new\nline\t.jpg", "new_line_.jpg");
     assert_portable("caf\xE9.jpg", "caf\xC3\xA9.jpg"); /* Latin-1 */
     assert_portable("\x80.jpg", "_.jpg");
-    assert_portable("end. .", "end");
-    assert_portable("b.jpg. ", "b.jpg");
-    assert_portable("con", "_con");
-    assert_portable("NUL.jpg", "_NUL.jpg");
-    assert_portable("com1.tar.gz", "_com1.tar.gz");
-    assert_portable("LPT\xC2\xB9.png", "_LPT\xC2\xB9.png");
-    assert_portable("aux .jpg", "_aux .jpg");
-    assert_portable("...", "image");
 }
 
 static void test_long_names(void **state)
@@ -155,7 +150,7 @@ static void test_long_names(void **state)
     assert_string_equal(second + strlen(second) - 9, " (2).jpeg");
 }
 
-/* Names made of what is troublesome: each comes out as one that every system takes, and once. */
+/* Random troublesome names become unique names that are valid on every system. */
 static void test_random_names(void **state)
 {
     (void)state;
@@ -202,7 +197,7 @@ static void test_names_that_differ_in_case_only(void **state)
     make_file("img_1.jpg", "2");
     make_file("x/IMG_1.JPG", "3");
     make_file("x/\xC3\x89.jpg", "4");
-    make_file("x/e\xCC\x81.jpg", "5"); /* composed of two */
+    make_file("x/e\xCC\x81.jpg", "5"); /* a decomposed accent */
     assert_names((const char *const[]){"IMG_1.JPG", "img_1.jpg", "x/IMG_1.JPG", "x/\xC3\x89.jpg",
                                        "x/e\xCC\x81.jpg", NULL},
                  "IMG_1.JPG, img_1 (2).jpg, IMG_1 (3).JPG, \xC3\x89.jpg, e\xCC\x81 (2).jpg");
@@ -235,7 +230,7 @@ static void test_companions(void **state)
     for (size_t i = 0; i < ICA_ARRAY_LEN(paths); i++) {
         make_file(paths[i], paths[i]);
     }
-    /* What belongs together keeps one stem, which no other photo's file has. */
+    /* A photo and its companions share a stem that no other photo has. */
     assert_names((const char *const[]){"a/IMG_1.HEIC", "a/IMG_2.JPG", "b/IMG_2.JPG", "b/IMG_1.JPG",
                                        "b/x.jpg", "c/x.png", NULL},
                  "IMG_1.HEIC IMG_1.HEIC.xmp IMG_1.MOV IMG_1.aae, IMG_2.JPG IMG_2.CR2 IMG_2.xmp, "

@@ -29,7 +29,7 @@ static void open_store(struct fixture *f)
     f->store = test_collection_store_open(f->path);
 }
 
-/* Where an adapter keeps what it has, what follows is read from there. */
+/* Reopen the store, so that later reads come from its persistent data. */
 static void open_again(struct fixture *f)
 {
     ica_collection_store_destroy(f->store);
@@ -93,7 +93,7 @@ static struct ica_collection head(struct fixture *f, const char *id)
     return found;
 }
 
-/* ---- Visitors that write down what they see -------------------------------------------------- */
+/* ---- Recording visitors ---------------------------------------------------------------------- */
 
 struct notes {
     char text[2000];
@@ -253,7 +253,7 @@ static struct ica_image_entry entry(int64_t number, const char *path)
     };
 }
 
-/* Put images 1 to 3, of which the model has seen the last two. */
+/* Store images 1 to 3; the last two have embeddings. */
 static void put_images(struct fixture *f)
 {
     float numbers[2][DIM + 2] = {{2, 0, 0, 20, 0.5F, 0.5F}, {3, 0, 0, 30, 1, 0}};
@@ -302,7 +302,7 @@ static void test_images_are_replaced(void **state)
     put_images(f);
     struct ica_image_entry entries[] = {entry(2, "moved"), entry(3, "c"), entry(1, "a")};
     entries[0].is_new = entries[1].is_new = entries[2].is_new = false;
-    entries[0].image.is_embedded = true; /* what was seen stays */
+    entries[0].image.is_embedded = true; /* The embedding is kept. */
     entries[1].image.problem = "cut";
     entries[2].image.is_gone = true;
     change(f, &(struct ica_collection_change){.images = entries, .n_images = 3});
@@ -464,8 +464,8 @@ static void test_all_or_nothing(void **state)
     assert_string_equal(head(f, ID).name, "Other");
 }
 
-/* Which part has the revision of the last change: images, groupings, decisions; and whether there
- * are news. */
+/* Assert which parts the last revision changed (images, groupings, decisions), and whether
+ * unannounced changes are pending. */
 static void assert_changed(struct fixture *f, const char *expected)
 {
     struct ica_collection now = head(f, ID);
@@ -485,7 +485,7 @@ static void test_revisions(void **state)
     put_images(f);
     assert_changed(f, "i---");
     change(f, &(struct ica_collection_change){.images = &photo, .n_images = 1, .is_quiet = true});
-    assert_changed(f, "i--n"); /* who has seen the last revision need not look again */
+    assert_changed(f, "i--n"); /* Up-to-date clients need not reload. */
     change(f, &(struct ica_collection_change){.grouping = &first_grouping});
     assert_changed(f, "-g-n");
     change(f, &(struct ica_collection_change){.decision = &decision});
@@ -525,9 +525,9 @@ static void test_uses(void **state)
 /* ---- Several at once ------------------------------------------------------------------------- */
 
 #define N_WRITERS 4
-#define N_IMAGES  12 /* of each */
+#define N_IMAGES  12 /* per writer */
 
-/* Add images like somebody who shares the store with others: look, try, and look again. */
+/* Add images as one of several writers: read, try to write, and retry on conflict. */
 static void write_images(void *context, size_t writer)
 {
     struct fixture *f = context;

@@ -8,7 +8,7 @@
 #include "base/memory.h"
 #include "support/cmocka_all.h"
 
-/* An engine that only tells where it was asked to compute. */
+/* An engine that only records which device was requested. */
 struct fake {
     struct ica_inference base;
     const char *devices[4];
@@ -78,7 +78,7 @@ static void test_each_device_has_its_engine(void **state)
 {
     static ica_open_inference *const engines[] = {open_first, open_second};
     static const char *const cases[][3] = {
-        /* wanted, of both engines, of the first alone */
+        /* request, choice with both engines, choice with only the first */
         {"auto", "second on gpu.0", "first on cpu"},
         {"gpu", "second on gpu.0", ""},
         {"gpu.1", "second on gpu.1", ""},

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What every feature cache promises. */
+/* The contract of the feature cache. */
 #include "ports/feature_cache.h"
 
 #include <sqlite3.h>
@@ -60,7 +60,7 @@ static struct ica_feature_key key_of(int number)
     return key;
 }
 
-/* Features that are another image's for each number. */
+/* Store features that differ for each number. */
 static void keep(struct fixture *f, int number)
 {
     char notes[] = "\ndog\n";
@@ -107,7 +107,7 @@ static bool has(struct fixture *f, int number)
     assert_true(found.sharpness == 0.5 && found.colours.share[0] == 1);
     assert_true(found.numbers[N_NUMBERS - 1] == (float)number + (N_NUMBERS - 1.F) / N_NUMBERS);
     assert_int_equal(found.miniature.colours[0][0][0], 7);
-    bool is_whole = ica_miniature_load(&found.miniature, &miniature); /* which lies elsewhere */
+    bool is_whole = ica_miniature_load(&found.miniature, &miniature); /* stored separately */
     assert_true(!is_whole || miniature.samples[SIDE * SIDE] == number % 256);
     ica_miniature_clear(&miniature);
     free(found.numbers);
@@ -140,7 +140,7 @@ static uint64_t file_bytes(const struct fixture *f)
     return (uint64_t)facts.st_size;
 }
 
-/* As if nobody had asked for anything since yesterday. */
+/* Age all entries by a day. */
 static void let_a_day_pass(struct fixture *f)
 {
     sqlite3 *database;
@@ -176,7 +176,7 @@ static void test_is_full_for_today(void **state)
         keep(f, i);
     }
     reopen(f, MAX_BYTES);
-    assert_true(file_bytes(f) <= 3 << 19); /* what waits to be written comes on top */
+    assert_true(file_bytes(f) <= 3 << 19); /* Pending writes add to the limit. */
     assert_true(has(f, 0));
     assert_false(has(f, 999));
 }
@@ -199,7 +199,7 @@ static void test_damage_costs_time_only(void **state)
     assert_int_equal(fclose(file), 0);
     reopen(f, MAX_BYTES);
     for (int i = 0; i < 100; i++) {
-        (void)has(f, i); /* right or not there */
+        (void)has(f, i); /* correct or absent */
     }
     assert_int_equal(truncate(f->path, 5), 0);
     reopen(f, MAX_BYTES);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Images by address, from a small real server on this machine. Names are looked up here: no test
- * asks another machine, whatever the fetcher gets wrong. */
+/* Fetching images by URL from a small local server. DNS is replaced, so that no test can contact
+ * another machine even if the fetcher is wrong. */
 #include "support/cmocka_all.h"
 
 #include <arpa/inet.h>
@@ -41,7 +41,7 @@ int getaddrinfo(const char *name, const char *service, const struct addrinfo *re
     return look_up(strcmp(name, "inner.test") == 0 ? "0.0.0.0" : "127.0.0.1", service, req, pai);
 }
 
-/* Whether a request tells its server nothing but what it wants: no cookie, no password, no trace.
+/* Whether a request has no cookie, password or trace header.
  */
 static bool is_bare(const struct test_http_request *request)
 {
@@ -79,8 +79,8 @@ static void handle(void *context, const struct test_http_request *request, int f
 struct fixture {
     struct test_http_server *server;
     unsigned port;
-    char found[2048]; /* what came of each address, a line each */
-    size_t n_asked;   /* whether it may go on */
+    char found[2048]; /* one line with the outcome of each URL */
+    size_t n_asked;   /* cancellation checks so far */
     size_t n_allowed;
 };
 
@@ -163,7 +163,7 @@ static enum ica_status fetch(struct fixture *it, const char *hosts, bool is_list
     return fetch_urls(it, list, urls, n);
 }
 
-/* All hosts are allowed, but these lead into this machine: nobody connects. */
+/* Assert that these local hosts are refused without a connection, even if all hosts are allowed. */
 static void assert_inner(struct fixture *it, const char *const hosts[])
 {
     for (size_t i = 0; hosts[i]; i++) {
@@ -199,7 +199,7 @@ static void test_inner_addresses_are_refused_in_all_spellings(void **state)
     assert_inner(it, hosts);
 }
 
-/* This machine's address of IPv6 is listened at as well, so that nobody else can be asked there. */
+/* The test listens on IPv6 loopback too, so that a failure cannot reach another server. */
 static void test_inner_addresses_of_ipv6_are_refused(void **state)
 {
     struct fixture *it = *state;
@@ -231,7 +231,7 @@ static void test_images_come_in_order(void **state)
         "bytes.\n/gone The host returned status 404.\n/picture " PICTURE "\n");
 }
 
-/* Where an allowed server leads to is checked like what the user asks for. */
+/* Redirect targets are checked like the original URL. */
 static void test_redirects_are_checked_again(void **state)
 {
     struct fixture *it = *state;
@@ -262,7 +262,7 @@ static void test_it_can_be_cancelled(void **state)
     assert_string_equal(it->found, "");
 }
 
-/* Whatever else an address may be is refused before its server is looked for. */
+/* Other kinds of URL are refused before any DNS lookup. */
 static void test_other_addresses_are_refused(void **state)
 {
     struct fixture *it = *state;
@@ -336,7 +336,7 @@ static void test_host_lists(void **state)
 
 int main(void)
 {
-    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* only then libcurl reads names that are not ASCII */
+    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* libcurl needs this for non-ASCII host names. */
     const struct CMUnitTest tests[] = {
         TEST(test_inner_addresses_are_refused_in_all_spellings),
         TEST(test_inner_addresses_of_ipv6_are_refused),

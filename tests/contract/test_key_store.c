@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The key store port's promises, kept by the file and by PostgreSQL. */
+/* The contract of the key store, tested on a file and on PostgreSQL. */
 #include "ports/key_store.h"
 
 #include <stdio.h>
@@ -15,7 +15,7 @@
 
 struct fixture {
     char folder[64];
-    char path[128]; /* in a folder that is not there yet */
+    char path[128]; /* Its folder does not exist yet. */
     struct ica_key_store *store;
 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A model that is installed gets a manifest of its own: it must say what the program's did. */
+/* An installed model's manifest must match the catalogue's. */
 #include "support/cmocka_all.h"
 
 #include <glob.h>
@@ -12,7 +12,7 @@
 
 #define MAX_BYTES ((size_t)4 * ICA_MAX_MANIFEST_BYTES)
 
-/* Read the manifest and write it anew; false if it is to be completed first. */
+/* Parse the manifest and serialise it again; false if it is incomplete. */
 static bool copy(const char *path, struct ica_buffer *out)
 {
     struct ica_model model = {0};

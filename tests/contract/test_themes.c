@@ -300,7 +300,7 @@ static void sort(const struct ica_theme_label given[], size_t n_given)
     assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
 }
 
-/* The label of that row is written like this, and is found again by what was written. */
+/* Assert a row's theme and name, and that these texts identify the same pair again. */
 static void expect_label(size_t row, const char *expected_theme, const char *expected_text)
 {
     for (int language = ICA_LANGUAGE_COUNT - 1; language >= 0; language--) {

@@ -46,7 +46,7 @@ def photos(*wanted):
 
 
 class Keeper(Server):
-    """A server that keeps collections, and what is asked of it again and again."""
+    """A server with collections, and helpers for common requests."""
 
     def send_json(self, method, path, body=None, etag=None):
         headers = {"Content-Type": "application/json"} if body is not None else {}
@@ -94,7 +94,7 @@ class Keeper(Server):
         return {image["id"]: image["name"] for image in images}
 
     def groups(self, collection, grouping=0):
-        """{what a user called a group, or else the names of its images: their names}"""
+        """{a group's user-given name, or else its image names: its image names}"""
         names = self.names(collection)
         groups = self.get(f"{collection}/groups?limit=1000&grouping={grouping}")["groups"]
         found = {}

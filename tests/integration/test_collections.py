@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Collections as people use them: sent or from a folder, decided about, and still there after the
-server was killed."""
+"""Collections of uploads and of folders: edits, and recovery after the server is killed."""
 import os
 import pathlib
 import re
@@ -37,7 +36,7 @@ class Collections(CollectionTest):
             blue = server.group_of(shop, "blue-0")
             named = server.decide(shop, seen, kind="name", group=red, text="Roses")
             self.assertEqual(named.status, 200, named.body)
-            # Somebody else has not seen that, and somebody does not say what was seen.
+            # Edits with an outdated revision, or with none, are refused.
             late = server.decide(shop, seen, kind="name", group=red, text="Tulips")
             self.assertEqual(late.status, 412, late.body)
             blind = server.send_json("POST", shop + "/decisions",
@@ -105,7 +104,7 @@ class Collections(CollectionTest):
             self.assertGreater(len(server.groups(family, made.json["id"])), 2)
             self.assertEqual(server.groups(family), before)
             compared = server.get(f"{family}/comparison?before=1&after={made.json['id']}")
-            self.assertEqual(compared["agreement"]["recall"], 1)  # no finer group is of two
+            self.assertEqual(compared["agreement"]["recall"], 1)  # No finer group spans two coarser ones.
             names = server.names(family)
             number = {name: image for image, name in names.items()}
             like = server.get(f"{family}/search?images={number['blue/blue-1.png']}&limit=4")["images"]
@@ -134,7 +133,7 @@ class Collections(CollectionTest):
             self.assertEqual({place[0] for place in places}, set(names))
 
     def test_folder(self):
-        """Photos that come, move and go while nobody looks, and a disk that is not there."""
+        """Photos are added, moved and deleted between scans, and the disk goes missing."""
         self.write(photos(("red", 3), ("blue", 3)))
         self.command("add", self.photos, "--name", "family", "--strategy", "kmeans", "--clusters", "2")
         with self.serve("--library-interval", "1000000") as server:
@@ -235,7 +234,7 @@ class Collections(CollectionTest):
 
     @local_store_only
     def test_formats(self):
-        """Stores of all formats that ever were are opened, whole."""
+        """Stores of every earlier format open without loss."""
         if "ICA_TEST_UPDATE" in os.environ:
             self.write([*photos(("red", 2), ("blue", 2)), ("bad.png", b"no image")])
             self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""--copy-to and --link-to: photos on their way into folders, whatever comes between."""
+"""--copy-to and --link-to, including interrupted runs."""
 
 import hashlib
 import json
@@ -95,7 +95,7 @@ class Copies(unittest.TestCase):
         self.assertIn("not empty", messages)
 
     def test_a_finished_run_again(self):
-        """It tells that all is there, or adds what is new; among anything else it puts nothing."""
+        """A repeated run adds only new files, and refuses a folder with other content."""
         for i in range(2):
             self.put(f"photos/{i}.jpg")
         commands = {
@@ -152,7 +152,7 @@ class Copies(unittest.TestCase):
         for path in SAMPLES[:3]:
             self.put(f"photos/{path.name}", path)
         self.put(f"photos/sorted/00 other/{SAMPLES[0].name}")
-        (self.folder / "photos/sorted" / MARK).touch()  # as a run leaves it that was stopped
+        (self.folder / "photos/sorted" / MARK).touch()  # left by an interrupted run
         answer, _ = self.run_program("cluster", "-r", "photos", "--copy-to", "photos/sorted", "-f", "json")
         self.assertEqual(len(json.loads(answer)["images"]), 3)
         self.assertFalse((self.folder / "photos/sorted" / MARK).exists())
@@ -176,7 +176,7 @@ class Copies(unittest.TestCase):
         first, second, third = (pathlib.Path(name).stem for name in answer["clusters"][0]["image_ids"])
         film = self.folder / f"photos/{second}.MOV"
         command = self.command(*grouping, "--copy-to", "out")
-        for megabytes in (200, 2000):  # takes long enough for someone to come between
+        for megabytes in (200, 2000):  # large enough to interrupt the copy
             shutil.rmtree(self.folder / "out", ignore_errors=True)
             with film.open("wb") as file:
                 file.truncate(megabytes << 20)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Folders as people have them: what lies in them beside the photos, and what the user leaves out."""
+"""Realistic folders: files other than photos, and exclusions."""
 
 import base64
 import csv
@@ -50,7 +50,7 @@ class Folders(unittest.TestCase):
         return done.stdout.decode(), done.stderr.decode()
 
     def paths(self, *arguments, **variables):
-        """Those that a command for people and programs looks at."""
+        """The paths that a command reads."""
         lines, _ = self.run_program("embed", *arguments, **variables)
         return [json.loads(line)["path"] for line in lines.splitlines()]
 
@@ -101,7 +101,7 @@ class Folders(unittest.TestCase):
         return sorted(ODD_NAMES)
 
     def documents(self, *arguments):
-        """What each format that programs read says of the paths."""
+        """The paths in each machine-readable format."""
         yield [exact_path(image, "id") for image in json.loads(self.run_program(*arguments, "-f", "json")[0])["images"]]
         lines = self.run_program(*arguments, "-f", "ndjson")[0].splitlines()
         yield [exact_path(json.loads(line), "id") for line in lines]

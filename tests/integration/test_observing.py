@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What tells operators how a server is: metrics, request ids, readiness."""
+"""Observability: metrics, request ids, readiness."""
 import http.client
 import http.server
 import json
@@ -103,7 +103,7 @@ class Observing(unittest.TestCase):
                     self.assertRegex(answer.headers["X-Request-Id"], f"^{wanted}$")
 
     def test_a_request_is_followed(self):
-        """In its answer, the log and the spans that a collector gets."""
+        """A request can be traced through its response, the log and the collector's spans."""
         trace, parent = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
         body, content_type = form([("a.png", png(8, 8, [9, 9, 9])), ("b\"\\.png", b"no picture")])
         with Collector() as collector:
@@ -176,7 +176,7 @@ class Observing(unittest.TestCase):
                          r"5\.\..* or vector\(0\)")
 
     def test_not_ready_while_it_stops(self):
-        """It says so, or does not answer any more; what it has begun it finishes."""
+        """A stopping server reports that or refuses connections, and finishes its running requests."""
         with Server(*SMALL_MODEL) as server, \
                 socket.create_connection(("127.0.0.1", server.port)) as slow:
             balancer = http.client.HTTPConnection("127.0.0.1", server.port)

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What users decided about groups, applied to groups as a strategy finds them. */
+/* Applying users' decisions to the groups that a strategy finds. */
 #include "support/cmocka_all.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "domain/collection/decided_groups.h"
 #include "domain/collection/theme_list.h"
 
@@ -73,6 +75,44 @@ static void test_merge_holds_in_other_groupings(void **state)
     ica_decided_groups_clear(&coarser);
 }
 
+/* The edits that shared-rules/corrections.txt describes. */
+static void expect_replay(const char *edit, const char *before, const char *after)
+{
+    const char *const names[] = {"merge", "move", "split", "ungroup"};
+    struct ica_decision edits[] = {
+        {ABOUT(0, 8, 1, 2, 3), IMAGES(1, 2, 3, 4, 5, 6)},
+        {ABOUT(0, 8, 1, 2, 3), IMAGES(4)},
+        {.group = 'z' - 'a', .last_image = 8, .text = "", IMAGES(1, 2)},
+        {.group = ICA_NO_CLUSTER, .last_image = 8, .text = "", IMAGES(3)},
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
+        if (strcmp(edit, names[i]) == 0) {
+            edits[i].number = 1;
+            edits[i].kind = ICA_DECISION_GATHER;
+            struct ica_decided_groups found = apply(before, &edits[i], 1);
+            expect(&found, after);
+            ica_decided_groups_clear(&found);
+            return;
+        }
+    }
+    fail_msg("unknown edit: %s", edit);
+}
+
+static void test_cases_shared_with_the_page(void **state)
+{
+    (void)state;
+    FILE *cases = fopen(ICA_TEST_DATA "/shared-rules/corrections.txt", "r");
+    assert_non_null(cases);
+    for (char line[128]; fgets(line, sizeof line, cases);) {
+        char words[3][N + 1];
+        if (line[0] != '#') {
+            assert_int_equal(sscanf(line, "%10s %10s %10s", words[0], words[1], words[2]), 3);
+            expect_replay(words[0], words[1], words[2]);
+        }
+    }
+    assert_int_equal(fclose(cases), 0);
+}
+
 static void test_new_group_and_undo(void **state)
 {
     (void)state;
@@ -82,7 +122,7 @@ static void test_new_group_and_undo(void **state)
                                  .last_image = 6,
                                  .text = "",
                                  IMAGES(1, 2)};
-    /* Image 7 came to the new group afterwards. */
+    /* Image 7 joined the new group afterwards. */
     struct ica_decided_groups split_up = apply("aaaabbf", &split, 1);
     expect(&split_up, "ffaabbf");
     ica_decided_groups_clear(&split_up);
@@ -117,7 +157,7 @@ static void test_names_follow_their_images(void **state)
     assert_string_equal(ica_decided_groups_find(&other, 3)->name, "Anna");
     assert_null(ica_decided_groups_find(&other, 4)->name);
     ica_decided_groups_clear(&other);
-    /* Spread out, or one of many: it is said that the name does not hold. */
+    /* The name no longer applies if its images are scattered, or a small part of a group. */
     struct ica_decided_groups spread = apply("ddeebbbb", &name, 1);
     assert_false(spread.holds[0]);
     ica_decided_groups_clear(&spread);
@@ -126,7 +166,7 @@ static void test_names_follow_their_images(void **state)
     struct ica_decided_groups swallowed = apply("dddddddd", &name, 1);
     assert_false(swallowed.holds[0]);
     ica_decided_groups_clear(&swallowed);
-    /* What came later makes a group no other one. */
+    /* Images added later do not change a group's identity. */
     name.last_image = 2;
     struct ica_decided_groups grown = apply("dddddddd", &name, 1);
     assert_true(grown.holds[0]);
@@ -252,6 +292,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_merge_holds_in_other_groupings),
+        cmocka_unit_test(test_cases_shared_with_the_page),
         cmocka_unit_test(test_new_group_and_undo),
         cmocka_unit_test(test_taken_out_of_a_group),
         cmocka_unit_test(test_names_follow_their_images),

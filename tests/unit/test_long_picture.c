@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which pictures are long, and which squares are looked at. */
+/* Detection of long images, and the square crops that are embedded. */
 #include "domain/image/multi_crop.h"
 
 #include "base/memory.h"
@@ -30,7 +30,7 @@ static void test_photos_are_one_square(void **state)
     }
 }
 
-/* Samples say where they are. */
+/* Each sample encodes its own position. */
 static struct ica_pixels ruler(uint32_t width, uint32_t height, enum ica_pixel_layout layout)
 {
     struct ica_pixels pixels = {0};
@@ -72,7 +72,7 @@ static void test_squares_reach_from_end_to_end(void **state)
     check_square(7, 100, ICA_PIXELS_CMYK, 0, 3, 0);
     check_square(7, 100, ICA_PIXELS_CMYK, 1, 3, 46);
     check_square(7, 100, ICA_PIXELS_CMYK, 2, 3, 93);
-    check_square(9, 9, ICA_PIXELS_RGB, 2, 3, 0); /* rows are missing: what is there */
+    check_square(9, 9, ICA_PIXELS_RGB, 2, 3, 0); /* a truncated image */
 }
 
 static void test_thumbnails_fill_their_tiles(void **state)

@@ -62,7 +62,7 @@ static void write_text(struct writer *writer, const uint32_t *text, bool with_ma
     }
 }
 
-/* A text that begins with a Latin character, as texts without a mark must to be known. */
+/* The text starts with a Latin character, which detection needs if there is no byte order mark. */
 static void random_text(uint32_t *text, size_t size, struct test_random *random)
 {
     static const uint32_t some[] = {'a', '#', '"', '=', ' ', '\n', 0xE9, 0x3A9, 0x20AC, 0x1F600};
@@ -120,7 +120,7 @@ static void test_odd_files(void **state)
     ASSERT_TEXT("\xEF\xBB\xBF", "");
     ASSERT_TEXT("\xFF\xFE", "");
     ASSERT_TEXT("\r\r\n\n", "\n\n\n");
-    ASSERT_TEXT("caf\xE9", "caf\xE9"); /* Latin-1: whoever needs UTF-8 says so */
+    ASSERT_TEXT("caf\xE9", "caf\xE9"); /* Latin-1 passes; callers check for UTF-8. */
     ASSERT_NONE("a\nb\0c", "Line 2 ");
     ASSERT_NONE("\xFF\xFE\0\0a\0\0\0", "Line 1 "); /* UTF-32 */
     ASSERT_NONE("\xFF\xFE"

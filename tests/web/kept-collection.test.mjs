@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A kept collection as the page holds it, with a small server of its own.
+// A saved collection in the page, against a fake server.
 
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
@@ -14,7 +14,7 @@ afterEach(() => {
   globalThis.fetch = realFetch;
 });
 
-/** What the real one answers, as far as these tests ask. */
+/** A fake server with the responses that these tests need. */
 class SmallServer {
   revision = 1;
   groups = [{ id: 0, name: "cats", members: [1, 2, 3] }, { id: 4, name: "dogs", members: [4, 5] }];

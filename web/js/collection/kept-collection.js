@@ -1,34 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
-// A kept collection as pages show and change it: what Collection is for a one-off result, but the
-// server holds it, and each edit is a decision there.
+// A saved collection, with the interface of a one-off result (Collection). Each edit is sent to the
+// server as a decision.
 
 import * as api from "../api/collections.js";
 import { ApiError } from "../api/client.js";
 import { nameOfPlace } from "../insight/places.js";
-import { criterionOf, isByCategory, withCriterion } from "./criterion.js";
-import { KeptImages } from "./kept-images.js";
+import { criterionOf, withCriterion } from "./criterion.js";
+import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, lastDone, nextToRedo, placesOf } from "./kept-state.js";
+import { actionOf, lastDone, nextToRedo } from "./kept-state.js";
 import { stopsOf } from "./slider-stops.js";
-import { listThemes, OTHER_THEME, renameAction, withThemes } from "./themes.js";
+import { renameAction } from "./themes.js";
 
 /**
- * @typedef {import("./kept-state.js").KeptGroup} KeptGroup
  * @typedef {import("./kept-state.js").Action} Action
  * @typedef {import("./kept-reading.js").State} State
  */
 
-const NAMED_LOOSE = 100; // images in no group that the wall shows with their names
-const SETTLE_MS = 350; // after the slider's last move
+const DEBOUNCE_MS = 350; // slider debounce
 const IMPORT_GROWTH = 1.2; // A first import is read again whenever it has grown by this factor.
 const CORRECTIONS = ["date", "place"];
 const REGROUPING = ["move", "merge", "undo", "redo", ...CORRECTIONS];
 const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which its groups may be stored
 
 /**
- * "change": `kind` is that of the step, undo, redo, "level", "grown" after work on the server,
- * "names" where that has changed only descriptions, or "elsewhere" where another window or program
- * decided something.
+ * A "change" event. `kind` is an edit's kind, "undo", "redo", "level", "grown" after a job, "names"
+ * if only descriptions changed, or "elsewhere" after another client's edit.
  */
 class CollectionEvent extends Event {
   /** @param {string} kind */
@@ -39,51 +36,27 @@ class CollectionEvent extends Event {
 }
 
 /**
- * Sends "change" when groups are others; "images" when more is known of images; "job" when work on
- * the server goes on (see `job`); "trouble" with `detail`, an error, when an edit could not be made;
- * "background" when the background pass has advanced; "grouping" when another grouping is shown.
+ * Events: "change" (groups), "images" (details loaded), "job" and "background" (progress), "trouble"
+ * (an edit failed; `detail` is the error), "grouping" (another one is shown).
  */
-export class KeptCollection extends EventTarget {
-  answer = {}; // a one-off result has measures here
-  errors = /** @type {{file: string, reason: string}[]} */ ([]);
-  outliers = /** @type {string[]} */ ([]);
-  suggested = null;
-  showsHidden = false;
-  /** @type {{kind: string|null, keys: string[]}} what one view hands on to the next */
-  selected = { kind: null, keys: [] };
-  /** @type {api.Job|null} the work that goes on, or went on last */
+export class KeptCollection extends KeptContents {
+  /** @type {api.Job|null} the current or last job */
   job = null;
-  /** @type {State} */
-  #state;
-  /** @type {Map<string, string|null>|null} */
-  #placesOnce = null;
-  /** @type {Map<string, string|null>} the other group that is most like an image, where it was asked for */
-  #nearest = new Map();
-  /** @type {Promise<unknown>} the edits, one after the other */
+  /** @type {Promise<unknown>} serialises edits */
   #queue = Promise.resolve();
-  /** @type {{decisions: number[], action: Action}|null} the reader's own last step */
-  #own = null;
-  /** @type {number|null} where the slider was put, until the groups are there */
+  /** @type {{decisions: number[], action: Action}|null} this page's last edit */
+  #lastEdit = null;
+  /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
-  /** @type {{scope: string, index: number}|null} beyond this stop there turned out to be fewer groups */
+  /** @type {{scope: string, index: number}|null} finer stops gave fewer groups */
   #finest = null;
-  #isGone = false;
-  #isBehind = false;
-  /** @type {Set<string|null>} keys of groups whose images are asked for */
-  #learning = new Set();
-
-  /** @param {State} state */
-  constructor(state) {
-    super();
-    this.#state = state;
-    this.images = new KeptImages(state.collection.id);
-    this.#take(state);
-  }
+  #isDeleted = false;
+  #isStale = false;
 
   /**
    * @param {string} id
-   * @param {api.How & {grouping?: number}} [how] the first grouping is shown unless that one exists
+   * @param {api.How & {grouping?: number}} [how] `grouping` falls back to the first one
    * @returns {Promise<KeptCollection>}
    */
   static async open(id, { grouping, ...how } = {}) {
@@ -93,200 +66,22 @@ export class KeptCollection extends EventTarget {
     return collection;
   }
 
-  // ---- What there is ----
-
-  get id() {
-    return this.#state.collection.id;
-  }
-
-  get name() {
-    return this.#state.collection.name;
-  }
-
-  /** The folder of the server's machine that it is, or null. */
-  get folder() {
-    return this.#state.collection.folder;
-  }
-
-  /** What the reader's key may do with it. */
-  get role() {
-    return this.#state.role;
-  }
-
-  /** Where it is in the page's address. */
-  get address() {
-    return `/c/${encodeURIComponent(this.id)}`;
-  }
-
-  /** The address of the view that shows the present grouping. */
-  get groupsAddress() {
-    return this.address + (this.byEvent ? "/events" : "");
-  }
-
-  get revision() {
-    return this.#state.collection.revision;
-  }
-
-  /** How many images there are, those that nobody has looked at yet included. */
-  get count() {
-    return this.#state.collection.images;
-  }
-
-  /** The grouping that is shown. */
-  get grouping() {
-    return this.#state.grouping;
-  }
-
-  get byEvent() {
-    return this.grouping?.settings.strategy === "events";
-  }
-
-  get byCategory() {
-    return isByCategory(this.grouping?.settings ?? {});
-  }
-
-  get groupings() {
-    return this.#state.collection.groupings;
-  }
-
-  /** How far SigLIP is with embedding it; null where the server does not do that. */
-  get background() {
-    return this.#state.collection.background ?? null;
-  }
-
-  get reason() {
-    return this.grouping?.reason ?? "";
-  }
-
-  get language() {
-    return this.grouping?.settings.language ?? "en";
-  }
-
-  get clusters() {
-    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
-  }
-
-  /** Empty if the grouping has none. */
-  get themes() {
-    return listThemes(this.clusters, this.themeOf);
-  }
-
-  /** @param {KeptGroup} group */
-  themeOf({ theme }) {
-    return theme;
-  }
-
-  get hiddenCount() {
-    return this.#state.groups.filter(({ hidden }) => hidden).length;
-  }
-
-  /** How many images Clean up has set aside; no group shows them. */
-  get asideCount() {
-    return this.#state.asideCount;
-  }
-
-  get unclustered() {
-    return this.#state.loose;
-  }
-
-  /** Those that are selected, themselves or by their group. @returns {string[]} */
-  get selectedImages() {
-    const { kind, keys } = this.selected;
-    return kind === "group" ? keys.flatMap((key) => this.cluster(key)?.ids ?? []) : keys;
-  }
-
-  /** How many images the wall shows. */
-  get size() {
-    return this.clusters.reduce((sum, { ids }) => sum + ids.length, this.unclustered.length);
-  }
-
-  /** Whether moves or merges have outdated the server's reason. Categories get a new one after each. */
-  get rearranged() {
-    return !this.byCategory && this.#state.decisions.some(({ kind, undone, holds }) => kind === "gather" && !undone && holds);
-  }
-
-  get edited() {
-    return this.rearranged;
-  }
-
-  /** The group of each image; made when it is asked for, as there may be many. */
-  get #places() {
-    const { groups, loose, problems } = this.#state;
-    this.#placesOnce ??= placesOf(groups, [...loose, ...problems.map(({ file }) => file)]);
-    return this.#placesOnce;
-  }
-
-  /** @param {string} key */
-  cluster(key) {
-    return this.#state.groups.find((group) => group.key === key) ?? null;
-  }
-
-  /** @param {string} id */
-  clusterOf(id) {
-    return this.#places.get(id) ?? null;
-  }
-
-  /** Whether an image is one that the page shows. @param {string} id */
-  has(id) {
-    return this.#places.has(id);
-  }
-
-  /** The images that the page shows now, for `addedSince`. */
-  get imageIds() {
-    return new Set(this.#places.keys());
-  }
-
-  /**
-   * The groups that have images other than these, those with most first; no title stands for ungrouped.
-   * @param {Set<string>} known
-   * @returns {{title: string|null, count: number}[]}
-   */
-  addedSince(known) {
-    return [...this.#state.groups, { title: null, ids: this.unclustered }]
-      .map(({ title, ids }) => ({ title, count: ids.filter((/** @type {string} */ id) => !known.has(id)).length }))
-      .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
-  }
-
-  /** When the newest photo of a group was taken; "" if none says. @param {KeptGroup} group */
-  dateOf({ date }) {
-    return date;
-  }
-
-  /** When each image was taken; "" where it does not say, or until it is learnt. @param {string[]} ids */
-  datesOf(ids) {
-    return ids.map((id) => this.images.get(id).record?.taken_at ?? "");
-  }
-
-  /** What is known of an image; null if there is none. @param {string} id */
-  image(id) {
-    const record = this.images.get(id).record;
-    return !this.#places.has(id) ? null : { id: record?.name ?? id, format: record?.format,
-      taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
-      camera: record?.camera, place: record?.place, quality: record?.quality,
-      nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
-  }
-
-  /** Whether the slider waits for its groups. */
-  get isCutting() {
-    return this.#level !== null;
-  }
-
   // ---- Edits ----
 
   get canUndo() {
-    return lastDone(this.#state.decisions) !== undefined;
+    return lastDone(this.state.decisions) !== undefined;
   }
 
   get canRedo() {
-    return nextToRedo(this.#state.decisions) !== undefined;
+    return nextToRedo(this.state.decisions) !== undefined;
   }
 
   get lastAction() {
-    return this.#actionOf(lastDone(this.#state.decisions));
+    return this.#actionOf(lastDone(this.state.decisions));
   }
 
   get nextAction() {
-    return this.#actionOf(nextToRedo(this.#state.decisions));
+    return this.#actionOf(nextToRedo(this.state.decisions));
   }
 
   /** @param {api.MadeDecision|undefined} decision */
@@ -295,7 +90,7 @@ export class KeptCollection extends EventTarget {
       const place = this.images.get(String(decision.images[0])).record?.place;
       return { kind: "place", count: decision.images.length, title: place ? nameOfPlace(place) : "", key: null };
     }
-    return decision && this.#own?.decisions.includes(decision.id) ? this.#own.action
+    return decision && this.#lastEdit?.decisions.includes(decision.id) ? this.#lastEdit.action
       : actionOf(decision, (key) => this.cluster(key)?.title ?? "");
   }
 
@@ -314,21 +109,21 @@ export class KeptCollection extends EventTarget {
       { kind: "move", count: ids.length, target });
   }
 
-  /** Several groups become one: one that the user has named, or else the largest. @param {string[]} keys */
+  /** Merge into a group that the user named, or else the largest. @param {string[]} keys */
   merge(keys) {
-    const groups = this.#state.groups.filter(({ key }) => keys.includes(key))
+    const groups = this.state.groups.filter(({ key }) => keys.includes(key))
       .sort((a, b) => Number(b.renamed) - Number(a.renamed) || b.ids.length - a.ids.length);
     const [first, ...others] = groups.map(({ key }) => Number(key));
     return this.#decide({ kind: "gather", group: first, groups: others },
       { kind: "merge", count: keys.length });
   }
 
-  /** Give a theme another name; that of another theme merges the two. @param {string} theme @param {string} text */
+  /** Using another theme's name merges the two. @param {string} theme @param {string} text */
   renameTheme(theme, text) {
     return this.#decide({ kind: "theme", theme, text }, renameAction(this.themes, text));
   }
 
-  /** Move groups to the theme of this name, which may be a new one. @param {string[]} keys @param {string} text */
+  /** The theme may be a new one. @param {string[]} keys @param {string} text */
   moveToTheme(keys, text) {
     return this.#decide(keys.map((key) => ({ kind: "theme", group: Number(key), text })),
       { kind: "moveToTheme", count: keys.length, title: text }, keys.length);
@@ -342,7 +137,7 @@ export class KeptCollection extends EventTarget {
     return this.#change(kind, (revision) => api.decide(this.id, revision, { kind, text, images: ids.map(Number) }));
   }
 
-  /** Let an image stand for its group. @param {string} id */
+  /** @param {string} id */
   setCover(id) {
     const group = Number(this.clusterOf(id));
     return this.#decide({ kind: "cover", group, images: [Number(id)] }, { kind: "cover" });
@@ -355,23 +150,23 @@ export class KeptCollection extends EventTarget {
   }
 
   undo() {
-    return this.#travel("undo", lastDone);
+    return this.#undoOrRedo("undo", lastDone);
   }
 
   redo() {
-    return this.#travel("redo", nextToRedo);
+    return this.#undoOrRedo("redo", nextToRedo);
   }
 
   /**
-   * Undo or redo one decision, or all those of the reader's own last step.
+   * Undo or redo one decision, or all of this page's last edit.
    * @param {"undo"|"redo"} direction
    * @param {typeof lastDone} findNext
    */
-  #travel(direction, findNext) {
+  #undoOrRedo(direction, findNext) {
     return this.#change(direction, async (first) => {
-      const next = findNext(this.#state.decisions);
-      const own = this.#state.decisions
-        .filter(({ id, undone }) => this.#own?.decisions.includes(id) && undone === next?.undone);
+      const next = findNext(this.state.decisions);
+      const own = this.state.decisions
+        .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
       let revision = first;
       for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
         ({ revision } = await api[direction](this.id, revision));
@@ -380,7 +175,7 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * @param {api.Decision|api.Decision[]} decisions all is read once after the last one
+   * @param {api.Decision|api.Decision[]} decisions
    * @param {Partial<Action> & {kind: string}} action
    * @param {number} [together] how many of the decisions one undo takes back
    */
@@ -393,21 +188,22 @@ export class KeptCollection extends EventTarget {
       }
       const key = group === null ? null : String(group);
       return () => {
-        const made = lastDone(this.#state.decisions);
-        const ids = this.#state.decisions.filter(({ undone }) => !undone).slice(-together).map(({ id }) => id);
-        this.#own = made ? { decisions: ids, action: { count: made.images.length,
+        const made = lastDone(this.state.decisions);
+        const ids = this.state.decisions.filter(({ undone }) => !undone).slice(-together).map(({ id }) => id);
+        this.#lastEdit = made ? { decisions: ids, action: { count: made.images.length,
           title: key === null ? "" : this.cluster(key)?.title ?? "", key, ...action } } : null;
       };
     });
   }
 
   /**
-   * Make a change after those before it, then read what has become of the groups.
+   * Queue a change, then reload the groups.
    * @param {string} kind
-   * @param {(revision: api.Revision) => Promise<any>} act may give what to do once all is read
+   * @param {(revision: api.Revision) => Promise<any>} act may return a callback to run after the
+   *   reload
    */
   #change(kind, act) {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       try {
         const then = await act(this.revision);
         await this.#read();
@@ -421,23 +217,23 @@ export class KeptCollection extends EventTarget {
           throw error;
         }
         if (error instanceof ApiError && error.code === "changed") {
-          await this.#read().catch(() => {}); // so that the reader can decide anew
+          await this.#read().catch(() => {}); // so that the user can retry
           this.dispatchEvent(new CollectionEvent("elsewhere"));
         }
-        this.#tell(error);
+        this.#reportError(error);
       }
     });
   }
 
   /** @template T @param {() => Promise<T>} act @returns {Promise<T>} */
-  #inTurn(act) {
+  #enqueue(act) {
     const done = this.#queue.then(act);
     this.#queue = done.catch(() => {});
     return done;
   }
 
   /** @param {unknown} error */
-  #tell(error) {
+  #reportError(error) {
     this.dispatchEvent(new CustomEvent("trouble", { detail: error }));
   }
 
@@ -445,52 +241,42 @@ export class KeptCollection extends EventTarget {
     const { records, ...state } = await readState(this.id, grouping);
     const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
-    this.#take(state);
+    this.state = state;
     if (this.grouping.id !== before || criterionOf(this.grouping.settings) !== criterion) {
       this.dispatchEvent(new Event("grouping"));
     }
   }
 
   /**
-   * The images to read again because a correction was made or undone: those that the page knows, and the first of each.
+   * The images to reload after a correction or its undo: its first image, and any already loaded.
    * @param {State} state
    */
   #outdatedBy({ decisions }) {
-    const wasUndone = new Map(this.#state.decisions.map(({ id, undone }) => [id, undone]));
+    const wasUndone = new Map(this.state.decisions.map(({ id, undone }) => [id, undone]));
     return decisions.filter(({ id, kind, undone }) => CORRECTIONS.includes(kind) && undone !== wasUndone.get(id))
       .flatMap(({ images }) => images.filter((image, i) => i === 0 || this.images.get(String(image)).record));
   }
 
-  /** @param {State} state */
-  #take(state) {
-    this.#state = state;
-    this.#placesOnce = null;
-    this.#nearest = new Map();
-    this.errors = state.problems;
-    this.learn(null, NAMED_LOOSE);
-  }
-
-  /** Give the collection another name. @param {string} name */
-  call(name) {
-    return this.#inTurn(async () => {
+  /** @param {string} name */
+  setName(name) {
+    return this.#enqueue(async () => {
       await api.renameCollection(this.id, this.revision, name);
       await this.#read();
     });
   }
 
-  /** Say where its folder is now. @param {string} folder */
+  /** Point the collection to its moved folder. @param {string} folder */
   relocate(folder) {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await api.relocateCollection(this.id, this.revision, folder);
       await this.#read();
     });
   }
 
-  /** Delete it on the server. */
   forget() {
-    return this.#inTurn(async () => {
-      await api.forgetCollection(this.id);
-      this.#isGone = true;
+    return this.#enqueue(async () => {
+      await api.deleteCollection(this.id);
+      this.#isDeleted = true;
     });
   }
 
@@ -502,10 +288,10 @@ export class KeptCollection extends EventTarget {
    * @param {boolean} isEdit change the grouping that is shown instead, which keeps its corrections
    */
   async showBy(wanted, isEdit) {
-    clearTimeout(this.#timer); // the slider's last move was meant for the groups that are left
+    clearTimeout(this.#timer); // A pending slider move belongs to the previous grouping.
     this.#level = null;
     try {
-      const { id, job } = await this.#inTurn(async () => {
+      const { id, job } = await this.#enqueue(async () => {
         const { groupings, revision } = await api.collection(this.id);
         const { id: shown, settings } = this.grouping;
         const existing = groupings.find((one) => criterionOf(one.settings) === criterionOf(wanted));
@@ -517,14 +303,19 @@ export class KeptCollection extends EventTarget {
         this.job = job;
         this.dispatchEvent(new Event("job"));
       }
-      await this.#inTurn(() => this.#read(id));
+      await this.#enqueue(() => this.#read(id));
       await (job && this.follow(job));
     } catch (error) {
       if (error instanceof ApiError && error.code === "refused") {
         throw error;
       }
-      this.#tell(error);
+      this.#reportError(error);
     }
+  }
+
+  /** Whether the slider waits for its groups. */
+  get isCutting() {
+    return this.#level !== null;
   }
 
   get levels() {
@@ -541,7 +332,7 @@ export class KeptCollection extends EventTarget {
       : this.levels.length - 1;
   }
 
-  /** What the number of groups at a stop depends on. */
+  /** A key for everything that affects the number of groups at a stop. */
   get #scope() {
     return JSON.stringify([this.count, this.grouping.id, { ...this.grouping.settings, granularity: "" }]);
   }
@@ -566,7 +357,7 @@ export class KeptCollection extends EventTarget {
   setLevel(index) {
     this.#level = index;
     clearTimeout(this.#timer);
-    this.#timer = Number(setTimeout(() => this.cutAt(index), SETTLE_MS));
+    this.#timer = Number(setTimeout(() => this.cutAt(index), DEBOUNCE_MS));
     this.dispatchEvent(new Event("level"));
   }
 
@@ -576,11 +367,11 @@ export class KeptCollection extends EventTarget {
    * @param {number} index
    */
   async cutAt(index) {
-    const [from, before, timer] = [this.#storedLevel, this.#state.groups.length, this.#timer];
+    const [from, before, timer] = [this.#storedLevel, this.state.groups.length, this.#timer];
     for (let level = index; ; level--) {
       await this.regroup({ ...this.grouping.settings, granularity: String(this.levels[level]) });
       const hasMovedOn = timer !== this.#timer || this.#storedLevel !== level;
-      if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.#state.groups.length >= before) {
+      if (hasMovedOn || level <= Math.max(from, this.chosenLevelIndex) || this.state.groups.length >= before) {
         return;
       }
       this.#level = level - 1;
@@ -590,50 +381,50 @@ export class KeptCollection extends EventTarget {
   }
 
   /**
-   * Group all images anew; what was decided stays.
-   * @param {Record<string, string>} settings all of them
+   * Regroup all images, keeping the user's decisions.
+   * @param {Record<string, string>} settings the complete settings
    */
   async regroup(settings) {
     try {
-      const { job } = await this.#inTurn(async () => {
+      const { job } = await this.#enqueue(async () => {
         const revision = (await api.collection(this.id)).revision;
         return api.changeGrouping(this.id, revision, this.grouping.id, { settings });
       });
       await this.follow(job, "level");
     } catch (error) {
       this.#level = null;
-      this.#tell(error);
+      this.#reportError(error);
       this.dispatchEvent(new Event("level"));
     }
   }
 
   /**
-   * Tell how far a job is, and show what it has made.
+   * Report a job's progress, then show its result.
    * @param {api.Job} first
-   * @param {string} [kind] of the change that it makes
+   * @param {string} [kind] the change event's kind
    */
   async follow(first, kind = "grown") {
-    let isLooking = false;
-    const job = await api.jobEnd(first, { onProgress: (now) => {
+    let isReading = false;
+    const job = await api.waitForJob(first, { onProgress: (now) => {
       this.job = now;
       this.dispatchEvent(new Event("job"));
-      const hasNewPhotos = now.stage === "embedding" && this.#state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
-      if (!isLooking && !api.isOver(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
-        isLooking = true;
-        this.#inTurn(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
-          .catch(() => {}) // all is read at the end
-          .finally(() => { isLooking = false; });
+      const hasNewPhotos = now.stage === "embedding" && this.state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
+      if (!isReading && !api.isFinished(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
+        isReading = true;
+        this.#enqueue(() => (hasNewPhotos ? this.#showWork(kind) : this.#showInterim(kind)))
+          .catch(() => {}) // The final reload follows.
+          .finally(() => { isReading = false; });
       }
     } });
-    await this.#inTurn(() => this.#showWork(kind));
+    await this.#enqueue(() => this.#showWork(kind));
     if (job.state === "failed") {
-      this.#tell(new ApiError("server", job.message ?? ""));
+      this.#reportError(new ApiError("server", job.message ?? ""));
     }
   }
 
-  /** Stays the same while only descriptions change. */
+  /** A signature of the groups that ignores their names. */
   get #shape() {
-    return [this.count, ...this.#state.groups.map(({ key, ids }) => `${key} ${ids.length}`)].join();
+    return [this.count, ...this.state.groups.map(({ key, ids }) => `${key} ${ids.length}`)].join();
   }
 
   /** Groups are stored before their better names, and are shown at once. @param {string} kind */
@@ -644,7 +435,7 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  /** Read what a job has made. @param {string} kind */
+  /** Load a job's result. @param {string} kind */
   async #showWork(kind) {
     const before = this.#shape;
     await this.#read();
@@ -655,39 +446,38 @@ export class KeptCollection extends EventTarget {
     this.dispatchEvent(new CollectionEvent(isCut || this.#shape !== before ? kind : "names"));
   }
 
-  // ---- Others ----
+  // ---- Other clients ----
 
-  /** Whether the server works on the collection now. */
   get isBusy() {
-    return this.job !== null && !api.isOver(this.job);
+    return this.job !== null && !api.isFinished(this.job);
   }
 
-  /** Read what a view of this page has decided; once for all that it decides meanwhile. */
+  /** Reload after a view's own decision. Calls in quick succession share one reload. */
   catchUp() {
-    if (!this.#isBehind) {
-      this.#isBehind = true;
-      this.#inTurn(async () => {
-        this.#isBehind = false;
+    if (!this.#isStale) {
+      this.#isStale = true;
+      this.#enqueue(async () => {
+        this.#isStale = false;
         await this.#read();
         this.dispatchEvent(new CollectionEvent("grown"));
-      }).catch(() => {}); // `check` looks again soon
+      }).catch(() => {}); // `check` retries soon.
     }
   }
 
-  /** Look whether another window or program has changed something, or has work going on. */
+  /** Poll for other clients' changes and running jobs. */
   async check() {
-    const work = await this.#inTurn(async () => {
-      if (this.isBusy || this.#isGone) {
+    const work = await this.#enqueue(async () => {
+      if (this.isBusy || this.#isDeleted) {
         return null;
       }
       const [newest] = await api.jobs(this.id);
-      if (newest && !api.isOver(newest)) {
+      if (newest && !api.isFinished(newest)) {
         return newest;
       }
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);
       if (revision !== this.revision) {
-        const last = () => [lastDone, nextToRedo].map((find) => find(this.#state.decisions)?.id).join();
+        const last = () => [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
         const [before, shape] = [last(), this.#shape];
         await this.#read();
         this.dispatchEvent(new CollectionEvent(last() !== before ? "elsewhere"
@@ -700,90 +490,11 @@ export class KeptCollection extends EventTarget {
     }
   }
 
-  /** It advances without a new revision. @param {api.BackgroundPass|null} background */
+  /** The pass advances without a new revision. @param {api.BackgroundPass|null} background */
   #noteBackground(background) {
     if (JSON.stringify(background ?? null) !== JSON.stringify(this.background)) {
-      this.#state.collection.background = background;
+      this.state.collection.background = background;
       this.dispatchEvent(new Event("background"));
     }
-  }
-
-  // ---- More about images ----
-
-  /**
-   * Learn the names of the images of a group, or of those in none.
-   * @param {string|null} key
-   * @param {number} [limit] the first ones will do
-   */
-  async learn(key, limit) {
-    const group = key === null ? null : this.cluster(key);
-    const ids = (group?.ids ?? this.unclustered).slice(0, limit);
-    if (this.#learning.has(key) || ids.every((id) => this.images.get(id).record)) {
-      return;
-    }
-    this.#learning.add(key);
-    const filters = { grouping: this.grouping.id, group: group ? Number(key) : /** @type {const} */ ("none") };
-    try {
-      this.images.learn(limit ? (await api.images(this.id, { ...filters, limit })).images
-        : await api.allImages(this.id, filters));
-      this.dispatchEvent(new Event("images"));
-    } catch {
-      // pictures do without names
-    }
-    this.#learning.delete(key);
-  }
-
-  /** Fetch the details of those of these images that have none yet. @param {string[]} ids */
-  async learnImages(ids) {
-    const unknown = ids.filter((id) => !this.images.get(id).record);
-    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number)));
-  }
-
-  /**
-   * Learn which other group is most like an image, if it fits its own group badly.
-   * @param {string} id
-   * @returns {Promise<boolean>} whether there is news
-   */
-  async learnNearest(id) {
-    const nearest = this.#nearest;
-    if (nearest.has(id)) {
-      return false;
-    }
-    nearest.set(id, null); // asked for once
-    const { images: [image] } = await api.outliers(this.id,
-      { images: id, grouping: this.grouping.id, threshold: api.OUTLIER_SCORE }).catch(() => ({ images: [] }));
-    nearest.set(id, typeof image?.nearest === "number" ? String(image.nearest) : null);
-    return nearest === this.#nearest && nearest.get(id) !== null;
-  }
-
-  /** Learn all that exports tell. */
-  async complete() {
-    this.images.learn(await api.allImages(this.id, {}));
-  }
-
-  /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
-  exportFiles(all, how) {
-    return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
-  }
-
-  /** The number of a group in galleries: its id, as on the command line. @param {number} index */
-  numberOf(index) {
-    return Number(this.clusters[index].key);
-  }
-
-  /** The groups in the form of the server's result documents, for exports; see `complete`. */
-  toDocument() {
-    const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
-    const lots = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, group: null, loose: true, theme: other }))];
-    const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
-    return withThemes({
-      language: this.language,
-      clusters: lots.map(({ ids, title, cover, group, loose, theme }, name) => ({ name, group, description: title, theme,
-        size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
-      images: lots.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
-        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
-      errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
-    });
   }
 }

@@ -7,15 +7,15 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 /**
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
  *   loose: string[], asideCount: number, problems: {file: string, reason: string}[],
- *   decisions: api.MadeDecision[], role: api.Role}} State  all of one revision
+ *   decisions: api.MadeDecision[], role: api.Role}} State
  */
 
-const READINGS = 5; // attempts to read all at one revision while somebody else changes it
+const MAX_ATTEMPTS = 5; // attempts to read one revision during concurrent changes
 
 /**
  * Read everything that the page shows, at one revision.
  * @param {string} id
- * @param {number} [wanted] a grouping; the first one is read if there is no such grouping
+ * @param {number} [wanted] a grouping's id; falls back to the first one
  * @param {api.How} [how]
  * @returns {Promise<State & {records: api.Image[]}>}
  */
@@ -26,7 +26,7 @@ export async function readState(id, wanted, how) {
     const [{ groups, ungrouped, revision }, unread, decisions, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.access(id, how)]);
-    if (revision === collection.revision || attempt === READINGS) {
+    if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
       const aside = asideOf(decisions);
       const isShown = (/** @type {number} */ image) => !aside.has(image);
       const shown = narrowGroups(groups, isShown).map(readGroup);

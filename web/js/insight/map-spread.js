@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Images that show nearly the same lie on one spot of the map. Where there are few enough, they are
-// moved apart until each can be seen. No DOM.
+// Moves overlapping images of a small map apart until each is visible. No DOM.
 
 import { Slices } from "./slices.js";
 
 /** @typedef {import("./map-points.js").MapPoints} MapPoints */
 
 const ROUNDS = 80;
-const TURN = 2.4; // radians between the ways that images on the very same spot take
+const GOLDEN_ANGLE = 2.4; // radians between the directions of coincident points
 
-/** Up to how many images are moved apart; more are seen as points at first. */
-export const MOST_SPREAD = 4000;
+/** Larger maps are not spread, and start as dots. */
+export const MAX_SPREAD = 4000;
 
-/** What neighbours of an even map are apart. @param {{length: number}} points */
+/** The distance between neighbours on an evenly filled map. @param {{length: number}} points */
 export const spacingOf = ({ length }) => 1.1 / Math.sqrt(Math.max(1, length));
 
-/** The points by the cells of a grid that is as wide as they are to be apart. @param {MapPoints} points @param {number} distance */
+/** Bucket the points into grid cells of width `distance`. @param {MapPoints} points @param {number} distance */
 function cellsOf({ x, y, length }, distance) {
   /** @type {Map<number, number[]>} */
   const cells = new Map();
@@ -31,8 +30,11 @@ function cellsOf({ x, y, length }, distance) {
   return cells;
 }
 
-/** Push two points apart by half of what they lack each. @param {MapPoints} points @param {number} i @param {number} j @param {number} distance */
-function part({ x, y }, i, j, distance) {
+/**
+ * Push two points apart, each by half of their overlap.
+ * @param {MapPoints} points @param {number} i @param {number} j @param {number} distance
+ */
+function pushApart({ x, y }, i, j, distance) {
   let dx = x[j] - x[i];
   let dy = y[j] - y[i];
   let apart = Math.hypot(dx, dy);
@@ -40,8 +42,8 @@ function part({ x, y }, i, j, distance) {
     return false;
   }
   if (apart < 1e-6) {
-    dx = Math.cos(TURN * j);
-    dy = Math.sin(TURN * j);
+    dx = Math.cos(GOLDEN_ANGLE * j);
+    dy = Math.sin(GOLDEN_ANGLE * j);
     apart = 1;
   }
   const push = (distance - Math.min(apart, distance)) / 2 / apart || distance / 4;
@@ -56,7 +58,7 @@ function part({ x, y }, i, j, distance) {
 export async function spread(points) {
   const slices = new Slices();
   const distance = spacingOf(points);
-  let moved = points.length <= MOST_SPREAD;
+  let moved = points.length <= MAX_SPREAD;
   for (let round = 0; round < ROUNDS && moved; round++) {
     const cells = cellsOf(points, distance);
     await slices.rest();
@@ -67,7 +69,7 @@ export async function spread(points) {
         for (const i of cell) {
           for (const j of others) {
             if (step !== 0 || j > i) {
-              moved = part(points, i, j, distance) || moved;
+              moved = pushApart(points, i, j, distance) || moved;
             }
           }
         }

@@ -21,19 +21,19 @@ import { keyCap } from "./shot-cards.js";
  */
 
 const SHOWN_BY_BROWSERS = new Set(["jpeg", "png", "webp", "gif", "avif", "bmp"]);
-const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // of the decisions that Undo takes back here
+const OWN_KINDS = ["cull", "fine", "distinct", "keep"]; // decisions that this view can undo
 
 export class CleanUpView extends CollectionView {
   /** @type {Record<Section, Question[]>} */
   #items = { duplicates: [], bursts: [], bad_shots: [] };
   /** @type {import("../../api/collections.js").MadeDecision[]} */
   #decisions = [];
-  /** @type {Set<number>} the images that are suggested for setting aside, and not decided yet */
+  /** @type {Set<number>} undecided images suggested for setting aside */
   #suggested = new Set();
   /** @type {Map<number, import("../../api/collections.js").Image>} */
   #records = new Map();
-  /** @type {Promise<boolean|undefined>} true once the records of all images in question are there */
-  #learnt = Promise.resolve(false);
+  /** @type {Promise<boolean|undefined>} true once the image records are loaded */
+  #recordsLoaded = Promise.resolve(false);
   /** @type {Section} */
   #section = "duplicates";
   #index = 0;
@@ -46,7 +46,7 @@ export class CleanUpView extends CollectionView {
   #panel = new ItemPanel({
     go: (index) => this.#go(this.#section, index),
     keep: (stay) => this.#keep(stay),
-    tellDistinct: () => this.#tellDistinct(),
+    tellDistinct: () => this.#markDistinct(),
     preview: (image) => this.preview(image),
     pictureOf: (image) => (SHOWN_BY_BROWSERS.has(image.format ?? "") && !this.#item?.shots.some(({ changed }) => changed)
       ? this.photo(image) : this.preview(image.id, { alt: image.name })),
@@ -84,16 +84,16 @@ export class CleanUpView extends CollectionView {
     this.#decisions = decisions;
     this.#suggested = new Set(review.suggested);
     this.#items = { duplicates: [], bursts: [], bad_shots: [] };
-    for (const question of review.questions) { // the best shot first, so that it is in sight however many there are
+    for (const question of review.questions) { // The best shot comes first, so that it is always visible.
       question.shots.sort((a, b) => Number(b.images[0] === question.best) - Number(a.images[0] === question.best));
       this.#items[question.section].push(question);
     }
-    this.#learnt = this.attempt(() => this.#learn([...review.suggested, ...asideOf(decisions)]));
+    this.#recordsLoaded = this.attempt(() => this.#loadRecords([...review.suggested, ...asideOf(decisions)]));
     return review;
   }
 
   /** @param {number[]} numbers */
-  async #learn(numbers) {
+  async #loadRecords(numbers) {
     const images = await this.imagesOf([...new Set(numbers)].filter((number) => !this.#records.has(number)));
     images.forEach((image) => this.#records.set(image.id, image));
     return true;
@@ -141,7 +141,7 @@ export class CleanUpView extends CollectionView {
     this.#drawItem();
   }
 
-  /** Those that are set aside and still in the collection. */
+  /** Set-aside images that are still in the collection. */
   get #asideImages() {
     return [...asideOf(this.#decisions)].filter((image) => this.#records.has(image));
   }
@@ -157,7 +157,7 @@ export class CleanUpView extends CollectionView {
   }
 
   async #summarize() {
-    if (await this.#learnt) {
+    if (await this.#recordsLoaded) {
       const gained = this.#bytesOf(this.#asideImages);
       const total = gained + this.#bytesOf(this.#suggested);
       this.#summary.replaceChildren(
@@ -170,14 +170,14 @@ export class CleanUpView extends CollectionView {
     const item = this.#item;
     if (!item) {
       this.#panel.showNone(t(`cleanUp.none.${this.#section}`));
-    } else if (await this.attempt(() => this.#learn(imagesOf(item))) && item === this.#item) {
+    } else if (await this.attempt(() => this.#loadRecords(imagesOf(item))) && item === this.#item) {
       const shots = item.shots.map(({ images }) => images.flatMap((image) => this.#records.get(image) ?? []));
       this.#panel.show(this.#items[this.#section], this.#index, shots.filter(({ length }) => length > 0),
         new Set(item.shots.filter(({ keep }) => keep).map(({ images }) => images[0])));
     }
   }
 
-  // ---- Moving about ----
+  // ---- Navigation ----
 
   /** @param {Section} section @param {number} index */
   #go(section, index) {
@@ -196,8 +196,8 @@ export class CleanUpView extends CollectionView {
     return this.#go(section, Math.max(0, this.#items[section].findIndex(({ decided }) => !decided)));
   }
 
-  /** To the next open item: round the end of the section, then in the other sections. */
-  #goOn() {
+  /** Go to the next open item, wrapping within the section before trying the others. */
+  #advance() {
     const items = this.#items[this.#section];
     const next = items.findIndex(({ decided }, index) => index >= this.#index && !decided);
     const section = [this.#section, ...SECTIONS].find((one) => this.#items[one].some(({ decided }) => !decided));
@@ -221,7 +221,7 @@ export class CleanUpView extends CollectionView {
     this.#isDeciding = true;
     await this.attempt(async () => {
       await work();
-      this.#goOn();
+      this.#advance();
     });
     this.#isDeciding = false;
   }
@@ -252,7 +252,7 @@ export class CleanUpView extends CollectionView {
     }
   }
 
-  /** @param {Set<number>} stay shots of the item in sight */
+  /** @param {Set<number>} stay shots of the current item */
   #keep(stay) {
     const item = this.#item;
     if (!item || item !== this.#panel.item) {
@@ -264,7 +264,7 @@ export class CleanUpView extends CollectionView {
     return this.#step(() => this.#answer(item, decisionOf(item, stay, asideOf(this.#decisions))));
   }
 
-  #tellDistinct() {
+  #markDistinct() {
     const item = this.#item;
     if (item?.decided && item.shots.some(({ keep }) => !keep)) {
       return this.tell(t("cleanUp.keepAllFirst"));
@@ -300,10 +300,10 @@ export class CleanUpView extends CollectionView {
     }
   }
 
-  // ---- Gaining the space ----
+  // ---- Freeing space ----
 
   async #showFreeSpace() {
-    const aside = await this.#learnt ? this.#asideImages : [];
+    const aside = await this.#recordsLoaded ? this.#asideImages : [];
     if (aside.length === 0) {
       this.tell(t("cleanUp.nothingAside"));
       return;
@@ -312,10 +312,10 @@ export class CleanUpView extends CollectionView {
       restore: () => this.#decideAndRead(() => this.decide(cullOf(aside.map((image) => [image, image])))) });
   }
 
-  /** Export what is set aside, as far as the files are still as they were. @param {"csv"|"txt"|"zip"} kind */
+  /** Export the set-aside images whose files are unchanged. @param {"csv"|"txt"|"zip"} kind */
   async #save(kind) {
     const { questions, removable: rows } = await this.#read();
-    await this.#learn(rows.flatMap(({ image, instead }) => [image, instead || image]));
+    await this.#loadRecords(rows.flatMap(({ image, instead }) => [image, instead || image]));
     const heldBack = this.#asideImages.length - rows.length;
     this.#resume(new Set(questions.filter(({ shots }) => shots.some(({ changed }) => changed)).flatMap(imagesOf)));
     this.#refresh();
