@@ -23,7 +23,8 @@ MARGIN = 1.15  # ground around a cut-out picture
 
 class Embedder:
     def __init__(self, folder, size):
-        self.model = openvino.Core().compile_model(str(pathlib.Path(folder) / "model.xml"), "CPU")
+        self.model = openvino.Core().compile_model(str(pathlib.Path(folder) / "model.xml"), "CPU",
+                                                   {"INFERENCE_PRECISION_HINT": "f32"})
         self.size = size
 
     def embed(self, picture):
@@ -41,9 +42,9 @@ def read(path, ground=(255, 255, 255)):
     picture = Image.open(path)
     cut_out = picture.mode in ("RGBA", "LA", "PA") or "transparency" in picture.info
     picture = picture.convert("RGBA" if cut_out else "RGB")
-    picture.thumbnail((LONGEST, LONGEST))
     if not cut_out:
         return picture
+    picture.thumbnail((LONGEST, LONGEST))
     side = int(max(picture.size) * MARGIN)
     on = Image.new("RGB", (side, side), ground)
     on.paste(picture, [(side - length) // 2 for length in picture.size], picture)
