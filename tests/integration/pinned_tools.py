@@ -3,6 +3,7 @@
 
 import fcntl
 import hashlib
+import importlib
 import os
 import shutil
 import subprocess
@@ -19,7 +20,9 @@ def install(requirements, folder):
     os.makedirs(os.path.dirname(folder), exist_ok=True)  # not there with an OpenVINO of one's own
     with open(f"{folder}.lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # several tests need the same at the same time
-        return install_locked(requirements, folder)
+        failure = install_locked(requirements, folder)
+    importlib.invalidate_caches()  # Python remembers that a folder on its path did not exist.
+    return failure
 
 
 def install_locked(requirements, folder):
