@@ -114,7 +114,7 @@ static bool has_notes(const char *a, const char *b)
     bool has_all = title.size == 0 || are_equal(ica_notes_title(a), title);
     for (const char *end = b ? b + title.size : ""; has_all && *end && end[1];) {
         size_t length = 1 + strcspn(end + 1, "\n");
-        has_all = a && memmem(a, strlen(a), end, length + 1); /* with both line feeds */
+        has_all = a && memmem(a, strlen(a), end, length + 1); /* Match both line feeds too. */
         end += length;
     }
     return has_all;

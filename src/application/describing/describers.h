@@ -48,7 +48,7 @@ enum ica_status ica_caption_describer_open(struct ica_describer **out,
 struct ica_zero_shot_config {
     struct ica_model_set *models;             /* provides the text encoders */
     struct ica_describer *concepts;           /* turns class scores into text */
-    const struct ica_phrases *classes;        /* in the order in which `concepts` knows them */
+    const struct ica_phrases *classes;        /* class names, ordered as in `concepts` */
     const struct ica_phrases *phrases;        /* the user's, instead of the classes; n = 0: none */
     struct ica_vocabulary_source *vocabulary; /* the one that `concepts` uses; may be NULL */
     struct ica_vector_cache *cache;           /* may be NULL */

@@ -15,7 +15,7 @@
 #define FIRST_FRAME       0xc0 /* baseline; extended and progressive follow */
 #define LAST_LOSSY_FRAME  0xc2
 #define LAST_FRAME        0xcf
-#define HUFFMAN_TABLES    0xc4 /* in the range of frame markers, like the next two */
+#define HUFFMAN_TABLES    0xc4 /* These three lie in the range of the frame markers. */
 #define EXTENSION         0xc8
 #define ARITHMETIC_TABLES 0xcc
 #define START_OF_SCAN     0xda

@@ -32,7 +32,7 @@
 
 struct grid {
     double gap;
-    struct ica_point *points; /* in insertion order */
+    struct ica_point *points; /* positions, in insertion order */
     size_t n_points;
     size_t *heads; /* per slot of the table: the last point in it, or NO_POINT */
     size_t *next;  /* per point: the one before it in its slot */

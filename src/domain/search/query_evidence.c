@@ -13,7 +13,7 @@
 /* In log-odds. The evidence is calibrated on images that show one thing, by its name. These
  * corrections are heuristics; tools/training/fit_search.py does not fit them. */
 #define SHARING_BONUS   1.5 /* one of several terms is only a part of the image */
-#define SECOND_BONUS    1.5 /* of two names, only one can be the main subject */
+#define SECOND_BONUS    1.5 /* Only one of two names can be the main subject. */
 #define EXCLUDED_BONUS  3.5 /* a small part of an image is enough to exclude it */
 #define UNSEEN_BONUS    3.0 /* all words that only labels can match are in them */
 #define UNKNOWN_PENALTY 3.0 /* a text without a known word may be a name, or nonsense */
