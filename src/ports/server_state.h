@@ -73,10 +73,9 @@ struct ica_quota_store {
  * to any server of the store, without creating twice. Thread-safe. */
 
 #define ICA_MAX_STORED_RESPONSES      1000               /* the oldest are dropped */
-#define ICA_MAX_STORED_RESPONSE_BYTES ((size_t)32 << 20) /* total size; the newest may exceed it   \
-                                                          */
-#define ICA_STORED_RESPONSE_S 86400
-#define ICA_CLAIM_LEASE_S     30 /* a claim that is not renewed for so long expires */
+#define ICA_MAX_STORED_RESPONSE_BYTES ((size_t)32 << 20) /* total; the newest may exceed it */
+#define ICA_STORED_RESPONSE_S         86400
+#define ICA_CLAIM_LEASE_S             30 /* a claim that is not renewed for so long expires */
 
 struct ica_stored_response {
     unsigned status;        /* HTTP */
