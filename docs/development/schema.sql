@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 13;
+PRAGMA user_version = 14;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -188,6 +188,8 @@ CREATE TABLE group_texts (
     n_members INTEGER NOT NULL,
     members BLOB NOT NULL, -- a sample of the images that were described
     theme TEXT NOT NULL DEFAULT '',
+    label TEXT NOT NULL DEFAULT '', -- a sorted group's key, in English: 'dogs/dog/in the snow'
+    is_broad INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (collection, grouping, group_id, decision),
     FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE CASCADE
 );

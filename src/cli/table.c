@@ -275,6 +275,23 @@ static void best_copies(struct table *table)
     ica_buffer_clear(&names);
 }
 
+static void siglip_coverage(struct table *table)
+{
+    const struct ica_result *result = table->result;
+    if (result->siglip.n_seen == 0) {
+        return;
+    }
+    number(table, "SigLIP saw %zu", result->siglip.n_seen);
+    number(table, " of %zu", result->n_images);
+    if (result->siglip.n_seen < result->n_images) {
+        text(table, "; --effort best adds the rest");
+    }
+    if (result->siglip.rest_s > 0) {
+        number(table, ", in about %zu min", (size_t)(result->siglip.rest_s / 60) + 1);
+    }
+    text(table, ".\n");
+}
+
 static void foot(struct table *table, size_t n_themes, size_t n_groups)
 {
     const struct ica_result *result = table->result;
@@ -297,6 +314,7 @@ static void foot(struct table *table, size_t n_themes, size_t n_groups)
             ica_buffer_printf(table->out, table->err, " (%.2f s, %s@%s)\n", result->timings.total_s,
                               result->model.name, result->model.version);
     }
+    siglip_coverage(table);
     near_duplicates(table);
     best_copies(table);
     if (!table->status) {

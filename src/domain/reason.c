@@ -44,6 +44,8 @@ enum phrase {
     ALL_DIVIDED,
     SOME_DIVIDED,
     BY_NAMES,
+    EMPTY_CATEGORIES,
+    GUESSED_CATEGORIES,
     /* Parameters and results of the other strategies */
     HDBSCAN,
     MOST_NEIGHBOURS,
@@ -136,6 +138,9 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [BY_NAMES] = IN("The {images} were sorted by what they show into {groups}.",
                     "As {images} foram separadas pelo que mostram em {groups}.",
                     "Las {images} se repartieron según lo que muestran en {groups}."),
+
+    [EMPTY_CATEGORIES] = IN(" No image fits:", " Nenhuma imagem para:", " Ninguna imagen para:"),
+    [GUESSED_CATEGORIES] = IN(" Only guessed:", " Apenas palpites:", " Solo conjeturas:"),
 
     [HDBSCAN] =
         IN("HDBSCAN ({selection}, groups of {min_size} or more, density from {neighbours}): of "
@@ -416,6 +421,22 @@ static void set_found(struct writer *writer)
     set_tally(writer, "found", found);
     set_integer(writer, "grouped", writer->clustering->n - found->n_alone);
     set_integer(writer, "none", found->n_alone);
+}
+
+void ica_reason_add_categories(enum ica_category_doubt doubt, const char *const names[], size_t n,
+                               enum ica_language language, char text[ICA_MAX_REASON])
+{
+    const char *start =
+        phrases[doubt == ICA_CATEGORY_EMPTY ? EMPTY_CATEGORIES : GUESSED_CATEGORIES][language];
+    const size_t end = strlen(text) + ICA_MAX_REASON / 3; /* leaves room for the other list */
+    bool fits = true;
+    for (size_t i = 0; i < n && fits; i++) {
+        size_t used = strlen(text);
+        const char *before = i == 0 ? start : ",";
+        fits = used + strlen(before) + strlen(names[i]) < end;
+        (void)snprintf(text + used, ICA_MAX_REASON - used, "%s %s%s", before,
+                       fits ? names[i] : "...", fits && i + 1 == n ? "." : "");
+    }
 }
 
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,

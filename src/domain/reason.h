@@ -17,4 +17,11 @@ void ica_reason_write(const struct ica_clustering_options *options,
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,
                                 char text[ICA_MAX_REASON]);
 
+/* What is worth telling about one of the user's own categories. */
+enum ica_category_doubt { ICA_CATEGORY_EMPTY, ICA_CATEGORY_GUESSED };
+
+/* Append a sentence that lists the `n` names, as many as fit; nothing if `n` is 0. */
+void ica_reason_add_categories(enum ica_category_doubt doubt, const char *const names[], size_t n,
+                               enum ica_language language, char text[ICA_MAX_REASON]);
+
 #endif

@@ -72,6 +72,12 @@ struct ica_timings {
     double total_s;
 };
 
+/* How much of a run SigLIP saw, as the second model. */
+struct ica_siglip_coverage {
+    size_t n_seen;
+    double rest_s; /* the time that the other images would take; 0 if unknown */
+};
+
 struct ica_result {
     size_t n_images;
     struct ica_result_image *images; /* in the order they were added */
@@ -95,6 +101,7 @@ struct ica_result {
     enum ica_language language;                              /* as requested */
     struct ica_model model;
     struct ica_timings timings;
+    struct ica_siglip_coverage siglip;
 };
 
 /* The number that people see for cluster `c`: the id of its group in a collection, else `c`. */

@@ -73,10 +73,6 @@ struct ica_collection_client_ops {
                                 const struct ica_outlier_request *request,
                                 struct ica_outlier_hit out[], size_t *n, struct ica_error *err);
 
-    /* The name of the background model if it has embedded all of the collection, else "". */
-    enum ica_status (*finished_model)(struct ica_collection_client *self, const char *id,
-                                      char model[ICA_MAX_MODEL_NAME], struct ica_error *err);
-
     /* Give a role to the key with that name or id. A server has its own keys, and ignores `keys`.
      */
     enum ica_status (*share)(struct ica_collection_client *self, const char *id,

@@ -20,6 +20,7 @@ struct ica_group {
     const char *description; /* given by the user, or NULL */
     const char *text;        /* generated name, or NULL */
     double score;            /* score of the generated name */
+    bool is_broad;           /* the generated name is only a broad one */
     const char *theme;       /* after decisions; NULL if the grouping has no themes */
     /* Formatted by ica_image_date(); "" = unknown. For an event, its period (events/period.h). */
     char first_taken_at[ICA_TAKEN_AT_SIZE];

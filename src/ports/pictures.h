@@ -48,6 +48,8 @@ struct ica_pictures {
     enum ica_status (*get)(struct ica_pictures *self, size_t row,
                            const struct ica_picture_size *size, struct ica_pixels *out,
                            struct ica_error *err);
+
+    bool is_exact; /* model inputs are preprocessed exactly as PyTorch does */
 };
 
 static inline enum ica_status ica_pictures_get(struct ica_pictures *self, size_t row,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Text search in a collection while SigLIP embeds it, and the offer to regroup afterwards. A tiny
+// Text search in a collection while SigLIP embeds it, and grouping by its embeddings. A tiny
 // checkpoint stands in for SigLIP; where the ranking matters, the test plays the answers.
 
 import assert from "node:assert/strict";
@@ -114,26 +114,14 @@ pageTest("progress, unknown words and an empty result are explained", at("/searc
   await page.unrouteAll({ behavior: "wait" });
 });
 
-pageTest("regrouping with SigLIP can be declined, accepted and taken back", at(""), { widths: [1440] }, async (page) => {
-  const offer = page.getByRole("group").filter({ hasText: t("kept.regroupWhy") });
+pageTest("a grouping by another model can be taken back", at(""), { widths: [1440] }, async (page) => {
   const settings = async () => (await get("")).groupings.find(({ due }) => !due)?.settings;
-  await offer.getByRole("button", { name: t("kept.group") }).click();
-  await eventually(async () => {
-    const { embeddings, describer } = await settings() ?? {};
-    assert.deepEqual([embeddings, describer], [SIGLIP, "none"]);
-  });
-
-  const back = page.getByRole("menuitem", { name: t("kept.regroupDefault") });
+  await fetch(`${server.api}/v1/collections/${id}/groupings/1`, { method: "PATCH",
+    headers: { "content-type": "application/json", "if-match": "*" },
+    body: JSON.stringify({ settings: { describer: "none", embeddings: SIGLIP } }) });
+  await eventually(async () => assert.equal((await settings())?.embeddings, SIGLIP));
   await page.reload();
   await page.getByRole("button", { name: t("kept.more") }).click();
-  await back.waitFor();
-  assert.equal(await offer.count(), 0);
-  await back.click();
-  await offer.getByRole("button", { name: t("kept.regroupNo") }).click();
+  await page.getByRole("menuitem", { name: t("kept.regroupDefault") }).click();
   await eventually(async () => assert.deepEqual(await settings(), { describer: "none" }));
-
-  await page.reload();
-  await page.getByRole("button", { name: t("kept.more") }).click();
-  await page.getByRole("menuitem", { name: t("kept.regroupSiglip") }).waitFor();
-  assert.equal(await offer.count(), 0);
 });

@@ -10,6 +10,8 @@
 #include "adapters/stores/vector_files/vector_files.h"
 #include "domain/description/concept_text.h"
 #include "domain/events/calendar.h"
+#include "domain/result.h"
+#include "domain/themes/continuum.h"
 #include "domain/vectors/dot.h"
 #include "support/cmocka_all.h"
 
@@ -31,6 +33,7 @@ static struct fixture {
     struct ica_name_scores scores[MAX_ROWS];
     struct ica_theme_label theme_labels[MAX_ROWS];
     size_t members[MAX_ROWS];
+    struct ica_result_image images[MAX_ROWS];
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_clusters;
     struct ica_description out[MAX_CLUSTERS];
@@ -115,11 +118,12 @@ static const char *describe(enum ica_language language)
     const struct ica_features features = score();
     const struct ica_clustering clustering = {
         .n = it.n, .n_clusters = it.n_clusters, .clusters = it.clusters};
-    const struct ica_naming_input input = {.features = &features,
-                                           .colours = it.colours,
-                                           .clustering = &clustering,
-                                           .scored = {tree, it.scores, NULL, it.captures},
-                                           .language = language};
+    const struct ica_naming_input input = {
+        .features = &features,
+        .colours = it.colours,
+        .clustering = &clustering,
+        .scored = {tree, it.scores, NULL, it.captures, it.images[0].id ? it.images : NULL},
+        .language = language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';
     for (size_t c = 0; c < it.n_clusters; c++) {
@@ -358,8 +362,8 @@ static void test_a_new_image_joins_the_rest_of_its_theme(void **state)
     (void)state;
     const uint16_t surfer = find("surfer", "");
     const uint16_t bather = find("person", "in the water");
-    const struct ica_theme_label given[] = {{tree->names[surfer].theme, ICA_NO_NAME},
-                                            {tree->names[bather].theme, bather}};
+    const struct ica_theme_label given[] = {{tree->names[surfer].theme, ICA_NO_NAME, false},
+                                            {tree->names[bather].theme, bather, false}};
     const struct ica_name_scores image = {
         .names = {surfer, bather}, .shares = {0.5F, 0.4F}, .n = 2};
     const struct ica_label_assignment assignment = {.tree = tree,
@@ -406,6 +410,95 @@ static void test_no_scene_repeats_its_subject(void **state)
     }
 }
 
+static void test_every_label_is_found_by_its_key(void **state)
+{
+    (void)state;
+    for (uint16_t name = 0; name <= tree->n_names; name++) {
+        const struct ica_theme_label label =
+            name < tree->n_names ? (struct ica_theme_label){tree->names[name].theme, name, false}
+                                 : (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME, false};
+        char key[ICA_MAX_LABEL_KEY];
+        struct ica_theme_label found;
+        ica_theme_label_key(tree, label, key);
+        assert_true(ica_theme_label_of_key(tree, key, &found));
+        assert_int_equal(found.name, label.name);
+        assert_int_equal(found.theme, label.theme);
+    }
+    struct ica_theme_label found;
+    assert_false(ica_theme_label_of_key(tree, "dogs/no such name/", &found));
+    assert_false(ica_theme_label_of_key(tree, "dogs/", &found));
+}
+
+static void test_a_stored_text_with_two_meanings_is_read_in_its_theme(void **state)
+{
+    struct ica_theme_label found;
+    (void)state;
+    assert_true(ica_theme_label_find(tree, "margaritas", "Flores", ICA_LANGUAGE_ES, &found));
+    assert_int_equal(found.name, find("daisy", ""));
+    assert_true(ica_theme_label_find(tree, "margaritas", "Bebidas", ICA_LANGUAGE_ES, &found));
+    assert_int_equal(found.name, find("margarita", ""));
+}
+
+static void test_a_few_clear_photos_keep_their_name_in_a_small_theme(void **state)
+{
+    (void)state;
+    add(60, "dog", "in the snow");
+    add(3, "receipt", "");
+    sort(NULL, 0);
+    expect_label(60, "Other photos", "receipts");
+}
+
+static void test_namesakes_take_the_words_that_their_members_share(void **state)
+{
+    static char ids[][32] = {"flats/Oak Road/1.jpg", "flats/attic_07.jpg", "flats/3.jpg",
+                             "flats/DCIM/IMG_0001.jpg"};
+    static char notes[] = "\nsold\n";
+    (void)state;
+    for (size_t c = 0; c < 4; c++) {
+        add(3, "kitchen", "");
+    }
+    for (size_t row = 0; row < it.n; row++) {
+        it.images[row] =
+            (struct ica_result_image){.id = ids[row / 3], .notes = row / 3 == 2 ? notes : NULL};
+    }
+    assert_string_equal(describe(ICA_LANGUAGE_EN),
+                        "kitchens, Oak Road; kitchens, Attic; kitchens, sold; kitchens");
+    assert_true(it.out[3].is_broad);
+}
+
+/* All images have one name. Twelve kinds of them look distinct, and the last 32 like nothing. */
+static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
+{
+    enum {
+        N_KINDS = 12,
+        KIND_SIZE = 8,
+        N_DISTINCT = N_KINDS * KIND_SIZE,
+        LOOKS = N_KINDS + MAX_ROWS
+    };
+    static float looks[MAX_ROWS][LOOKS];
+    (void)state;
+    add(MAX_ROWS, "cartoon", "");
+    score();
+    for (size_t row = 0; row < MAX_ROWS; row++) {
+        looks[row][N_KINDS + row] = 1;
+        looks[row][row / KIND_SIZE % N_KINDS] = row < N_DISTINCT ? 2 : 0;
+    }
+    const struct ica_features features = {
+        .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};
+    struct ica_visual_groups visual = {0};
+    assert_int_equal(ica_visual_groups_find(&features, 0, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    assert_int_equal(
+        ica_continuum_sort(&visual, tree, it.scores, ICA_WORK_ALONE, it.theme_labels, NULL),
+        ICA_OK);
+    for (size_t a = 0; a < N_DISTINCT; a++) {
+        for (size_t b = 0; b < MAX_ROWS; b++) {
+            assert_int_equal(visual.groups[a] == visual.groups[b], a / KIND_SIZE == b / KIND_SIZE);
+        }
+    }
+    assert_int_equal(it.theme_labels[N_DISTINCT].name, find("cartoon", ""));
+    ica_visual_groups_clear(&visual);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
@@ -424,6 +517,11 @@ int main(void)
         TEST(test_a_new_image_joins_the_rest_of_its_theme),
         TEST(test_scores_of_a_large_set_do_not_depend_on_the_order),
         TEST(test_no_scene_repeats_its_subject),
+        TEST(test_every_label_is_found_by_its_key),
+        TEST(test_a_stored_text_with_two_meanings_is_read_in_its_theme),
+        TEST(test_a_few_clear_photos_keep_their_name_in_a_small_theme),
+        TEST(test_namesakes_take_the_words_that_their_members_share),
+        TEST(test_distinct_kinds_are_not_merged_by_their_name),
     };
     return cmocka_run_group_tests(tests, read_tables, free_tables);
 }

@@ -42,6 +42,10 @@ class GroupBy(unittest.TestCase):
         files = [path for path in FILES if pathlib.Path(path).stem in shots("mug", "clock", "mushroom", "balloon")]
         self.assertEqual(self.groups("--into", "Mugs, Clocks, Mushrooms", files=files)[OTHER], shots("balloon"))
 
+    def test_empty_categories_are_reported(self):
+        self.assertIn("No image fits: receipts, zebras.", self.result("--into", "receipts, clocks, zebras")["reason"])
+        self.assertNotIn("No image", self.result("--into", "clocks, mugs")["reason"])
+
     def test_a_name_may_have_alternatives(self):
         self.assertEqual(self.groups("--into", "clocks or mugs")["clocks or mugs"], shots("clock", "mug"))
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Fit the weights of text search to freely licensed photos, and print them for src/domain/search/term_evidence.c.
+"""Fit the weights of text search (term_evidence.c) and of "no name fits" (name_scores.c) to freely licensed photos.
 
 A few photos of each kind form a library, which is searched for each kind and for the broad names above them.
 A logistic regression per model learns which photos match. The shipped projection and everyday classes have seen
@@ -30,6 +30,12 @@ LEAST_CLASS_EVIDENCE = -10.0
 MAX_NARROWER = 96
 MAX_RIVALS = 64
 
+# As in name_scores.c
+NAME_SHARPNESS = 0.8
+N_BEST = 32
+
+NAMELESS_WEIGHT = 0.2  # how many images fit no name, for each that fits one
+LOOKALIKE_NAME = 0.5   # the centred cosine of two names that mean nearly the same
 PER_KIND = 8        # photos in the library, and at most half of the kind's
 MIN_MATCHES = 4
 BROAD_WEIGHT = 0.1  # a broad query has many matches, so each counts less
@@ -47,7 +53,8 @@ class Names:
         self.mean = self.texts[self.has_text].mean(axis=0)
         self.centred = unit(self.texts - self.mean)
         biases = np.array([bias for _, bias in vocabulary.table("vocabulary-biases.tsv", 2)][1:len(rows) + 1], np.float32)
-        self.biases = biases - biases[self.has_text].mean()
+        self.mean_bias = biases[self.has_text].mean()
+        self.biases = biases - self.mean_bias
         self.by_word = {word.lower(): i for column in (6, 3, 2) for i, row in enumerate(rows) for word in row[column].split(", ")}
 
         node = {row[2]: row[2] if row[0] == "+" else row[0] for row in rows}
@@ -153,6 +160,27 @@ def regress(searches: list[Query], names: Names, images: Matrix, chances: Matrix
     return [*model.coef_[0], *model.intercept_]
 
 
+def fit_nameless(library: list[Photo], names: Names, images: Matrix) -> str:
+    """The log-odds that any name fits an image, from its best names and from its mean cosine.
+
+    Each photo also stands for one that fits no name, when all names like its own are hidden.
+    """
+    linear_model: Any = importlib.import_module("sklearn.linear_model")
+    related = names.is_a | names.is_a.T | (names.centred @ names.centred.T > LOOKALIKE_NAME)
+    hidden = np.array([related[[i for i in map(names.find, photo.labels) if i is not None]].any(axis=0)
+                       for photo in library])
+    logits = SHARPNESS * (images @ names.texts.T - names.biases - names.mean_bias)
+    rows = []
+    for is_offered in (names.has_text, names.has_text & ~hidden):
+        best = np.sort(np.where(is_offered, logits, -np.inf), axis=1)[:, -N_BEST:]
+        rows.append(np.column_stack([np.logaddexp.reduce(NAME_SHARPNESS * best, axis=1),
+                                     logits[:, names.has_text].mean(axis=1)]))
+    fits = np.repeat([True, False], len(library))
+    model = linear_model.LogisticRegression(C=1e6)
+    model.fit(np.vstack(rows), fits, np.where(fits, 1, NAMELESS_WEIGHT))
+    return ", ".join(f"{weight:.2f}" for weight in (*model.coef_[0], *model.intercept_))
+
+
 def fit(student: Embedded, teacher: Embedded, photos: list[Photo], classifier: Matrix) -> None:
     """The embedded rows begin with those of the labelled `photos`."""
     names = Names(teacher.line["weights_sha256"])
@@ -171,6 +199,8 @@ def fit(student: Embedded, teacher: Embedded, photos: list[Photo], classifier: M
     *cosines, classes, has_classes, constant = regress(searches, names, x @ matrix.T + offsets, chances)
     print(f"[ICA_SPACE_DEFAULT_MODEL] = {{{', '.join(f'{each:.0f}' for each in cosines)}, {classes:.2f}, {constant:.1f}}},")
     print(f"#define NEUTRAL_CLASS_EVIDENCE ({-has_classes / classes:.1f})")
+    print(f"real_fit = {{{fit_nameless(library, names, y)}}}")
+    print(f"estimate_fit = {{{fit_nameless(library, names, x @ matrix.T + offsets)}}}")
 
 
 def main() -> None:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Calibrate the vocabulary and learn the projection from freely licensed photos, with SigLIP as teacher.
 
-Writes vocabulary-biases.tsv and projection.weights.tsv in data/concepts.
+Writes vocabulary-biases.tsv or projection.weights.tsv in data/concepts. A new name needs only the biases.
 
 The bias of a name grows with how well it matches its best photos and with how often it wins, so that generic
 phrases lose their head start. The projection starts as a ridge regression and is then distilled: for each photo,
@@ -19,7 +19,7 @@ import numpy as np
 import numpy.typing as npt
 import training_data
 import vocabulary
-from training_data import SIGLIP, Embedded, unit
+from training_data import SIGLIP, unit
 from vocabulary import Entry, Matrix
 
 SCALE = 100.0         # multiplies the cosines before the softmax
@@ -27,7 +27,7 @@ BEST_SHARE = 0.015    # the share of the photos that are a phrase's best matches
 BEST_WEIGHT = 0.3     # weighs their mean cosine in a name's bias
 PRIOR_WEIGHT = 0.25   # weighs the log of how often a name wins in its bias
 MODIFIER_QUANTILE = 0.9
-RIDGE = 0.4
+RIDGE = 1.2
 RIDGE_GAIN = 1.3      # a regression shrinks towards the mean
 EPOCHS = 14
 BATCH = 512
@@ -71,6 +71,7 @@ def distil(x: Matrix, y: Matrix, texts: Matrix, class_rows: Matrix, labels: list
     """The matrix that maps centred rows of `x` to centred rows of `y`."""
     torch: Any = importlib.import_module("torch")
     torch.manual_seed(1)
+    torch.set_flush_denormal(True)
     centred = x - x.mean(axis=0)
     ridge = np.linalg.solve(centred.T @ centred + RIDGE * np.eye(x.shape[1]), centred.T @ (y - y.mean(axis=0)))
     cosines = y @ texts.T
@@ -101,31 +102,33 @@ def distil(x: Matrix, y: Matrix, texts: Matrix, class_rows: Matrix, labels: list
     return learnt
 
 
-def fit(student: Embedded, crops: Matrix, teacher: Embedded, classifier: Matrix) -> None:
-    """`crops` has a second embedding of each photo by the student, with the same target."""
+def main() -> None:
+    parser = training_data.argument_parser(__doc__)
+    parser.add_argument("table", choices=("biases", "projection"))
+    args = parser.parse_args()
+    photos = training_data.load(*training_data.LABELLED, "unlabelled")
+    teacher = training_data.embed(args.program, photos, SIGLIP)
     entries = vocabulary.entries()
     texts = vocabulary.read_embeddings(teacher.line["weights_sha256"], [entry.prompt for entry in entries])
     names = np.flatnonzero([entry.is_name and bool(entry.prompt) and entry.kind != "trait" for entry in entries])
-    learnt_by = f"tools/training/fit_vocabulary.py from {len(student.rows)} photos"
+    learnt_by = f"tools/training/fit_vocabulary.py from {len(photos)} photos"
 
-    biases = calibrate(teacher.rows @ texts.T, entries, names)
-    lines = [f"# Learnt by {learnt_by}; SOURCES.md has their makers and licences.", f"model\t{SIGLIP}\t{teacher.line['weights_sha256']}"]
-    lines += [f"{entry.english}\t{bias:.4f}" for entry, bias in zip(entries, biases, strict=True)]
-    (vocabulary.TABLES / "vocabulary-biases.tsv").write_text("\n".join(lines) + "\n", encoding="utf-8")
+    if args.table == "biases":
+        biases = calibrate(teacher.rows @ texts.T, entries, names)
+        lines = [f"# Learnt by {learnt_by}; SOURCES.md has their makers and licences.", f"model\t{SIGLIP}\t{teacher.line['weights_sha256']}"]
+        lines += [f"{entry.english}\t{bias:.4f}" for entry, bias in zip(entries, biases, strict=True)]
+        (vocabulary.TABLES / "vocabulary-biases.tsv").write_text("\n".join(lines) + "\n", encoding="utf-8")
+        return
 
+    student = training_data.embed(args.program, photos)
+    crops = training_data.embed_crops(args.program, photos)
+    classifier = fit_concepts.read_classifier()
     labels = class_labels([entries[i] for i in names])
     class_rows = unit(classifier - classifier.mean(axis=0))[list(labels)]
     matrix = distil(np.vstack([student.rows, crops]), np.tile(teacher.rows, (2, 1)), texts[names], class_rows, list(labels.values()))
     offsets = teacher.rows.mean(axis=0) - matrix @ student.rows.mean(axis=0)
     fit_concepts.write(vocabulary.TABLES / "projection.weights.tsv", [str(i) for i in range(len(matrix))], matrix, offsets,
                        student.line, learnt_by)
-
-
-def main() -> None:
-    program = training_data.argument_parser(__doc__).parse_args().program
-    photos = training_data.load(*training_data.LABELLED, "unlabelled")
-    fit(training_data.embed(program, photos), training_data.embed_crops(program, photos),
-        training_data.embed(program, photos, SIGLIP), fit_concepts.read_classifier())
 
 
 if __name__ == "__main__":

@@ -341,9 +341,8 @@ export default {
   kept: {
     yours: "Your collections",
     all: "All collections",
-    regroupWhy: "Your photos can now be grouped more accurately. Your names and corrections are kept.",
-    regroupSiglip: "Regroup with SigLIP",
-    regroupNo: "No, thanks",
+    improving: "Taking a closer look: {done} of {total}. Groups may still improve.",
+    broad: "broad name",
     regroupDefault: "Regroup with the default model",
     finding: "Scanning for images …",
     ownFolder: "Add a photo folder",

@@ -347,9 +347,8 @@ export default {
   kept: {
     yours: "Tus colecciones",
     all: "Todas las colecciones",
-    regroupWhy: "Tus fotos ya pueden agruparse con más precisión. Se conservan tus nombres y correcciones.",
-    regroupSiglip: "Reagrupar con SigLIP",
-    regroupNo: "No, gracias",
+    improving: "Mirando más de cerca: {done} de {total}. Los grupos aún pueden mejorar.",
+    broad: "nombre genérico",
     regroupDefault: "Reagrupar con el modelo predeterminado",
     finding: "Buscando imágenes …",
     ownFolder: "Añadir una carpeta de fotos",

@@ -348,9 +348,8 @@ export default {
   kept: {
     yours: "Suas coleções",
     all: "Todas as coleções",
-    regroupWhy: "Suas fotos já podem ser agrupadas com mais precisão. Seus nomes e correções são mantidos.",
-    regroupSiglip: "Reagrupar com o SigLIP",
-    regroupNo: "Não, obrigado",
+    improving: "Olhando mais de perto: {done} de {total}. Os grupos ainda podem melhorar.",
+    broad: "nome genérico",
     regroupDefault: "Reagrupar com o modelo padrão",
     finding: "Procurando imagens …",
     ownFolder: "Adicionar uma pasta de fotos",

@@ -66,6 +66,7 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
         if (*name) {
             copy_truncated(description->text, sizeof description->text, name);
         }
+        description->is_broad = group->is_broad && !group->name;
         if (group->text && group->score > 0) { /* an imported name has no score */
             description->score = group->score;
         }

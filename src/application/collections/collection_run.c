@@ -24,13 +24,17 @@ static enum ica_status add_features(void *context, int64_t number,
     memcpy(features.sha256, image->sha256, sizeof features.sha256);
     features.numbers = ica_array_new(stored->n_numbers, sizeof *stored->numbers);
     features.notes = image->notes ? ica_text_copy(image->notes) : NULL;
-    if (!features.numbers || !ica_array_reserve((void **)&run->images, &run->capacity, run->n + 1,
-                                                SIZE_MAX, sizeof *run->images)) {
+    if (!features.numbers ||
+        !ica_array_reserve((void **)&run->images, &run->capacity, run->n + 1, SIZE_MAX,
+                           sizeof *run->images) ||
+        !ica_array_reserve((void **)&run->colours, &run->colours_capacity, run->n + 1, SIZE_MAX,
+                           sizeof *run->colours)) {
         free(features.numbers);
         free(features.notes);
         return ica_error_nomem(err, "the image features");
     }
     memcpy(features.numbers, stored->numbers, stored->n_numbers * sizeof *stored->numbers);
+    run->colours[run->n] = stored->colours;
     run->images[run->n++] = image;
     return ica_run_add_known(run->run, image->path, strlen(image->path), &features, err);
 }
@@ -43,7 +47,7 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_collection_store *store = config->store;
-    *run = (struct ica_collection_run){.snapshot = snapshot};
+    *run = (struct ica_collection_run){.snapshot = snapshot, .config = config};
     enum ica_status status =
         ica_original_files_open(&run->files, collections, &snapshot->collection, err);
     const struct ica_run_options options = {
@@ -83,6 +87,25 @@ static enum ica_status add_siglip(void *context, int64_t image, const float *vec
     return ICA_OK;
 }
 
+/* A failure only costs time: the background pass embeds what is not stored. */
+static void keep_siglip(void *context, const size_t files[], float *const embeddings[], size_t n)
+{
+    struct ica_collection_run *run = context;
+    const struct ica_model *model = ica_second_embedder_model(run->config->engine->siglip);
+    struct ica_vector_store *vectors = run->config->store->vectors;
+    struct ica_image_features features[ICA_SIGLIP_BATCH];
+    struct ica_vector_entry entries[ICA_SIGLIP_BATCH];
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_collection_image *image = run->images[files[i]];
+        features[i] = (struct ica_image_features){
+            .colours = run->colours[files[i]], .n_numbers = model->dim, .numbers = embeddings[i]};
+        memcpy(features[i].sha256, image->sha256, sizeof image->sha256);
+        entries[i] = (struct ica_vector_entry){image->number, &features[i]};
+    }
+    (void)vectors->ops->put(vectors, run->snapshot->collection.id, model, entries, n, NULL);
+    run->n_siglip += n;
+}
+
 enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
                                               struct ica_collections *collections,
                                               struct ica_error *err)
@@ -105,7 +128,8 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
     struct siglip_scan scan = {run, numbers, model->dim};
     enum ica_status status = vectors->ops->scan(vectors, run->snapshot->collection.id, model,
                                                 numbers, run->n, add_siglip, &scan, err);
-    ica_run_set_siglip_embeddings(run->run, (const float *const *)run->siglip);
+    ica_run_set_siglip_store(
+        run->run, (struct ica_siglip_store){(const float *const *)run->siglip, keep_siglip, run});
     free(numbers);
     return status;
 }
@@ -119,5 +143,6 @@ void ica_collection_run_close(struct ica_collection_run *run)
     }
     free(run->siglip);
     free(run->images);
+    free(run->colours);
     *run = (struct ica_collection_run){0};
 }

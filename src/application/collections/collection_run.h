@@ -13,6 +13,9 @@ struct ica_collection_run {
     const struct ica_collection_image **images; /* owned array, per row of the result */
     size_t n;
     size_t capacity;
+    const struct ica_collections_config *config;
+    struct ica_colour_shares *colours; /* owned, per row */
+    size_t colours_capacity;
     float **siglip;  /* per row, its stored SigLIP embedding or NULL; all owned */
     size_t n_siglip; /* rows with a SigLIP embedding */
 };
@@ -26,7 +29,8 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         size_t n, const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Give the run the SigLIP embeddings that the store has of its images. Fails in the same ways. */
+/* Give the run the SigLIP embeddings that the store has of its images, and store those that it
+ * computes. Fails in the same ways. */
 enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
                                               struct ica_collections *collections,
                                               struct ica_error *err) ICA_MUST_CHECK;

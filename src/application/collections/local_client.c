@@ -123,24 +123,6 @@ static enum ica_status outliers(struct ica_collection_client *self, const char *
     return status;
 }
 
-static enum ica_status finished_model(struct ica_collection_client *self, const char *id,
-                                      char model[ICA_MAX_MODEL_NAME], struct ica_error *err)
-{
-    const struct ica_embedder *background =
-        ica_collections_config(collections_of(self))->background;
-    struct ica_embedding_queue *queue = store_of(self)->queue;
-    struct ica_queue_progress progress = {0};
-    model[0] = 0;
-    if (!background) {
-        return ICA_OK;
-    }
-    enum ica_status status = queue->ops->progress(queue, &background->model, id, &progress, err);
-    if (!status && progress.done == progress.total && progress.done > progress.failed) {
-        (void)snprintf(model, ICA_MAX_MODEL_NAME, "%s", background->model.name);
-    }
-    return status;
-}
-
 static enum ica_status share(struct ica_collection_client *self, const char *id,
                              const struct ica_access_keys *keys, const char *key,
                              enum ica_role role, struct ica_error *err)
@@ -224,7 +206,6 @@ static const struct ica_collection_client_ops ops = {
     .search = search,
     .bursts = bursts,
     .outliers = outliers,
-    .finished_model = finished_model,
     .share = share,
     .edit = apply_edit,
     .undo = undo,

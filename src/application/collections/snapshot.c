@@ -193,6 +193,7 @@ static enum ica_status collect_group(void *context, const struct ica_group *grou
     item->description = copy_optional(group->description, &ok);
     item->text = copy_optional(group->text, &ok);
     item->score = group->score;
+    item->is_broad = group->is_broad;
     item->theme = copy_optional(group->theme, &ok);
     item->cover = cover == SIZE_MAX ? item->cover : cover;
     item->is_hidden = group->is_hidden;

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Embeds images with a second model (SigLIP), cached in memory and on disk. The cache key hashes
- * the first model's embedding, which identifies the image even for uploads and renamed files. */
+/* Embeds images with a second model (SigLIP), cached in memory and on disk. */
 #include "application/describing/second_embeddings.h"
 
 #include <pthread.h>
@@ -41,7 +40,7 @@ enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
 }
 
 static struct ica_feature_key make_key(const struct ica_second_embedder *self,
-                                       const struct ica_features *features, size_t row)
+                                       struct ica_second_image image)
 {
     struct ica_sha256 hash;
     struct ica_feature_key key;
@@ -50,8 +49,8 @@ static struct ica_feature_key make_key(const struct ica_second_embedder *self,
         ica_sha256_add(&hash, self->cache->maker, sizeof self->cache->maker);
     }
     ica_sha256_add(&hash, self->embedder->model.weights_sha256, ICA_SHA256_HEX_SIZE);
-    ica_sha256_add(&hash, features->embeddings + row * features->dim,
-                   features->dim * sizeof(float));
+    ica_sha256_add(&hash, image.sha256, strlen(image.sha256));
+    ica_sha256_add(&hash, &image.is_exact, sizeof image.is_exact);
     ica_sha256_text(&hash, key.text);
     return key;
 }
@@ -63,19 +62,20 @@ static struct cache_slot *slot_of(struct ica_second_embedder *self,
     return &self->cache_slot[strtoul(digits, NULL, 16) % ICA_RECENT_EMBEDDINGS];
 }
 
-static bool cache_get(struct ica_second_embedder *self, const struct ica_feature_key *key,
-                      float *out)
+bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_second_image image,
+                              float out[])
 {
+    const struct ica_feature_key key = make_key(self, image);
     size_t dim = self->embedder->model.dim;
-    const struct cache_slot *slot = slot_of(self, key);
+    const struct cache_slot *slot = slot_of(self, &key);
     (void)pthread_mutex_lock(&self->mutex);
-    bool found = slot->embedding && strcmp(slot->key.text, key->text) == 0;
+    bool found = slot->embedding && strcmp(slot->key.text, key.text) == 0;
     if (found) {
         memcpy(out, slot->embedding, dim * sizeof *out);
     }
     (void)pthread_mutex_unlock(&self->mutex);
     struct ica_image_features cached = {0};
-    if (!found && self->cache && ica_feature_cache_find(self->cache, key, dim, &cached)) {
+    if (!found && self->cache && ica_feature_cache_find(self->cache, &key, dim, &cached)) {
         memcpy(out, cached.numbers, dim * sizeof *out);
         free(cached.numbers);
         free(cached.notes);
@@ -102,41 +102,15 @@ static void cache_put(struct ica_second_embedder *self, const struct ica_feature
     }
 }
 
-/* An undecodable image is not an error: `*is_readable` becomes false. */
-static enum ica_status compute(struct ica_embedder *embedder, struct ica_pictures *pictures,
-                               size_t row, float *out, bool *is_readable, struct ica_error *err)
-{
-    const struct ica_picture_size size = {.crop = embedder->model.crop};
-    struct ica_pixels pixels = {0};
-    enum ica_status status = ica_pictures_get(pictures, row, &size, &pixels, err);
-    *is_readable = !status;
-    if (*is_readable) {
-        status = ica_embed_picture(embedder, &pixels, out, NULL, err);
-    }
-    ica_pixels_clear(&pixels);
-    return *is_readable || ica_pictures_must_stop(status) ? status : ICA_OK;
-}
-
 enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
-                                          const struct ica_features *features,
-                                          struct ica_pictures *pictures, size_t row, float **out,
+                                          struct ica_second_image image,
+                                          const struct ica_pixels *picture, float out[],
                                           struct ica_error *err)
 {
-    const struct ica_feature_key key = make_key(self, features, row);
-    *out = ica_array_new(self->embedder->model.dim, sizeof **out);
-    if (!*out) {
-        return ica_error_nomem(err, "an embedding");
-    }
-    if (cache_get(self, &key, *out)) {
-        return ICA_OK;
-    }
-    bool is_readable = false;
-    enum ica_status status = compute(self->embedder, pictures, row, *out, &is_readable, err);
-    if (status || !is_readable) {
-        free(*out);
-        *out = NULL;
-    } else {
-        cache_put(self, &key, *out);
+    const struct ica_feature_key key = make_key(self, image);
+    enum ica_status status = ica_embed_picture(self->embedder, picture, out, NULL, err);
+    if (!status) {
+        cache_put(self, &key, out);
     }
     return status;
 }

@@ -4,10 +4,8 @@
 #ifndef ICA_APPLICATION_DESCRIBING_SECOND_EMBEDDINGS_H
 #define ICA_APPLICATION_DESCRIBING_SECOND_EMBEDDINGS_H
 
-#include "domain/features.h"
 #include "ports/embedder.h"
 #include "ports/feature_cache.h"
-#include "ports/pictures.h"
 
 #define ICA_RECENT_EMBEDDINGS 4096 /* kept in memory, at most */
 
@@ -19,11 +17,20 @@ enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
                                          struct ica_feature_cache *cache,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Put the embedding of a row of `features` into `*out`, to be freed; NULL if its file cannot be
- * read any more. ICA_ENOMEM, or fails like the embedder. */
+/* An image is identified by its file's content, so every command, copy and upload finds it. */
+struct ica_second_image {
+    const char *sha256;
+    bool is_exact; /* decoded with `--pixels exact` */
+};
+
+/* Write the image's embedding, if it is cached. */
+bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_second_image image,
+                              float out[]);
+
+/* Embed the image's `picture`, and cache the result. Fails like the embedder. */
 enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
-                                          const struct ica_features *features,
-                                          struct ica_pictures *pictures, size_t row, float **out,
+                                          struct ica_second_image image,
+                                          const struct ica_pixels *picture, float out[],
                                           struct ica_error *err) ICA_MUST_CHECK;
 
 const struct ica_model *ica_second_embedder_model(const struct ica_second_embedder *self);

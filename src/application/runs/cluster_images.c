@@ -30,8 +30,8 @@ struct ica_run {
     const struct ica_monitor *monitor;
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
-    const float *const *siglip_embeddings; /* per file; may be NULL */
-    const char *const *examples;           /* per file; may be NULL */
+    struct ica_siglip_store siglip_store; /* per file; may be NULL */
+    const char *const *examples;          /* per file; may be NULL */
     struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;
@@ -266,9 +266,9 @@ void ica_run_set_fact_source(struct ica_run *run, struct ica_run_fact_source sou
     run->facts = source;
 }
 
-void ica_run_set_siglip_embeddings(struct ica_run *run, const float *const embeddings[])
+void ica_run_set_siglip_store(struct ica_run *run, struct ica_siglip_store store)
 {
-    run->siglip_embeddings = embeddings;
+    run->siglip_store = store;
 }
 
 void ica_run_set_examples(struct ica_run *run, const char *const texts[])
@@ -352,8 +352,8 @@ static enum ica_status describe(struct ica_run *run, const struct ica_run_groupi
     if (status || !describer) {
         return status;
     }
-    ica_run_add_themes(grouping, result);
-    return add_notes_and_covers(scores, result, err);
+    status = ica_run_add_themes(grouping, result, err);
+    return status ? status : add_notes_and_covers(scores, result, err);
 }
 
 /* Where the model has classes, and the engine words for them. */
@@ -484,14 +484,15 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
     result->granularity = options->clustering.granularity;
     result->duplicate_threshold = options->clustering.duplicate_threshold;
     status = status ? status : compare_copies(run, features, result, err);
-    if (!status) {
+    if (!status && !*result->reason) {
         ica_reason_write(&options->clustering, &result->clustering, options->language,
                          result->reason);
-        status = tag_images(engine, features, result, err);
     }
+    status = status ? status : tag_images(engine, features, result, err);
     bool has_used_names = !known.of && ica_run_grouping_uses_names(grouping);
     status = status ? status : name_groups(run, grouping, has_used_names, describer, result, err);
     note_describing_time(run, &result->timings);
+    result->siglip = ica_run_scores_coverage(grouping->scores);
     return status;
 }
 
@@ -518,8 +519,8 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
                           run->options.exact_pixels);
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options->effort, &features->view, result,
-                                     run->options.files ? &pictures.base : NULL,
-                                     run->siglip_embeddings, run->monitor, err);
+                                     run->options.files ? &pictures.base : NULL, run->siglip_store,
+                                     run->monitor, err);
     }
     status = status ? status : visit(context, &scores, err);
     ica_run_scores_clear(&scores);

@@ -191,9 +191,18 @@ void ica_run_set_fact_source(struct ica_run *run, struct ica_run_fact_source sou
  * in, or NULL. It stays there and draws similar images along. Borrowed until the run is closed. */
 void ica_run_set_examples(struct ica_run *run, const char *const texts[]);
 
-/* Give the run SigLIP embeddings that were computed earlier: one or NULL for each file that is
- * added. They are borrowed until it is closed. */
-void ica_run_set_siglip_embeddings(struct ica_run *run, const float *const embeddings[]);
+/* Where a run finds SigLIP embeddings that were computed earlier, and stores those it computes. */
+struct ica_siglip_store {
+    const float *const *known; /* one or NULL for each file that is added */
+    /* Called on the run's thread, for up to ICA_SIGLIP_BATCH files. */
+    void (*keep)(void *context, const size_t files[], float *const embeddings[], size_t n);
+    void *context;
+};
+
+#define ICA_SIGLIP_BATCH 16
+
+/* Its members are borrowed until the run is closed. */
+void ica_run_set_siglip_store(struct ica_run *run, struct ica_siglip_store store);
 
 /* Call only from the run's thread, which includes its monitor. */
 struct ica_run_counts ica_run_counts(const struct ica_run *run);

@@ -13,6 +13,8 @@
 
 #define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 
+#define GUESS_CONFIDENCE 0.6 /* a category whose members have less, on average, is a guess */
+
 /* The images' categories at one level. The arrays have an entry per row. */
 struct level {
     const struct ica_categories *categories;
@@ -148,7 +150,7 @@ static enum ica_status find_groups(const struct job *job, struct ica_clustering 
     if (!status && ica_run_scores_count_seen(scores) > n_embedded) {
         status = classify(job, err);
     }
-    const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}};
+    const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}, NULL};
     options.hierarchy = false; /* finer or coarser groups would not be the categories */
     return status ? status
                   : ica_clustering_of_found(scores->features, &found, &options, scores->work, out,
@@ -197,6 +199,25 @@ static void describe(const struct job *job, const struct ica_cluster *cluster,
     }
 }
 
+static void report_doubts(const struct job *job, enum ica_category_doubt doubt,
+                          char reason[ICA_MAX_REASON])
+{
+    const struct level *level = &job->levels[0];
+    size_t sizes[1 + ICA_MAX_CATEGORIES] = {0};
+    double surplus[1 + ICA_MAX_CATEGORIES] = {0};
+    const char *names[ICA_MAX_CATEGORIES];
+    size_t n = 0;
+    for (size_t row = 0; row < job->n; row++) {
+        sizes[level->labels[row]]++;
+        surplus[level->labels[row]] += (double)level->confidences[row] - GUESS_CONFIDENCE;
+    }
+    for (size_t c = 1; c < level->n_labels; c++) {
+        names[n] = level->categories->items[c].name;
+        n += *names[n] && (doubt == ICA_CATEGORY_EMPTY ? sizes[c] == 0 : surplus[c] < 0);
+    }
+    ica_reason_add_categories(doubt, names, n, job->grouping->options->language, reason);
+}
+
 enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
                                  const char *const examples[], struct ica_result *result,
                                  struct ica_error *err)
@@ -221,6 +242,12 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
     }
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         describe(&job, &result->clustering.clusters[c], &result->descriptions[c]);
+    }
+    if (!status && *grouping->options->into && !job.levels[0].theme_labels) {
+        ica_reason_write(&grouping->options->clustering, &result->clustering,
+                         grouping->options->language, result->reason);
+        report_doubts(&job, ICA_CATEGORY_EMPTY, result->reason);
+        report_doubts(&job, ICA_CATEGORY_GUESSED, result->reason);
     }
     ica_category_levels_clear(&levels);
     return status;

@@ -36,8 +36,14 @@ static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels 
     if (!features) {
         return ica_error_nomem(&item->error, "an embedding");
     }
-    enum ica_status status =
-        ica_embed_picture(embedder, picture, features, features + dim, &item->error);
+    struct ica_second_embedder *siglip = item->context->engine.siglip;
+    const struct ica_second_image image = {item->image.sha256, item->context->exact_pixels};
+    enum ica_status status = ICA_OK;
+    if (!siglip || ica_second_embedder_model(siglip) != &embedder->model) {
+        status = ica_embed_picture(embedder, picture, features, features + dim, &item->error);
+    } else if (!ica_second_embedder_find(siglip, image, features)) {
+        status = ica_second_embedder_embed(siglip, image, picture, features, &item->error);
+    }
     if (status) {
         free(features);
         return status;

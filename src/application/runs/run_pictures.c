@@ -16,7 +16,7 @@ static enum ica_status decode(const struct ica_run_pictures *pictures,
         .bytes = file->data,
         .size_bytes = file->size,
         .crop = for_model ? size->crop : smallest,
-        .exact = for_model && pictures->exact,
+        .exact = for_model && pictures->base.is_exact,
         .thumbnail_side = for_model ? 0 : size->max_side,
     };
     struct ica_decoded decoded = {0};
@@ -51,10 +51,9 @@ void ica_run_pictures_init(struct ica_run_pictures *pictures, struct ica_decoder
                            bool exact)
 {
     *pictures = (struct ica_run_pictures){
-        .base = {.get = get},
+        .base = {.get = get, .is_exact = exact},
         .decoder = decoder,
         .files = files,
         .result = result,
-        .exact = exact,
     };
 }

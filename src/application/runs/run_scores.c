@@ -10,14 +10,23 @@
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/description/zero_shot/estimator.h"
 #include "domain/stages.h"
+#include "domain/vectors/dot.h"
 
-#define BATCH 16 /* images between two calls of the monitor */
+#define BATCH ICA_SIGLIP_BATCH /* images between two calls of the monitor */
+
+/* The default model sees textures that SigLIP misses. Chosen with bench/bench_sets.py. */
+#define DEFAULT_MODEL_WEIGHT 0.8F
+#define DOUBTFUL_SHARE       0.15F              /* an image is doubtful if its best name has less */
+#define DOUBTFUL_RATE        8                  /* how much more often such images are sampled */
+#define GOLDEN_RATIO         0.6180339887498949 /* its multiples spread evenly, modulo 1 */
 
 struct batch {
     struct ica_run_scores *scores;
     const size_t *rows;
     struct ica_error failures[BATCH];
+    bool was_computed[BATCH];
 };
 
 static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica_effort effort,
@@ -41,12 +50,14 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,
                                     enum ica_effort effort, const struct ica_features *features,
                                     const struct ica_result *result, struct ica_pictures *pictures,
-                                    const float *const stored[], const struct ica_monitor *monitor,
-                                    struct ica_error *err)
+                                    struct ica_siglip_store store,
+                                    const struct ica_monitor *monitor, struct ica_error *err)
 {
     *self = (struct ica_run_scores){.engine = engine,
                                     .features = features,
                                     .pictures = pictures,
+                                    .store = store,
+                                    .rows.images = result->images,
                                     .work = {&engine->executor->parallel, monitor},
                                     .is_stale = true};
     enum ica_status status = engine->vocabulary ? detect_capabilities(self, effort, err) : ICA_OK;
@@ -62,34 +73,75 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
         captures[row] = ica_capture_of(&result->images[row].info);
         if (self->is_siglip_model) {
             self->siglip[row] = features->embeddings + row * features->dim;
-        } else if (stored && self->can_embed) {
-            self->siglip[row] = stored[result->images[row].source];
+        } else if (store.known && self->can_embed) {
+            self->siglip[row] = store.known[result->images[row].source];
         }
     }
     self->rows.captures = captures;
     return status;
 }
 
+/* An image that can no longer be read gets no embedding, which is not a failure. */
 static void embed_one(void *context, size_t i)
 {
     struct batch *batch = context;
     struct ica_run_scores *self = batch->scores;
+    struct ica_second_embedder *siglip = self->engine->siglip;
+    struct ica_error *err = &batch->failures[i];
+    const struct ica_model *model = ica_second_embedder_model(siglip);
     size_t row = batch->rows[i];
-    batch->failures[i].status =
-        ica_second_embedder_embed(self->engine->siglip, self->features, self->pictures, row,
-                                  &self->computed[row], &batch->failures[i]);
-    self->siglip[row] = self->computed[row];
+    const struct ica_second_image image = {self->rows.images[row].sha256, self->pictures->is_exact};
+    float *embedding = ica_array_new(model->dim, sizeof *embedding);
+    enum ica_status status = embedding ? ICA_OK : ica_error_nomem(err, "an embedding");
+    if (!status && !ica_second_embedder_find(siglip, image, embedding)) {
+        struct ica_pixels pixels = {0};
+        status = ica_pictures_get(self->pictures, row,
+                                  &(struct ica_picture_size){.crop = model->crop}, &pixels, err);
+        batch->was_computed[i] = !status;
+        status =
+            status ? status : ica_second_embedder_embed(siglip, image, &pixels, embedding, err);
+        ica_pixels_clear(&pixels);
+    }
+    err->status = batch->was_computed[i] || ica_pictures_must_stop(status) ? status : ICA_OK;
+    if (status) {
+        free(embedding);
+    } else {
+        self->siglip[row] = self->computed[row] = embedding;
+    }
 }
 
-static enum ica_status embed_rows(struct ica_run_scores *self, const size_t rows[], size_t n,
-                                  struct ica_error *err)
+static void embed_batch(struct batch *batch, size_t n)
+{
+    struct ica_run_scores *self = batch->scores;
+    double start_s = ica_clock_now_s(self->engine->clock);
+    ica_parallel_run(self->work.parallel, n, embed_one, batch);
+    double each_s = (ica_clock_now_s(self->engine->clock) - start_s) / (double)n;
+    if (!memchr(batch->was_computed, false, n) &&
+        (self->fastest_s == 0 || each_s < self->fastest_s)) {
+        self->fastest_s = each_s;
+    }
+    size_t files[BATCH];
+    float *embeddings[BATCH];
+    size_t n_new = 0;
+    for (size_t i = 0; i < n; i++) {
+        files[n_new] = self->rows.images[batch->rows[i]].source;
+        embeddings[n_new] = self->computed[batch->rows[i]];
+        n_new += embeddings[n_new] != NULL;
+    }
+    if (self->store.keep && n_new > 0) {
+        self->store.keep(self->store.context, files, embeddings, n_new);
+    }
+}
+
+enum ica_status ica_run_scores_embed(struct ica_run_scores *self, const size_t rows[], size_t n,
+                                     struct ica_error *err)
 {
     for (size_t done = 0; done < n && self->can_embed; done += BATCH) {
         struct batch batch = {.scores = self, .rows = rows + done};
         if (!ica_monitor_step(self->work.monitor, ICA_STAGE_CLUSTERING, done, n)) {
             return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
-        ica_parallel_run(self->work.parallel, ica_size_min(BATCH, n - done), embed_one, &batch);
+        embed_batch(&batch, ica_size_min(BATCH, n - done));
         self->is_stale = true;
         for (size_t i = 0; i < BATCH && self->can_embed; i++) {
             self->failure = batch.failures[i];
@@ -113,7 +165,7 @@ enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self, struct ica
             rows[n++] = row;
         }
     }
-    enum ica_status status = embed_rows(self, rows, n, err);
+    enum ica_status status = ica_run_scores_embed(self, rows, n, err);
     free(rows);
     return status;
 }
@@ -130,16 +182,33 @@ static int compare_priorities(const void *context, size_t a, size_t b)
 static void assign_priorities(const int32_t labels[], const size_t order[], size_t n,
                               size_t per_group, size_t sizes[], size_t ranks[], double priorities[])
 {
-    const double golden_ratio = 0.6180339887498949;
     for (size_t row = 0; row < n; row++) {
         sizes[labels[row]]++;
     }
     for (size_t i = 0; i < n; i++) {
         size_t label = (size_t)labels[order[i]];
         double size = (double)sizes[label];
-        double place = floor(size * fmod((double)ranks[label]++ * golden_ratio, 1));
+        double place = floor(size * fmod((double)ranks[label]++ * GOLDEN_RATIO, 1));
         priorities[order[i]] = place < (double)per_group ? (place + 0.5) / sqrt(size) : HUGE_VAL;
     }
+}
+
+/* Embed the rows of `order` with the lowest finite priorities, within the budget. */
+static enum ica_status embed_by_priority(struct ica_run_scores *self, size_t order[],
+                                         const double priorities[], struct ica_error *err)
+{
+    size_t n = self->features->n;
+    size_t n_embedded = ica_run_scores_count_seen(self);
+    size_t n_chosen = 0;
+    if (!ica_index_sort(order, n, compare_priorities, priorities)) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    for (size_t i = 0; i < n && n_embedded + n_chosen < ICA_SIGLIP_BUDGET; i++) {
+        if (!self->siglip[order[i]] && isfinite(priorities[order[i]])) {
+            order[n_chosen++] = order[i];
+        }
+    }
+    return ica_run_scores_embed(self, order, n_chosen, err);
 }
 
 enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const int32_t labels[],
@@ -155,16 +224,8 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
     bool has_memory = !scratch.failed && !ica_canonical_order(self->features, order, err);
     if (has_memory) {
         assign_priorities(labels, order, n, per_group, sizes, ranks, priorities);
-        has_memory = ica_index_sort(order, n, compare_priorities, priorities);
     }
-    size_t n_embedded = ica_run_scores_count_seen(self);
-    size_t n_chosen = 0;
-    for (size_t i = 0; i < n && has_memory && n_embedded + n_chosen < ICA_SIGLIP_BUDGET; i++) {
-        if (!self->siglip[order[i]] && isfinite(priorities[order[i]])) {
-            order[n_chosen++] = order[i];
-        }
-    }
-    enum ica_status status = has_memory ? embed_rows(self, order, n_chosen, err)
+    enum ica_status status = has_memory ? embed_by_priority(self, order, priorities, err)
                                         : ica_error_nomem(err, "the embeddings");
     ica_scratch_clear(&scratch);
     return status;
@@ -177,6 +238,13 @@ size_t ica_run_scores_count_seen(const struct ica_run_scores *self)
         n += self->siglip[row] != NULL;
     }
     return n;
+}
+
+struct ica_siglip_coverage ica_run_scores_coverage(const struct ica_run_scores *self)
+{
+    size_t n_seen = self->is_siglip_model ? 0 : ica_run_scores_count_seen(self);
+    return (struct ica_siglip_coverage){n_seen,
+                                        self->fastest_s * (double)(self->features->n - n_seen)};
 }
 
 struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
@@ -203,30 +271,89 @@ enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_er
     return ica_name_scores_compute(&scoring, self->work, self->scores, err);
 }
 
-enum ica_status ica_run_scores_best_features(struct ica_run_scores *self, struct ica_features *out,
-                                             struct ica_error *err)
+enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum ica_effort effort,
+                                              struct ica_error *err)
 {
     size_t n = self->features->n;
-    *out = *self->features;
-    if (!self->is_default_model || ica_run_scores_count_seen(self) < n) {
+    if (!self->can_embed || effort == ICA_EFFORT_BEST || n <= ICA_SIGLIP_BUDGET) {
+        return ica_run_scores_embed_all(self, err);
+    }
+    if (ica_run_scores_count_seen(self) >= ICA_SIGLIP_BUDGET) {
         return ICA_OK;
     }
-    const struct ica_model *model = ica_second_embedder_model(self->engine->siglip);
-    float *embeddings = ica_scratch_array(&self->scratch, n, model->dim * sizeof *embeddings);
-    if (!embeddings) {
+    size_t *order = ica_scratch_array(&self->scratch, n, sizeof *order);
+    double *priorities = ica_scratch_array(&self->scratch, n, sizeof *priorities);
+    if (self->scratch.failed || ica_canonical_order(self->features, order, err)) {
         return ica_error_nomem(err, "the embeddings");
     }
-    for (size_t row = 0; row < n; row++) {
-        memcpy(embeddings + row * model->dim, self->siglip[row], model->dim * sizeof *embeddings);
+    enum ica_status status = ica_run_scores_update(self, err);
+    for (size_t i = 0; i < n; i++) {
+        bool is_doubtful = ica_best_share(&self->scores[order[i]]) < DOUBTFUL_SHARE;
+        priorities[order[i]] =
+            fmod((double)i * GOLDEN_RATIO, 1) / (is_doubtful ? DOUBTFUL_RATE : 1);
     }
-    *out = (struct ica_features){.n = n,
-                                 .dim = model->dim,
-                                 .embeddings = embeddings,
-                                 .metric = model->metric,
-                                 .is_image_text = true,
-                                 .is_blank = self->features->is_blank,
-                                 .for_duplicates = self->features};
-    return ICA_OK;
+    return status ? status : embed_by_priority(self, order, priorities, err);
+}
+
+/* Write a row's SigLIP embedding in the learnt metric, followed by the default model's. */
+static void join_row(const struct ica_run_scores *self, const struct ica_weight_rows *metric,
+                     size_t row, const float *siglip, float out[])
+{
+    size_t dim = self->joined.dim - metric->n;
+    ica_weight_rows_apply(metric, siglip, out);
+    (void)ica_unit_length(out, metric->n, out);
+    (void)ica_unit_length(self->features->embeddings + row * dim, dim, out + metric->n);
+    for (size_t k = 0; k < dim; k++) {
+        out[metric->n + k] *= DEFAULT_MODEL_WEIGHT;
+    }
+}
+
+enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
+                                             const struct ica_features **out, struct ica_error *err)
+{
+    const struct ica_features *own = *out = self->features;
+    size_t n_seen = ica_run_scores_count_seen(self);
+    const struct ica_weight_rows *metric =
+        self->is_default_model && n_seen > 0
+            ? ica_second_embedder_model(self->engine->siglip)->metric
+            : own->metric;
+    if (!metric) {
+        return ICA_OK;
+    }
+    size_t dim = metric->n + (self->is_default_model ? own->dim : 0);
+    float *joined = ica_scratch_array(&self->scratch, own->n, dim * sizeof *joined);
+    float *estimates =
+        ica_scratch_array(&self->scratch, ICA_ESTIMATE_BLOCK, metric->dim * sizeof *estimates);
+    if (self->scratch.failed) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    self->joined = (struct ica_features){.n = own->n,
+                                         .dim = dim,
+                                         .embeddings = joined,
+                                         .is_mapped = true,
+                                         .estimated_share = 1 - (double)n_seen / (double)own->n,
+                                         .is_blank = own->is_blank,
+                                         .for_duplicates = own};
+    *out = &self->joined;
+    struct ica_estimator *estimator = NULL;
+    enum ica_status status =
+        n_seen == own->n
+            ? ICA_OK
+            : ica_estimator_fit(&estimator, own, &self->rows.tree->vocabulary->projection,
+                                self->siglip, metric->dim, self->work.parallel, err);
+    for (size_t row = 0; row < own->n && !status; row++) {
+        size_t at = row % ICA_ESTIMATE_BLOCK;
+        if (estimator && at == 0 &&
+            !ica_estimator_apply(estimator, row, ica_size_min(ICA_ESTIMATE_BLOCK, own->n - row),
+                                 estimates)) {
+            status = ica_error_nomem(err, "the estimates");
+        }
+        join_row(self, metric, row,
+                 self->siglip[row] ? self->siglip[row] : estimates + at * metric->dim,
+                 joined + row * dim);
+    }
+    ica_estimator_free(estimator);
+    return status;
 }
 
 void ica_run_scores_clear(struct ica_run_scores *self)

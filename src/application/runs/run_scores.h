@@ -18,31 +18,40 @@ struct ica_run_scores {
     bool is_siglip_model;
     const struct ica_engine *engine;
     const struct ica_features *features;
+    struct ica_features joined;
     struct ica_pictures *pictures;
     struct ica_work work;
     struct ica_scratch scratch;
     struct ica_name_scores *scores;
     const float **siglip; /* per row, its embedding or NULL */
     float **computed;     /* per row; the SigLIP embeddings that this struct owns */
-    bool is_stale;        /* embeddings were added since the scores were computed */
+    struct ica_siglip_store store;
+    double fastest_s; /* per image, in the fastest batch that was not cached; or 0 */
+    bool is_stale;    /* embeddings were added since the scores were computed */
 };
 
-/* Everything is borrowed. `pictures` may be NULL. `stored`, which may be NULL too, has the SigLIP
- * embedding or NULL for each file of the run. `*self` is to be cleared whatever is returned.
- * ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */
+/* Everything is borrowed. `pictures` may be NULL. `store` may be all zero. `*self` is to be cleared
+ * whatever is returned. ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,
                                     enum ica_effort effort, const struct ica_features *features,
                                     const struct ica_result *result, struct ica_pictures *pictures,
-                                    const float *const stored[], const struct ica_monitor *monitor,
+                                    struct ica_siglip_store store,
+                                    const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* How many images SigLIP has embedded. */
 size_t ica_run_scores_count_seen(const struct ica_run_scores *self);
 
+struct ica_siglip_coverage ica_run_scores_coverage(const struct ica_run_scores *self);
+
 /* What is known of the images, for comparing them with texts. `rows.tree` must be set. */
 struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self);
 
 /* These fail with ICA_ECANCELLED or ICA_ENOMEM. If SigLIP fails, the run goes on without it. */
+
+/* Let SigLIP embed these rows, which it has not seen. */
+enum ica_status ica_run_scores_embed(struct ica_run_scores *self, const size_t rows[], size_t n,
+                                     struct ica_error *err) ICA_MUST_CHECK;
 
 /* Let SigLIP embed every image that can still be read. */
 enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self,
@@ -54,13 +63,18 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
                                             size_t n_labels, size_t per_group,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Embed as many images as the effort allows, those with the least certain names first. */
+enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum ica_effort effort,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
 /* Recompute the scores with the SigLIP embeddings added since. */
 enum ica_status ica_run_scores_update(struct ica_run_scores *self,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* The features by SigLIP, if it has embedded every image as the second model; else those of the
- * run. */
-enum ica_status ica_run_scores_best_features(struct ica_run_scores *self, struct ica_features *out,
+/* The features to group by: the run's own, joined with SigLIP's if it has embedded any images. They
+ * live as long as `self`. */
+enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
+                                             const struct ica_features **out,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_run_scores_clear(struct ica_run_scores *self);

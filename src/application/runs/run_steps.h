@@ -26,9 +26,8 @@ bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_fe
 void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_features *found);
 
 /* ---- Groups and themes (run_groups.c) ----
- * Finding a run's groups and themes. The strategy `auto` keeps the groups of a small or cleanly
- * separated set, and assigns the images of any other to names by zero-shot classification
- * (domain/themes/label_assignment.h). */
+ * The strategy `auto` keeps the groups that look distinct (visual_groups.h), and sorts the other
+ * images by names (continuum.h). */
 
 /* Everything is borrowed. */
 struct ica_run_grouping {
@@ -51,8 +50,9 @@ enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
                                      const struct ica_clustering *clustering,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Give the described clusters of `result` their themes, if it is to have any. */
-void ica_run_add_themes(const struct ica_run_grouping *grouping, struct ica_result *result);
+/* Give the described clusters of `result` their themes, if it is to have any. ICA_ENOMEM. */
+enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
+                                   struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Categories (run_categories.c) ----
  * Grouping a run's images by aspects, or into the user's own categories. */
@@ -90,7 +90,6 @@ struct ica_run_pictures {
     struct ica_decoder *decoder;
     struct ica_file_source *files;
     const struct ica_result *result; /* maps rows to files */
-    bool exact;                      /* preprocess model inputs exactly as PyTorch does */
 };
 
 /* The arguments must outlive `pictures`, which needs no cleanup. */

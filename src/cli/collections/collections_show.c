@@ -139,23 +139,6 @@ static void report_unreadable(const struct ica_snapshot *snapshot,
     }
 }
 
-/* Once the background pass is complete, say how to group by its embeddings. */
-static void suggest_regrouping(const struct ica_collection_command *command,
-                               const struct ica_snapshot *snapshot, size_t grouping)
-{
-    struct ica_collection_client *client = command->tools.client;
-    char model[ICA_MAX_MODEL_NAME];
-    const char *settings = snapshot->groupings->items[grouping].settings;
-    ica_grouping_settings_model(settings, model);
-    if (grouping == 0 && !ica_grouping_is_by_category(settings) && !*model &&
-        !command->settings->quiet &&
-        !client->ops->finished_model(client, snapshot->collection.id, model, NULL) && *model) {
-        ica_complain("SigLIP has embedded this collection. For better groups that keep your "
-                     "decisions: image-cluster-ai collections regroup %s --embeddings %s",
-                     snapshot->collection.id, model);
-    }
-}
-
 static bool is_in_theme(const struct ica_decided_group *group, const char *theme)
 {
     return group->theme && theme ? strcmp(group->theme, theme) == 0 : group->theme == theme;
@@ -441,9 +424,6 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     status = is_table ? ica_collection_print_groups(settings, snapshot, grouping, NULL, err)
                       : write_result(command, snapshot, grouping, err);
     report_unreadable(snapshot, settings);
-    if (!status && is_table) {
-        suggest_regrouping(command, snapshot, grouping);
-    }
     ica_snapshot_release(snapshot);
     return status;
 }

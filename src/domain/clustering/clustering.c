@@ -75,10 +75,9 @@ static enum ica_status order_rows(struct job *job, const struct ica_features *fe
 
 static enum ica_status run_auto(struct job *job, struct ica_error *err)
 {
-    size_t sample_size = job->options->sample_size;
-    return ica_auto_clustering_run(job->features, job->order, &job->rows,
-                                   sample_size ? sample_size : ICA_DEFAULT_SAMPLE_SIZE, job->work,
-                                   &job->partition, &job->out->findings.certainty, err);
+
+    return ica_auto_clustering_run(job->features, job->order, &job->rows, job->options->sample_size,
+                                   job->work, &job->partition, &job->out->findings.certainty, err);
 }
 
 static enum ica_status run_density(struct job *job, struct ica_error *err)
@@ -153,6 +152,11 @@ static enum ica_status run_strategy(struct job *job, struct ica_error *err)
                    ica_strategy_name(job->options->strategy));
     if (job->found) {
         job->out->findings = job->found->findings;
+        if (job->found->partition) {
+            job->partition = *job->found->partition;
+            *job->found->partition = (struct ica_partition){0};
+            return ICA_OK;
+        }
         return take_groups(job, job->found->groups, job->found->n_groups, err);
     }
     switch (job->options->strategy) {

@@ -12,6 +12,7 @@
 #include "base/sha256.h"
 #include "domain/access/access_key.h"
 #include "domain/clustering/growth/cluster_ids.h"
+#include "domain/description/description.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_name.h"
 #include "domain/quality/quality.h"
@@ -166,6 +167,9 @@ struct ica_group_text {
      * grouping has themes if any of its texts has one. */
     const char *theme;
     double score; /* how well the members support the text, [0, 1] */
+    bool is_broad;
+    /* The language-independent key of an ICA_TEXT_SORTED text; "" before format 14. */
+    char label[ICA_MAX_LABEL_KEY];
     enum ica_text_origin origin;
     int64_t decision; /* latest merge, split or move before the text was written; 0: none matters */
     struct ica_member_sample members; /* the images described; empty: the original cluster */
@@ -182,7 +186,7 @@ struct ica_grouping {
      * grouping. */
     union {
         int64_t captures_stamp; /* events: a hash of the images' dates and positions */
-        int64_t n_reviewed;     /* zero-shot sorting: number of SigLIP embeddings, at least 1 */
+        int64_t n_reviewed;     /* `auto`: number of SigLIP embeddings, at least 1 */
         struct {
             uint32_t n_reviewed; /* the number of SigLIP embeddings */
             uint32_t stamp;      /* a hash of the images and the examples */

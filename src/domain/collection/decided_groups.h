@@ -24,6 +24,7 @@ struct ica_decided_group {
     int64_t chosen_cover; /* the number of the image that a user chose, even if it has left; or 0 */
     const char *text;     /* generated name, if the owner of this struct has filled it in */
     double score;         /* how well the members support `text` */
+    bool is_broad;        /* `text` is only a broad name */
     bool is_hidden;
     bool is_pinned;
 };

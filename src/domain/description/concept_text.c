@@ -96,6 +96,10 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
     } else if (found.n > 0) {
         draft_one_name(input, &found, draft);
     }
+    const struct ica_name *best =
+        found.n > 0 ? &input->scored.tree->names[found.items[0].name] : NULL;
+    out->is_broad = !draft->own && draft->n_said < 2 &&
+                    (!best || best->level > ICA_CONCEPT_BASIC || best->size > MAX_SUBJECT_NAMES);
     for (size_t i = 0; i < found.n; i++) {
         const struct ica_term term = term_from_name(input, found.items[i]);
         list_evidence(out, term.noun->singular, term.phrase, term.support);
@@ -232,33 +236,38 @@ static void describe_events(const struct namer *namer, struct ica_description *o
     }
 }
 
-/* The images of these groups were assigned to a label, so the text is given. The score is the
+static bool is_alone_in_theme(const struct ica_naming_input *input, uint16_t theme)
+{
+    size_t n = 0;
+    for (size_t c = 0; c < input->clustering->n_clusters; c++) {
+        n += input->scored.theme_labels[input->clustering->clusters[c].medoid].theme == theme;
+    }
+    return n == 1;
+}
+
+/* The images of a group with a label were chosen for it, so its text is given. The score is the
  * fraction of members that fit it. */
-static void describe_labels(struct namer *namer, struct ica_description *out)
+static void describe_label(struct namer *namer, size_t c, struct ica_description *out)
 {
     const struct ica_naming_input *input = namer->input;
-    const struct ica_scored_rows *scored = &input->scored;
-    const struct ica_cluster *clusters = input->clustering->clusters;
-    bool has_groups[ICA_MAX_THEMES] = {false};
-    for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        struct ica_theme_label theme_label = scored->theme_labels[clusters[c].medoid];
-        if (theme_label.name != ICA_NO_NAME) {
-            has_groups[theme_label.theme] = true;
-        }
+    const struct ica_name_tree *tree = input->scored.tree;
+    const struct ica_cluster *cluster = &input->clustering->clusters[c];
+    const struct ica_theme_label label = input->scored.theme_labels[cluster->medoid];
+    if (label.is_visual || cluster->unclustered) {
+        return;
     }
-    for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        struct ica_theme_label theme_label = scored->theme_labels[clusters[c].medoid];
-        const struct ica_tested_members members = ica_tested_members(scored->scores, &clusters[c]);
-        size_t n_fitting = 0;
-        for (size_t m = 0; m < members.n; m++) {
-            n_fitting += ica_theme_label_is_plausible(scored->tree, theme_label, members.scores[m],
-                                                      &namer->tester.image);
-        }
-        out[c].score = (double)n_fitting / (double)members.n;
-        ica_theme_label_write(scored->tree, theme_label,
-                              theme_label.theme != ICA_NO_THEME && !has_groups[theme_label.theme],
-                              input->language, out[c].text);
+    const struct ica_tested_members members = ica_tested_members(input->scored.scores, cluster);
+    size_t n_fitting = 0;
+    for (size_t m = 0; m < members.n; m++) {
+        n_fitting +=
+            ica_theme_label_is_plausible(tree, label, members.scores[m], &namer->tester.image);
     }
+    out->score = (double)n_fitting / (double)members.n;
+    ica_theme_label_write(tree, label, is_alone_in_theme(input, label.theme), input->language,
+                          out->text);
+    ica_theme_label_key(tree, label, out->label);
+    out->is_broad = label.name == ICA_NO_NAME;
+    namer->drafts[c] = (struct ica_draft){.is_written = true};
 }
 
 static enum ica_status disambiguate(struct namer *namer, struct ica_description *out,
@@ -266,11 +275,12 @@ static enum ica_status disambiguate(struct namer *namer, struct ica_description 
 {
     const struct ica_naming_input *input = namer->input;
     size_t n = input->clustering->n_clusters;
-    enum ica_status status = ICA_OK;
-    if (input->scored.theme_labels) {
-        describe_labels(namer, out);
-    } else {
-        status = ica_drafts_contrast(namer->drafts, n, namer->wording, out, err);
+    for (size_t c = 0; c < n && input->scored.theme_labels; c++) {
+        describe_label(namer, c, &out[c]);
+    }
+    enum ica_status status = ica_drafts_contrast(namer->drafts, n, namer->wording, out, err);
+    if (!status && input->scored.images) {
+        ica_texts_add_shared_words(out, namer->drafts, input->clustering, input->scored.images);
     }
     if (!status && input->scored.captures) {
         status = ica_texts_add_captures(out, input->clustering, input->scored.captures,
@@ -291,28 +301,5 @@ enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
         status = disambiguate(&namer, out, err);
     }
     namer_clear(&namer);
-    return status;
-}
-
-enum ica_status ica_namesakes_find(const struct ica_naming_input *input, size_t first[],
-                                   struct ica_error *err)
-{
-    struct namer namer = {.input = input};
-    size_t n = input->clustering->n_clusters;
-    struct ica_description *texts = ica_array_new(n, sizeof *texts);
-    if (!texts) {
-        return ica_error_nomem(err, "the descriptions");
-    }
-    enum ica_status status = make_drafts(&namer, NULL, texts, err);
-    status = status ? status : ica_drafts_contrast(namer.drafts, n, namer.wording, texts, err);
-    for (size_t c = 0; c < n && !status; c++) {
-        bool may_merge = namer.drafts[c].n_said > 0 && !input->clustering->clusters[c].unclustered;
-        first[c] = may_merge ? 0 : c;
-        while (first[c] < c && strcmp(texts[first[c]].text, texts[c].text) != 0) {
-            first[c]++;
-        }
-    }
-    namer_clear(&namer);
-    free(texts);
     return status;
 }

@@ -13,6 +13,8 @@
 #include "domain/features.h"
 #include "domain/themes/label_assignment.h"
 
+struct ica_result_image;
+
 /* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
     const struct ica_name_tree *tree;
@@ -20,6 +22,7 @@ struct ica_scored_rows {
     /* themes and names, if the clusters were sorted by them; else NULL */
     const struct ica_theme_label *theme_labels;
     const struct ica_capture *captures;
+    const struct ica_result_image *images; /* for their paths and keywords; may be NULL */
 };
 
 /* Everything is borrowed; arrays have one entry per row of `features`. */
@@ -43,11 +46,5 @@ enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
                                           const struct ica_monitor *monitor,
                                           struct ica_description *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
-
-/* Set first[c] to the first cluster that can only get the same name as cluster c, which
- * may be c itself. Unclustered images and unnamed clusters have no namesakes. Needs scores.
- * ICA_ENOMEM. */
-enum ica_status ica_namesakes_find(const struct ica_naming_input *input, size_t first[],
-                                   struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -14,6 +14,8 @@
 #define ICA_MAX_SUBJECT     64
 #define ICA_MAX_THEME       128 /* bytes with the final 0 */
 
+#define ICA_MAX_LABEL_KEY 144
+
 struct ica_evidence {
     char concept[64]; /* in the singular: "running shoe" */
     double weight;    /* support in the cluster, [0, 1] */
@@ -22,6 +24,9 @@ struct ica_evidence {
 struct ica_description {
     char text[ICA_MAX_DESCRIPTION]; /* "black shoes", "other photos"; "" when not described */
     double score;                   /* support of the text in the cluster, [0, 1] */
+    bool is_broad; /* the vocabulary has no specific name that sets the cluster apart */
+    char label[ICA_MAX_LABEL_KEY]; /* ica_theme_label_key(), if the members were chosen for a label
+                                    */
     /* The heading that the cluster is listed under: "Dogs". In one result either all clusters have
      * a theme, or none has and this is "". */
     char theme[ICA_MAX_THEME];

@@ -6,9 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/memory.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/description/shared_words.h"
 #include "domain/events/period.h"
 #include "domain/places/gazetteer.h"
 
@@ -196,16 +198,24 @@ static void propose_colour(struct contrast *contrast, size_t cluster,
     }
 }
 
+static void mark_broad(struct contrast *contrast, size_t cluster, char text[ICA_MAX_DESCRIPTION])
+{
+    contrast->out[cluster].is_broad |= *text && !contrast->drafts[cluster].own;
+}
+
 enum ica_status ica_drafts_contrast(struct ica_draft drafts[], size_t n,
                                     const struct ica_wording *wording, struct ica_description out[],
                                     struct ica_error *err)
 {
     struct contrast contrast = {.out = out, .n = n, .drafts = drafts, .wording = wording};
     for (size_t c = 0; c < n; c++) {
-        ica_draft_write(&drafts[c], wording, out[c].text);
+        if (!drafts[c].is_written) {
+            ica_draft_write(&drafts[c], wording, out[c].text);
+        }
     }
     enum ica_status status = run_step(&contrast, propose_alternative, err);
-    return status ? status : run_step(&contrast, propose_colour, err);
+    status = status ? status : run_step(&contrast, propose_colour, err);
+    return status ? status : run_step(&contrast, mark_broad, err);
 }
 
 static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
@@ -213,6 +223,26 @@ static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
     size_t used = strlen(text);
     if (used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
         (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);
+    }
+}
+
+void ica_texts_add_shared_words(struct ica_description descriptions[],
+                                const struct ica_draft drafts[],
+                                const struct ica_clustering *clustering,
+                                const struct ica_result_image *images)
+{
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        char words[ICA_MAX_ALBUM_TITLE] = "";
+        if (descriptions[c].is_broad && !drafts[c].is_written && !drafts[c].is_single) {
+            ica_shared_words_find(images, clustering, c, words);
+        }
+        bool is_new = *words;
+        for (const char *at = descriptions[c].text; *at && is_new; at++) {
+            is_new = strncasecmp(at, words, strlen(words)) != 0;
+        }
+        if (is_new) {
+            append(descriptions[c].text, words);
+        }
     }
 }
 

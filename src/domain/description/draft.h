@@ -40,6 +40,7 @@ struct ica_draft {
     /* colours that most members show at all; none for people */
     struct ica_colour_words weak_colours;
     const char *own; /* a name that the user gave, borrowed; or NULL */
+    bool is_written; /* the description already has its text */
     bool is_single;  /* one image: singular */
     bool is_blank;   /* all members are blank, so there is no subject to name */
     bool is_subject; /* specific enough for the title of an event */
@@ -53,10 +54,18 @@ void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wo
  * check. */
 
 /* Write the texts of the `n` drafts into `out`, with another true name or a colour where that tells
- * namesakes apart. Some may stay equal. ICA_ENOMEM. */
+ * namesakes apart. Those that stay equal are marked as broad. ICA_ENOMEM. */
 enum ica_status ica_drafts_contrast(struct ica_draft drafts[], size_t n,
                                     const struct ica_wording *wording, struct ica_description out[],
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+struct ica_result_image;
+
+/* Append to broad texts the words that their members share: "grey textures, Scratches". */
+void ica_texts_add_shared_words(struct ica_description descriptions[],
+                                const struct ica_draft drafts[],
+                                const struct ica_clustering *clustering,
+                                const struct ica_result_image *images);
 
 /* Append to equal texts the town, or else the dates, of their clusters where those differ: "dogs,
  * Lisbon". `captures` has one entry per row. ICA_ENOMEM. */

@@ -19,18 +19,18 @@
 /* Case-folded words. Any word of the first list marks a storage folder; the others count only if
  * the name has nothing else. */
 #define DEVICE_WORDS                                                                               \
-    "android|backup|bin|camara|camera|capturas|celular|descargas|desktop|download|downloads|"      \
+    "android|backup|bin|capturas|celular|descargas|desktop|download|downloads|"                    \
     "dropbox|facebook|icloud|import|imports|instagram|ipad|iphone|messenger|misc|movil|onedrive|"  \
     "phone|pixel|samsung|screenshots|sd|sdcard|takeout|telegram|trash|unsorted|uploads|whatsapp|"  \
-    "whats app|one drive"
+    "whats app|one drive|camera roll|open camera|rolo da camera|s camera"
 #define STORAGE_WORDS                                                                              \
     "album|albums|all|archive|assets|card|carpeta|de|documents|favorites|favourites|files|folder|" \
     "from|gallery|google|imagenes|imagens|inbox|media|my|new|nova|nueva|old|other|pasta|"          \
-    "pictures|scans|sent|signal|temp|tmp|untitled|von"
+    "pictures|scans|sent|signal|temp|tmp|untitled|von|camara|camera"
 #define PART_WORDS                                                                                 \
     "apple|best|canon|d|day|dcim|dia|edit|edited|edits|export|exports|fotos|fuji|full|gopro|"      \
     "images|img|jpeg|jpg|large|medium|msdcf|ncd|nikon|olymp|original|originals|pana|part|photo|"   \
-    "photos|pics|raw|selects|small|sony|thumbnails|thumbs|web"
+    "photos|pics|raw|selects|small|sony|thumbnails|thumbs|web|x"
 #define SMALL_WORDS "a|and|at|da|de|del|do|e|em|en|in|la|of|on|s|the|to|with|y"
 
 /* The value of word `at` if it has between `least` and `most` digits; else -1. */
@@ -70,12 +70,20 @@ static bool refine(struct ica_date *date, int value)
     return fits;
 }
 
+/* Whether word `at` is a side of "1920x1080". */
+static bool is_dimension(const struct ica_query_words *words, size_t at)
+{
+    return (number_at(words, at + 2, 3, 5) >= 0 && ica_query_words_match(words, at + 1, "x")) ||
+           (at >= 2 && number_at(words, at - 2, 3, 5) >= 0 &&
+            ica_query_words_match(words, at - 1, "x"));
+}
+
 /* Read "2023", "202305" or "20230514". */
 static bool read_year(const struct ica_query_words *words, size_t at, struct ica_date *date)
 {
     for (int digits = 4, scale = 10000; digits <= 8; digits += 2, scale /= 100) {
         int value = number_at(words, at, (size_t)digits, (size_t)digits) * scale;
-        if (value / 10000 >= FIRST_YEAR && value / 10000 <= LAST_YEAR) {
+        if (value / 10000 >= FIRST_YEAR && value / 10000 <= LAST_YEAR && !is_dimension(words, at)) {
             *date = (struct ica_date){.year = value / 10000};
             (void)(refine(date, value / 100 % 100) && refine(date, value % 100));
             return true;

@@ -287,7 +287,7 @@ static bool is_plausible(const struct warp *warp)
     double down = warp->scale[1];
     return across > 1 / MAX_SCALE && across < MAX_SCALE && down > 1 / MAX_SCALE &&
            down < MAX_SCALE && fabs(warp->shift[0]) < MAX_SHIFT &&
-           fabs(warp->shift[1]) < MAX_SHIFT && warp->gain > 0 && warp->gain < MAX_GAIN &&
+           fabs(warp->shift[1]) < MAX_SHIFT && warp->gain * MAX_GAIN > 1 && warp->gain < MAX_GAIN &&
            fabs(warp->gain * MIDDLE + warp->offset - MIDDLE) < MAX_LIGHT;
 }
 

@@ -16,6 +16,7 @@
 
 #include "base/text.h"
 #include "base/top_k.h"
+#include "domain/clustering/auto/visual_groups.h"
 #include "domain/themes/contents.h"
 
 /* ---- Theme choice ----
@@ -23,24 +24,15 @@
  * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
 
 /* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
-#define MIN_GROUP_SIZE 3
-/* The minimum grows by this times the square root of the library's size: 6 images of 400, 16 of
- * 8,000. */
-#define GROUP_SIZE_SCALE 0.14
-#define MIN_LIMIT        8
-#define MAX_LIMIT        29  /* themes, not counting "Other photos" */
-#define LIMIT_SCALE      0.8 /* times the root of the library's size: 16 themes for 400 images */
-#define NARROW_BONUS     0.5 /* nats per image and level: a concrete heading says more */
-#define MIN_THEME_SHARE  0.45
+#define MIN_LIMIT       8
+#define MAX_LIMIT       29  /* themes, not counting "Other photos" */
+#define LIMIT_SCALE     0.8 /* times the root of the library's size: 16 themes for 400 images */
+#define NARROW_BONUS    0.5 /* nats per image and level: a concrete heading says more */
+#define MIN_THEME_SHARE 0.4
 
-/* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */
-static size_t min_group_size(size_t n_images)
-{
-    return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
-}
-
-uint16_t ica_listed_theme(const struct ica_name_tree *tree, const struct ica_theme_choice *choice,
-                          uint16_t theme)
+/* `theme` if it is listed, else its nearest broader theme that is, or ICA_NO_THEME. */
+static uint16_t listed_theme(const struct ica_name_tree *tree,
+                             const struct ica_theme_choice *choice, uint16_t theme)
 {
     while (theme != ICA_NO_THEME && !choice->is_listed[theme]) {
         theme = tree->themes[theme].broader;
@@ -107,13 +99,13 @@ static double worth(const struct tally *tally, const struct ica_theme_choice *ch
     double sum = 0;
     for (uint16_t t = 0; t < tally->tree->n_themes; t++) {
         sizes[t] = 0;
-        uint16_t listed = ica_listed_theme(tally->tree, choice, t);
+        uint16_t listed = listed_theme(tally->tree, choice, t);
         if (listed != ICA_NO_THEME) {
             sizes[listed] += tally->counts[t];
         }
     }
     for (size_t t = 0; t < tally->tree->n_themes; t++) {
-        if (sizes[t] >= min_group_size(tally->n_library)) {
+        if (sizes[t] >= ica_min_group_size(tally->n_library)) {
             sum += (double)sizes[t] * (1 + log((double)tally->n_library / (double)sizes[t]) +
                                        NARROW_BONUS * depth(tally->tree, t));
         }
@@ -140,8 +132,9 @@ static uint16_t find_best(const struct tally *tally, struct ica_theme_choice *ch
     return best;
 }
 
-void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA_MAX_THEMES],
-                       size_t n_library, struct ica_theme_choice *choice)
+/* counts[t] is how many images have t as their narrowest theme. */
+static void choose_themes(const struct ica_name_tree *tree, const size_t counts[ICA_MAX_THEMES],
+                          size_t n_library, struct ica_theme_choice *choice)
 {
     const struct tally tally = {tree, counts, n_library};
     const struct ica_theme_choice given = *choice;
@@ -161,7 +154,22 @@ void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA
     size_t sizes[ICA_MAX_THEMES];
     (void)worth(&tally, choice, sizes);
     for (size_t t = 0; t < tree->n_themes; t++) {
-        choice->is_listed[t] = given.is_listed[t] || sizes[t] >= min_group_size(n_library);
+        choice->is_listed[t] = given.is_listed[t] || sizes[t] >= ica_min_group_size(n_library);
+    }
+}
+
+void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_label labels[],
+                           size_t n, size_t n_library, struct ica_theme_choice *choice)
+{
+    size_t counts[ICA_MAX_THEMES] = {0};
+    for (size_t i = 0; i < n; i++) {
+        if (labels[i].theme != ICA_NO_THEME) {
+            counts[labels[i].theme]++;
+        }
+    }
+    choose_themes(tree, counts, n_library, choice);
+    for (size_t i = 0; i < n; i++) {
+        labels[i].theme = listed_theme(tree, choice, labels[i].theme);
     }
 }
 
@@ -170,13 +178,12 @@ void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA
 /* These values were developed on the same photos as those for themes above. */
 #define MAX_CHOICES 8
 /* The support that a name needs; see min_support(). */
-#define MIN_SUPPORT            0.1
-#define MIN_ESTIMATE_SUPPORT   0.28
-#define MIN_DOUBTFUL_SUPPORT   0.36
+#define MIN_SUPPORT            0.09
+#define MIN_ESTIMATE_SUPPORT   0.25
 #define MIN_PARTICULAR_SUPPORT 0.4
 #define BREADTH_SUPPORT        0.04
 #define AMPLE_SUPPORT          0.55
-#define MIN_SUBJECT_SUPPORT    0.5 /* "children on the beach" must show children */
+#define MIN_SUBJECT_SUPPORT    0.42 /* "children on the beach" must show children */
 #define MIN_THEME_SUPPORT      0.2
 #define PLAUSIBLE_FIT          0.1 /* support relative to that of the image's best name */
 /* A vote weighs as much as its support, so a few clear images make a group as well as many faint
@@ -224,7 +231,7 @@ static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
 }
 
 /* A very particular name ("salt flats") attracts its lookalikes. Estimated embeddings recognise
- * settings well, subjects less well, and actions or small things poorly. A broad name collects
+ * settings well, and other things less well. A broad name collects
  * stray evidence from all the names below it, and so needs more. */
 static double min_support(const struct ica_name *name, bool is_estimate)
 {
@@ -232,7 +239,7 @@ static double min_support(const struct ica_name *name, bool is_estimate)
     if (name->is_variety || (name->level == ICA_CONCEPT_FINE && name->size == 1)) {
         least = MIN_PARTICULAR_SUPPORT;
     } else if (is_estimate && !name->is_obvious) {
-        least = name->subject == ICA_NO_NAME ? MIN_ESTIMATE_SUPPORT : MIN_DOUBTFUL_SUPPORT;
+        least = MIN_ESTIMATE_SUPPORT;
     }
     return fmin(AMPLE_SUPPORT, least + BREADTH_SUPPORT * (sqrt(name->size) - 1));
 }
@@ -291,7 +298,7 @@ static void vote(const struct assigner *assigner, size_t row)
 static uint16_t find_loser(const struct assigner *assigner)
 {
     const struct ica_name_tree *tree = assigner->in->tree;
-    size_t least = TYPICAL_VOTE * min_group_size(assigner->n_library);
+    size_t least = TYPICAL_VOTE * ica_min_group_size(assigner->n_library);
     uint16_t loser = ICA_NO_NAME;
     size_t lowest = SIZE_MAX;
     for (uint16_t i = 0; i < tree->n_names; i++) {
@@ -309,7 +316,15 @@ static uint16_t find_loser(const struct assigner *assigner)
 static void elect_names(const struct assigner *assigner, struct ica_support *support)
 {
     for (size_t row = 0; row < assigner->in->n; row++) {
-        fill_ballot(assigner, row, support);
+        struct ica_theme_label *label = &assigner->out[row];
+        if (!assigner->in->has_presets) {
+            *label = (struct ica_theme_label){.name = ICA_NO_NAME};
+        }
+        if (label->name != ICA_NO_NAME) {
+            assigner->ballots[row] = (struct ballot){{{.name = label->name, .vote = MAX_VOTE}}, 1};
+        } else if (!label->is_visual) {
+            fill_ballot(assigner, row, support);
+        }
         vote(assigner, row);
     }
     for (uint16_t loser; (loser = find_loser(assigner)) != ICA_NO_NAME;) {
@@ -336,26 +351,22 @@ static bool repeats_theme(const struct ica_name_tree *tree, struct ica_theme_lab
 static void assign_themes(const struct assigner *assigner, struct ica_theme_choice *themes)
 {
     const struct ica_label_assignment *in = assigner->in;
-    size_t counts[ICA_MAX_THEMES] = {0};
     for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *theme_label = &assigner->out[row];
-        if (theme_label->name == ICA_NO_NAME) {
-            theme_label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
-        } else {
-            const struct ica_theme_label *given = assigner->candidates[theme_label->name].given;
-            theme_label->theme = given ? given->theme : in->tree->names[theme_label->name].theme;
-        }
-        if (theme_label->theme != ICA_NO_THEME) {
-            counts[theme_label->theme]++;
+        struct ica_theme_label *label = &assigner->out[row];
+        if (label->name != ICA_NO_NAME) {
+            const struct ica_theme_label *given = assigner->candidates[label->name].given;
+            label->theme = given ? given->theme : in->tree->names[label->name].theme;
+            label->name = given ? given->name : label->name;
+        } else if (!label->is_visual) {
+            label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
         }
     }
-    ica_themes_choose(in->tree, counts, assigner->n_library, themes);
+    ica_theme_labels_list(in->tree, assigner->out, in->n, assigner->n_library, themes);
     for (size_t row = 0; row < in->n; row++) {
-        struct ica_theme_label *theme_label = &assigner->out[row];
-        theme_label->theme = ica_listed_theme(in->tree, themes, theme_label->theme);
-        if (theme_label->name != ICA_NO_NAME &&
-            (theme_label->theme == ICA_NO_THEME || repeats_theme(in->tree, *theme_label))) {
-            theme_label->name = ICA_NO_NAME;
+        struct ica_theme_label *label = &assigner->out[row];
+        if (label->name != ICA_NO_NAME && label->theme != ICA_NO_THEME &&
+            ica_theme_label_is_broad(in->tree, *label) && repeats_theme(in->tree, *label)) {
+            label->name = ICA_NO_NAME;
         }
     }
 }
@@ -372,7 +383,8 @@ static void assign_all(const struct assigner *assigner, struct ica_support *supp
             name =
                 name == ICA_NO_NAME ? assigner->in->tree->themes[theme_label->theme].synonym : name;
         }
-        if (name != ICA_NO_NAME) {
+        if (name != ICA_NO_NAME &&
+            (name == theme_label->name || !assigner->candidates[name].given)) {
             assigner->candidates[name].given = theme_label;
         }
     }
@@ -417,6 +429,11 @@ bool ica_theme_label_is_plausible(const struct ica_name_tree *tree,
     return amount >= PLAUSIBLE_FIT * (double)ica_best_share(scores);
 }
 
+bool ica_theme_label_is_broad(const struct ica_name_tree *tree, struct ica_theme_label label)
+{
+    return label.name == ICA_NO_NAME || ica_name_is_broad(&tree->names[label.name]);
+}
+
 size_t ica_theme_label_count(const struct ica_name_tree *tree)
 {
     return tree->n_names + tree->n_themes + 1;
@@ -456,6 +473,36 @@ void ica_theme_label_write(const struct ica_name_tree *tree, struct ica_theme_la
                    second);
 }
 
+void ica_theme_label_key(const struct ica_name_tree *tree, struct ica_theme_label label,
+                         char key[ICA_MAX_LABEL_KEY])
+{
+    const struct ica_name *name = label.name == ICA_NO_NAME ? NULL : &tree->names[label.name];
+    (void)snprintf(key, ICA_MAX_LABEL_KEY, "%s/%s/%s",
+                   label.theme == ICA_NO_THEME ? ""
+                                               : tree->themes[label.theme].names[ICA_LANGUAGE_EN],
+                   name ? name->nouns[ICA_LANGUAGE_EN].singular : "",
+                   name ? name->phrases[ICA_LANGUAGE_EN] : "");
+}
+
+bool ica_theme_label_of_key(const struct ica_name_tree *tree, const char *key,
+                            struct ica_theme_label *out)
+{
+    char theme[ICA_MAX_LABEL_KEY];
+    (void)snprintf(theme, sizeof theme, "%s", key);
+    char *noun = strchr(theme, '/');
+    char *phrase = strrchr(theme, '/');
+    if (!noun || noun == phrase) {
+        return false;
+    }
+    *noun++ = *phrase++ = '\0';
+    *out =
+        (struct ica_theme_label){.theme = ICA_NO_THEME, .name = ica_name_find(tree, noun, phrase)};
+    for (uint16_t t = 0; t < tree->n_themes; t++) {
+        out->theme = strcmp(tree->themes[t].names[ICA_LANGUAGE_EN], theme) == 0 ? t : out->theme;
+    }
+    return (!*theme || out->theme != ICA_NO_THEME) && (!*noun || out->name != ICA_NO_NAME);
+}
+
 static bool is_written(const struct ica_name_tree *tree, struct ica_theme_label theme_label,
                        bool is_alone, enum ica_language language, const char *wanted)
 {
@@ -467,7 +514,7 @@ static bool is_written(const struct ica_name_tree *tree, struct ica_theme_label 
 bool ica_theme_label_find(const struct ica_name_tree *tree, const char *text, const char *theme,
                           enum ica_language language, struct ica_theme_label *out)
 {
-    *out = (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME};
+    *out = (struct ica_theme_label){.theme = ICA_NO_THEME, .name = ICA_NO_NAME};
     for (uint16_t t = 0; t < tree->n_themes; t++) {
         char heading[ICA_MAX_THEME];
         ica_theme_write(tree, t, language, heading);
@@ -477,14 +524,23 @@ bool ica_theme_label_find(const struct ica_name_tree *tree, const char *text, co
         is_written(tree, *out, true, language, text)) {
         return true;
     }
-    size_t fewest = SIZE_MAX; /* an untranslated name reads like its broader one, which is meant */
-    for (uint16_t i = 0; i < tree->n_names && out->theme != ICA_NO_THEME; i++) {
+    /* Of names that read alike, the one in this theme is meant: "margaritas" are flowers or drinks.
+     * An untranslated name reads like its broader one, which is preferred. */
+    struct ica_theme_choice own = {0};
+    if (out->theme != ICA_NO_THEME) {
+        own.is_listed[out->theme] = true;
+    }
+    size_t lowest = SIZE_MAX;
+    for (uint16_t i = 0; i < tree->n_names; i++) {
         const struct ica_name *name = &tree->names[i];
-        if (name->is_sayable && name->n_broader < fewest &&
-            name->nouns[language].plural[0] == text[0] &&
-            is_written(tree, (struct ica_theme_label){out->theme, i}, false, language, text)) {
+        size_t rank =
+            name->n_broader +
+            (listed_theme(tree, &own, name->theme) == out->theme ? 0U : ICA_MAX_BROADER_NAMES);
+        if (name->is_sayable && rank < lowest && name->nouns[language].plural[0] == text[0] &&
+            is_written(tree, (struct ica_theme_label){.theme = out->theme, .name = i}, false,
+                       language, text)) {
             out->name = i;
-            fewest = name->n_broader;
+            lowest = rank;
         }
     }
     return out->name != ICA_NO_NAME;

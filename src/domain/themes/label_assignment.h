@@ -21,15 +21,6 @@ struct ica_theme_choice {
 uint16_t ica_theme_of_images(const struct ica_name_tree *tree,
                              const struct ica_name_scores scores[], const size_t rows[], size_t n);
 
-/* Add to `choice` the themes that divide some images best. counts[t] is how many have t as their
- * narrowest theme. They may be a part of a library of `n_library` images that has themes. */
-void ica_themes_choose(const struct ica_name_tree *tree, const size_t counts[ICA_MAX_THEMES],
-                       size_t n_library, struct ica_theme_choice *choice);
-
-/* `theme` if it is listed, else its nearest broader theme that is, or ICA_NO_THEME. */
-uint16_t ica_listed_theme(const struct ica_name_tree *tree, const struct ica_theme_choice *choice,
-                          uint16_t theme);
-
 /* ---- Assigning images ---- */
 
 /* The theme (parent category) and name assigned to an image. Images with equal labels
@@ -37,6 +28,7 @@ uint16_t ica_listed_theme(const struct ica_name_tree *tree, const struct ica_the
 struct ica_theme_label {
     uint16_t theme; /* ICA_NO_THEME: "Other photos" */
     uint16_t name;  /* ICA_NO_NAME: the rest of the theme, "more dogs" */
+    bool is_visual; /* the image was grouped by its looks, so only the theme applies */
 };
 
 /* Everything is borrowed. */
@@ -49,12 +41,20 @@ struct ica_label_assignment {
     const struct ica_theme_label *theme_labels;
     size_t n_theme_labels;
     size_t n_library;
+    bool has_presets; /* labels in the output that are visual or have a name are already decided */
 };
 
 /* Fill out[i] for each image. ICA_ENOMEM. */
 enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
                                   struct ica_theme_label out[],
                                   struct ica_error *err) ICA_MUST_CHECK;
+
+/* Add to `choice` the themes that list the `n` labels best, and move each label to one of them. */
+void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_label labels[],
+                           size_t n, size_t n_library, struct ica_theme_choice *choice);
+
+/* Whether the label has no name, or a broad one. */
+bool ica_theme_label_is_broad(const struct ica_name_tree *tree, struct ica_theme_label label);
 
 /* Whether the label's name, or else its theme, may be true of the image. This is a looser test than
  * assignment uses. `support` is working memory. */
@@ -75,6 +75,14 @@ void ica_theme_write(const struct ica_name_tree *tree, uint16_t theme, enum ica_
 void ica_theme_label_write(const struct ica_name_tree *tree, struct ica_theme_label theme_label,
                            bool is_alone, enum ica_language language,
                            char text[ICA_MAX_DESCRIPTION]);
+
+/* A key for storing the label, the same in every language: "dogs/dog/in the snow". */
+void ica_theme_label_key(const struct ica_name_tree *tree, struct ica_theme_label label,
+                         char key[ICA_MAX_LABEL_KEY]);
+
+/* The label with this key. False if the vocabulary no longer has it. */
+bool ica_theme_label_of_key(const struct ica_name_tree *tree, const char *key,
+                            struct ica_theme_label *out);
 
 /* The label that has this text and theme. False if there is none. Takes linear time. */
 bool ica_theme_label_find(const struct ica_name_tree *tree, const char *text, const char *theme,

@@ -128,14 +128,15 @@ json_t *ica_http_numbers_json(const struct ica_number_list *numbers)
 
 json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members)
 {
-    return json_pack("{s:I, s:o, s:b, s:o, s:o, s:I, s:I, s:I, s:b, s:b, s:o, s:o, s:o, s:o}", "id",
-                     (json_int_t)group->id, "name",
+    return json_pack("{s:I, s:o, s:b, s:o, s:o, s:I, s:I, s:I, s:b, s:b, s:o, s:b, s:o, s:o, s:o}",
+                     "id", (json_int_t)group->id, "name",
                      text_or_null(group->name ? group->name : group->text), "named_by_user",
                      (int)(group->name != NULL), "description", text_or_null(group->description),
                      "theme", text_or_null(group->theme), "images", (json_int_t)group->n_images,
                      "flagged", (json_int_t)group->n_flagged, "cover", (json_int_t)group->cover,
                      "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
-                     group->text ? json_real(group->score) : json_null(), "first_taken_at",
+                     group->text ? json_real(group->score) : json_null(), "broad",
+                     (int)(group->is_broad && !group->name), "first_taken_at",
                      text_or_null(group->first_taken_at), "last_taken_at",
                      text_or_null(group->last_taken_at), "members", ica_http_numbers_json(members));
 }

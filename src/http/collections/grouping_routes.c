@@ -107,8 +107,8 @@ static enum ica_status read_found_group(json_t *json, struct ica_scratch *memory
                                         struct ica_adopted_group *out, struct ica_error *err)
 {
     json_t *images = NULL;
-    if (json_unpack(json, "{s:s, s?s, s?F, s:o !}", "name", &out->text, "theme", &out->theme,
-                    "score", &out->score, "images", &images) ||
+    if (json_unpack(json, "{s:s, s?s, s?F, s?b, s:o !}", "name", &out->text, "theme", &out->theme,
+                    "score", &out->score, "broad", &out->is_broad, "images", &images) ||
         json_array_size(images) == 0 || out->score < 0 || out->score > 1 ||
         strlen(out->text) >= ICA_MAX_DESCRIPTION ||
         (out->theme && strlen(out->theme) >= ICA_MAX_THEME)) {

@@ -23,6 +23,7 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, revision: Revision}} Collection
  * @typedef {{id: number, name: string|null, named_by_user: boolean, description: string|null,
  *   images: number, flagged: number, cover: number, hidden: boolean, pinned: boolean, score: number|null,
+ *   broad?: boolean,
  *   first_taken_at: string|null, last_taken_at: string|null, theme: string|null, members: number[]}} Group
  * @typedef {{flags: string[], scores: Record<string, number>}} Quality
  * @typedef {{latitude: number, longitude: number}} Position in degrees

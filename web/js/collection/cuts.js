@@ -94,6 +94,7 @@ export class Cutter {
       persistence: rest.persistence ?? null,
       note: rest.description_note ?? "",
       score: rest.score ?? null,
+      broad: rest.broad,
       evidence: rest.evidence ?? [],
     });
   }

@@ -23,6 +23,7 @@ function groupCluster(group) {
     persistence: group.persistence ?? 0,
     unclustered: false,
     score: group.score ?? 0,
+    broad: group.broad && !group.renamed,
     evidence: group.evidence,
   };
 }
@@ -36,7 +37,7 @@ function looseCluster(answer, clusterOfImage, ids) {
   }
   return {
     image_ids: ids, description: "", size: ids.length, medoid: ids[0],
-    representatives: ids.slice(0, 4), persistence: 0, unclustered: true, score: 0, evidence: [],
+    representatives: ids.slice(0, 4), persistence: 0, unclustered: true, score: 0, broad: false, evidence: [],
   };
 }
 

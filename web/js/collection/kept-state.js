@@ -13,13 +13,14 @@ import { makeGroup } from "./group.js";
 
 /** @type {(group: ServerGroup) => KeptGroup} */
 export function readGroup({ id, name, named_by_user: renamed, images, flagged, cover, members, hidden, pinned, score,
-  last_taken_at: date, theme }) {
+  last_taken_at: date, theme, broad }) {
   const group = makeGroup({
     key: String(id),
     ids: members.map(String),
     name: renamed ? name ?? "" : "",
     description: renamed ? "" : name ?? "",
     score,
+    broad,
     representatives: [String(cover)],
     flagged: new Set(members.slice(flagged ? images - flagged : members.length).map(String)),
   });

@@ -7,9 +7,9 @@ import { changed } from "./group.js";
 /**
  * @typedef {import("./group.js").Group} Group
  * @typedef {import("./edits.js").State} State
- * @typedef {{description?: string, description_note?: string, score?: number,
+ * @typedef {{description?: string, description_note?: string, score?: number, broad?: boolean,
  *   evidence?: {concept: string, weight: number}[]}} Cluster
- * @typedef {Pick<Group, "description"|"note"|"score"|"evidence"> & {round: number}} Text
+ * @typedef {Pick<Group, "description"|"note"|"score"|"broad"|"evidence"> & {round: number}} Text
  * @typedef {{round: number, known: Map<string, Text>}} Saved
  */
 
@@ -57,9 +57,9 @@ export class Texts {
   }
 
   /** @param {string[]} ids @param {Cluster} cluster the server's description */
-  set(ids, { description, description_note: note, score, evidence }) {
+  set(ids, { description, description_note: note, score, broad = false, evidence }) {
     this.#known.set(this.#keyOf(ids), { description: description ?? "", note: note ?? "", score: score ?? null,
-      evidence: evidence ?? [], round: this.#round });
+      broad, evidence: evidence ?? [], round: this.#round });
     this.#shown = new WeakMap();
   }
 

@@ -27,9 +27,3 @@ export const isSameOrder = (a, b) => a.length === b.length && a.every(({ id }, i
 
 /** @type {(pass: BackgroundPass|null) => pass is BackgroundPass} */
 export const isRunning = (pass) => pass !== null && pass.done < pass.total;
-
-/**
- * Whether the background pass has finished and embedded at least one image.
- * @type {(pass: BackgroundPass|null) => pass is BackgroundPass}
- */
-export const isComplete = (pass) => pass !== null && pass.done === pass.total && pass.done > pass.failed;

@@ -82,7 +82,7 @@ export class ClusterView extends HTMLElement {
     this.#grid.markAll();
   }
 
-  #describe({ ids, description, note, renamed }) {
+  #describe({ ids, description, note, broad, renamed }) {
     const { collection } = this.#actions;
     const parts = [plural("wall.images", ids.length)];
     if (collection.themes.length > 0) {
@@ -90,6 +90,9 @@ export class ClusterView extends HTMLElement {
     }
     if (renamed && description) {
       parts.push(t("cluster.describedAs", { description }));
+    }
+    if (broad && !renamed) {
+      parts.push(t("kept.broad"));
     }
     return parts.join(" · ") + (note && !renamed ? `. ${note}` : "");
   }

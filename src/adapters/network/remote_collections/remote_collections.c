@@ -207,21 +207,6 @@ static enum ica_status outliers(struct ica_collection_client *self, const char *
     return status;
 }
 
-static enum ica_status finished_model(struct ica_collection_client *self, const char *id,
-                                      char model[ICA_MAX_MODEL_NAME], struct ica_error *err)
-{
-    json_t *collection = NULL;
-    enum ica_status status = ica_remote_get(api_of(self), id, "", &collection, err);
-    const json_t *pass = json_object_get(collection, "background");
-    int64_t done = ica_remote_number(pass, "done");
-    bool is_finished =
-        done == ica_remote_number(pass, "total") && done > ica_remote_number(pass, "failed");
-    (void)snprintf(model, ICA_MAX_MODEL_NAME, "%s",
-                   is_finished ? ica_remote_text(pass, "model") : "");
-    json_decref(collection);
-    return status;
-}
-
 static enum ica_status share(struct ica_collection_client *self, const char *id,
                              const struct ica_access_keys *keys, const char *key,
                              enum ica_role role, struct ica_error *err)
@@ -318,7 +303,6 @@ static const struct ica_collection_client_ops ops = {
     .search = search,
     .bursts = bursts,
     .outliers = outliers,
-    .finished_model = finished_model,
     .share = share,
     .edit = decide,
     .undo = undo,

@@ -108,6 +108,7 @@ static enum ica_status visit_group(void *context, const json_t *json, struct ica
         .description = json_string_value(json_object_get(json, "description")),
         .text = is_named_by_user ? NULL : name,
         .score = json_number_value(json_object_get(json, "score")),
+        .is_broad = json_is_true(json_object_get(json, "broad")),
         .theme = json_string_value(json_object_get(json, "theme")),
         .is_hidden = json_is_true(json_object_get(json, "hidden")),
         .is_pinned = json_is_true(json_object_get(json, "pinned")),

@@ -144,7 +144,7 @@ json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is
                                                         : json_integer((json_int_t)c);
     const char *note = description->note[0] ? description->note : NULL;
     json_t *json = json_pack(
-        "{s:o, s:o, s:s, s:s?, s:s?, s:I, s:s, s:o, s:o, s:b, s:o, s:o}",                        //
+        "{s:o, s:o, s:s, s:s?, s:s?, s:I, s:s, s:o, s:o, s:b, s:o, s:b, s:o}",                   //
         "name", name,                                                                            //
         "image_ids", ids_of(result, cluster->members, cluster->n_members),                       //
         "description", description->text,                                                        //
@@ -156,6 +156,7 @@ json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is
         "persistence", ica_json_real(cluster->persistence),                                      //
         "unclustered", cluster->unclustered,                                                     //
         "score", ica_json_real(description->score),                                              //
+        "broad", description->is_broad,                                                          //
         "evidence", evidence_list(description));
     json = with_group(json, result, c);
     return ica_clustering_has_events(&result->clustering) ? with_dates(json, result, cluster)

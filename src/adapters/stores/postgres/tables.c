@@ -407,8 +407,12 @@ static const char corrections[] =
     "  ADD own_utc_offset" TEXT ", ADD own_latitude float8, ADD own_longitude float8,"
     "  ADD is_placed boolean NOT NULL DEFAULT false;";
 
+static const char labels[] = "ALTER TABLE group_texts ADD label" TEXT " NOT NULL DEFAULT '',"
+                             "  ADD is_broad boolean NOT NULL DEFAULT false;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
-    {1, images}, {1, embeddings},      {1, groupings},    {1, assignments}, {1, jobs},
-    {1, events}, {1, embedding_queue}, {1, server_state}, {1, access_keys}, {1, vector_indexes},
-    {2, themes}, {3, traits},          {4, scopes},       {4, corrections}, {0, NULL},
+    {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
+    {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
+    {1, access_keys}, {1, vector_indexes}, {2, themes},          {3, traits},
+    {4, scopes},      {4, corrections},    {5, labels},          {0, NULL},
 };

@@ -398,6 +398,7 @@ static enum ica_status store_texts(struct batch *batch, struct ica_error *err)
             .group = group->id,
             .text = group->description.text,
             .score = group->description.score,
+            .is_broad = group->description.is_broad,
             .origin = group->origin,
             .decision = group->decision,
             .members = group->is_as_found ? (struct ica_member_sample){0} : group->members,

@@ -10,26 +10,30 @@
 #include "base/scratch.h"
 #include "domain/themes/label_assignment.h"
 
-/* Whether every group has a name and theme of the vocabulary, under which new images can be filed.
- */
-static bool is_sorted_by_names(const struct ica_collections_config *config,
-                               const struct ica_adopted_groups *groups)
+/* New images can be filed under the groups that have a name and theme of the vocabulary. Returns
+ * whether there is one. */
+static bool find_labels(const struct ica_collections_config *config, const char *settings,
+                        struct ica_group_text texts[], size_t n)
 {
     struct ica_grouping_options options;
     const struct ica_name_tree *tree = NULL;
-    struct ica_theme_label theme_label;
-    bool is_sorted =
-        groups->n > 0 && groups->items[0].theme && config->engine->vocabulary &&
-        !ica_grouping_settings_read(groups->settings, &config->grouping, &options, NULL) &&
-        options.clustering.strategy == ICA_STRATEGY_AUTO && options.clustering.granularity == 0 &&
-        options.clustering.n_clusters == 0 &&
-        !ica_vocabulary_get_name_tree(config->engine->vocabulary, &tree, NULL);
-    for (size_t g = 0; g < groups->n && is_sorted; g++) {
-        const struct ica_adopted_group *group = &groups->items[g];
-        is_sorted = group->theme && ica_theme_label_find(tree, group->text, group->theme,
-                                                         options.language, &theme_label);
+    bool has_one = false;
+    bool may_be_sorted = n > 0 && texts[0].theme && config->engine->vocabulary &&
+                         !ica_grouping_settings_read(settings, &config->grouping, &options, NULL) &&
+                         options.clustering.strategy == ICA_STRATEGY_AUTO &&
+                         options.clustering.granularity == 0 &&
+                         options.clustering.n_clusters == 0 &&
+                         !ica_vocabulary_get_name_tree(config->engine->vocabulary, &tree, NULL);
+    for (size_t g = 0; g < n && may_be_sorted; g++) {
+        struct ica_theme_label label;
+        if (texts[g].theme &&
+            ica_theme_label_find(tree, texts[g].text, texts[g].theme, options.language, &label)) {
+            ica_theme_label_key(tree, label, texts[g].label);
+            texts[g].origin = ICA_TEXT_SORTED;
+            has_one = true;
+        }
     }
-    return is_sorted;
+    return has_one;
 }
 
 /* Mark the grouping as up to date, so that no job or background pass changes it before its images
@@ -102,17 +106,20 @@ enum ica_status ica_grouping_adopt(struct ica_collections *collections,
     int64_t next_id = snapshot->collection.next_group;
     int64_t first_id = snapshot->decisions->n == 0 && snapshot->groupings->n == 1 ? 0 : next_id;
     int64_t end_id = first_id + (int64_t)groups->n;
-    enum ica_text_origin origin = ica_grouping_is_by_category(groups->settings) ? ICA_TEXT_FIXED
-                                  : is_sorted_by_names(ica_collections_config(collections), groups)
-                                      ? ICA_TEXT_SORTED
-                                      : ICA_TEXT_FINAL;
+    enum ica_text_origin origin =
+        ica_grouping_is_by_category(groups->settings) ? ICA_TEXT_FIXED : ICA_TEXT_FINAL;
     for (size_t g = 0; g < groups->n; g++) {
         const struct ica_adopted_group *group = &groups->items[g];
         texts[g] = (struct ica_group_text){.group = first_id + (int64_t)g,
                                            .text = group->text,
                                            .theme = group->theme,
                                            .score = group->score,
+                                           .is_broad = group->is_broad != 0,
                                            .origin = origin};
+    }
+    if (origin == ICA_TEXT_FINAL &&
+        find_labels(ica_collections_config(collections), groups->settings, texts, groups->n)) {
+        origin = ICA_TEXT_SORTED;
     }
     enum ica_status status = ica_collections_check_settings(collections, groups->settings, err);
     status = status ? status : assign(snapshot, groups, first_id, assignments, err);

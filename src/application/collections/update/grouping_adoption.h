@@ -14,6 +14,7 @@ struct ica_adopted_groups {
         const char *text;
         const char *theme; /* may be NULL */
         double score;
+        int is_broad;
         const int64_t *images; /* their numbers, the most central first */
         size_t n_images;
     } * items;

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Assigns new images to labelled groups, and reviews old assignments once SigLIP has embedded more
- * images. A label is a theme and a name from the vocabulary. It is recovered from a group's stored
- * text and theme, so stores need no ids of names and survive changes to the vocabulary: a group
- * whose name was removed merely stops growing. */
+/* Adds new images to a grouping that has labelled groups. A label is a theme and a name from the
+ * vocabulary, stored as a key; a group whose name was removed merely stops growing.
+ *
+ * The new images are grouped together with a few members of each visual group, which draw their
+ * lookalikes, and with recent images that have no name yet. Those vote again, so a subject that
+ * arrives a few photos at a time gets its group. */
 #include "application/collections/update/grouping_steps.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,13 +15,20 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/runs/run_scores.h"
+#include "domain/clustering/auto/visual_groups.h"
+#include "domain/vectors/dot.h"
+
+#define MAX_ANCHORS    12   /* members per visual group */
+#define MAX_NEW_VISUAL 1000 /* groups per update */
+#define MAX_WAITING    500  /* images without a name */
 
 /* State per group id. */
 struct group {
     bool has_label;
     struct ica_theme_label theme_label;
     int64_t merged_into; /* itself, or the group that a user has merged it into */
-    bool is_edited;      /* a user's decision affects it */
+    size_t n_anchors;
+    bool is_edited; /* a user's decision affects it */
 };
 
 /* The text and theme of a new group. */
@@ -33,7 +43,6 @@ struct labelling {
     size_t index; /* the grouping's position in the snapshot */
     const struct ica_grouping *grouping;
     const struct ica_decided_groups *decided;
-    bool is_review;
     struct ica_grouping_options options;
     struct ica_collection_run run;
     struct ica_scratch scratch;
@@ -59,6 +68,15 @@ bool ica_grouping_is_sorted(const struct ica_grouping *grouping)
     return is_sorted;
 }
 
+bool ica_grouping_lacks_keys(const struct ica_grouping *grouping)
+{
+    bool lacks = false;
+    for (size_t i = 0; i < grouping->n_texts && !lacks; i++) {
+        lacks = grouping->texts[i].origin == ICA_TEXT_SORTED && !*grouping->texts[i].label;
+    }
+    return lacks;
+}
+
 static const struct ica_assignment *find_assignment(const struct ica_grouping *grouping,
                                                     int64_t image)
 {
@@ -78,8 +96,9 @@ static void find_labels(struct labelling *self)
         const struct ica_group_text *text = &self->grouping->texts[i];
         struct group *group = &self->groups[text->group];
         if (text->origin == ICA_TEXT_SORTED &&
-            ica_theme_label_find(self->tree, text->text, text->theme, self->options.language,
-                                 &group->theme_label)) {
+            (*text->label ? ica_theme_label_of_key(self->tree, text->label, &group->theme_label)
+                          : ica_theme_label_find(self->tree, text->text, text->theme,
+                                                 self->options.language, &group->theme_label))) {
             group->has_label = true;
             self->theme_labels[self->n_theme_labels++] = group->theme_label;
             self->ids[ica_theme_label_number(self->tree, group->theme_label)] = text->group;
@@ -124,58 +143,157 @@ static void find_corrections(struct labelling *self)
     }
 }
 
-/* The group of a label, created if needed. ICA_NO_CLUSTER when out of memory. */
-static int64_t group_for(struct labelling *self, struct ica_theme_label theme_label)
+static int64_t add_group(struct labelling *self, struct ica_theme_label label)
 {
-    int64_t *id = &self->ids[ica_theme_label_number(self->tree, theme_label)];
-    struct label *label =
-        *id == ICA_NO_CLUSTER ? ica_scratch_array(&self->scratch, 1, sizeof *label) : NULL;
-    if (label) {
-        *id = self->next_group++;
-        self->groups[*id] =
-            (struct group){.has_label = true, .theme_label = theme_label, .merged_into = *id};
-        ica_theme_label_write(self->tree, theme_label, false, self->options.language, label->text);
-        ica_theme_write(self->tree, theme_label.theme, self->options.language, label->theme);
-        self->texts[self->out.n_texts++] = (struct ica_group_text){.group = *id,
-                                                                   .text = label->text,
-                                                                   .theme = label->theme,
-                                                                   .score = 1,
-                                                                   .origin = ICA_TEXT_SORTED};
-    }
-    return *id == ICA_NO_CLUSTER ? *id : self->groups[*id].merged_into;
+    int64_t id = self->next_group++;
+    self->groups[id] =
+        (struct group){.has_label = !label.is_visual, .theme_label = label, .merged_into = id};
+    return id;
 }
 
-static bool should_move(const struct labelling *self, const struct ica_assignment *from,
-                        struct ica_theme_label to, const struct ica_name_scores *scores,
-                        struct ica_support *support)
+static void write_new_texts(struct labelling *self)
 {
-    int64_t target = self->ids[ica_theme_label_number(self->tree, to)];
-    if (from->group < 0 || scores->is_estimate ||
-        self->is_user_placed[ica_snapshot_find_image(self->snapshot, from->image)] ||
-        (target != ICA_NO_CLUSTER && self->groups[target].is_edited)) {
-        return false;
+    bool has_themes = ica_grouping_has_themes(self->grouping);
+    int64_t first = self->snapshot->collection.next_group;
+    size_t n = (size_t)(self->next_group - first);
+    struct label *words = ica_scratch_array(&self->scratch, n, sizeof *words);
+    for (size_t i = 0; words && i < n; i++) {
+        int64_t id = first + (int64_t)i;
+        if (has_themes) {
+            ica_theme_write(self->tree, self->groups[id].theme_label.theme, self->options.language,
+                            words[i].theme);
+        }
+        self->texts[self->out.n_texts++] = (struct ica_group_text){
+            .group = id, .text = words[i].text, .theme = words[i].theme, .score = 1};
     }
-    const struct group *group = &self->groups[from->group];
-    bool gets_name = group->theme_label.name == ICA_NO_NAME &&
-                     (to.name != ICA_NO_NAME || group->theme_label.theme == ICA_NO_THEME);
-    return group->has_label && !group->is_edited && target != from->group &&
-           (gets_name ||
-            !ica_theme_label_is_plausible(self->tree, group->theme_label, scores, support));
+    for (size_t i = 0; words && i < n; i++) {
+        struct ica_group_text *text = &self->texts[self->grouping->n_texts + i];
+        const struct ica_theme_label label = self->groups[text->group].theme_label;
+        size_t n_in_theme = 0;
+        for (size_t k = 0; k < self->out.n_texts; k++) {
+            n_in_theme += self->texts[k].theme && strcmp(self->texts[k].theme, text->theme) == 0;
+        }
+        ica_theme_label_write(self->tree, label, n_in_theme == 1, self->options.language,
+                              words[i].text);
+        text->is_broad = label.name == ICA_NO_NAME;
+        text->origin = label.is_visual ? ICA_TEXT_QUICK : ICA_TEXT_SORTED;
+        if (label.is_visual) { /* a text about no member is outdated, so the group is named next */
+            text->members = (struct ica_member_sample){.n_members = 1, .n = 1};
+        } else {
+            ica_theme_label_key(self->tree, label, text->label);
+        }
+    }
 }
 
-static void assign(struct labelling *self, const struct ica_name_scores scores[],
-                   const struct ica_theme_label theme_labels[], struct ica_support *support)
+/* Whether an image has no name yet, and no user has put it where it is. */
+static bool is_waiting(const struct labelling *self, const struct ica_assignment *old)
+{
+    const struct group *group = old->group < 0 ? NULL : &self->groups[old->group];
+    return !self->is_user_placed[ica_snapshot_find_image(self->snapshot, old->image)] &&
+           (!group ||
+            (group->has_label && !group->is_edited && group->theme_label.name == ICA_NO_NAME));
+}
+
+static const struct ica_assignment *old_assignment(const struct labelling *self, size_t row)
+{
+    return find_assignment(self->grouping, self->run.images[row]->number);
+}
+
+static void place(struct labelling *self, size_t row, int64_t group)
+{
+    const struct ica_assignment *old = old_assignment(self, row);
+    if (!old || (is_waiting(self, old) && group >= self->snapshot->collection.next_group)) {
+        size_t at = old ? (size_t)(old - self->grouping->assignments) : self->out.n_assignments++;
+        self->assignments[at] = (struct ica_assignment){.image = self->run.images[row]->number,
+                                                        .group = self->groups[group].merged_into,
+                                                        .position = ICA_LAST_POSITION};
+    }
+}
+
+/* The group of the anchor that is nearest to `row`, or ICA_NO_CLUSTER. */
+static int64_t nearest_anchor(const struct labelling *self, const struct ica_features *features,
+                              struct ica_rows anchors, size_t row)
+{
+    size_t dim = features->dim;
+    int64_t best = ICA_NO_CLUSTER;
+    double highest = -HUGE_VAL;
+    for (size_t i = 0; i < anchors.n; i++) {
+        const float *anchor = features->embeddings + anchors.items[i] * dim;
+        double nearness = ica_dot(anchor, features->embeddings + row * dim, dim) /
+                          sqrt(ica_dot(anchor, anchor, dim));
+        if (nearness > highest) {
+            highest = nearness;
+            best = old_assignment(self, anchors.items[i])->group;
+        }
+    }
+    return best;
+}
+
+/* Images that look distinct together join the anchors among them. Without anchors or names, they
+ * become a new group. The labels of the placed images become visual. */
+static void place_visually(struct labelling *self, const struct ica_features *features,
+                           struct ica_rows rows, struct ica_theme_label labels[])
+{
+    struct ica_rows anchors = {ica_scratch_array(&self->scratch, rows.n, sizeof(size_t)), 0};
+    size_t n_unnamed = 0;
+    bool has_new = false;
+    for (size_t i = 0; anchors.items && i < rows.n; i++) {
+        anchors.items[anchors.n] = rows.items[i];
+        anchors.n += labels[rows.items[i]].is_visual;
+        n_unnamed += labels[rows.items[i]].name == ICA_NO_NAME;
+        has_new |= !old_assignment(self, rows.items[i]);
+    }
+    int64_t created = ICA_NO_CLUSTER;
+    if (anchors.n == 0 && has_new && 2 * n_unnamed > rows.n &&
+        rows.n >= ica_min_group_size(self->snapshot->images->n) &&
+        self->next_group - self->snapshot->collection.next_group < MAX_NEW_VISUAL) {
+        created = add_group(
+            self, (struct ica_theme_label){labels[rows.items[0]].theme, ICA_NO_NAME, true});
+    }
+    for (size_t i = 0; i < rows.n && (anchors.n > 0 || created >= 0); i++) {
+        int64_t group =
+            created >= 0 ? created : nearest_anchor(self, features, anchors, rows.items[i]);
+        if (group >= 0) {
+            place(self, rows.items[i], group);
+            labels[rows.items[i]].is_visual = true;
+        }
+    }
+}
+
+static enum ica_status place_lookalikes(struct labelling *self, struct ica_run_scores *scores,
+                                        struct ica_theme_label labels[], struct ica_error *err)
+{
+    const struct ica_features *features = NULL;
+    struct ica_visual_groups visual = {0};
+    enum ica_status status = ica_run_scores_best_features(scores, &features, err);
+    status = status ? status : ica_visual_groups_find(features, 0, scores->work, &visual, err);
+    if (!status) {
+        for (size_t row = 0; row < visual.all.n; row++) {
+            visual.groups[row] = visual.is_distinct[row] ? visual.groups[row] : ICA_NOISE;
+        }
+        const struct ica_row_groups groups =
+            ica_rows_divide(visual.all, visual.groups, visual.n_groups, &self->scratch);
+        for (size_t g = 0; g < groups.n; g++) {
+            place_visually(self, features, groups.items[g], labels);
+        }
+    }
+    ica_visual_groups_clear(&visual);
+    return status;
+}
+
+/* Only a new image starts a group; waiting ones then follow it. */
+static void place_by_labels(struct labelling *self, const struct ica_theme_label labels[])
 {
     for (size_t row = 0; row < self->run.n; row++) {
-        int64_t image = self->run.images[row]->number;
-        const struct ica_assignment *old = find_assignment(self->grouping, image);
-        if (!old || should_move(self, old, theme_labels[row], &scores[row], support)) {
-            size_t at =
-                old ? (size_t)(old - self->grouping->assignments) : self->out.n_assignments++;
-            self->assignments[at] =
-                (struct ica_assignment){.image = image,
-                                        .group = group_for(self, theme_labels[row]),
-                                        .position = ICA_LAST_POSITION};
+        int64_t *id = &self->ids[ica_theme_label_number(self->tree, labels[row])];
+        if (!labels[row].is_visual && *id == ICA_NO_CLUSTER && !old_assignment(self, row)) {
+            *id = add_group(self, labels[row]);
+        }
+    }
+    for (size_t row = 0; row < self->run.n; row++) {
+        int64_t id = self->ids[ica_theme_label_number(self->tree, labels[row])];
+        if (!labels[row].is_visual && id != ICA_NO_CLUSTER) {
+            place(self, row, id);
         }
     }
     qsort(self->assignments, self->out.n_assignments, sizeof *self->assignments,
@@ -188,16 +306,16 @@ static bool init_output(struct labelling *self)
     struct ica_scratch *scratch = &self->scratch;
     const struct ica_grouping *old = self->grouping;
     size_t n_theme_labels = ica_theme_label_count(self->tree);
-    self->groups =
-        ica_scratch_array(scratch, (size_t)self->next_group + n_theme_labels, sizeof *self->groups);
+    self->groups = ica_scratch_array(
+        scratch, (size_t)self->next_group + n_theme_labels + MAX_NEW_VISUAL, sizeof *self->groups);
     self->ids = ica_scratch_array(scratch, n_theme_labels, sizeof *self->ids);
     self->theme_labels = ica_scratch_array(scratch, old->n_texts, sizeof *self->theme_labels);
     self->is_user_placed =
         ica_scratch_array(scratch, self->snapshot->images->n, sizeof *self->is_user_placed);
-    self->out.texts = self->texts =
-        ica_scratch_array(scratch, old->n_texts + n_theme_labels, sizeof *self->texts);
-    self->out.assignments = self->assignments =
-        ica_scratch_array(scratch, old->n_assignments + self->run.n, sizeof *self->assignments);
+    self->out.texts = self->texts = ica_scratch_array(
+        scratch, old->n_texts + n_theme_labels + MAX_NEW_VISUAL, sizeof *self->texts);
+    self->out.assignments = self->assignments = ica_scratch_array(
+        scratch, old->n_assignments + self->snapshot->images->n, sizeof *self->assignments);
     if (scratch->failed) {
         return false;
     }
@@ -208,42 +326,43 @@ static bool init_output(struct labelling *self)
     return true;
 }
 
-/* SigLIP embeds new images within its budget. A review only uses stored embeddings. */
 static enum ica_status classify_images(void *context, struct ica_run_scores *scores,
                                        struct ica_error *err)
 {
     struct labelling *self = context;
     size_t n = self->run.n;
-    self->tree = scores->rows.tree;
     if (!scores->is_default_model && !scores->is_siglip_model) {
         self->tree = NULL;
         return ICA_OK;
     }
-    struct ica_support support = ica_support_new(self->tree, &self->scratch);
-    struct ica_theme_label *theme_labels =
-        ica_scratch_array(&self->scratch, n, sizeof *theme_labels);
-    int32_t *labels = ica_scratch_array(&self->scratch, n, sizeof *labels);
-    if (!init_output(self)) {
+    struct ica_theme_label *labels = ica_scratch_array(&self->scratch, n, sizeof *labels);
+    struct ica_rows fresh = {ica_scratch_array(&self->scratch, n, sizeof(size_t)), 0};
+    if (self->scratch.failed) {
         return ica_error_nomem(err, "a grouping");
     }
-    find_labels(self);
-    find_corrections(self);
-    enum ica_status status = ICA_OK;
-    if (!self->is_review) {
-        status = self->options.effort == ICA_EFFORT_BEST
-                     ? ica_run_scores_embed_all(scores, err)
-                     : ica_run_scores_embed_spread(scores, labels, 1, n, err);
+    for (size_t row = 0; row < n; row++) {
+        const struct ica_assignment *old = old_assignment(self, row);
+        labels[row] =
+            (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME, old && !is_waiting(self, old)};
+        if (!old && !scores->siglip[row] &&
+            (self->options.effort == ICA_EFFORT_BEST || fresh.n < ICA_SIGLIP_BUDGET)) {
+            fresh.items[fresh.n++] = row;
+        }
     }
+    enum ica_status status = ica_run_scores_embed(scores, fresh.items, fresh.n, err);
     status = status ? status : ica_run_scores_update(scores, err);
     const struct ica_label_assignment assignment = {.tree = self->tree,
                                                     .scores = scores->scores,
                                                     .n = n,
                                                     .theme_labels = self->theme_labels,
                                                     .n_theme_labels = self->n_theme_labels,
-                                                    .n_library = self->snapshot->images->n};
-    status = status ? status : ica_assign_labels(&assignment, theme_labels, err);
+                                                    .n_library = self->snapshot->images->n,
+                                                    .has_presets = true};
+    status = status ? status : ica_assign_labels(&assignment, labels, err);
+    status = status ? status : place_lookalikes(self, scores, labels, err);
     if (!status) {
-        assign(self, scores->scores, theme_labels, &support);
+        place_by_labels(self, labels);
+        write_new_texts(self);
     }
     return self->scratch.failed ? ica_error_nomem(err, "a grouping") : status;
 }
@@ -261,69 +380,79 @@ static enum ica_status read_options(struct labelling *self, struct ica_error *er
     return status;
 }
 
-/* `which` are the images to assign; NULL: all. */
-static enum ica_status label_images(struct labelling *self, const struct ica_number_list *which,
-                                    const struct ica_monitor *monitor, struct ica_error *err)
+/* List the new images, the anchors and the waiting images; nothing if there is no new one. */
+static enum ica_status choose_images(struct labelling *self, struct ica_number_list *out,
+                                     struct ica_error *err)
 {
-    self->next_group = self->snapshot->collection.next_group;
-    enum ica_status status =
-        ica_collection_run_open(&self->run, self->collections, self->snapshot,
-                                which ? which->items : NULL, which ? which->n : 0, monitor, err);
-    if (!status && self->options.effort != ICA_EFFORT_QUICK) {
-        status = ica_collection_run_add_siglip(&self->run, self->collections, err);
+    const struct ica_snapshot_images *images = self->snapshot->images;
+    size_t n_waiting = 0;
+    bool has_new = false;
+    enum ica_status status = ICA_OK;
+    for (size_t i = images->n; i-- > 0 && !status;) {
+        const struct ica_assignment *old = find_assignment(self->grouping, images->numbers[i]);
+        bool is_chosen = !old;
+        if (old && is_waiting(self, old)) {
+            is_chosen = n_waiting++ < MAX_WAITING;
+        } else if (old && old->group >= 0 && !self->groups[old->group].has_label) {
+            is_chosen = self->groups[old->group].n_anchors++ < MAX_ANCHORS;
+        }
+        has_new |= !old && images->items[i].is_embedded;
+        status = is_chosen ? ica_number_list_add(out, images->numbers[i], err) : ICA_OK;
     }
-    if (!status && self->run.n > 0) {
-        status = ica_run_score(self->run.run, &self->options, classify_images, self, err);
-    }
-    if (!status && (self->tree || self->is_review)) {
-        status =
-            ica_grouping_put(self->collections, self->snapshot, &self->out, self->next_group, err);
-    } else if (!status && self->run.n > 0) { /* the model cannot be compared with names */
-        status = ica_grouping_grow(self->collections, self->snapshot, self->index, monitor, err);
-    }
-    ica_collection_run_close(&self->run);
-    ica_scratch_clear(&self->scratch);
+    out->n = has_new ? ica_numbers_sort_unique(out->items, out->n) : 0;
     return status;
 }
 
-static struct labelling labelling_of(struct ica_collections *collections,
-                                     const struct ica_snapshot *snapshot, size_t grouping)
+static enum ica_status label_images(struct labelling *self, const struct ica_number_list *which,
+                                    const struct ica_monitor *monitor, struct ica_error *err)
 {
-    return (struct labelling){.collections = collections,
-                              .snapshot = snapshot,
-                              .index = grouping,
-                              .grouping = &snapshot->groupings->items[grouping],
-                              .decided = &snapshot->groups[grouping],
-                              .out = snapshot->groupings->items[grouping]};
+    enum ica_status status = ica_collection_run_open(&self->run, self->collections, self->snapshot,
+                                                     which->items, which->n, monitor, err);
+    if (!status && self->options.effort != ICA_EFFORT_QUICK) {
+        status = ica_collection_run_add_siglip(&self->run, self->collections, err);
+    }
+    if (status || self->run.n == 0) {
+        return status;
+    }
+    status = ica_run_score(self->run.run, &self->options, classify_images, self, err);
+    if (!status && !self->tree) { /* the model cannot be compared with names */
+        return ica_grouping_grow(self->collections, self->snapshot, self->index, monitor, err);
+    }
+    return status ? status
+                  : ica_grouping_put(self->collections, self->snapshot, &self->out,
+                                     self->next_group, err);
 }
 
 enum ica_status ica_grouping_label_new(struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct labelling self = labelling_of(collections, snapshot, grouping);
-    struct ica_number_list new_images = {0};
+    struct ica_vocabulary_source *vocabulary =
+        ica_collections_config(collections)->engine->vocabulary;
+    if (!vocabulary) {
+        return ica_grouping_grow(collections, snapshot, grouping, monitor, err);
+    }
+    struct labelling self = {.collections = collections,
+                             .snapshot = snapshot,
+                             .index = grouping,
+                             .grouping = &snapshot->groupings->items[grouping],
+                             .decided = &snapshot->groups[grouping],
+                             .out = snapshot->groupings->items[grouping],
+                             .next_group = snapshot->collection.next_group};
+    struct ica_number_list chosen = {0};
     enum ica_status status = read_options(&self, err);
-    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
-        if (!find_assignment(self.grouping, snapshot->images->numbers[i])) {
-            status = ica_number_list_add(&new_images, snapshot->images->numbers[i], err);
-        }
+    status = status ? status : ica_vocabulary_get_name_tree(vocabulary, &self.tree, err);
+    if (!status && init_output(&self)) {
+        find_labels(&self);
+        find_corrections(&self);
+        status = choose_images(&self, &chosen, err);
     }
-    if (!status && new_images.n > 0) {
-        status = label_images(&self, &new_images, monitor, err);
+    status = self.scratch.failed ? ica_error_nomem(err, "a grouping") : status;
+    if (!status && chosen.n > 0) {
+        status = label_images(&self, &chosen, monitor, err);
     }
-    free(new_images.items);
+    free(chosen.items);
+    ica_collection_run_close(&self.run);
+    ica_scratch_clear(&self.scratch);
     return status;
-}
-
-enum ica_status ica_grouping_review_labels(struct ica_collections *collections,
-                                           const struct ica_snapshot *snapshot, size_t grouping,
-                                           size_t n_embedded, const struct ica_monitor *monitor,
-                                           struct ica_error *err)
-{
-    struct labelling self = labelling_of(collections, snapshot, grouping);
-    self.is_review = true;
-    self.out.n_reviewed = (int64_t)n_embedded;
-    enum ica_status status = read_options(&self, err);
-    return status ? status : label_images(&self, NULL, monitor, err);
 }

@@ -43,20 +43,15 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
 
 bool ica_grouping_is_sorted(const struct ica_grouping *grouping);
 
-/* Assign the images that the snapshot's grouping of that index lacks. No other image moves. Fails
- * like a run, and like ica_grouping_put(). */
+/* Assign the images that the snapshot's grouping of that index lacks. Other images move only from
+ * "more dogs" or "other photos" into a new group. Fails like a run, and like ica_grouping_put(). */
 enum ica_status ica_grouping_label_new(struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* Review that grouping now that SigLIP has embedded `n_embedded` images. An image moves only if its
- * group's name proves wrong, or if it had none and gets one. Groups and images that a user has
- * corrected stay as they are. Fails in the same ways. */
-enum ica_status ica_grouping_review_labels(struct ica_collections *collections,
-                                           const struct ica_snapshot *snapshot, size_t grouping,
-                                           size_t n_embedded, const struct ica_monitor *monitor,
-                                           struct ica_error *err) ICA_MUST_CHECK;
+/* Whether it was sorted before format 14. Such a grouping is never regrouped unasked. */
+bool ica_grouping_lacks_keys(const struct ica_grouping *grouping);
 
 /* ---- Groupings by event (event_growth.c) ----
  * How a grouping by events follows its collection. One new photo can join two days into a trip, so

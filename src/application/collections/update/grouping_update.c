@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Brings a grouping up to date with its collection, from scratch or incrementally (growth). A
- * review reassigns images after SigLIP has embedded more of them; a trial regroups a small
+ * review regroups it after SigLIP has embedded more of them; a trial regroups a small
  * collection to see whether it now has themes. A group's text is its generated name. */
 #include "application/collections/update/grouping_update.h"
 
@@ -31,9 +31,12 @@ struct update {
     int64_t next_group;
     bool is_described;           /* the clustering run also writes the texts */
     enum ica_text_origin origin; /* how the stored group names were made */
-    bool is_trial;               /* the groups are stored only if they are assigned to labels */
-    bool is_growth;              /* events or categories are found again with the same settings */
+    bool is_final;               /* no slower describer will replace them */
+    bool is_trial;  /* the groups are stored only if they are more than the pair model's */
+    bool is_growth; /* the groups are found again with the same settings */
     bool is_by_category;
+    bool follows_siglip; /* more SigLIP embeddings would improve the groups */
+    size_t n_ids;
     size_t n_reviewed; /* images that the background pass has embedded, if this is its review */
     struct ica_category_examples examples;
     int32_t *labels; /* owned, per row of the run: the cluster, or a group that was kept */
@@ -71,16 +74,16 @@ static void find_old_groups(const struct update *update, const struct ica_collec
 }
 
 /* A category that has lost its images keeps its text and so its id, as do groups that users made.
- */
-static void keep_other_texts(struct update *update, size_t n_ids)
+ * In a review, the groups that were kept for their corrections keep their texts. */
+static void keep_other_texts(struct update *update, size_t n_clusters)
 {
     const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
     for (size_t i = 0; i < old->n_texts; i++) {
-        bool is_found = false;
-        for (size_t c = 0; c < n_ids; c++) {
-            is_found |= update->ids[c] == old->texts[i].group;
+        size_t c = 0;
+        while (c < update->n_ids && update->ids[c] != old->texts[i].group) {
+            c++;
         }
-        if (!is_found) {
+        if (c >= n_clusters && (update->is_by_category || c < update->n_ids)) {
             update->texts[update->out.n_texts++] = old->texts[i];
         }
     }
@@ -103,15 +106,21 @@ static void convert_result(struct update *update, const struct ica_collection_ru
                 .position = (uint32_t)m};
         }
         if (has_members && update->is_described) {
-            update->texts[out->n_texts++] =
-                (struct ica_group_text){.group = update->ids[c],
-                                        .text = result->descriptions[c].text,
-                                        .theme = result->descriptions[c].theme,
-                                        .score = result->descriptions[c].score,
-                                        .origin = update->origin};
+            const struct ica_description *description = &result->descriptions[c];
+            struct ica_group_text *text = &update->texts[out->n_texts++];
+            *text = (struct ica_group_text){.group = update->ids[c],
+                                            .text = description->text,
+                                            .theme = description->theme,
+                                            .score = description->score,
+                                            .is_broad = description->is_broad,
+                                            .origin = update->origin};
+            if (update->is_final && *description->label) {
+                text->origin = ICA_TEXT_SORTED;
+                memcpy(text->label, description->label, sizeof text->label);
+            }
         }
     }
-    if (update->is_by_category && update->is_growth) {
+    if ((update->is_by_category && update->is_growth) || update->n_reviewed > 0) {
         keep_other_texts(update, result->clustering.n_clusters);
     }
     qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
@@ -155,6 +164,7 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
         labels[i] = result->clustering.clusters[cluster].unclustered ? ICA_NOISE : cluster;
     }
     if (!status && update->is_by_category) {
+        update->n_ids = n_clusters;
         free(old_ids);
         return identify_categories(update, result, err);
     }
@@ -166,6 +176,7 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
                                          labels, run->n, &n_clusters, err);
     }
     if (!status) {
+        update->n_ids = n_clusters;
         update->ids = ica_array_new(n_clusters, sizeof *update->ids);
         status = update->ids ? ica_cluster_ids_carry_over(old_ids, labels, run->n, n_clusters,
                                                           &update->next_group, update->ids, err)
@@ -178,8 +189,7 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
 /* Groups are stored at once, and a describer that needs pixels names them afterwards. Only `auto`
  * waits for SigLIP, which has a say in its groups: they must not change a minute later. */
 static enum ica_status choose_describer(struct update *update, const struct ica_engine *engine,
-                                        struct ica_grouping_options *options, bool *is_final,
-                                        struct ica_error *err)
+                                        struct ica_grouping_options *options, struct ica_error *err)
 {
     struct ica_describer *describer = NULL;
     const struct ica_vocabulary *vocabulary = NULL;
@@ -201,10 +211,11 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
      * like those of any other grouping, unless their describer needs that model's text encoder. */
     update->is_described = !*model || (is_siglip && is_auto) ||
                            strcmp(options->describer, ICA_ZERO_SHOT_DESCRIBER) == 0;
-    *is_final = !is_slow || (is_auto && describer->ops->compares_clusters);
+    update->is_final = !is_slow || (is_auto && describer->ops->compares_clusters);
+    update->follows_siglip = is_auto && !*model && update->is_final;
     update->origin =
-        *is_final && (is_slow || (is_siglip && is_auto)) ? ICA_TEXT_FINAL : ICA_TEXT_QUICK;
-    if (!update->is_described || !*is_final) {
+        update->is_final && (is_slow || (is_siglip && is_auto)) ? ICA_TEXT_FINAL : ICA_TEXT_QUICK;
+    if (!update->is_described || !update->is_final) {
         options->describer =
             update->is_described ? engine->describers[0]->ops->name : ICA_NO_DESCRIBER;
         options->effort = update->is_described && is_auto ? options->effort : ICA_EFFORT_QUICK;
@@ -222,8 +233,9 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     update->out.captures_stamp = ica_grouping_is_by_event(update->out.settings)
                                      ? ica_captures_stamp(update->snapshot->images)
                                      : 0;
-    if (update->origin == ICA_TEXT_SORTED) {
-        update->out.n_reviewed = run->n_siglip > 0 ? (int64_t)run->n_siglip : 1;
+    if (update->follows_siglip) {
+        size_t n_seen = update->n_reviewed > 0 ? update->n_reviewed : run->n_siglip;
+        update->out.n_reviewed = n_seen > 0 ? (int64_t)n_seen : 1;
     }
     if (update->is_by_category) {
         update->out.categories.n_reviewed =
@@ -258,6 +270,12 @@ static void set_examples(struct update *update, const struct ica_collection_run 
     ica_run_set_examples(run->run, texts);
 }
 
+static enum ica_status add_new_images(const struct update *update, struct ica_error *err)
+{
+    return (ica_grouping_is_sorted(&update->out) ? ica_grouping_label_new : ica_grouping_grow)(
+        update->collections, update->snapshot, update->grouping, update->monitor, err);
+}
+
 /* Group all embedded images from scratch. */
 static enum ica_status regroup(struct update *update, struct ica_error *err)
 {
@@ -265,11 +283,16 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     struct ica_grouping_options options;
     struct ica_collection_run run = {0};
     struct ica_result result = {0};
-    bool is_final = false;
     enum ica_status status =
         ica_grouping_settings_read(update->out.settings, &config->grouping, &options, err);
     options.clustering.duplicate_threshold = 0; /* duplicates do not depend on the grouping */
-    status = status ? status : choose_describer(update, config->engine, &options, &is_final, err);
+    status = status ? status : choose_describer(update, config->engine, &options, err);
+    if (!status && update->n_reviewed > 0 && !update->is_by_category &&
+        (options.effort == ICA_EFFORT_QUICK || ica_grouping_lacks_keys(&update->out))) {
+        update->out.n_reviewed = (int64_t)update->n_reviewed; /* the groups stay as they are */
+        return ica_grouping_put(update->collections, update->snapshot, &update->out,
+                                update->next_group, err);
+    }
     if (!status) {
         status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
                                          update->monitor, err);
@@ -284,15 +307,9 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     if (!status && run.n > 0) {
         status = ica_run_finish(run.run, &options, &result, err);
     }
-    bool is_by_names = result.clustering.findings.is_by_names;
-    if (is_by_names && is_final && *result.descriptions[0].theme &&
-        options.clustering.granularity == 0) {
-        update->origin = ICA_TEXT_SORTED;
-    }
     if (!status) {
-        status = update->is_trial && !is_by_names
-                     ? ica_grouping_grow(update->collections, update->snapshot, update->grouping,
-                                         update->monitor, err)
+        status = update->is_trial && !result.clustering.findings.is_by_names
+                     ? add_new_images(update, err)
                      : store_result(update, &run, &result, err);
     }
     ica_result_clear(&result);
@@ -310,7 +327,8 @@ static bool may_need_themes(const struct update *update)
     for (size_t size = FIRST_TRIAL_SIZE; size <= LAST_TRIAL_SIZE; size *= 2) {
         has_doubled |= grouping->n_assignments < size && update->snapshot->images->n >= size;
     }
-    return has_doubled && update->snapshot->decisions->n == 0 &&
+    return has_doubled && !ica_grouping_has_themes(grouping) &&
+           update->snapshot->decisions->n == 0 &&
            (grouping->n_texts == 0 || grouping->texts[0].origin != ICA_TEXT_FIXED) &&
            !ica_grouping_settings_read(grouping->settings,
                                        &ica_collections_config(update->collections)->grouping,
@@ -346,20 +364,10 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
     if (ica_grouping_is_by_category(grouping->settings)) {
         return sort_into_categories(update, err);
     }
-    if (!grouping->is_due && update->n_reviewed > 0 &&
-        !ica_grouping_is_by_event(grouping->settings)) {
-        return ica_grouping_review_labels(update->collections, update->snapshot, update->grouping,
-                                          update->n_reviewed, update->monitor, err);
-    }
-    if (!grouping->is_due && ica_grouping_is_sorted(grouping)) {
-        return ica_grouping_label_new(update->collections, update->snapshot, update->grouping,
-                                      update->monitor, err);
-    }
     if (!grouping->is_due && !ica_grouping_is_by_event(grouping->settings)) {
-        update->is_trial = may_need_themes(update);
-        return update->is_trial ? regroup(update, err)
-                                : ica_grouping_grow(update->collections, update->snapshot,
-                                                    update->grouping, update->monitor, err);
+        update->is_trial = update->n_reviewed == 0 && may_need_themes(update);
+        return update->is_trial || update->n_reviewed > 0 ? regroup(update, err)
+                                                          : add_new_images(update, err);
     }
     bool is_current = !grouping->is_due &&
                       grouping->captures_stamp == ica_captures_stamp(update->snapshot->images);
@@ -423,7 +431,11 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err)
 {
-    return update_grouping(collections, id, grouping, 0, monitor, err);
+    enum ica_status status = update_grouping(collections, id, grouping, 0, monitor, err);
+    /* If the update embedded all new images itself, no background batch will ask for a review. */
+    return status || !ica_collections_config(collections)->background
+               ? status
+               : ica_groupings_review(collections, id, monitor, err);
 }
 
 /* ---- Updates outside a job ------------------------------------------------------------------- */
@@ -439,7 +451,8 @@ static bool is_review_due(const struct ica_queue_progress *progress,
     bool is_by_category = ica_grouping_is_by_category(grouping->settings);
     int64_t n_reviewed = is_by_category ? grouping->categories.n_reviewed : grouping->n_reviewed;
     int64_t parts = progress->done == progress->total ? LAST_REVIEW_PARTS : REVIEW_PARTS;
-    return !ica_grouping_is_by_event(grouping->settings) && (is_by_category || n_reviewed > 0) &&
+    return (int64_t)progress->done > n_reviewed && !ica_grouping_is_by_event(grouping->settings) &&
+           (is_by_category || n_reviewed > 0) &&
            ((int64_t)progress->done - n_reviewed) * parts >= (int64_t)progress->total;
 }
 

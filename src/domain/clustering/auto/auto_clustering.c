@@ -30,6 +30,7 @@
 #include "domain/clustering/auto/auto_steps.h"
 #include "domain/clustering/auto/pair_model.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/clustering/clustering_options.h"
 #include "domain/clustering/hierarchy/merge_tree.h"
 #include "domain/vectors/distance_matrix.h"
 
@@ -306,7 +307,7 @@ enum ica_status ica_auto_clustering_run(const struct ica_features *features, con
     struct rounds rounds = {
         .evidence = &evidence,
         .work = work,
-        .sample_size = sample_size,
+        .sample_size = sample_size ? sample_size : ICA_DEFAULT_SAMPLE_SIZE,
         .n = features->n,
     };
     enum ica_status status = ica_partition_init(out, features->n, err);

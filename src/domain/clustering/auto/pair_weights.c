@@ -195,7 +195,7 @@ const struct ica_pair_rule *ica_pair_rule_for(const struct ica_features *feature
     static const struct ica_pair_rule everyday_rule = {&with_everyday, &fine, &coarse};
     static const struct ica_pair_rule image_text_rule = {&image_text, &fine, &coarse};
     static const struct ica_pair_rule metric_rule = {&metric_small, &metric_fine, &metric_coarse};
-    if (features->metric) {
+    if (features->metric || features->is_mapped) {
         return &metric_rule;
     }
     if (features->n_classes == 0) {

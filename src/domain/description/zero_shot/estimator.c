@@ -25,7 +25,6 @@
 #include "domain/clustering/canonical_order.h"
 #include "domain/vectors/dot.h"
 
-/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define MAX_REFERENCES   2048
 #define MAX_EXAMPLES     1024
 #define N_NEIGHBOURS     6

@@ -2,7 +2,8 @@
 /* Zero-shot classification: scores each image against the vocabulary's names, by its SigLIP
  * embedding or an estimate of it.
  *
- * An image's shares are a softmax over its best names. These rules change the logits first:
+ * An image's shares are a softmax over its best names, times the probability that any name fits.
+ * These rules change the logits first:
  *
  * - A festival or landmark is a prior claim about the date or position. Without either it must
  *   overcome a penalty, and a far larger one if they disagree or the embedding is an estimate.
@@ -28,7 +29,6 @@
 #define LOGIT_SCALE           100.0 /* from cosines to logits; about SigLIP's own scale */
 #define SHARPNESS             0.8   /* below 1, because several names can be true at once */
 #define N_BEST                32    /* the rest of the list is for the classifier's names */
-#define UNKNOWN_LOGIT         6     /* logit of "none of these", which absorbs poor matches */
 #define UNUSABLE_PENALTY      2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
@@ -46,6 +46,13 @@
 #define ESTIMATE_PENALTY      1.5 /* subtracted from an estimate's adjective logits */
 #define BLOCK_NAMES           4   /* names kept in L1 cache while all images are scored */
 #define BLOCKS_PER_ROUND      64  /* blocks between progress reports */
+
+/* The log-odds that any name fits an image, from tools/training/fit_search.py. Its best names count
+ * against its mean logit, since a blurred image is close to every text and a studio shot to none.
+ */
+static const struct fit {
+    double best, mean, constant;
+} real_fit = {1.45, -0.76, -11.99}, estimate_fit = {0.50, -0.35, -3.25};
 
 struct candidate {
     uint16_t name;
@@ -149,10 +156,14 @@ static void list_best(const struct ica_name_tree *tree, const double logits[], d
         ica_top_k_offer(&top, &breed);
     }
     ica_top_k_sort(&top);
-    double total = out->is_estimate ? 0 : exp(SHARPNESS * (UNKNOWN_LOGIT - highest));
+    double total = 0;
     for (size_t i = 0; i < top.n; i++) {
         total += exp(SHARPNESS * (best[i].logit - highest));
     }
+    const struct fit *fit = out->is_estimate ? &estimate_fit : &real_fit;
+    double odds = fit->best * (SHARPNESS * highest + log(total)) +
+                  fit->mean * (double)out->mean_logit + fit->constant;
+    weight /= 1 + exp(-odds);
     out->n = (uint16_t)top.n;
     for (size_t i = 0; i < top.n; i++) {
         out->names[i] = best[i].name;
@@ -261,12 +272,19 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
         ica_dot(embedding, embedding, tree->vocabulary->dim) == 0) {
         return;
     }
+    double sum = 0;
+    double n_summed = 0;
     for (size_t i = 0; i < tree->n_names; i++) {
         const struct ica_name *name = &tree->names[i];
-        cosines[i] = name->embedding ? LOGIT_SCALE * (cosines[i] - (double)name->bias) -
-                                           penalty(name, &scoring->captures[row], out->is_estimate)
-                                     : -HUGE_VAL;
+        double logit = LOGIT_SCALE * (cosines[i] - (double)name->bias);
+        cosines[i] = -HUGE_VAL;
+        if (name->embedding) {
+            cosines[i] = logit - penalty(name, &scoring->captures[row], out->is_estimate);
+            sum += logit;
+            n_summed++;
+        }
     }
+    out->mean_logit = (float)(sum / n_summed);
     if (out->is_estimate && has_classes(scoring)) {
         penalise_animals(scoring, row, cosines);
     }

@@ -17,6 +17,7 @@ struct ica_name_scores {
     uint16_t names[ICA_MAX_SCORED_NAMES];
     /* each name's share of the evidence; they sum to at most 1 */
     float shares[ICA_MAX_SCORED_NAMES];
+    float mean_logit;   /* over all names */
     float clothing;     /* the share of garments, before a person ruled them out */
     uint16_t n;         /* 0 for a blank image, or if nothing is known */
     uint16_t adjective; /* the modifier of its material or pattern, if clear */

@@ -7,7 +7,7 @@
  * below it (Deng et al., "Hedging your bets", CVPR 2012). So a name that fails gives way to a
  * broader one.
  *
- * The constants were chosen with bench/bench_everyday.py --strict. */
+ * The constants were chosen with bench_everyday.py and bench_sets.py. */
 #include "domain/description/zero_shot/true_names.h"
 
 #include <math.h>
@@ -16,8 +16,7 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 
-/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
-#define MIN_EMBEDDED     3   /* real SigLIP embeddings needed to ignore the estimated ones */
+#define MIN_EMBEDDED     5   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT          0.1 /* a member's support, relative to that of its best name */
 #define MIN_ESTIMATE_FIT 0.03
 #define SHARPENING       1.0
@@ -27,13 +26,14 @@
 #define MIN_AGREEING         0.7 /* share of the members that a name must fit */
 #define MIN_VARIETY_AGREEING 0.85
 #define MIN_SUPPORT          0.12
-#define ESTIMATE_MARGIN      0.03 /* added to MIN_SUPPORT for one estimate; less for several */
-#define SIZE_PENALTY         0.45 /* exponent by which the reward falls */
-#define MAX_SPECIFIC_SIZE    160  /* "pets" or "sports" can stand for two names, "people" cannot */
-#define MIN_HALF             0.3  /* share of the members that each of two names must fit */
-#define MIN_HALVES           0.85 /* share that the two must fit together */
-#define ADJECTIVE_AGREEING   0.8
-#define PEOPLE_AGREEING      0.3
+/* A photo of people has many true names, which share its evidence. A thing has one. */
+#define MIN_THING_SUPPORT  0.45
+#define SIZE_PENALTY       0.45 /* exponent by which the reward falls */
+#define MAX_SPECIFIC_SIZE  160  /* "pets" or "sports" can stand for two names, "people" cannot */
+#define MIN_HALF           0.3  /* share of the members that each of two names must fit */
+#define MIN_HALVES         0.85 /* share that the two must fit together */
+#define ADJECTIVE_AGREEING 0.8
+#define PEOPLE_AGREEING    0.3
 
 struct ranked {
     struct ica_true_name name;
@@ -151,11 +151,13 @@ static void list_true_names(const struct ica_name_tester *tester,
 {
     struct ranked best[ICA_MAX_TRUE_NAMES];
     struct ica_top_k top = {best, 0, ICA_MAX_TRUE_NAMES, sizeof *best, most_useful_first};
-    double doubt = members->scores[0]->is_estimate ? ESTIMATE_MARGIN : 0;
-    double least = MIN_SUPPORT + doubt / (double)(members->n * members->n);
+
     for (size_t i = 0; i < tester->group.n; i++) {
         const struct ranked ranked = rank(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[ranked.name.name];
+        bool is_thing = name->level <= ICA_CONCEPT_BASIC && name->subject == ICA_NO_NAME &&
+                        !tester->tree->themes[name->theme].is_people;
+        double least = is_thing ? MIN_THING_SUPPORT : MIN_SUPPORT;
         if (name->is_sayable && (double)ranked.name.support >= least &&
             share_of(tester->agreeing[ranked.name.name], members->n) >=
                 (name->is_variety ? MIN_VARIETY_AGREEING : MIN_AGREEING)) {

@@ -8,7 +8,7 @@ import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
-import { isComplete } from "../../insight/refinement.js";
+import { isRunning } from "../../insight/refinement.js";
 import { askForget, askNewFolder, askOptions, askSharing } from "./collection-dialogs.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
@@ -53,7 +53,6 @@ const ADDED_GROUPS = 12; // groups listed after an upload
 const SCROLL = "scroll"; // the scroll position
 const GROUPING = "grouping"; // the last grouping shown
 const THEMES = "themes"; // the last grouping of the tab Themes
-const REGROUP = "regroup-offer"; // set once the offer is declined
 
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
@@ -68,18 +67,13 @@ function showGroups(collection) {
   return results;
 }
 
-/** @param {KeptCollection} collection */
-const canRegroup = ({ background, grouping, byCategory, role, isBusy }) =>
-  isComplete(background) && !grouping.settings.embeddings && !byCategory && role !== "read" && !isBusy;
-
 /**
- * Regroup with the same options.
+ * Regroup with the same options, but the server's model.
  * @param {KeptCollection} collection
- * @param {string} [model] defaults to the server's model
  */
-function groupBy(collection, model) {
+function groupByDefaultModel(collection) {
   const others = Object.entries(collection.grouping.settings).filter(([name]) => name !== "embeddings");
-  return collection.regroup({ ...Object.fromEntries(others), ...(model && { embeddings: model }) });
+  return collection.regroup(Object.fromEntries(others));
 }
 
 /** @param {api.Grouping} grouping */
@@ -312,7 +306,7 @@ export class CollectionPage extends HTMLElement {
 
   /** @param {KeptCollection} collection */
   #menuItems(collection) {
-    const { folder, role, grouping, background } = collection;
+    const { folder, role, grouping } = collection;
     const canFolder = folder === null && !this.querySelector(".choose-folder")?.hasAttribute("hidden");
     /** @type {(words: string, act: () => void) => HTMLElement} */
     const item = (words, act) => menuItem(t(words), act);
@@ -320,8 +314,7 @@ export class CollectionPage extends HTMLElement {
       ...(role === "owner" ? [item("share.menu", () => this.#try(askSharing))] : []),
       item("kept.rename", () => this.#rename()),
       item("kept.options", () => this.#try(askOptions)),
-      ...(canRegroup(collection) ? [item("kept.regroupSiglip", () => groupBy(collection, background?.model))] : []),
-      ...(grouping.settings.embeddings ? [item("kept.regroupDefault", () => groupBy(collection))] : []),
+      ...(grouping.settings.embeddings ? [item("kept.regroupDefault", () => groupByDefaultModel(collection))] : []),
       ...(canFolder ? [item("kept.addFolder", () => this.#choose("folder"))] : []),
       ...(folder !== null && role === "owner" ? [item("kept.relocate", () => this.#relocate())] : []),
       ...(role === "owner" ? [item("kept.forgetMenu", () => this.#forget())] : []),
@@ -338,6 +331,10 @@ export class CollectionPage extends HTMLElement {
       const left = stage === "embedding" ? timeLeft(this.#plan.secondsLeft(now)) : "";
       this.#work.show(left ? `${t("work.countOf", { done, total })} · ${left}`
         : stageText(stage, done, total, collection.count), done, total);
+    } else if (collection && this.#view === "" && isRunning(collection.background)) {
+      const { done, total } = collection.background;
+      this.#plan = null;
+      this.#work.show(t("kept.improving", { done, total }), done, total);
     } else {
       this.#plan = null;
       this.#work.hide();
@@ -356,19 +353,6 @@ export class CollectionPage extends HTMLElement {
     } else {
       this.#notices.remove("empty");
     }
-    this.#drawOffer();
-  }
-
-  /** Offer to regroup once SigLIP's embeddings are complete. */
-  #drawOffer() {
-    const collection = this.#collection;
-    if (!collection || this.#view !== "" || !canRegroup(collection) || kept(REGROUP, collection.id, false)) {
-      this.#toasts.remove(REGROUP);
-      return;
-    }
-    this.#toasts.show(REGROUP, () => ({ tone: "info", text: t("kept.regroupWhy"), actions: [
-      { label: t("kept.group"), run: () => groupBy(collection, collection.background?.model) },
-      { label: t("kept.regroupNo"), run: () => keep(REGROUP, collection.id, true) }] }));
   }
 
   /**

@@ -241,7 +241,8 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
                               .score = ica_column_double(row, 8),
                               .cover = ica_column_int64(row, 9),
                               .n_flagged = (size_t)ica_column_int64(row, 11),
-                              .theme = ica_column_string(row, 12)};
+                              .theme = ica_column_string(row, 12),
+                              .is_broad = ica_column_int(row, 13) != 0};
     ica_collection_iso_date(ica_row_text(row, 6), group.last_taken_at);
     ica_collection_iso_date(ica_row_text(row, 10), group.first_taken_at);
     return visit->group(visit->context, &group, err);
@@ -261,7 +262,7 @@ static enum ica_status visit_listed_group(void *context, struct ica_statement *r
     const struct prefetched outer = listing->queries->prefetched;
     listing->queries->prefetched =
         (struct prefetched){listing->grouping, ica_column_int64(row, 0), listing->n_members,
-                            ica_column_blob(row, 13), ica_column_size(row, 13) / sizeof(int64_t)};
+                            ica_column_blob(row, 14), ica_column_size(row, 14) / sizeof(int64_t)};
     enum ica_status status = visit_group(&listing->rows, row, err);
     listing->queries->prefetched = outer;
     return status;
@@ -282,7 +283,7 @@ static enum ica_status visit_listed_group(void *context, struct ica_statement *r
     "  size - coalesce((SELECT position + 1 FROM assignments"                                      \
     "   WHERE collection = ?1 AND grouping = ?2 AND group_id = g.id"                               \
     "   AND (SELECT flags FROM images WHERE collection = ?1 AND number = image) = 0"               \
-    "   ORDER BY position DESC LIMIT 1), 0), g.theme, " FIRST_MEMBERS_##dialect                     \
+    "   ORDER BY position DESC LIMIT 1), 0), g.theme, is_broad, " FIRST_MEMBERS_##dialect           \
     " FROM " groups " g"                                                                           \
     ICA_SQL_LEFT_JOIN(dialect, "group_texts", "t",                                                 \
         "t.collection = ?1 AND t.grouping = ?2 AND t.group_id = g.id"                              \

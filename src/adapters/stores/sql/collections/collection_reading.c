@@ -313,7 +313,7 @@ static enum ica_status read_texts(const struct ica_database *database, const cha
     bool row = true;
     enum ica_status status = ica_database_prepare(
         database,
-        "SELECT group_id, text, score, origin, decision, n_members, members, theme"
+        "SELECT group_id, text, score, origin, decision, n_members, members, theme, label, is_broad"
         " FROM group_texts t"
         " WHERE collection = ?1 AND grouping = ?2 AND NOT EXISTS (SELECT 1 FROM decisions"
         "  WHERE collection = ?1 AND number = t.decision AND is_undone = 2)"
@@ -342,11 +342,14 @@ static enum ica_status read_texts(const struct ica_database *database, const cha
             .group = ica_column_int64(statement, 0),
             .text = text,
             .theme = theme,
+            .is_broad = ica_column_int(statement, 9) != 0,
             .score = ica_column_double(statement, 2),
             .origin = (enum ica_text_origin)ica_column_int(statement, 3),
             .decision = ica_column_int64(statement, 4),
             .members = sample_at(statement, 5),
         };
+        (void)snprintf(out->items[out->n - 1].label, ICA_MAX_LABEL_KEY, "%s",
+                       ica_row_text(statement, 8));
     }
     ica_statement_free(statement);
     return status;

@@ -172,11 +172,12 @@ static enum ica_status put_texts(const struct ica_database *database, const char
     enum ica_status status = ica_database_prepare(
         database,
         "INSERT INTO group_texts (collection, grouping, group_id, text, score,"
-        "  origin, decision, n_members, members, theme)"
-        " SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10 FROM groupings WHERE collection = ?1 AND "
-        "id = ?2"
+        "  origin, decision, n_members, members, theme, label, is_broad)"
+        " SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12 FROM groupings"
+        " WHERE collection = ?1 AND id = ?2"
         " ON CONFLICT (collection, grouping, group_id, decision)"
         " DO UPDATE SET text = ?4, score = ?5, origin = ?6, n_members = ?8, members = ?9,"
+        "  label = ?11, is_broad = ?12,"
         "  theme = coalesce(nullif(excluded.theme, ''), group_texts.theme)",
         &statement, err);
     for (size_t i = 0; i < grouping->n_texts && !status; i++) {
@@ -193,6 +194,8 @@ static enum ica_status put_texts(const struct ica_database *database, const char
         ica_binder_blob(&binder, text->members.images,
                         text->members.n * sizeof *text->members.images);
         ica_binder_text(&binder, text->theme ? text->theme : "");
+        ica_binder_text(&binder, text->label);
+        ica_binder_int(&binder, text->is_broad);
         status = ica_database_enqueue(database, statement, err);
     }
     ica_statement_free(statement);

@@ -417,8 +417,12 @@ static const struct ica_upgrade upgrades[] = {
             "ALTER TABLE images ADD COLUMN is_placed INTEGER NOT NULL DEFAULT 0;"},
 
     /* Groupings by category have their own decisions: see ica_grouping_scope(). */
-    {.version = 13,
-     .sql = "ALTER TABLE decisions RENAME COLUMN is_by_event TO scope;",
+    {.version = 13, .sql = "ALTER TABLE decisions RENAME COLUMN is_by_event TO scope;"},
+
+    /* A sorted group's language-independent key, and whether a name is only broad. */
+    {.version = 14,
+     .sql = "ALTER TABLE group_texts ADD COLUMN label TEXT NOT NULL DEFAULT '';"
+            "ALTER TABLE group_texts ADD COLUMN is_broad INTEGER NOT NULL DEFAULT 0;",
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
 };
 
@@ -455,6 +459,8 @@ static bool can_run(const struct ica_database *database, const char *sql)
 #define IMAGES_OF_FORMAT_9  IMAGES_VIEW("ctime_ns, NULL AS quality, 0 AS flags")
 #define IMAGES_OF_FORMAT_11 IMAGES_VIEW("ctime_ns, quality, flags")
 #define IMAGES_OF_FORMAT_12 "CREATE TEMP VIEW images AS SELECT *" UNCORRECTED
+
+#define TEXTS_VIEW "CREATE TEMP VIEW group_texts AS SELECT *, '' AS label, 0 AS is_broad"
 
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
@@ -493,8 +499,7 @@ static enum ica_status adapt_to_format_9(const struct ica_database *database, st
         "CREATE TEMP VIEW embedding_passes (collection, model) AS SELECT '', 0 WHERE 0;"
         "CREATE TEMP VIEW embedding_queue (collection, model, attempts)"
         "  AS SELECT '', 0, 0 WHERE 0;"
-        "DROP VIEW temp.group_texts;"
-        "CREATE TEMP VIEW group_texts AS SELECT *, '' AS theme"
+        "DROP VIEW temp.group_texts;" TEXTS_VIEW ", '' AS theme"
         "  FROM (" TEXTS_OF_FORMAT_8("main.group_texts") ");";
     if (can_run(database, "SELECT 1 FROM main.embedding_passes LIMIT 0")) {
         return ICA_OK;
@@ -531,7 +536,7 @@ static enum ica_status adapt_to_format_11(const struct ica_database *database,
                                           struct ica_error *err)
 {
     static const char texts_view[] =
-        "CREATE TEMP VIEW group_texts AS SELECT *, '' AS theme FROM main.group_texts;";
+        "DROP VIEW temp.group_texts;" TEXTS_VIEW ", '' AS theme FROM main.group_texts;";
     static const char format_11_views[] =
         "CREATE TEMP VIEW groups AS SELECT *, NULL AS theme FROM main.groups;" DECISIONS_VIEW(
             "NULL");
@@ -547,12 +552,16 @@ static enum ica_status adapt_to_format_11(const struct ica_database *database,
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
     enum ica_status status =
-        ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;", err);
-    if (!status) {
-        bool has_traits = can_run(database, "SELECT traits FROM main.images LIMIT 0");
-        status =
-            ica_database_run(database, has_traits ? IMAGES_OF_FORMAT_12 : IMAGES_OF_FORMAT_11, err);
+        ica_database_run(database,
+                         "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;" TEXTS_VIEW
+                         " FROM main.group_texts;",
+                         err);
+    if (status || can_run(database, "SELECT is_placed FROM main.images LIMIT 0")) {
+        return status;
     }
+    bool has_traits = can_run(database, "SELECT traits FROM main.images LIMIT 0");
+    status =
+        ica_database_run(database, has_traits ? IMAGES_OF_FORMAT_12 : IMAGES_OF_FORMAT_11, err);
     if (status) {
         return status;
     }
@@ -568,7 +577,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 13,
+    .version = 14,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };

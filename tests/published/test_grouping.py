@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Groups with the published SigLIP: kinds without names, and collections that grow."""
+import collections
+import contextlib
+import json
+import os
+import pathlib
+import random
+import shutil
+import sqlite3
+import subprocess
+import tempfile
+import unittest
+
+import hub
+import server as support
+
+SIGLIP = "siglip-base-patch16-224"
+CONCEPTS = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "concepts/photos"
+SIDE = 96
+
+
+def texture(kind, number):
+    """A grey BMP of noise in cells, whose shape depends on the kind."""
+    width, height = ((1, 1), (SIDE, 2), (2, SIDE), (16, 16))[kind]
+    rng = random.Random(f"{kind} {number}")
+    cells = collections.defaultdict(lambda: bytes([rng.randrange(70, 190)] * 3))
+    pixels = b"".join(cells[x // width, y // height] for y in range(SIDE) for x in range(SIDE))
+    fields = (54 + len(pixels), 0, 54, 40, SIDE, SIDE, 24 << 16 | 1, 0, 0, 0, 0, 0, 0)
+    return b"BM" + b"".join(field.to_bytes(4, "little") for field in fields) + pixels
+
+
+def groups_of(result):
+    return sorted(sorted(pathlib.Path(image).stem for image in group["image_ids"])
+                  for group in result["clusters"])
+
+
+class Grouping(unittest.TestCase):
+    def setUp(self):
+        self.models = hub.pull(SIGLIP)
+        self.folder = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.photos = self.folder / "photos"
+        self.photos.mkdir()
+
+    def run_program(self, *arguments):
+        return subprocess.check_output(
+            [support.PROGRAM, *arguments, "--quiet", "--models-dir", self.models], text=True)
+
+    def collections(self, *arguments):
+        return self.run_program("collections", *arguments, "--collections", self.folder / "store")
+
+    def shown(self):
+        return json.loads(self.collections("show", "photos", "--format", "json"))
+
+    def sql(self, query):
+        with contextlib.closing(sqlite3.connect(self.folder / "store/collections.db")) as database:
+            return database.execute(query).fetchall()
+
+    def add_textures(self, kind, numbers):
+        for number in numbers:
+            (self.photos / f"{kind}{number}.bmp").write_bytes(texture(kind, number))
+        return [f"{kind}{number}" for number in numbers]
+
+    def test_kinds_without_names_stay_apart(self):
+        kinds = [self.add_textures(kind, range(10)) for kind in range(4)]
+        for themes in ("auto", "on"):
+            result = self.run_program("cluster", self.photos, "--themes", themes, "--format", "json")
+            self.assertEqual(groups_of(json.loads(result)), kinds)
+        self.assertIn("SigLIP saw 40 of 40.", self.run_program("cluster", self.photos))
+
+    def test_a_collection_stores_what_siglip_saw(self):
+        self.add_textures(0, range(6))
+        self.collections("add", self.photos)
+        self.assertEqual(self.sql("SELECT count(*) FROM vectors GROUP BY model"), [(6,), (6,)])
+
+    @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
+    def test_a_subject_that_arrives_in_pairs_gets_its_group(self):
+        for kind in sorted(CONCEPTS.iterdir()):
+            if kind.name != "giraffe":
+                shutil.copy(min(kind.iterdir()), self.photos / f"{kind.name}.jpg")
+        textures = self.add_textures(0, range(8))
+        self.collections("add", self.photos, "--language", "es")
+        self.assertTrue(self.sql("SELECT label FROM group_texts WHERE label LIKE '%food%/%'"))
+        textures += self.add_textures(0, [8])
+        for number, photo in enumerate(sorted((CONCEPTS / "giraffe").iterdir())[:6]):
+            shutil.copy(photo, self.photos / f"new{number}.jpg")
+            if number % 2:
+                self.collections("update", "photos")
+        groups = groups_of(self.shown())
+        self.assertIn([f"new{number}" for number in range(6)], groups)
+        self.assertIn(textures, groups)
+
+
+if __name__ == "__main__":
+    support.main()

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Communities of the neighbour graph, on seeded kinds with more noise than signal. */
+#include "domain/clustering/auto/communities.h"
+
+#include <string.h>
+
+#include "domain/clustering/canonical_order.h"
+#include "support/cmocka_all.h"
+
+enum { DIM = 64, MAX_ROWS = 600 };
+
+static float vectors[MAX_ROWS][DIM];
+static size_t labels[MAX_ROWS];
+
+/* Row i is of kind i modulo `n_kinds`. */
+static void make_kinds(size_t n_kinds)
+{
+    uint32_t seed = 1;
+    for (size_t row = 0; row < MAX_ROWS; row++) {
+        for (size_t k = 0; k < DIM; k++) {
+            seed = seed * 1664525U + 1013904223U;
+            vectors[row][k] = (float)(seed >> 16) / 65536 + (k == row % n_kinds ? 2.0F : 0.0F);
+        }
+    }
+}
+
+static size_t find(size_t n)
+{
+    const struct ica_features features = {.n = n, .dim = DIM, .embeddings = vectors[0]};
+    size_t order[MAX_ROWS];
+    struct ica_scratch memory = {0};
+    struct ica_row_groups found;
+    assert_int_equal(ica_canonical_order(&features, order, NULL), ICA_OK);
+    assert_int_equal(ica_communities_find(&features, (struct ica_rows){order, n}, ICA_WORK_ALONE,
+                                          &memory, &found, NULL),
+                     ICA_OK);
+    for (size_t g = 0; g < found.n; g++) {
+        for (size_t i = 0; i < found.items[g].n; i++) {
+            labels[found.items[g].items[i]] = g;
+        }
+    }
+    ica_scratch_clear(&memory);
+    return found.n;
+}
+
+static void test_kinds_of_any_size_are_found_whole(void **state)
+{
+    (void)state;
+    for (size_t n_kinds = 2; n_kinds <= 32; n_kinds *= 4) {
+        make_kinds(n_kinds);
+        assert_int_equal(find(MAX_ROWS), n_kinds);
+        for (size_t row = 0; row < MAX_ROWS; row++) {
+            assert_int_equal(labels[row], labels[row % n_kinds]);
+        }
+    }
+}
+
+static void test_copies_stay_with_their_kind(void **state)
+{
+    (void)state;
+    make_kinds(4);
+    for (size_t row = 100; row < 150; row++) {
+        memcpy(vectors[row], vectors[0], sizeof vectors[0]);
+    }
+    assert_int_equal(find(150), 4);
+    assert_int_equal(labels[149], labels[4]);
+}
+
+static void test_tiny_and_blank_sets_are_one_community(void **state)
+{
+    (void)state;
+    make_kinds(1);
+    assert_int_equal(find(1), 1);
+    assert_int_equal(find(2), 1);
+    memset(vectors, 0, sizeof vectors);
+    assert_int_equal(find(30), 1);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_kinds_of_any_size_are_found_whole),
+        cmocka_unit_test(test_copies_stay_with_their_kind),
+        cmocka_unit_test(test_tiny_and_blank_sets_are_one_community),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
