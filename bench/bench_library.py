@@ -130,10 +130,11 @@ def main() -> None:
         groups, themes = groups_and_themes(json.loads(subprocess.check_output(
             [args.program, "cluster", "--quiet", "--format", "json", "--effort", effort,
              photo_sets.folder("flickr8k")])))
-        n_vague = sum(len(group.files) for group in groups if group.name.startswith("more "))
+        heaps = [len(group.files) / len(queries) for group in groups
+                 if group.name.startswith(("more ", "other photos"))]
         print(f"{effort:6} {len(groups)} groups: {score(groups, queries, encoder)}; "
               f"{len(themes)} themes: {score(themes, queries, encoder)}; "
-              f'{n_vague / len(queries):.0%} in "more ..."', flush=True)
+              f"{sum(heaps):.0%} in heaps, at most {max(heaps, default=0):.1%} in one", flush=True)
         if args.sheets:
             draw_sheets(groups, args.sheets / effort)
 

@@ -406,6 +406,8 @@ export interface components {
                 theme?: string;
                 /** @description How well the description fits. */
                 score?: number;
+                /** @description The name is only a broad one: no specific name sets the group apart. */
+                broad?: boolean;
                 /** @description Their numbers, the most central first. */
                 images: number[];
             }[];
@@ -617,6 +619,8 @@ export interface components {
             pinned: boolean;
             /** @description How well its images support the program's name for it, 0 to 1. */
             score: number | null;
+            /** @description The name is only a broad one: no specific name sets the group apart. */
+            broad?: boolean;
             /** @description When its oldest photo was taken, in the camera's local time. Events ignore dates from a clock that is more than a month off. */
             first_taken_at: string | null;
             /** @description When its newest photo was taken, in the camera's local time. */
@@ -1105,6 +1109,8 @@ export interface components {
             last_taken_at?: string | null;
             /** @description How well the images support the description. */
             score: number;
+            /** @description The name is only a broad one: no specific name sets the group apart. */
+            broad?: boolean;
             /** @description The concepts behind the description, strongest first. */
             evidence: {
                 /** @description In plain English, singular. */

@@ -166,20 +166,17 @@ class BackgroundPass(CollectionTest):
             self.assertIn("background embedding", server.read_log())
         self.assertEqual(self.query("SELECT attempts FROM embedding_queue"), [(0,), (0,)])
 
-    def test_regrouping_is_offered_and_keeps_decisions(self):
+    def test_regrouping_by_its_embeddings_keeps_decisions(self):
         address = self.add(("red", 6), ("blue", 6))
         self.install()
-        self.assertNotIn("--embeddings", self.run_with_models("show", "photos").stderr)
         with Keeper(*self.flags) as server:
             server.decide(address, kind="name", group=server.group_of(address, "red-0"), text="Roses")
             self.completed(server, address)
-        self.assertIn(f"--embeddings {SIGLIP}", self.run_with_models("show", "photos").stderr)
 
         # With the first model's embeddings all alike, only SigLIP's can tell the hues apart.
         self.query("UPDATE vectors SET vector = (SELECT vector FROM vectors ORDER BY id) WHERE model = 1")
         done = self.run_with_models("regroup", "photos", "--embeddings", SIGLIP, "--strategy", "kmeans", "--clusters", "2")
         self.assertRegex(done.stdout, r" 6  Roses +red")
-        self.assertNotIn("--embeddings", self.run_with_models("show", "photos").stderr)
 
         self.write([("red-late.png", photo("red", 3) + b"\0"), ("blue-late.png", photo("blue", 3) + b"\0")])
         with Keeper(*self.flags, "--no-background-embedding") as server:

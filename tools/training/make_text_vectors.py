@@ -5,7 +5,7 @@
 usage: make_text_vectors.py CHECKPOINT_FOLDER [--cache FILE]
 
 The folder holds config.json, tokenizer.json and model.safetensors. With --cache, texts that an earlier
-run encoded are taken from FILE. Run fit_vocabulary.py afterwards. needs: numpy torch transformers
+run encoded are taken from FILE. Run `fit_vocabulary.py biases` afterwards. needs: numpy torch transformers
 """
 from __future__ import annotations
 

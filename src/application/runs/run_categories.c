@@ -13,7 +13,7 @@
 
 #define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 
-#define GUESS_CONFIDENCE 0.6 /* a category whose members have less, on average, is a guess */
+#define GUESS_CONFIDENCE 0.8 /* a category whose members have less, on average, is a guess */
 
 /* The images' categories at one level. The arrays have an entry per row. */
 struct level {

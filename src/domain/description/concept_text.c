@@ -107,7 +107,13 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
     if (input->features->captures) {
         out->occasion = ica_occasion_find(&namer->occasions, &members);
     }
-    return !found.shows_people;
+    uint16_t depicted = best && best->is_artwork && !out->is_broad
+                            ? ica_depicted_name(&namer->tester, &members)
+                            : ICA_NO_NAME;
+    if (depicted != ICA_NO_NAME) {
+        draft->depicted = input->scored.tree->names[depicted].nouns[input->language].plural;
+    }
+    return !found.shows_people && !(best && best->is_slender);
 }
 
 static struct ica_term term_from_concept(const struct ica_concept *concept, double support)

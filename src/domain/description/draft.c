@@ -188,6 +188,22 @@ static void propose_alternative(struct contrast *contrast, size_t cluster,
     }
 }
 
+static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
+{
+    size_t used = strlen(text);
+    if (used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
+        (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);
+    }
+}
+
+static void propose_depicted(struct contrast *contrast, size_t cluster,
+                             char text[ICA_MAX_DESCRIPTION])
+{
+    if (contrast->drafts[cluster].depicted && !contrast->drafts[cluster].is_single) {
+        append(text, contrast->drafts[cluster].depicted);
+    }
+}
+
 static void propose_colour(struct contrast *contrast, size_t cluster,
                            char text[ICA_MAX_DESCRIPTION])
 {
@@ -214,16 +230,9 @@ enum ica_status ica_drafts_contrast(struct ica_draft drafts[], size_t n,
         }
     }
     enum ica_status status = run_step(&contrast, propose_alternative, err);
+    status = status ? status : run_step(&contrast, propose_depicted, err);
     status = status ? status : run_step(&contrast, propose_colour, err);
     return status ? status : run_step(&contrast, mark_broad, err);
-}
-
-static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
-{
-    size_t used = strlen(text);
-    if (used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
-        (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);
-    }
 }
 
 void ica_texts_add_shared_words(struct ica_description descriptions[],

@@ -39,11 +39,12 @@ struct ica_draft {
     struct ica_colour_words colours;
     /* colours that most members show at all; none for people */
     struct ica_colour_words weak_colours;
-    const char *own; /* a name that the user gave, borrowed; or NULL */
-    bool is_written; /* the description already has its text */
-    bool is_single;  /* one image: singular */
-    bool is_blank;   /* all members are blank, so there is no subject to name */
-    bool is_subject; /* specific enough for the title of an event */
+    const char *depicted; /* what a work of art shows, borrowed; or NULL */
+    const char *own;      /* a name that the user gave, borrowed; or NULL */
+    bool is_written;      /* the description already has its text */
+    bool is_single;       /* one image: singular */
+    bool is_blank;        /* all members are blank, so there is no subject to name */
+    bool is_subject;      /* specific enough for the title of an event */
 };
 
 void ica_draft_write(const struct ica_draft *draft, const struct ica_wording *wording,

@@ -17,6 +17,8 @@
 #define HEAP_SIZE         4 /* times the smallest typical group */
 #define COMMUNITY_SUPPORT 0.4
 #define FRINGE_COSINE     0.6
+#define MAX_PART_BREADTH  160   /* narrower names: "ball games" may name a part, "animals" not */
+#define MAX_HEAP          60    /* images, or in a large set: */
 #define MAX_HEAP_SHARE    0.035 /* of the set */
 #define MIN_REST          3     /* images in a group like "more dogs" */
 #define LOOKALIKE_COSINE  0.88
@@ -85,8 +87,10 @@ static void find_visual_themes(const struct sorter *self)
     }
 }
 
-/* The best specific name that is true of the rows together; ICA_NO_NAME if there is none. */
-static struct ica_true_name common_name(struct sorter *self, struct ica_rows rows)
+/* The best name that is true of the rows together; ICA_NO_NAME if there is none. A broad one is
+ * taken only if `may_be_broad`, and if it says more than a theme. */
+static struct ica_true_name common_name(struct sorter *self, struct ica_rows rows,
+                                        bool may_be_broad)
 {
     const struct ica_cluster cluster = {.members = rows.items, .n_members = rows.n};
     const struct ica_tested_members members = ica_tested_members(self->assignment.scores, &cluster);
@@ -94,7 +98,11 @@ static struct ica_true_name common_name(struct sorter *self, struct ica_rows row
     ica_true_names_find(&self->tester, &members, &found);
     for (size_t i = 0; i < found.n && rows.n >= self->min_size; i++) {
         const struct ica_name *name = &self->assignment.tree->names[found.items[i].name];
-        if (!ica_name_is_broad(name) && name->level != ICA_CONCEPT_BREED) {
+        bool is_telling =
+            !ica_name_is_broad(name) ||
+            (may_be_broad && name->size <= MAX_PART_BREADTH &&
+             self->assignment.tree->themes[name->theme].synonym != found.items[i].name);
+        if (is_telling && name->level != ICA_CONCEPT_BREED) {
             return found.items[i];
         }
     }
@@ -112,7 +120,7 @@ static void set_name(const struct sorter *self, struct ica_rows rows, uint16_t n
 static void name_community(struct sorter *self, struct ica_rows rows)
 {
     const struct ica_name_tree *tree = self->assignment.tree;
-    const struct ica_true_name found = common_name(self, rows);
+    const struct ica_true_name found = common_name(self, rows, false);
     if ((double)found.support >= COMMUNITY_SUPPORT && !tree->names[found.name].is_pet &&
         !tree->themes[tree->names[found.name].theme].is_people) {
         set_name(self, rows, found.name);
@@ -126,13 +134,13 @@ static int largest_first(const void *left, const void *right)
     return a->n != b->n ? (a->n > b->n ? -1 : 1) : (a->items > b->items) - (a->items < b->items);
 }
 
-/* Parts without a specific name leave the heap too, but only while it is too large. */
+/* Parts without a name leave the heap too, but only while it is too large. */
 static void take_parts(struct sorter *self, struct ica_row_groups parts)
 {
     size_t n_unnamed = 0;
     size_t n_left = 0;
     for (size_t p = 0; p < parts.n; p++) {
-        uint16_t name = common_name(self, parts.items[p]).name;
+        uint16_t name = common_name(self, parts.items[p], true).name;
         if (name != ICA_NO_NAME) {
             set_name(self, parts.items[p], name);
         } else {
@@ -141,8 +149,7 @@ static void take_parts(struct sorter *self, struct ica_row_groups parts)
         }
     }
     qsort(parts.items, n_unnamed, sizeof *parts.items, largest_first);
-    for (size_t p = 0; p < n_unnamed && parts.items[p].n >= self->min_size &&
-                       n_left >= HEAP_SIZE * self->min_size &&
+    for (size_t p = 0; p < n_unnamed && parts.items[p].n >= self->min_size && n_left > MAX_HEAP &&
                        (double)n_left > MAX_HEAP_SHARE * (double)self->visual->all.n;
          p++) {
         set_label(self, parts.items[p], (struct ica_theme_label){.is_visual = true});
@@ -205,7 +212,7 @@ static void attach_fringes(struct sorter *self)
     const struct ica_row_groups cores = divide_visually(self);
     const struct ica_row_groups named = divide_by_label(self);
     for (size_t c = 0; c < cores.n; c++) {
-        uint16_t name = common_name(self, cores.items[c]).name;
+        uint16_t name = common_name(self, cores.items[c], true).name;
         for (size_t g = 0; g < named.n && name != ICA_NO_NAME; g++) {
             struct ica_rows pair[] = {cores.items[c], named.items[g]};
             const size_t *first = self->labels[pair[1].items[0]].name != name

@@ -114,6 +114,7 @@ export function makeAnswer({ n, groups = Math.ceil(Math.sqrt(n)), alone = 0, see
       persistence: 0.5,
       unclustered: c >= lists.length,
       score: 0.75,
+      broad: false,
       evidence: [{ concept: `kind ${c}`, weight: 0.75 }],
     })),
     images: ids.map((id, row) => ({

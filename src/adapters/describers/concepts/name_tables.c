@@ -164,6 +164,7 @@ static void mark_kinds(struct ica_name_tree *tree)
     uint16_t animal = ica_name_find(tree, "animal", "");
     uint16_t pet = ica_name_find(tree, "pet", "");
     uint16_t jewellery = ica_name_find(tree, "piece of jewellery", "");
+    uint16_t artwork = ica_name_find(tree, "work of art", "");
     uint16_t plant = ica_name_find(tree, "plant", "");
     uint16_t food = ica_name_find(tree, "item of food", "");
     for (size_t i = 0; i < tree->n_names; i++) {
@@ -174,9 +175,10 @@ static void mark_kinds(struct ica_name_tree *tree)
         name->is_animal = ica_name_implies(name, animal);
         name->is_pet = ica_name_implies(name, pet);
         name->is_variety = is_variety(tree, name, food);
-        /* The pixels around a ring or a snowdrop are mostly background. */
-        name->has_colour &= !name->is_person && !ica_name_implies(name, jewellery) &&
-                            !(name->size == 1 && ica_name_implies(name, plant));
+        name->is_artwork = ica_name_implies(name, artwork);
+        name->is_slender =
+            ica_name_implies(name, jewellery) || (name->size == 1 && ica_name_implies(name, plant));
+        name->has_colour &= !name->is_person;
     }
 }
 

@@ -24,7 +24,7 @@
 #define ESTIMATE_EXCESS 0.13 /* estimated embeddings lack detail, so they are more alike */
 #define LARGE_PART      21  /* modularity also splits a single small kind, but into smaller parts */
 #define STRAY_SHARE     0.6 /* an image with less of its community's mean cosine is left out */
-#define SCREENFUL       30  /* as many images, or groups, can be taken in at a glance */
+#define SCREENFUL       30  /* as many images can be taken in at a glance */
 
 struct chooser {
     struct ica_visual_groups *out;
@@ -130,13 +130,14 @@ static void keep_if_tight(const struct chooser *chooser, struct ica_rows rows)
     self->n_groups++;
 }
 
-/* Names would not improve a small cluster in a short list of them. */
+/* A small set has too few images to elect names, so its clusters stay: all among 30 images, those
+ * of four or more among 60. */
 static void keep_readable_clusters(const struct chooser *chooser, struct ica_rows rows)
 {
     for (size_t i = 0; i < rows.n; i++) {
         size_t size = size_of(chooser, rows.items[i]);
         chooser->out->is_distinct[rows.items[i]] =
-            size <= SCREENFUL && size * SCREENFUL >= chooser->out->all.n;
+            size <= SCREENFUL && sqrt((double)size) * SCREENFUL >= (double)chooser->out->all.n;
     }
 }
 

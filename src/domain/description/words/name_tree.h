@@ -55,8 +55,10 @@ struct ica_name {
     bool is_clothing;
     bool is_animal;
     bool is_pet;
-    bool is_obvious;   /* a scene that fills the picture, so estimated embeddings can detect it */
-    bool is_variety;   /* a breed, dish or the like, which is easily taken for another */
+    bool is_obvious; /* a scene that fills the picture, so estimated embeddings can detect it */
+    bool is_variety; /* a breed, dish or the like, which is easily taken for another */
+    bool is_artwork;
+    bool is_slender;   /* its pixels are mostly background, as those of a ring or a snowdrop */
     bool has_colour;   /* people would name its colour */
     bool has_material; /* people would name its material or pattern */
 };

@@ -19,21 +19,21 @@
 #define MIN_EMBEDDED     5   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT          0.1 /* a member's support, relative to that of its best name */
 #define MIN_ESTIMATE_FIT 0.03
-#define SHARPENING       1.0
 /* For a whole group, people would rather name the activity than its setting. */
 #define SCENE_WEIGHT         0.4
 #define MIN_VARIETY_FIT      0.5
 #define MIN_AGREEING         0.7 /* share of the members that a name must fit */
 #define MIN_VARIETY_AGREEING 0.85
 #define MIN_SUPPORT          0.12
-/* A photo of people has many true names, which share its evidence. A thing has one. */
-#define MIN_THING_SUPPORT  0.45
-#define SIZE_PENALTY       0.45 /* exponent by which the reward falls */
-#define MAX_SPECIFIC_SIZE  160  /* "pets" or "sports" can stand for two names, "people" cannot */
-#define MIN_HALF           0.3  /* share of the members that each of two names must fit */
-#define MIN_HALVES         0.85 /* share that the two must fit together */
-#define ADJECTIVE_AGREEING 0.8
-#define PEOPLE_AGREEING    0.3
+#define MIN_THING_SUPPORT    0.45
+#define MIN_ESTIMATED_THING  0.4 /* estimates never have as much evidence */
+#define MIN_BROAD_SUPPORT    0.2
+#define SIZE_PENALTY         0.45 /* exponent by which the reward falls */
+#define MAX_SPECIFIC_SIZE    160  /* "pets" or "sports" can stand for two names, "people" cannot */
+#define MIN_HALF             0.3  /* share of the members that each of two names must fit */
+#define MIN_HALVES           0.85 /* share that the two must fit together */
+#define ADJECTIVE_AGREEING   0.8
+#define PEOPLE_AGREEING      0.3
 
 struct ranked {
     struct ica_true_name name;
@@ -77,7 +77,7 @@ static void pool_evidence(struct ica_name_tester *tester, const struct ica_teste
 {
     const struct ica_name *names = tester->tree->names;
     struct ica_support *mean = &tester->image;
-    double power = 1 + SHARPENING * (1 - 1 / (double)members->n);
+    double power = 2 - 1 / (double)members->n;
     double before = 0;
     double after = 0;
     ica_support_reset(mean);
@@ -146,6 +146,20 @@ static struct ranked rank(const struct ica_name_tester *tester, uint16_t name)
     return (struct ranked){{name, support}, (double)support * reward};
 }
 
+/* A photo of people has many true names, which share its evidence. A work of art has its medium and
+ * its subject. A thing has one name, which must be about as likely as all others together. */
+static double min_support(const struct ica_name_tree *tree, const struct ica_name *name,
+                          bool is_estimate)
+{
+    if (name->subject != ICA_NO_NAME || tree->themes[name->theme].is_people) {
+        return MIN_SUPPORT;
+    }
+    if (name->level == ICA_CONCEPT_BROAD || name->is_artwork) {
+        return MIN_BROAD_SUPPORT;
+    }
+    return is_estimate ? MIN_ESTIMATED_THING : MIN_THING_SUPPORT;
+}
+
 static void list_true_names(const struct ica_name_tester *tester,
                             const struct ica_tested_members *members, struct ica_true_names *out)
 {
@@ -155,9 +169,7 @@ static void list_true_names(const struct ica_name_tester *tester,
     for (size_t i = 0; i < tester->group.n; i++) {
         const struct ranked ranked = rank(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[ranked.name.name];
-        bool is_thing = name->level <= ICA_CONCEPT_BASIC && name->subject == ICA_NO_NAME &&
-                        !tester->tree->themes[name->theme].is_people;
-        double least = is_thing ? MIN_THING_SUPPORT : MIN_SUPPORT;
+        double least = min_support(tester->tree, name, members->scores[0]->is_estimate);
         if (name->is_sayable && (double)ranked.name.support >= least &&
             share_of(tester->agreeing[ranked.name.name], members->n) >=
                 (name->is_variety ? MIN_VARIETY_AGREEING : MIN_AGREEING)) {
@@ -223,4 +235,29 @@ void ica_true_names_find(struct ica_name_tester *tester, const struct ica_tested
         people |= (uint32_t)members->scores[m]->shows_person << m;
     }
     out->shows_people = share_of(people, members->n) >= PEOPLE_AGREEING;
+}
+
+uint16_t ica_depicted_name(struct ica_name_tester *tester, const struct ica_tested_members *members)
+{
+    const struct ica_name_tree *tree = tester->tree;
+    struct ica_name_scores scores[ICA_MAX_TESTED_MEMBERS] = {0};
+    struct ica_tested_members rest = {.n = members->n};
+    for (size_t m = 0; m < members->n; m++) {
+        const struct ica_name_scores *all = members->scores[m];
+        float total = 0;
+        for (size_t k = 0; k < all->n && !all->is_estimate; k++) {
+            if (!tree->names[all->names[k]].is_artwork) {
+                scores[m].names[scores[m].n] = all->names[k];
+                total += scores[m].shares[scores[m].n++] = all->shares[k];
+            }
+        }
+        for (size_t k = 0; k < scores[m].n && total > 0; k++) {
+            scores[m].shares[k] /= total;
+        }
+        rest.scores[m] = &scores[m];
+    }
+    struct ica_true_names found;
+    ica_true_names_find(tester, &rest, &found);
+    return found.n > 0 && (double)found.items[0].support >= MIN_THING_SUPPORT ? found.items[0].name
+                                                                              : ICA_NO_NAME;
 }

@@ -49,4 +49,8 @@ struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
 void ica_true_names_find(struct ica_name_tester *tester, const struct ica_tested_members *members,
                          struct ica_true_names *out);
 
+/* What works of art depict: their best name apart from those of art itself, or ICA_NO_NAME. */
+uint16_t ica_depicted_name(struct ica_name_tester *tester,
+                           const struct ica_tested_members *members);
+
 #endif

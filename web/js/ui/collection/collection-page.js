@@ -235,7 +235,7 @@ export class CollectionPage extends HTMLElement {
     }
     this.#body.replaceChildren(show(collection, signal, this.#bar.search.input));
     scrollTo(0, 0);
-    this.#drawOffer();
+    this.#drawWork();
     if (view === "" && !location.hash.includes("?")) {
       const top = kept(SCROLL, collection.id, 0);
       requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // after layout

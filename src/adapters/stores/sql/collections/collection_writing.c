@@ -195,7 +195,7 @@ static enum ica_status put_texts(const struct ica_database *database, const char
                         text->members.n * sizeof *text->members.images);
         ica_binder_text(&binder, text->theme ? text->theme : "");
         ica_binder_text(&binder, text->label);
-        ica_binder_int(&binder, text->is_broad);
+        ica_binder_bool(&binder, text->is_broad);
         status = ica_database_enqueue(database, statement, err);
     }
     ica_statement_free(statement);
