@@ -14,7 +14,7 @@
 
 #include "domain/description/zero_shot/true_names.h"
 
-#define HEAP_SIZE         4 /* times the smallest typical group */
+#define HEAP_SIZE         2 /* times the smallest typical group */
 #define COMMUNITY_SUPPORT 0.4
 #define FRINGE_COSINE     0.6
 #define MAX_PART_BREADTH  160   /* narrower names: "ball games" may name a part, "animals" not */
@@ -96,11 +96,12 @@ static struct ica_true_name common_name(struct sorter *self, struct ica_rows row
     const struct ica_tested_members members = ica_tested_members(self->assignment.scores, &cluster);
     struct ica_true_names found;
     ica_true_names_find(&self->tester, &members, &found);
-    for (size_t i = 0; i < found.n && rows.n >= self->min_size; i++) {
+    for (size_t i = 0; i < found.n && 2 * rows.n > self->min_size; i++) {
         const struct ica_name *name = &self->assignment.tree->names[found.items[i].name];
         bool is_telling =
             !ica_name_is_broad(name) ||
-            (may_be_broad && name->size <= MAX_PART_BREADTH &&
+            (may_be_broad && (double)found.items[i].support >= COMMUNITY_SUPPORT &&
+             name->size <= MAX_PART_BREADTH &&
              self->assignment.tree->themes[name->theme].synonym != found.items[i].name);
         if (is_telling && name->level != ICA_CONCEPT_BREED) {
             return found.items[i];

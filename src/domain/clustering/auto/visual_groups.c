@@ -22,13 +22,15 @@
 /* The mean cosine in a tight community. In those of ordinary photos it is 0.2 to 0.45. */
 #define TIGHT_COSINE    0.46
 #define ESTIMATE_EXCESS 0.13 /* estimated embeddings lack detail, so they are more alike */
-#define LARGE_PART      21  /* modularity also splits a single small kind, but into smaller parts */
+#define LARGE_PART      21
+#define APART_VARIANCE  0.7 /* parts that keep less of their cluster's variance are far apart */
 #define STRAY_SHARE     0.6 /* an image with less of its community's mean cosine is left out */
 #define SCREENFUL       30  /* as many images can be taken in at a glance */
 
 struct chooser {
     struct ica_visual_groups *out;
-    size_t *sizes; /* per cluster */
+    size_t *sizes;        /* per cluster */
+    int32_t *communities; /* per row */
     double *sum;
 };
 
@@ -57,47 +59,64 @@ static void drop_distinct(const struct ica_visual_groups *self, struct ica_rows 
     rows->n = n;
 }
 
-/* What the communities say about a cluster. */
-struct context {
-    double margin;        /* the mean margin in its members' communities */
-    size_t n_large_parts; /* communities that hold many of its members */
-    size_t n_here;        /* its members in the current community */
-};
-
-static void add_context(const struct chooser *chooser, struct ica_rows community,
-                        struct context contexts[])
+/* The sum of the squared distances from the rows' unit embeddings to their mean. */
+static double scatter(const struct chooser *chooser, struct ica_rows rows)
 {
-    const struct ica_visual_groups *self = chooser->out;
-    double mean = 0;
-    for (size_t i = 0; i < community.n; i++) {
-        mean += margin_of(self, community.items[i]) / (double)community.n;
-        contexts[self->groups[community.items[i]] + 1].n_here = 0;
+    double square = 0;
+    ica_rows_sum(chooser->out->features, rows, chooser->sum);
+    for (size_t k = 0; k < chooser->out->features->dim; k++) {
+        square += chooser->sum[k] * chooser->sum[k];
     }
-    for (size_t i = 0; i < community.n; i++) {
-        struct context *context = &contexts[self->groups[community.items[i]] + 1];
-        context->margin += mean / (double)size_of(chooser, community.items[i]);
-        context->n_large_parts += ++context->n_here == LARGE_PART;
-    }
+    return (double)rows.n - square / (double)rows.n;
 }
 
-/* A cluster that spans large communities is a family of kinds, such as charts with lines and with
- * dots. A few shots of one scene are a clear cluster too, so a tiny one counts only where its whole
+/* Whether communities divide a cluster into several kinds, such as charts with lines and with dots.
+ * They divide a single small kind too, so the parts must be large or far apart. */
+static bool has_several_kinds(const struct chooser *chooser, struct ica_rows cluster)
+{
+    struct ica_visual_groups *self = chooser->out;
+    struct ica_scratch scratch = {0};
+    const struct ica_row_groups parts =
+        ica_rows_divide(cluster, chooser->communities, self->loose.n, &scratch);
+    size_t n_large = 0;
+    size_t n_groups = 0;
+    double within = 0;
+    for (size_t p = 0; p < parts.n; p++) {
+        n_large += parts.items[p].n >= LARGE_PART;
+        n_groups += parts.items[p].n >= ica_min_group_size(self->all.n);
+        within += scatter(chooser, parts.items[p]);
+    }
+    self->memory.failed |= scratch.failed;
+    ica_scratch_clear(&scratch);
+    return n_large > 1 || (n_groups > 1 && within / (double)(cluster.n - parts.n) <
+                                               APART_VARIANCE * scatter(chooser, cluster) /
+                                                   (double)(cluster.n - 1));
+}
+
+/* A few shots of one scene are a clear cluster too. So a tiny one counts only where its whole
  * community falls into clear clusters, as the views of a catalogue's products do. */
 static void keep_clear_clusters(const struct chooser *chooser)
 {
     struct ica_visual_groups *self = chooser->out;
-    /* The first is for ICA_NOISE. */
-    struct context *contexts =
-        ica_scratch_array(&self->memory, self->n_groups + 1, sizeof *contexts);
-    for (size_t c = 0; contexts && c < self->loose.n; c++) {
-        add_context(chooser, self->loose.items[c], contexts);
+    double *margins = ica_scratch_array(&self->memory, self->loose.n, sizeof *margins);
+    for (size_t c = 0; margins && c < self->loose.n; c++) {
+        const struct ica_rows rows = self->loose.items[c];
+        for (size_t i = 0; i < rows.n; i++) {
+            chooser->communities[rows.items[i]] = (int32_t)c;
+            margins[c] += margin_of(self, rows.items[i]) / (double)rows.n;
+        }
     }
-    for (size_t row = 0; contexts && row < self->all.n; row++) {
-        const struct context *context = &contexts[self->groups[row] + 1];
-        self->is_distinct[row] = margin_of(self, row) >= CLEAR_MARGIN &&
-                                 context->n_large_parts < 2 &&
-                                 (size_of(chooser, row) >= ica_min_group_size(self->all.n) ||
-                                  context->margin >= CLEAR_MARGIN);
+    const struct ica_row_groups clusters =
+        ica_rows_divide(self->all, self->groups, self->n_groups, &self->memory);
+    for (size_t c = 0; margins && c < clusters.n; c++) {
+        const struct ica_rows rows = clusters.items[c];
+        bool is_clear = margin_of(self, rows.items[0]) >= CLEAR_MARGIN &&
+                        (rows.n >= ica_min_group_size(self->all.n) ||
+                         margins[chooser->communities[rows.items[0]]] >= CLEAR_MARGIN) &&
+                        !has_several_kinds(chooser, rows);
+        for (size_t i = 0; i < rows.n; i++) {
+            self->is_distinct[rows.items[i]] = is_clear;
+        }
     }
 }
 
@@ -176,6 +195,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, size
     size_t n = features->n;
     struct ica_scratch *memory = &out->memory;
     const struct chooser chooser = {out, ica_scratch_array(memory, n, sizeof(size_t)),
+                                    ica_scratch_array(memory, n, sizeof(int32_t)),
                                     ica_scratch_array(memory, features->dim, sizeof(double))};
     size_t *order = ica_scratch_array(memory, n, sizeof *order);
     out->features = features;
