@@ -63,7 +63,7 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
                                             size_t n_labels, size_t per_group,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
-/* Embed as many images as the effort allows, those with the least certain names first. */
+/* Embed as many images as the effort allows, mostly those whose names are doubtful. */
 enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum ica_effort effort,
                                               struct ica_error *err) ICA_MUST_CHECK;
 

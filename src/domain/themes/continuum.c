@@ -14,8 +14,9 @@
 
 #include "domain/description/zero_shot/true_names.h"
 
-#define HEAP_SIZE         2 /* times the smallest typical group */
-#define COMMUNITY_SUPPORT 0.4
+#define HEAP_SIZE         2    /* times the smallest typical group */
+#define COMMUNITY_SUPPORT 0.4  /* for the name of a whole community, or a broad one */
+#define PART_SUPPORT      0.22 /* for any name but a setting that fills the picture */
 #define FRINGE_COSINE     0.6
 #define MAX_PART_BREADTH  160   /* narrower names: "ball games" may name a part, "animals" not */
 #define MAX_HEAP          60    /* images, or in a large set: */
@@ -103,7 +104,8 @@ static struct ica_true_name common_name(struct sorter *self, struct ica_rows row
             (may_be_broad && (double)found.items[i].support >= COMMUNITY_SUPPORT &&
              name->size <= MAX_PART_BREADTH &&
              self->assignment.tree->themes[name->theme].synonym != found.items[i].name);
-        if (is_telling && name->level != ICA_CONCEPT_BREED) {
+        if (is_telling && (name->is_obvious || (double)found.items[i].support >= PART_SUPPORT) &&
+            name->level != ICA_CONCEPT_BREED) {
             return found.items[i];
         }
     }

@@ -23,7 +23,6 @@
  * Themes are picked greedily from their tree, each time the one that adds most to the entropy of
  * the listing. So a library of dogs gets "Dogs", and one with a few of them "Pets". */
 
-/* These values were developed on Flickr8k and three personal photo blogs (bench/quality.md). */
 #define MIN_LIMIT       8
 #define MAX_LIMIT       29  /* themes, not counting "Other photos" */
 #define LIMIT_SCALE     0.8 /* times the root of the library's size: 16 themes for 400 images */
@@ -175,11 +174,10 @@ void ica_theme_labels_list(const struct ica_name_tree *tree, struct ica_theme_la
 
 /* ---- Assigning images ---- */
 
-/* These values were developed on the same photos as those for themes above. */
 #define MAX_CHOICES 8
 /* The support that a name needs; see min_support(). */
 #define MIN_SUPPORT            0.09
-#define MIN_ESTIMATE_SUPPORT   0.25
+#define MIN_ESTIMATE_SUPPORT   0.22
 #define MIN_PARTICULAR_SUPPORT 0.4
 #define BREADTH_SUPPORT        0.04
 #define AMPLE_SUPPORT          0.55

@@ -18,7 +18,8 @@
 #include "domain/clustering/auto/visual_groups.h"
 #include "domain/vectors/dot.h"
 
-#define MAX_ANCHORS    12   /* members per visual group */
+#define MAX_ANCHORS    12 /* members per visual group */
+#define ANCHOR_SHARE   0.8
 #define MAX_NEW_VISUAL 1000 /* groups per update */
 #define MAX_WAITING    500  /* images without a name */
 
@@ -210,23 +211,37 @@ static void place(struct labelling *self, size_t row, int64_t group)
     }
 }
 
-/* The group of the anchor that is nearest to `row`, or ICA_NO_CLUSTER. */
-static int64_t nearest_anchor(const struct labelling *self, const struct ica_features *features,
-                              struct ica_rows anchors, size_t row)
+struct match {
+    size_t row;
+    double cosine; /* 0 if there is no match */
+};
+
+static struct match nearest_other(const struct ica_features *features, struct ica_rows rows,
+                                  size_t row)
 {
     size_t dim = features->dim;
-    int64_t best = ICA_NO_CLUSTER;
-    double highest = -HUGE_VAL;
-    for (size_t i = 0; i < anchors.n; i++) {
-        const float *anchor = features->embeddings + anchors.items[i] * dim;
-        double nearness = ica_dot(anchor, features->embeddings + row * dim, dim) /
-                          sqrt(ica_dot(anchor, anchor, dim));
-        if (nearness > highest) {
-            highest = nearness;
-            best = old_assignment(self, anchors.items[i])->group;
+    const float *own = features->embeddings + row * dim;
+    struct match best = {0};
+    for (size_t i = 0; i < rows.n; i++) {
+        const float *other = features->embeddings + rows.items[i] * dim;
+        double cosine =
+            ica_dot(own, other, dim) / sqrt(ica_dot(own, own, dim) * ica_dot(other, other, dim));
+        if (rows.items[i] != row && cosine > best.cosine) {
+            best = (struct match){rows.items[i], cosine};
         }
     }
     return best;
+}
+
+/* The group of the nearest anchor, if the row is almost as near to it as another anchor is. Among
+ * the few images of an update, hands and X-rays of hands would look like one group. */
+static int64_t anchored_group(const struct labelling *self, const struct ica_features *features,
+                              struct ica_rows anchors, size_t row)
+{
+    const struct match match = nearest_other(features, anchors, row);
+    return match.cosine > ANCHOR_SHARE * nearest_other(features, anchors, match.row).cosine
+               ? old_assignment(self, match.row)->group
+               : ICA_NO_CLUSTER;
 }
 
 /* Images that look distinct together join the anchors among them. Without anchors or names, they
@@ -252,7 +267,7 @@ static void place_visually(struct labelling *self, const struct ica_features *fe
     }
     for (size_t i = 0; i < rows.n && (anchors.n > 0 || created >= 0); i++) {
         int64_t group =
-            created >= 0 ? created : nearest_anchor(self, features, anchors, rows.items[i]);
+            created >= 0 ? created : anchored_group(self, features, anchors, rows.items[i]);
         if (group >= 0) {
             place(self, rows.items[i], group);
             labels[rows.items[i]].is_visual = true;

@@ -26,7 +26,6 @@
 #define MIN_VARIETY_AGREEING 0.85
 #define MIN_SUPPORT          0.12
 #define MIN_THING_SUPPORT    0.45
-#define MIN_ESTIMATED_THING  0.4 /* estimates never have as much evidence */
 #define MIN_BROAD_SUPPORT    0.2
 #define SIZE_PENALTY         0.45 /* exponent by which the reward falls */
 #define MAX_SPECIFIC_SIZE    160  /* "pets" or "sports" can stand for two names, "people" cannot */
@@ -71,13 +70,18 @@ struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
     };
 }
 
+static double sharpening(size_t n_members)
+{
+    return 2 - 1 / (double)n_members;
+}
+
 /* Raising the members' mean shares to a power favours what they have in common over what is
  * incidental to each. The total stays the same. */
 static void pool_evidence(struct ica_name_tester *tester, const struct ica_tested_members *members)
 {
     const struct ica_name *names = tester->tree->names;
     struct ica_support *mean = &tester->image;
-    double power = 2 - 1 / (double)members->n;
+    double power = sharpening(members->n);
     double before = 0;
     double after = 0;
     ica_support_reset(mean);
@@ -149,15 +153,15 @@ static struct ranked rank(const struct ica_name_tester *tester, uint16_t name)
 /* A photo of people has many true names, which share its evidence. A work of art has its medium and
  * its subject. A thing has one name, which must be about as likely as all others together. */
 static double min_support(const struct ica_name_tree *tree, const struct ica_name *name,
-                          bool is_estimate)
+                          size_t n_members)
 {
-    if (name->subject != ICA_NO_NAME || tree->themes[name->theme].is_people) {
-        return MIN_SUPPORT;
-    }
     if (name->level == ICA_CONCEPT_BROAD || name->is_artwork) {
         return MIN_BROAD_SUPPORT;
     }
-    return is_estimate ? MIN_ESTIMATED_THING : MIN_THING_SUPPORT;
+    if (name->subject != ICA_NO_NAME || tree->themes[name->theme].is_people) {
+        return MIN_SUPPORT;
+    }
+    return MIN_THING_SUPPORT * sharpening(n_members) / 2; /* a few members are sharpened less */
 }
 
 static void list_true_names(const struct ica_name_tester *tester,
@@ -169,7 +173,7 @@ static void list_true_names(const struct ica_name_tester *tester,
     for (size_t i = 0; i < tester->group.n; i++) {
         const struct ranked ranked = rank(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[ranked.name.name];
-        double least = min_support(tester->tree, name, members->scores[0]->is_estimate);
+        double least = min_support(tester->tree, name, members->n);
         if (name->is_sayable && (double)ranked.name.support >= least &&
             share_of(tester->agreeing[ranked.name.name], members->n) >=
                 (name->is_variety ? MIN_VARIETY_AGREEING : MIN_AGREEING)) {
