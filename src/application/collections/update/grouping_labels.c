@@ -20,6 +20,7 @@
 
 #define MAX_ANCHORS    12 /* members per visual group */
 #define ANCHOR_SHARE   0.8
+#define ANCHOR_COSINE  0.6
 #define MAX_NEW_VISUAL 1000 /* groups per update */
 #define MAX_WAITING    500  /* images without a name */
 
@@ -88,6 +89,7 @@ static const struct ica_assignment *find_assignment(const struct ica_grouping *g
                          ica_assignment_compare);
 }
 
+/* A visual group with a specific name also takes the images that elect that name. */
 static void find_labels(struct labelling *self)
 {
     for (size_t i = 0; i < ica_theme_label_count(self->tree); i++) {
@@ -96,11 +98,12 @@ static void find_labels(struct labelling *self)
     for (size_t i = 0; i < self->grouping->n_texts; i++) {
         const struct ica_group_text *text = &self->grouping->texts[i];
         struct group *group = &self->groups[text->group];
-        if (text->origin == ICA_TEXT_SORTED &&
+        bool is_sorted = text->origin == ICA_TEXT_SORTED;
+        if ((is_sorted || (text->decision == 0 && !text->is_broad)) &&
             (*text->label ? ica_theme_label_of_key(self->tree, text->label, &group->theme_label)
                           : ica_theme_label_find(self->tree, text->text, text->theme,
                                                  self->options.language, &group->theme_label))) {
-            group->has_label = true;
+            group->has_label = is_sorted;
             self->theme_labels[self->n_theme_labels++] = group->theme_label;
             self->ids[ica_theme_label_number(self->tree, group->theme_label)] = text->group;
         }
@@ -233,13 +236,15 @@ static struct match nearest_other(const struct ica_features *features, struct ic
     return best;
 }
 
-/* The group of the nearest anchor, if the row is almost as near to it as another anchor is. Among
- * the few images of an update, hands and X-rays of hands would look like one group. */
+/* The group of the nearest anchor, if the row is close to it, and almost as close as another
+ * anchor. Among the few images of an update, hands and X-rays of hands would look like one group.
+ */
 static int64_t anchored_group(const struct labelling *self, const struct ica_features *features,
                               struct ica_rows anchors, size_t row)
 {
     const struct match match = nearest_other(features, anchors, row);
-    return match.cosine > ANCHOR_SHARE * nearest_other(features, anchors, match.row).cosine
+    return match.cosine > fmax(ANCHOR_COSINE,
+                               ANCHOR_SHARE * nearest_other(features, anchors, match.row).cosine)
                ? old_assignment(self, match.row)->group
                : ICA_NO_CLUSTER;
 }

@@ -70,18 +70,13 @@ struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
     };
 }
 
-static double sharpening(size_t n_members)
-{
-    return 2 - 1 / (double)n_members;
-}
-
 /* Raising the members' mean shares to a power favours what they have in common over what is
  * incidental to each. The total stays the same. */
 static void pool_evidence(struct ica_name_tester *tester, const struct ica_tested_members *members)
 {
     const struct ica_name *names = tester->tree->names;
     struct ica_support *mean = &tester->image;
-    double power = sharpening(members->n);
+    double power = 2 - 1 / (double)members->n;
     double before = 0;
     double after = 0;
     ica_support_reset(mean);
@@ -161,7 +156,8 @@ static double min_support(const struct ica_name_tree *tree, const struct ica_nam
     if (name->subject != ICA_NO_NAME || tree->themes[name->theme].is_people) {
         return MIN_SUPPORT;
     }
-    return MIN_THING_SUPPORT * sharpening(n_members) / 2; /* a few members are sharpened less */
+    /* Pooling sharpens the evidence of many members, and not at all that of one. */
+    return MIN_THING_SUPPORT - (MIN_THING_SUPPORT - MIN_SUPPORT) / (double)n_members;
 }
 
 static void list_true_names(const struct ica_name_tester *tester,
