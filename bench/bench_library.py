@@ -127,14 +127,17 @@ def main() -> None:
     captions, encoder = read_captions(), TextEncoder()
     queries = {file: encoder.embed(text) for file, text in captions.items()}
     for effort in args.effort:
-        groups, themes = groups_and_themes(json.loads(subprocess.check_output(
+        result = json.loads(subprocess.check_output(
             [args.program, "cluster", "--quiet", "--format", "json", "--effort", effort,
-             photo_sets.folder("flickr8k")])))
+             photo_sets.folder("flickr8k")]))
+        groups, themes = groups_and_themes(result)
+        broad = sum(each["size"] for each in result["clusters"] if each["broad"]) / len(queries)
         heaps = [len(group.files) / len(queries) for group in groups
                  if group.name.startswith(("more ", "other photos"))]
         print(f"{effort:6} {len(groups)} groups: {score(groups, queries, encoder)}; "
               f"{len(themes)} themes: {score(themes, queries, encoder)}; "
-              f"{sum(heaps):.0%} in heaps, at most {max(heaps, default=0):.1%} in one", flush=True)
+              f"{sum(heaps):.0%} in heaps, at most {max(heaps, default=0):.1%} in one; "
+              f"{broad:.0%} under a broad name", flush=True)
         if args.sheets:
             draw_sheets(groups, args.sheets / effort)
 

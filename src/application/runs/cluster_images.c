@@ -30,8 +30,8 @@ struct ica_run {
     const struct ica_monitor *monitor;
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
-    struct ica_siglip_store siglip_store; /* per file; may be NULL */
-    const char *const *examples;          /* per file; may be NULL */
+    struct ica_siglip_store siglip_store;
+    const char *const *examples; /* per file; may be NULL */
     struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;

@@ -289,8 +289,11 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum 
     enum ica_status status = ica_run_scores_update(self, err);
     for (size_t i = 0; i < n; i++) {
         bool is_doubtful = ica_best_share(&self->scores[order[i]]) < DOUBTFUL_SHARE;
+        /* Identical images are sampled together, or they would get different embeddings. */
+        bool is_copy = i > 0 && ica_canonical_compare(self->features, order[i - 1], order[i]) == 0;
         priorities[order[i]] =
-            fmod((double)i * GOLDEN_RATIO, 1) / (is_doubtful ? DOUBTFUL_RATE : 1);
+            is_copy ? priorities[order[i - 1]]
+                    : fmod((double)i * GOLDEN_RATIO, 1) / (is_doubtful ? DOUBTFUL_RATE : 1);
     }
     return status ? status : embed_by_priority(self, order, priorities, err);
 }

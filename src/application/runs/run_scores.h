@@ -26,7 +26,7 @@ struct ica_run_scores {
     const float **siglip; /* per row, its embedding or NULL */
     float **computed;     /* per row; the SigLIP embeddings that this struct owns */
     struct ica_siglip_store store;
-    double fastest_s; /* per image, in the fastest batch that was not cached; or 0 */
+    double fastest_s; /* SigLIP's time per image in its fastest uncached batch, or 0 */
     bool is_stale;    /* embeddings were added since the scores were computed */
 };
 

@@ -25,8 +25,7 @@ struct ica_description {
     char text[ICA_MAX_DESCRIPTION]; /* "black shoes", "other photos"; "" when not described */
     double score;                   /* support of the text in the cluster, [0, 1] */
     bool is_broad; /* the vocabulary has no specific name that sets the cluster apart */
-    char label[ICA_MAX_LABEL_KEY]; /* ica_theme_label_key(), if the members were chosen for a label
-                                    */
+    char label[ICA_MAX_LABEL_KEY]; /* the language-independent key of a sorted group, or "" */
     /* The heading that the cluster is listed under: "Dogs". In one result either all clusters have
      * a theme, or none has and this is "". */
     char theme[ICA_MAX_THEME];

@@ -14,15 +14,15 @@
 
 #include "domain/description/zero_shot/true_names.h"
 
-#define HEAP_SIZE         2    /* times the smallest typical group */
-#define COMMUNITY_SUPPORT 0.4  /* for the name of a whole community, or a broad one */
-#define PART_SUPPORT      0.22 /* for any name but a setting that fills the picture */
-#define FRINGE_COSINE     0.6
-#define MAX_PART_BREADTH  160   /* narrower names: "ball games" may name a part, "animals" not */
-#define MAX_HEAP          60    /* images, or in a large set: */
-#define MAX_HEAP_SHARE    0.035 /* of the set */
-#define MIN_REST          3     /* images in a group like "more dogs" */
-#define LOOKALIKE_COSINE  0.88
+#define HEAP_SIZE         2    /* a heap is split from this many times the minimum group size */
+#define COMMUNITY_SUPPORT 0.4  /* support needed to name a whole community, or for a broad name */
+#define PART_SUPPORT      0.22 /* support needed for any name but a setting that fills the picture */
+#define MAX_PART_BREADTH  160  /* the most narrower names that a part's name may cover */
+#define MAX_HEAP          60   /* a heap may always keep this many images */
+#define MAX_HEAP_SHARE    0.035 /* a heap may also keep this share of the set */
+#define MIN_REST          3     /* a sorted group with fewer images joins "other photos" */
+#define LOOKALIKE_COSINE  0.88  /* two names of one subject merge if their means are this alike */
+#define FRINGE_COSINE     0.6 /* a sorted group joins its distinct namesake if they are this alike */
 
 struct sorter {
     struct ica_visual_groups *visual;
@@ -31,7 +31,8 @@ struct sorter {
     struct ica_name_tester tester;
     struct ica_work work;
     size_t min_size;
-    int32_t *numbers; /* working memory, per row */
+    const double *centre; /* the mean embedding of the set */
+    int32_t *numbers;     /* working memory, per row */
 };
 
 static void set_label(const struct sorter *self, struct ica_rows rows, struct ica_theme_label label)
@@ -194,7 +195,7 @@ static void merge_lookalikes(const struct sorter *self)
                                                                  : names[label.name].subject;
     }
     size_t *leaders = ica_scratch_array(&visual->memory, groups.n, sizeof *leaders);
-    const size_t *first = ica_lookalikes_find(visual->features, visual->all, groups, subjects,
+    const size_t *first = ica_lookalikes_find(visual->features, self->centre, groups, subjects,
                                               LOOKALIKE_COSINE, &visual->memory);
     for (size_t g = 0; first && g < groups.n; g++) {
         size_t row = groups.items[g].items[0];
@@ -220,7 +221,7 @@ static void attach_fringes(struct sorter *self)
             struct ica_rows pair[] = {cores.items[c], named.items[g]};
             const size_t *first = self->labels[pair[1].items[0]].name != name
                                       ? NULL
-                                      : ica_lookalikes_find(visual->features, visual->all,
+                                      : ica_lookalikes_find(visual->features, self->centre,
                                                             (struct ica_row_groups){pair, 2}, NULL,
                                                             FRINGE_COSINE, &visual->memory);
             for (size_t i = 0; first && first[1] == 0 && i < pair[1].n; i++) {
@@ -267,6 +268,7 @@ enum ica_status ica_continuum_sort(struct ica_visual_groups *visual,
         .tester = ica_name_tester_new(tree, &visual->memory),
         .work = work,
         .min_size = ica_min_group_size(n),
+        .centre = ica_rows_mean(visual->features, visual->all, &visual->memory),
         .numbers = ica_scratch_array(&visual->memory, n, sizeof *self.numbers)};
     if (visual->memory.failed) {
         return ica_error_nomem(err, "the themes");

@@ -2,9 +2,9 @@
 /* Adds new images to a grouping that has labelled groups. A label is a theme and a name from the
  * vocabulary, stored as a key; a group whose name was removed merely stops growing.
  *
- * The new images are grouped together with a few members of each visual group, which draw their
- * lookalikes, and with recent images that have no name yet. Those vote again, so a subject that
- * arrives a few photos at a time gets its group. */
+ * The new images are grouped together with a few members of each visual group (anchors), which draw
+ * their lookalikes, and with recent images that have no name yet. Those vote again, so a subject
+ * that arrives a few photos at a time gets its group. */
 #include "application/collections/update/grouping_steps.h"
 
 #include <math.h>
@@ -364,10 +364,15 @@ static enum ica_status classify_images(void *context, struct ica_run_scores *sco
         const struct ica_assignment *old = old_assignment(self, row);
         labels[row] =
             (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME, old && !is_waiting(self, old)};
-        if (!old && !scores->siglip[row] &&
-            (self->options.effort == ICA_EFFORT_BEST || fresh.n < ICA_SIGLIP_BUDGET)) {
+        if (!old && !scores->siglip[row]) {
             fresh.items[fresh.n++] = row;
         }
+    }
+    if (self->options.effort != ICA_EFFORT_BEST && fresh.n > ICA_SIGLIP_BUDGET) {
+        for (size_t i = 0; i < ICA_SIGLIP_BUDGET; i++) { /* sample the whole upload evenly */
+            fresh.items[i] = fresh.items[i * fresh.n / ICA_SIGLIP_BUDGET];
+        }
+        fresh.n = ICA_SIGLIP_BUDGET;
     }
     enum ica_status status = ica_run_scores_embed(scores, fresh.items, fresh.n, err);
     status = status ? status : ica_run_scores_update(scores, err);
@@ -400,13 +405,22 @@ static enum ica_status read_options(struct labelling *self, struct ica_error *er
     return status;
 }
 
-/* List the new images, the anchors and the waiting images; nothing if there is no new one. */
+static bool has_new_images(const struct ica_snapshot_images *images,
+                           const struct ica_grouping *grouping)
+{
+    bool has_new = false;
+    for (size_t i = 0; i < images->n && !has_new; i++) {
+        has_new = images->items[i].is_embedded && !find_assignment(grouping, images->numbers[i]);
+    }
+    return has_new;
+}
+
+/* List the new images, the anchors and the waiting images. */
 static enum ica_status choose_images(struct labelling *self, struct ica_number_list *out,
                                      struct ica_error *err)
 {
     const struct ica_snapshot_images *images = self->snapshot->images;
     size_t n_waiting = 0;
-    bool has_new = false;
     enum ica_status status = ICA_OK;
     for (size_t i = images->n; i-- > 0 && !status;) {
         const struct ica_assignment *old = find_assignment(self->grouping, images->numbers[i]);
@@ -416,10 +430,9 @@ static enum ica_status choose_images(struct labelling *self, struct ica_number_l
         } else if (old && old->group >= 0 && !self->groups[old->group].has_label) {
             is_chosen = self->groups[old->group].n_anchors++ < MAX_ANCHORS;
         }
-        has_new |= !old && images->items[i].is_embedded;
         status = is_chosen ? ica_number_list_add(out, images->numbers[i], err) : ICA_OK;
     }
-    out->n = has_new ? ica_numbers_sort_unique(out->items, out->n) : 0;
+    out->n = ica_numbers_sort_unique(out->items, out->n);
     return status;
 }
 
@@ -447,6 +460,9 @@ enum ica_status ica_grouping_label_new(struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
+    if (!has_new_images(snapshot->images, &snapshot->groupings->items[grouping])) {
+        return ICA_OK;
+    }
     struct ica_vocabulary_source *vocabulary =
         ica_collections_config(collections)->engine->vocabulary;
     if (!vocabulary) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Brings a grouping up to date with its collection, from scratch or incrementally (growth). A
- * review regroups it after SigLIP has embedded more of them; a trial regroups a small
+ * review regroups it after SigLIP has embedded more images; a trial regroups a small
  * collection to see whether it now has themes. A group's text is its generated name. */
 #include "application/collections/update/grouping_update.h"
 

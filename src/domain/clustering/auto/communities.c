@@ -34,7 +34,8 @@ struct graph {
     size_t *starts;        /* node i has the edges from starts[i] to starts[i + 1] */
     struct edge *edges;
     double *degrees;
-    int32_t *labels; /* each node's community */
+    const double *centre; /* the mean embedding */
+    int32_t *labels;      /* each node's community */
     /* Per community: */
     double *volumes; /* the sum of its degrees */
     double *links;   /* the weight of its edges to the block that is moving */
@@ -175,12 +176,11 @@ static float *make_nodes(struct graph *graph, const struct ica_features *feature
                          struct ica_rows rows, int32_t nodes[])
 {
     size_t dim = features->dim;
-    double *sum = ica_scratch_array(&graph->scratch, dim, sizeof *sum);
+    graph->centre = ica_rows_mean(features, rows, &graph->scratch);
     float *vectors = ica_scratch_array(&graph->scratch, rows.n, dim * sizeof *vectors);
     if (!vectors) {
         return NULL;
     }
-    ica_rows_sum(features, rows, sum);
     const float *previous = NULL;
     for (size_t i = 0; i < rows.n; i++) {
         const float *embedding = features->embeddings + rows.items[i] * dim;
@@ -188,7 +188,7 @@ static float *make_nodes(struct graph *graph, const struct ica_features *feature
             float *vector = vectors + graph->nodes.n++ * dim;
             (void)ica_unit_length(embedding, dim, vector);
             for (size_t k = 0; k < dim; k++) {
-                vector[k] -= (float)(sum[k] / (double)rows.n);
+                vector[k] -= (float)graph->centre[k];
             }
         }
         nodes[rows.items[i]] = (int32_t)graph->nodes.n - 1;
@@ -212,8 +212,8 @@ static void label_rows(struct graph *graph, const struct ica_features *features,
         }
     }
     parts.n = n_large;
-    const size_t *first =
-        ica_lookalikes_find(features, rows, parts, NULL, SAME_KIND_COSINE, &graph->scratch);
+    const size_t *first = ica_lookalikes_find(features, graph->centre, parts, NULL,
+                                              SAME_KIND_COSINE, &graph->scratch);
     for (size_t g = 0; first && g < parts.n; g++) {
         for (size_t i = 0; i < parts.items[g].n; i++) {
             labels[parts.items[g].items[i]] = labels[parts.items[first[g]].items[0]];

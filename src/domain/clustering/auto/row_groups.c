@@ -49,12 +49,24 @@ void ica_rows_sum(const struct ica_features *features, struct ica_rows rows, dou
     }
 }
 
+double *ica_rows_mean(const struct ica_features *features, struct ica_rows rows,
+                      struct ica_scratch *scratch)
+{
+    double *mean = ica_scratch_array(scratch, features->dim, sizeof *mean);
+    if (mean) {
+        ica_rows_sum(features, rows, mean);
+        for (size_t k = 0; k < features->dim; k++) {
+            mean[k] /= (double)rows.n;
+        }
+    }
+    return mean;
+}
+
 /* The cosines of the groups' centred means, n x n; NULL if `scratch` fails. */
-static double *compare_means(const struct ica_features *features, struct ica_rows all,
+static double *compare_means(const struct ica_features *features, const double centre[],
                              struct ica_row_groups groups, struct ica_scratch *scratch)
 {
     size_t dim = features->dim;
-    double *total = ica_scratch_array(scratch, dim, sizeof *total);
     double *sum = ica_scratch_array(scratch, dim, sizeof *sum);
     float *numbers = ica_scratch_array(scratch, groups.n, dim * sizeof *numbers);
     const float **means = ica_scratch_array(scratch, groups.n, sizeof *means);
@@ -62,12 +74,11 @@ static double *compare_means(const struct ica_features *features, struct ica_row
     if (scratch->failed) {
         return NULL;
     }
-    ica_rows_sum(features, all, total);
     for (size_t g = 0; g < groups.n; g++) {
         float *mean = numbers + g * dim;
         ica_rows_sum(features, groups.items[g], sum);
         for (size_t k = 0; k < dim; k++) {
-            mean[k] = (float)(sum[k] / (double)groups.items[g].n - total[k] / (double)all.n);
+            mean[k] = (float)(sum[k] / (double)groups.items[g].n - centre[k]);
         }
         (void)ica_unit_length(mean, dim, mean);
         means[g] = mean;
@@ -76,13 +87,13 @@ static double *compare_means(const struct ica_features *features, struct ica_row
     return cosines;
 }
 
-size_t *ica_lookalikes_find(const struct ica_features *features, struct ica_rows all,
+size_t *ica_lookalikes_find(const struct ica_features *features, const double centre[],
                             struct ica_row_groups groups, const int32_t families[],
                             double min_cosine, struct ica_scratch *scratch)
 {
     size_t n = groups.n;
     size_t *first = ica_scratch_array(scratch, n, sizeof *first);
-    double *cosines = compare_means(features, all, groups, scratch);
+    double *cosines = compare_means(features, centre, groups, scratch);
     if (!cosines) {
         return NULL;
     }

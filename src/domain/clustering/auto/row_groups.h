@@ -27,11 +27,15 @@ struct ica_row_groups ica_rows_divide(struct ica_rows rows, const int32_t labels
 /* Write the sum of the rows' unit embeddings. */
 void ica_rows_sum(const struct ica_features *features, struct ica_rows rows, double sum[]);
 
-/* Find the groups that are hard to tell apart: seen from the centre of `all`, their means have a
+/* The mean of the rows' unit embeddings; NULL if `scratch` fails. */
+double *ica_rows_mean(const struct ica_features *features, struct ica_rows rows,
+                      struct ica_scratch *scratch);
+
+/* Find the groups that are hard to tell apart: seen from `centre`, their means have a
  * cosine of at least `min_cosine`. Element g of the result is the first group that g is merged
- * with, or g. Only groups of equal `families` are merged; NULL allows all. Takes quadratic time in
- * the groups. NULL if `scratch` fails. */
-size_t *ica_lookalikes_find(const struct ica_features *features, struct ica_rows all,
+ * with, or g. Only groups of equal `families` are merged; NULL allows all. Each merge compares all
+ * pairs of groups. NULL if `scratch` fails. */
+size_t *ica_lookalikes_find(const struct ica_features *features, const double centre[],
                             struct ica_row_groups groups, const int32_t families[],
                             double min_cosine, struct ica_scratch *scratch);
 

@@ -11,7 +11,7 @@
 struct ica_visual_groups {
     const struct ica_features *features; /* borrowed */
     struct ica_scratch memory;
-    struct ica_rows all;           /* in canonical order */
+    struct ica_rows all;           /* every row, sorted by content */
     struct ica_partition clusters; /* the pair model's result, in that order */
     struct ica_certainty certainty;
     int32_t *groups; /* per row: below `n_groups`, or ICA_NOISE */
