@@ -228,7 +228,7 @@ endif()
 # And with PostgreSQL and S3 as the store (remote_store.py).
 if(NOT ICA_SANITIZE)
   foreach(name collections collection_commands collection_files collection_identity collection_images collection_lists
-          collection_walk clean_up duplicates sharing timeline dates)
+          collection_walk clean_up duplicates sharing timeline dates privacy)
     ica_integration_test(remote_store/${name} test_${name}.py)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_REMOTE_STORE=1)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY LABELS extended)

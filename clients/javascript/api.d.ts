@@ -465,6 +465,8 @@ export interface components {
             date_precision?: "month" | "year";
             /** @description Local time of the camera. */
             taken_at: string | null;
+            /** @description Whether a user has hidden it. */
+            hidden?: boolean;
             /** @description When the file was last modified, or uploaded; ISO 8601 in UTC. */
             modified_at: string;
             /** @description Make and model. */
@@ -633,6 +635,8 @@ export interface components {
             total: number;
             /** @description The groups: a count or a list. */
             groups: components["schemas"]["CollectionGroup"][];
+            /** @description With `hidden`, on the first page: the numbers of all hidden images. */
+            hidden_images?: number[];
             /** @description Ungrouped images, up to `members` of them; only on the first page. */
             ungrouped: number[];
             /** @description The cursor of the next page. */
@@ -691,7 +695,7 @@ export interface components {
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -1728,6 +1732,11 @@ export interface components {
              */
             copies?: boolean;
             /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+            /**
              * @description Also count the tags, colours, cameras and places of all matching images.
              * @default false
              */
@@ -1748,6 +1757,27 @@ export interface components {
              */
             language?: "en" | "pt" | "es";
         };
+        PreviewQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
+        OriginalQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
+        SidecarQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
         GroupsQuery: {
             /**
              * @description Which grouping; 0 is the first.
@@ -1755,7 +1785,7 @@ export interface components {
              */
             grouping?: number;
             /**
-             * @description Include hidden groups.
+             * @description Include hidden groups and images.
              * @default false
              */
             hidden?: boolean;
@@ -1775,6 +1805,11 @@ export interface components {
             cursor?: string;
         };
         GroupQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
             /**
              * @description Which grouping; 0 is the first.
              * @default 0
@@ -1869,12 +1904,22 @@ export interface components {
              */
             copies?: boolean;
             /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+            /**
              * @description How many of the best results to skip.
              * @default 0
              */
             offset?: number;
         };
         IssuesQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
             /**
              * @description Which grouping; 0 is the first.
              * @default 0
@@ -1928,7 +1973,7 @@ export interface components {
              */
             grouping?: number;
             /**
-             * @description Include hidden groups and images that are set aside.
+             * @description Include images that are hidden or set aside.
              * @default false
              */
             all?: boolean;
@@ -1939,6 +1984,16 @@ export interface components {
             theme_folders?: boolean;
         };
         ExportFileQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
             /**
              * @description The image that the file belongs to; 0 for videos and their related files.
              * @default 0
@@ -2003,7 +2058,7 @@ export interface components {
              */
             members?: number;
             /**
-             * @description Whether to include images that are in a hidden group of any grouping.
+             * @description Whether to include hidden images.
              * @default false
              */
             hidden?: boolean;
@@ -2128,6 +2183,9 @@ export type SimilarQuery = components['schemas']['SimilarQuery'];
 export type CollectionsQuery = components['schemas']['CollectionsQuery'];
 export type ImagesQuery = components['schemas']['ImagesQuery'];
 export type ImageQuery = components['schemas']['ImageQuery'];
+export type PreviewQuery = components['schemas']['PreviewQuery'];
+export type OriginalQuery = components['schemas']['OriginalQuery'];
+export type SidecarQuery = components['schemas']['SidecarQuery'];
 export type GroupsQuery = components['schemas']['GroupsQuery'];
 export type GroupQuery = components['schemas']['GroupQuery'];
 export type ThemesQuery = components['schemas']['ThemesQuery'];

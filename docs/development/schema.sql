@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 14;
+PRAGMA user_version = 15;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -262,6 +262,13 @@ CREATE TABLE void_decisions (
     collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
     number INTEGER NOT NULL,
     PRIMARY KEY (collection, number)
+) WITHOUT ROWID;
+
+-- The images that views and exports leave out, in every grouping.
+CREATE TABLE hidden_images (
+    collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
+    image INTEGER NOT NULL, -- images.number
+    PRIMARY KEY (collection, image)
 ) WITHOUT ROWID;
 
 ---- Cached results --------------------------------------------------------------------------------

@@ -5,6 +5,7 @@
 #include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define MAX_NAME (NAME_MAX + 1) /* no file system has longer names; patterns need not be longer */
@@ -115,4 +116,19 @@ bool ica_path_patterns_cover(const struct ica_path_patterns *patterns, const cha
         *slash = '/';
     }
     return ica_path_patterns_fit(patterns, whole, root, false);
+}
+
+bool ica_path_patterns_reach(const struct ica_path_patterns *patterns, const char *folder,
+                             const char *path)
+{
+    if (!patterns || patterns->n == 0) {
+        return false;
+    }
+    char whole[PATH_MAX];
+    char real[PATH_MAX];
+    size_t length = strlen(folder);
+    bool is_inside = snprintf(whole, sizeof whole, "%s/%s", folder, path) < PATH_MAX &&
+                     realpath(whole, real) && strncmp(real, whole, length + 1) == 0;
+    return ica_path_patterns_cover(patterns, folder, path) ||
+           (is_inside && ica_path_patterns_cover(patterns, folder, real + length + 1));
 }

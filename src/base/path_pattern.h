@@ -30,4 +30,8 @@ bool ica_path_patterns_fit(const struct ica_path_patterns *patterns, const char 
 bool ica_path_patterns_cover(const struct ica_path_patterns *patterns, const char *folder,
                              const char *path);
 
+/* Like ica_path_patterns_cover(), but also true if links lead from `path` to an excluded file. */
+bool ica_path_patterns_reach(const struct ica_path_patterns *patterns, const char *folder,
+                             const char *path);
+
 #endif

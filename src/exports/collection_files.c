@@ -3,11 +3,8 @@
  * sidecars). Withheld images are those that the user has hidden or set aside. */
 #include "exports/collection_files.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include "application/folders/folder_files.h"
 #include "base/file_io.h"
@@ -70,6 +67,16 @@ static enum ica_status find_videos(struct ica_found_list *out,
     return status == ICA_ENOTFOUND ? ICA_OK : status;
 }
 
+static bool is_all_hidden(const struct ica_snapshot *snapshot,
+                          const struct ica_decided_group *group)
+{
+    size_t m = 0;
+    while (m < group->n_members && snapshot->images->items[group->members[m]].is_hidden) {
+        m++;
+    }
+    return m == group->n_members;
+}
+
 static enum ica_status find_withheld(struct ica_withheld_images *out,
                                      const struct ica_snapshot *snapshot, size_t grouping,
                                      struct ica_error *err)
@@ -78,14 +85,17 @@ static enum ica_status find_withheld(struct ica_withheld_images *out,
     out->paths = ica_array_new(snapshot->images->n, sizeof *out->paths);
     out->hidden = ica_array_new(snapshot->images->n, sizeof *out->hidden);
     bool has_memory = out->paths && out->hidden;
+    for (size_t g = 0; g < groups->n_groups && has_memory; g++) {
+        const struct ica_decided_group *group = &groups->items[g];
+        size_t n = is_all_hidden(snapshot, group) ? group->n_members : 0;
+        for (size_t m = 0; m < n; m++) {
+            out->hidden[out->n_hidden++] =
+                ica_capture_of(&snapshot->images->items[group->members[m]].info);
+        }
+    }
     for (size_t i = 0; i < snapshot->images->n && has_memory; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
-        const struct ica_decided_group *group = ica_decided_groups_find(groups, groups->groups[i]);
-        bool is_hidden = group && group->is_hidden;
-        if (is_hidden) {
-            out->hidden[out->n_hidden++] = ica_capture_of(&image->info);
-        }
-        if (is_hidden || snapshot->marks[i].is_aside) {
+        if (image->is_hidden || snapshot->marks[i].is_aside) {
             out->paths[out->n] = ica_file_path(snapshot->collection.folder, image->path);
             has_memory = out->paths[out->n++] != NULL;
         }
@@ -104,15 +114,17 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
     enum ica_status status =
         ica_collection_result_outline(&out->outline, collections, snapshot, result_options, err);
     status = status ? status : find_sources(out, config->blobs, folder, err);
-    out->sources = (struct ica_export_sources){.result = &out->outline.result,
-                                               .files = (const char *const *)out->paths,
-                                               .uploads = out->uploads,
-                                               .found = &out->found,
-                                               .takeout = config->takeout};
+    out->sources =
+        (struct ica_export_sources){.result = &out->outline.result,
+                                    .files = (const char *const *)out->paths,
+                                    .uploads = out->uploads,
+                                    .found = &out->found,
+                                    .takeout = config->takeout,
+                                    .withheld = {.folder = folder, .excluded = config->excluded}};
     if (!status && *folder && ica_clustering_has_events(&out->outline.result.clustering)) {
         status = find_videos(&out->found, config, folder, result_options->monitor, err);
     }
-    if (!status && out->found.n_items > 0 && !result_options->with_hidden) {
+    if (!status && *folder && !result_options->with_hidden) {
         status = find_withheld(&out->sources.withheld, snapshot, result_options->grouping, err);
     }
     return status;
@@ -143,62 +155,4 @@ void ica_collection_file_key(const char *path, char key[ICA_SHA256_TEXT_SIZE])
     ica_sha256_init(&hash);
     ica_sha256_add(&hash, path, strlen(path));
     ica_sha256_text(&hash, key);
-}
-
-/* Returns -1 unless it is a regular file. Without O_NONBLOCK, opening a pipe would hang. */
-static int open_regular(const char *path, uint64_t *size)
-{
-    struct stat file_stat = {0};
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-    if (fd >= 0 &&
-        (fstat(fd, &file_stat) || !S_ISREG(file_stat.st_mode) || fcntl(fd, F_SETFL, 0))) {
-        (void)close(fd);
-        return -1;
-    }
-    *size = (uint64_t)file_stat.st_size;
-    return fd;
-}
-
-static enum ica_status open_among(const struct ica_found_list *owners, const char *key, int *fd,
-                                  uint64_t *size, struct ica_error *err)
-{
-    struct ica_companions companions = {0};
-    const char **paths = ica_array_new(owners->n_items, sizeof *paths);
-    if (!paths) {
-        return ica_error_nomem(err, "the list of files");
-    }
-    for (size_t i = 0; i < owners->n_items; i++) {
-        paths[i] = owners->items[i].path;
-    }
-    enum ica_status status = ica_companions_find(&companions, paths, owners->n_items, err);
-    for (size_t i = 0; i < owners->n_items && !status; i++) {
-        const struct ica_photo_set set = ica_related_files_of(&companions, paths[i]);
-        for (size_t f = 0; f < set.n && *fd < 0; f++) {
-            char own[ICA_SHA256_TEXT_SIZE];
-            ica_collection_file_key(set.paths[f], own);
-            *fd = strcmp(own, key) == 0 ? open_regular(set.paths[f], size) : -1;
-        }
-    }
-    ica_companions_clear(&companions);
-    free((void *)paths);
-    return status;
-}
-
-enum ica_status ica_collection_file_open(const struct ica_collections *collections,
-                                         const char *folder, const char *image, const char *key,
-                                         int *fd, uint64_t *size, struct ica_error *err)
-{
-    struct ica_found_list owners = {0};
-    enum ica_status status = ICA_OK;
-    *fd = -1;
-    if (*folder) {
-        status = image
-                     ? add_found(&owners, folder, image, err)
-                     : find_videos(&owners, ica_collections_config(collections), folder, NULL, err);
-    }
-    status = status ? status : open_among(&owners, key, fd, size, err);
-    ica_found_list_clear(&owners);
-    return status || *fd >= 0
-               ? status
-               : ica_error_set(err, ICA_ENOTFOUND, "File not found in this collection.");
 }

@@ -30,12 +30,4 @@ void ica_collection_files_clear(struct ica_collection_files *files);
  * client is ever opened. */
 void ica_collection_file_key(const char *path, char key[ICA_SHA256_TEXT_SIZE]);
 
-/* Open the file with that key among the related files of `image`, which is relative to `folder`. If
- * `image` is NULL, it is looked for among the folder's videos and their related files.
- * ICA_ENOTFOUND (also for a symbolic link), ICA_ENOMEM, or fails like listing a folder. */
-enum ica_status ica_collection_file_open(const struct ica_collections *collections,
-                                         const char *folder, const char *image, const char *key,
-                                         int *fd, uint64_t *size,
-                                         struct ica_error *err) ICA_MUST_CHECK;
-
 #endif

@@ -208,6 +208,30 @@ static enum ica_status list_videos(struct ica_folder_plan *plan, const char *con
     return status;
 }
 
+/* An entry that counts as an image is no other image's companion. This keeps withheld raw files
+ * and excluded files out. */
+static enum ica_status find_companions(struct ica_folder_plan *plan, const char *const owners[],
+                                       size_t n, struct ica_error *err)
+{
+    const struct ica_withheld_images *withheld = &plan->sources.withheld;
+    const char **paths = ica_scratch_array(&plan->memory, n + withheld->n, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    for (size_t i = 0; i < n + withheld->n; i++) {
+        paths[i] = i < n ? owners[i] : withheld->paths[i - n];
+    }
+    enum ica_status status = ica_companions_find(&plan->companions, paths, n + withheld->n, err);
+    for (size_t i = 0; i < plan->companions.n && withheld->excluded; i++) {
+        struct ica_beside *file = &plan->companions.items[i];
+        const char *below = file->path + strlen(withheld->folder);
+        file->is_image =
+            file->is_image ||
+            ica_path_patterns_reach(withheld->excluded, withheld->folder, below + (*below == '/'));
+    }
+    return status;
+}
+
 /* Find the videos and their events. From then on, `companions` also has their sidecars. */
 static enum ica_status match_videos(struct ica_folder_plan *plan, const char *const images[],
                                     const struct ica_capture captures[],
@@ -230,7 +254,7 @@ static enum ica_status match_videos(struct ica_folder_plan *plan, const char *co
         paths[i] = i < videos->n ? videos->items[i].path : images[i - videos->n];
     }
     ica_companions_clear(&plan->companions);
-    status = ica_companions_find(&plan->companions, paths, n, err);
+    status = find_companions(plan, paths, n, err);
     return status ? status : ica_video_files_match(videos, &photos, sources->takeout, monitor, err);
 }
 
@@ -361,7 +385,7 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
         images[i] = sources->files[result->images[i].source];
     }
     size_t n_local = sources->uploads ? 0 : result->n_images;
-    enum ica_status status = ica_companions_find(&plan->companions, images, n_local, err);
+    enum ica_status status = find_companions(plan, images, n_local, err);
     if (status) {
         return status;
     }

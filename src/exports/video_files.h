@@ -14,6 +14,8 @@ struct ica_withheld_images {
     size_t n;
     struct ica_capture *hidden; /* capture times and places of the images in hidden groups */
     size_t n_hidden;
+    const struct ica_path_patterns *excluded; /* related files below `folder`; may be NULL */
+    const char *folder;
 };
 
 /* Starts all zero. */

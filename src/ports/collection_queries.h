@@ -34,6 +34,7 @@ struct ica_image_filter {
     bool is_unmeasured; /* readable, but of unknown quality */
     bool has_problem;
     bool is_embedded;
+    bool is_visible; /* not hidden */
 };
 
 struct ica_image_query {
@@ -107,8 +108,8 @@ struct ica_collection_queries_ops {
                              const struct ica_image_query *query, size_t *n,
                              struct ica_facets *facets, struct ica_error *err);
 
-    /* All readable images, the newest first and the undated ones last. Those that are in a hidden
-     * group of any grouping are left out unless `with_hidden`. */
+    /* All readable images, the newest first and the undated ones last. Hidden ones are
+     * left out unless `with_hidden`. */
     enum ica_status (*by_date)(struct ica_collection_queries *self, int64_t grouping,
                                bool with_hidden, ica_visit_dated_image *visit, void *context,
                                struct ica_error *err);
@@ -133,6 +134,10 @@ struct ica_collection_queries_ops {
     enum ica_status (*members)(struct ica_collection_queries *self, int64_t grouping, int64_t group,
                                size_t limit, ica_visit_assignment *visit, void *context,
                                struct ica_error *err);
+
+    /* The assignments of the hidden images, ordered by image. */
+    enum ica_status (*hidden)(struct ica_collection_queries *self, int64_t grouping,
+                              ica_visit_assignment *visit, void *context, struct ica_error *err);
 
     enum ica_status (*history)(struct ica_collection_queries *self,
                                struct ica_collection_history *out, struct ica_error *err);

@@ -93,6 +93,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
         .sidecar = &ica_xmp_sidecar,
         .takeout = ica_takeout_json_read,
+        .excluded = &settings->excluded,
         .open_folder = open_folder,
         .inspect_copies = ica_copies_inspect,
         .inspect_related = ica_related_files_inspect,

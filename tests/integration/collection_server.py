@@ -90,7 +90,7 @@ class Keeper(Server):
 
     def names(self, collection):
         """{number: name} of the images."""
-        images = self.get(collection + "/images?limit=10000")["images"]
+        images = self.get(collection + "/images?limit=10000&hidden=true")["images"]
         return {image["id"]: image["name"] for image in images}
 
     def groups(self, collection, grouping=0):

@@ -21,7 +21,7 @@ class Exports(CollectionTest):
 
     def test_a_folder_offers_its_videos_and_related_files_and_nothing_else(self):
         files = {"a/one.png": photo("red", 0), "b/one.png": photo("red", 1), "b/one.xmp": b"<x/>", "b/one.MOV": b"live",
-                 os.fsdecode(b"caf\xe9.mp4"): b"video" * 500_000, "notes.json": b"private", ".trash/old.mp4": b"private"}
+                 os.fsdecode(b"caf\xe9.mp4"): b"\0\0\0\x18ftypmp42" * 200_000, "notes.json": b"private", ".trash/old.mp4": b"private"}
         self.write(files.items())
         self.command("add", self.photos, "--name", "Roll", "--strategy", "events")
         with self.serve() as server:

@@ -206,6 +206,8 @@ export default {
     },
   },
   export: {
+    part: { one: "{count} image of {title}", other: "{count} images of {title}" },
+    all: { one: "{count} image", other: "All {count} images" },
     fileName: "Groups {day}",
     gallery: {
       videos: "Videos",
@@ -398,13 +400,15 @@ export default {
     unpin: "Unpin",
     hide: "Hide",
     unhide: "Unhide",
-    hiddenCount: { one: "{count} hidden group", other: "{count} hidden groups" },
+    hiddenCount: { one: "{count} hidden image", other: "{count} hidden images" },
     asideCount: { one: "{count} set aside", other: "{count} set aside" },
     did: {
       pin: "Pinned “{title}”",
       unpin: "Unpinned “{title}”",
       hide: "Hid “{title}”",
       unhide: "Unhid “{title}”",
+      hideImages: { one: "Hid {count} image", other: "Hid {count} images" },
+      unhideImages: { one: "Unhid {count} image", other: "Unhid {count} images" },
       cover: "Changed the cover of “{title}”",
     },
     setCover: "Use as cover",

@@ -209,6 +209,8 @@ export default {
     },
   },
   export: {
+    part: { one: "{count} imagen de {title}", other: "{count} imágenes de {title}" },
+    all: { one: "{count} imagen", other: "Las {count} imágenes" },
     fileName: "Grupos {day}",
     gallery: {
       videos: "Vídeos",
@@ -405,13 +407,15 @@ export default {
     unpin: "Desfijar",
     hide: "Ocultar",
     unhide: "Mostrar de nuevo",
-    hiddenCount: { one: "{count} grupo oculto", other: "{count} grupos ocultos" },
+    hiddenCount: { one: "{count} imagen oculta", other: "{count} imágenes ocultas" },
     asideCount: { one: "{count} apartada", other: "{count} apartadas" },
     did: {
       pin: "«{title}» está fijado",
       unpin: "«{title}» ya no está fijado",
       hide: "«{title}» está oculto",
       unhide: "«{title}» se muestra de nuevo",
+      hideImages: { one: "{count} imagen ocultada", other: "{count} imágenes ocultadas" },
+      unhideImages: { one: "{count} imagen visible de nuevo", other: "{count} imágenes visibles de nuevo" },
       cover: "Nueva portada de «{title}»",
     },
     setCover: "Usar como portada",

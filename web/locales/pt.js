@@ -210,6 +210,8 @@ export default {
     },
   },
   export: {
+    part: { one: "{count} imagem de {title}", other: "{count} imagens de {title}" },
+    all: { one: "{count} imagem", other: "Todas as {count} imagens" },
     fileName: "Grupos {day}",
     gallery: {
       videos: "Vídeos",
@@ -406,13 +408,15 @@ export default {
     unpin: "Desafixar",
     hide: "Ocultar",
     unhide: "Mostrar de novo",
-    hiddenCount: { one: "{count} grupo oculto", other: "{count} grupos ocultos" },
+    hiddenCount: { one: "{count} imagem oculta", other: "{count} imagens ocultas" },
     asideCount: { one: "{count} separada", other: "{count} separadas" },
     did: {
       pin: "“{title}” está fixado",
       unpin: "“{title}” não está mais fixado",
       hide: "“{title}” está oculto",
       unhide: "“{title}” é mostrado de novo",
+      hideImages: { one: "{count} imagem ocultada", other: "{count} imagens ocultadas" },
+      unhideImages: { one: "{count} imagem reexibida", other: "{count} imagens reexibidas" },
       cover: "Nova capa de “{title}”",
     },
     setCover: "Usar como capa",

@@ -16,7 +16,7 @@ struct ica_collection_result {
 };
 
 /* Options of ica_collection_result_make(), which fills the all-zero `out` with the groups and names
- * after users' decisions. By default, hidden groups and set-aside images are left out. Images
+ * after users' decisions. By default, hidden and set-aside images are left out. Images
  * marked as distinct are never near-duplicates. With `previews`, each image has its thumbnail.
  * Fails with ICA_ENOTFOUND (no readable image), ICA_ECANCELLED, ICA_ENOMEM, or an error of the
  * store. */
@@ -25,7 +25,7 @@ struct ica_result_options {
     bool finds_duplicates;
     bool only_duplicates; /* only images with a near-duplicate, as one group; may leave none */
     bool with_aside;      /* include set-aside images, as spare copies */
-    bool with_hidden;     /* include hidden groups */
+    bool with_hidden;     /* include hidden images */
     bool trusts_stamps;   /* do not read files whose size and times are unchanged */
     bool only_names;      /* evidence and covers are not needed, which saves most of the time */
     bool previews;

@@ -190,3 +190,10 @@ enum ica_status ica_collections_remove(struct ica_collections *self, const char 
     struct ica_collection_store *store = self->config.store;
     return store->ops->remove(store, id, err);
 }
+
+bool ica_collection_excludes(const struct ica_collections *self,
+                             const struct ica_collection *collection, const char *path)
+{
+    return *collection->folder &&
+           ica_path_patterns_reach(self->config.excluded, collection->folder, path);
+}

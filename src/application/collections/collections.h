@@ -26,7 +26,8 @@ struct ica_collections_config {
     struct ica_embedder *background; /* second model, run on all images when idle; may be NULL */
     struct ica_grouping_options grouping; /* defaults for options that a grouping does not set */
     size_t max_file_bytes;
-    const struct ica_sidecar *sidecar; /* reads XMP files; NULL: they are ignored */
+    const struct ica_path_patterns *excluded; /* --exclude; may be NULL */
+    const struct ica_sidecar *sidecar;        /* reads XMP files; NULL: they are ignored */
     ica_takeout_read *takeout; /* reads Google Takeout's JSON files; NULL: they are ignored */
     /* Open a folder with the program's settings. Error messages name the folder. */
     enum ica_status (*open_folder)(void *context, const char *path, struct ica_image_folder **out,
@@ -51,6 +52,10 @@ enum ica_status ica_collections_open(struct ica_collections **out,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 const struct ica_collections_config *ica_collections_config(const struct ica_collections *self);
+
+/* Whether --exclude covers the file at `path` below the collection's folder. */
+bool ica_collection_excludes(const struct ica_collections *self,
+                             const struct ica_collection *collection, const char *path);
 
 /* For text search: search/collection_source.h. */
 struct ica_label_cache *ica_collections_label_cache(struct ica_collections *self);

@@ -67,6 +67,9 @@ static enum ica_status collect_images(struct edit_builder *builder,
 {
     const struct ica_edit *edit = builder->edit;
     enum ica_status status = add_named_images(builder, queries, err);
+    if (!status && edit->kind == ICA_DECISION_HIDE && edit->group != ICA_NO_CLUSTER) {
+        status = add_members(builder, queries, edit->group, &builder->images, err);
+    }
     for (size_t i = 0; i < edit->n_groups && !status; i++) {
         bool is_repeated = false;
         for (size_t k = 0; k < i; k++) {
@@ -129,6 +132,7 @@ static size_t images_needed(enum ica_decision_kind kind)
     case ICA_DECISION_DISTINCT:
         return 2;
     case ICA_DECISION_GATHER:
+    case ICA_DECISION_HIDE:
     case ICA_DECISION_KEEP:
     case ICA_DECISION_LABEL:
     case ICA_DECISION_FITS:
@@ -243,8 +247,9 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     builder->grouping = grouping.id;
     bool gathers = edit->kind == ICA_DECISION_GATHER;
     bool is_new = gathers && edit->group == ICA_NEW_GROUP;
-    bool has_group = ica_decision_has_group(edit->kind) && !is_new && !edit->theme &&
-                     !(gathers && edit->group == ICA_NO_CLUSTER);
+    bool has_group =
+        ica_decision_has_group(edit->kind) && !is_new && !edit->theme &&
+        !((gathers || edit->kind == ICA_DECISION_HIDE) && edit->group == ICA_NO_CLUSTER);
     builder->decision = (struct ica_decision){
         .number = history.last_decision + 1,
         .kind = edit->kind,

@@ -133,3 +133,61 @@ enum ica_status ica_lookup_grouping_ids(struct ica_collection_queries *queries,
 {
     return queries->ops->groupings(queries, add_grouping_id, out, err);
 }
+
+static enum ica_status add_hidden(void *context, const struct ica_assignment *assignment,
+                                  struct ica_error *err)
+{
+    struct ica_hidden_images *hidden = context;
+    if (!ica_array_reserve((void **)&hidden->items, &hidden->capacity, hidden->n + 1, SIZE_MAX,
+                           sizeof *hidden->items)) {
+        return ica_error_nomem(err, "the hidden images");
+    }
+    hidden->items[hidden->n++] = *assignment;
+    return ICA_OK;
+}
+
+enum ica_status ica_lookup_hidden(struct ica_collection_queries *queries, int64_t grouping,
+                                  struct ica_hidden_images *out, struct ica_error *err)
+{
+    *out = (struct ica_hidden_images){.queries = queries, .grouping = grouping};
+    return queries->ops->hidden(queries, grouping, add_hidden, out, err);
+}
+
+bool ica_is_hidden_image(const struct ica_hidden_images *hidden, int64_t image)
+{
+    const struct ica_assignment key = {.image = image};
+    return hidden->n > 0 &&
+           bsearch(&key, hidden->items, hidden->n, sizeof key, ica_assignment_compare);
+}
+
+enum ica_status ica_lookup_visible_part(const struct ica_hidden_images *hidden,
+                                        struct ica_group *group, size_t limit,
+                                        struct ica_number_list *members, struct ica_error *err)
+{
+    size_t first_flagged = group->n_images - group->n_flagged;
+    size_t n_hidden = 0;
+    for (size_t i = 0; i < hidden->n; i++) {
+        if (hidden->items[i].group == group->id) {
+            n_hidden++;
+            group->n_flagged -= hidden->items[i].position >= first_flagged;
+        }
+    }
+    group->n_images -= n_hidden;
+    bool needs_cover = ica_is_hidden_image(hidden, group->cover);
+    size_t n_wanted = ica_size_min(limit + (limit == 0 && needs_cover), group->n_images);
+    struct ica_number_list all = {0};
+    enum ica_status status = n_wanted == 0
+                                 ? ICA_OK
+                                 : ica_lookup_members(hidden->queries, hidden->grouping, group->id,
+                                                      n_wanted + n_hidden, &all, err);
+    for (size_t i = 0; i < all.n && !status; i++) {
+        if (!ica_is_hidden_image(hidden, all.items[i])) {
+            group->cover = needs_cover ? all.items[i] : group->cover;
+            needs_cover = false;
+            status = members && members->n < limit ? ica_number_list_add(members, all.items[i], err)
+                                                   : ICA_OK;
+        }
+    }
+    free(all.items);
+    return status;
+}

@@ -49,4 +49,26 @@ enum ica_status ica_lookup_images(struct ica_collection_queries *queries,
                                   const struct ica_image_query *query, struct ica_number_list *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* The hidden images, with their places in one grouping. Starts all zero. */
+struct ica_hidden_images {
+    struct ica_collection_queries *queries;
+    int64_t grouping;
+    struct ica_assignment *items; /* owned; ascending by image */
+    size_t n;
+    size_t capacity;
+};
+
+enum ica_status ica_lookup_hidden(struct ica_collection_queries *queries, int64_t grouping,
+                                  struct ica_hidden_images *out,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+bool ica_is_hidden_image(const struct ica_hidden_images *hidden, int64_t image);
+
+/* Take the hidden images out of the counts and the cover of `group`, which may be left empty.
+ * `members`, if not NULL, starts empty and gets up to `limit` of the others. */
+enum ica_status ica_lookup_visible_part(const struct ica_hidden_images *hidden,
+                                        struct ica_group *group, size_t limit,
+                                        struct ica_number_list *members,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -12,6 +12,7 @@
 #include "base/memory.h"
 
 static enum ica_status find_shown(struct ica_shown_images *shown,
+                                  struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot,
                                   const struct ica_result_options *result_options,
                                   struct ica_error *err)
@@ -33,10 +34,11 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
         }
     }
     for (size_t i = 0; i < snapshot->images->n; i++) {
-        bool is_hidden = label_of[i] != ICA_NOISE && groups->items[label_of[i]].is_hidden &&
-                         !result_options->with_hidden;
+        bool is_hidden = snapshot->images->items[i].is_hidden && !result_options->with_hidden;
         bool is_aside = snapshot->marks[i].is_aside && !result_options->with_aside;
-        if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside) {
+        if (snapshot->images->items[i].is_embedded && !is_hidden && !is_aside &&
+            !ica_collection_excludes(collections, &snapshot->collection,
+                                     snapshot->images->items[i].path)) {
             if (shown->sets) {
                 shown->sets[shown->n] = shown->sets[i];
             }
@@ -185,7 +187,7 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
             ? ica_duplicate_sets_find(collections, snapshot, result_options->grouping,
                                       result_options->monitor, &shown->sets, err)
             : ICA_OK;
-    status = status ? status : find_shown(shown, snapshot, result_options, err);
+    status = status ? status : find_shown(shown, collections, snapshot, result_options, err);
     status = status ? status : relabel_shown(shown, collections, snapshot, result_options, err);
     shown->is_narrowed = result_options->only_duplicates && shown->sets && shown->n > 0;
     return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;

@@ -24,7 +24,8 @@ static enum ica_status print_issues(const struct ica_settings *settings,
         const struct ica_collection_image *image = &images->items[i];
         n_measured += image->quality.is_measured;
         n_unmeasured += !image->quality.is_measured && !image->problem;
-        if ((ica_quality_flags(&image->quality) & flags) && !snapshot->marks[i].is_fine) {
+        if ((ica_quality_flags(&image->quality) & flags) && !snapshot->marks[i].is_fine &&
+            !image->is_hidden) {
             rows[n++] = (struct ica_quality_row){.path = image->path, .quality = image->quality};
         }
     }

@@ -45,8 +45,12 @@ static enum ica_status append_members(struct ica_buffer *out, const struct ica_s
                                       struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
+    size_t start = out->size;
     for (size_t m = 0; m < group->n_members && !status; m++) {
-        bool is_first = m == 0;
+        if (!group->is_hidden && snapshot->images->items[group->members[m]].is_hidden) {
+            continue;
+        }
+        bool is_first = out->size == start;
         const char *path = example_path(snapshot, group, &m);
         size_t columns = ica_text_columns(path) + 2;
         if (!is_first && columns > max_columns) {
@@ -69,6 +73,17 @@ static size_t name_columns_of(const struct ica_decided_groups *groups)
     return ica_size_min(columns, MAX_NAME_COLUMNS);
 }
 
+/* A hidden group is listed whole, with a mark. Others are listed without their hidden images. */
+static size_t listed_size(const struct ica_snapshot *snapshot,
+                          const struct ica_decided_group *group)
+{
+    size_t n = 0;
+    for (size_t m = 0; m < group->n_members; m++) {
+        n += group->is_hidden || !snapshot->images->items[group->members[m]].is_hidden;
+    }
+    return n;
+}
+
 static enum ica_status append_group(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                     const struct ica_decided_group *group, size_t name_columns,
                                     size_t columns, struct ica_error *err)
@@ -78,7 +93,7 @@ static enum ica_status append_group(struct ica_buffer *out, const struct ica_sna
     int padding = used < name_columns ? (int)(name_columns - used) : 0;
     const char *mark = group->is_pinned ? "*" : group->is_hidden ? "-" : " ";
     enum ica_status status = ica_buffer_printf(out, err, "%6lld %s %7zu  ", (long long)group->id,
-                                               mark, group->n_members);
+                                               mark, listed_size(snapshot, group));
     if (!status) {
         status = ica_console_append(out, name, name_columns, err);
     }
@@ -166,11 +181,12 @@ static json_t *group_rows(const struct ica_snapshot *snapshot, size_t grouping,
     for (size_t g = 0; g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         if (!before || !is_unchanged(before, grouping, group)) {
-            ica_listing_add(
-                &rows, json_pack("{s:I, s:o, s:I, s:b, s:b, s:o}", "group", (json_int_t)group->id,
-                                 "name", ica_listing_text(ica_snapshot_group_name(group)), "images",
-                                 (json_int_t)group->n_members, "pinned", group->is_pinned, "hidden",
-                                 group->is_hidden, "theme", ica_listing_text(group->theme)));
+            ica_listing_add(&rows, json_pack("{s:I, s:o, s:I, s:b, s:b, s:o}", "group",
+                                             (json_int_t)group->id, "name",
+                                             ica_listing_text(ica_snapshot_group_name(group)),
+                                             "images", (json_int_t)listed_size(snapshot, group),
+                                             "pinned", group->is_pinned, "hidden", group->is_hidden,
+                                             "theme", ica_listing_text(group->theme)));
         }
     }
     return rows;

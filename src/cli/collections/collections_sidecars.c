@@ -369,8 +369,8 @@ static enum ica_status find_companions(struct exporter *exporter, struct ica_scr
                            : ica_companions_find(&exporter->companions, paths, n, err);
 }
 
-/* For each image the name of its group; NULL if that is hidden, or there is none, or the image is
- * set aside. */
+/* For each image the name of its group; NULL if there is none, or if the image is hidden or set
+ * aside. */
 static const char **name_groups(const struct ica_snapshot *snapshot, size_t grouping,
                                 struct ica_scratch *scratch)
 {
@@ -378,9 +378,11 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
     const char **names = ica_scratch_array(scratch, snapshot->images->n, sizeof *names);
     for (size_t g = 0; names && g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
-        for (size_t m = 0; m < group->n_members && !group->is_hidden; m++) {
+        for (size_t m = 0; m < group->n_members; m++) {
             size_t image = group->members[m];
-            names[image] = snapshot->marks[image].is_aside ? NULL : ica_snapshot_group_name(group);
+            bool is_withheld =
+                snapshot->marks[image].is_aside || snapshot->images->items[image].is_hidden;
+            names[image] = is_withheld ? NULL : ica_snapshot_group_name(group);
         }
     }
     return names;

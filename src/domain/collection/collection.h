@@ -125,6 +125,7 @@ struct ica_collection_image {
     const char *problem; /* NULL if readable; else an error message, or "" if not an image */
     bool is_embedded;    /* the collection's model has computed its embedding */
     bool is_gone;        /* its file is not in the folder any more */
+    bool is_hidden;      /* views and exports leave it out; derived from decisions, never written */
     struct ica_image_info info;
     const char *notes; /* see domain/image/photo_notes.h; NULL if none */
     double sharpness;

@@ -311,7 +311,7 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
         return false;
     }
     count_up_to(fold, decision->last_image);
-    return !ica_decision_has_group(decision->kind) ? true
+    return !ica_decision_affects_groups(decision)  ? true
            : decision->kind == ICA_DECISION_GATHER ? gather(fold, decision)
            : decision->theme                       ? rename_theme(fold, decision)
                                                    : apply_to_group(fold, decision);

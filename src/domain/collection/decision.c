@@ -35,6 +35,12 @@ bool ica_decision_has_group(enum ica_decision_kind kind)
            !ica_decision_is_correction(kind);
 }
 
+bool ica_decision_affects_groups(const struct ica_decision *decision)
+{
+    return ica_decision_has_group(decision->kind) &&
+           (decision->kind != ICA_DECISION_HIDE || decision->group != ICA_NO_CLUSTER);
+}
+
 bool ica_decision_is_correction(enum ica_decision_kind kind)
 {
     return kind == ICA_DECISION_DATE || kind == ICA_DECISION_PLACE;
@@ -147,7 +153,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
         out[i] = decisions[i];
         if (out[i].scope != scope) {
             out[i].is_undone |=
-                ica_decision_has_group(out[i].kind) && (slot == SIZE_MAX || !is_hidden[slot]);
+                ica_decision_affects_groups(&out[i]) && (slot == SIZE_MAX || !is_hidden[slot]);
         } else if (is_by_category && out[i].group >= 0 && slot == SIZE_MAX) {
             out[i].n_witnesses = 0;
             out[i].is_undone |= !ica_grouping_fixed_text(grouping, out[i].group);
@@ -156,6 +162,78 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
     free(created);
     free(is_hidden);
     return has_memory;
+}
+
+/* ---- Hidden images ---- */
+
+struct visibility {
+    size_t n;
+    const struct ica_decision **cause; /* per image: the decision that hid or showed it, or NULL */
+};
+
+/* Whether the image was hidden with a group of the decision's scope. */
+static bool is_hidden_in_scope(const struct ica_decision *cause,
+                               const struct ica_decision *decision)
+{
+    return cause && cause->group != ICA_NO_CLUSTER && cause->scope == decision->scope;
+}
+
+/* A merge that only happens to include hidden images must not reveal them. */
+static bool moves_only_hidden(const struct visibility *state, const struct ica_decision *move)
+{
+    for (size_t k = 0; k < move->n_images; k++) {
+        size_t i = (size_t)move->images[k];
+        if (i >= state->n || !is_hidden_in_scope(state->cause[i], move)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void apply_visibility(const struct visibility *state, const struct ica_decision *decision)
+{
+    bool is_move = decision->kind == ICA_DECISION_GATHER;
+    bool has_group = is_move || decision->group != ICA_NO_CLUSTER;
+    bool releases = is_move || (has_group && !*decision->text);
+    for (size_t k = 0; k < decision->n_images; k++) {
+        size_t i = (size_t)decision->images[k];
+        if (i >= state->n) {
+            continue;
+        }
+        const struct ica_decision *cause = state->cause[i];
+        if (releases) {
+            state->cause[i] = is_hidden_in_scope(cause, decision) ? NULL : cause;
+        } else if (!has_group || !cause || !*cause->text) {
+            state->cause[i] = decision;
+        }
+    }
+    /* Showing a group also shows the images that have left it since. */
+    for (size_t i = 0; i < state->n && releases && !is_move; i++) {
+        if (state->cause[i] && state->cause[i]->group == decision->group) {
+            state->cause[i] = NULL;
+        }
+    }
+}
+
+bool ica_decisions_mark_hidden(const struct ica_decisions *decisions, bool is_hidden[], size_t n)
+{
+    const struct visibility state = {n, ica_array_new(n, sizeof(const struct ica_decision *))};
+    if (!state.cause) {
+        return false;
+    }
+    for (size_t d = 0; d < decisions->n; d++) {
+        const struct ica_decision *decision = &decisions->items[d];
+        if (!decision->is_undone &&
+            (decision->kind == ICA_DECISION_HIDE ||
+             (decision->kind == ICA_DECISION_GATHER && moves_only_hidden(&state, decision)))) {
+            apply_visibility(&state, decision);
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        is_hidden[i] = state.cause[i] ? *state.cause[i]->text != 0 : is_hidden[i];
+    }
+    free((void *)state.cause);
+    return true;
 }
 
 /* ---- Manual corrections to the dates and places of photos ---- */

@@ -25,7 +25,7 @@ enum ica_decision_kind {
     ICA_DECISION_NAME,     /* rename the group to `text`; "" restores the generated name */
     ICA_DECISION_DESCRIBE, /* set the group's description */
     ICA_DECISION_COVER,    /* make the first image the group's cover */
-    ICA_DECISION_HIDE,     /* hide the group; the text "" shows it again */
+    ICA_DECISION_HIDE,     /* hide the images, and the group if any; the text "" shows them */
     ICA_DECISION_PIN,      /* list the group first; the text "" unpins it */
     ICA_DECISION_DISTINCT, /* the images are not duplicates of each other */
     ICA_DECISION_KEEP,     /* keep the images; their other copies may be removed */
@@ -91,6 +91,9 @@ extern const struct ica_choice ica_decision_kinds[];
 /* Whether decisions of this kind are about groups; the others are about images alone. */
 bool ica_decision_has_group(enum ica_decision_kind kind);
 
+/* The same for one decision: hiding single images affects no group. */
+bool ica_decision_affects_groups(const struct ica_decision *decision);
+
 /* Whether decisions of this kind correct the date or the place of images. */
 bool ica_decision_is_correction(enum ica_decision_kind kind);
 
@@ -121,6 +124,13 @@ void ica_decisions_clear(struct ica_decisions *decisions);
 
 /* Sample up to ICA_MAX_WITNESSES of the `n` images evenly; returns how many. */
 size_t ica_witnesses_choose(const int64_t images[], size_t n, int64_t out[ICA_MAX_WITNESSES]);
+
+/* ---- Hidden images ---- */
+
+/* Replay the decisions over `is_hidden`, which is indexed by image number and on entry marks the
+ * members of hidden groups. An image that was hidden with its group stays hidden whatever
+ * becomes of the group, until a user shows it or moves it out. False when out of memory. */
+bool ica_decisions_mark_hidden(const struct ica_decisions *decisions, bool is_hidden[], size_t n);
 
 /* ---- Manual corrections to the dates and places of photos ---- */
 

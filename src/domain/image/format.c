@@ -105,6 +105,10 @@ static const struct signature {
     MAGIC("mov", 4, "moov"),
     MAGIC("mov", 4, "mdat"),
     MAGIC("mov", 4, "wide"),
+    MAGIC("mov", 4, "pnot"),
+    MAGIC("mov", 0,
+          "\0\0\0\x08"
+          "free"),
     MAGIC("3gp", 4, "ftyp3g"),
     MAGIC(NULL, 4, "ftypM4A"), /* audio only, like the next two */
     MAGIC(NULL, 4, "ftypM4B"),
@@ -188,4 +192,18 @@ const struct ica_format *ica_format_unread(const char *path, const uint8_t *head
 {
     const struct ica_format *by_name = ica_format_by_suffix(path);
     return by_name && by_name->use != ICA_FORMAT_READ ? by_name : by_content(head, size);
+}
+
+/* An MPEG transport stream has no header, but a sync byte in each packet. */
+static bool has_packets(const uint8_t *head, size_t size, size_t first, size_t packet)
+{
+    return size > first + 2 * packet && head[first] == 0x47 && head[first + packet] == 0x47 &&
+           head[first + 2 * packet] == 0x47;
+}
+
+bool ica_is_video_content(const uint8_t *head, size_t size)
+{
+    const struct ica_format *format = by_content(head, size);
+    return (format && format >= ica_format_find("mov")) || has_packets(head, size, 0, 188) ||
+           has_packets(head, size, 4, 192);
 }

@@ -225,3 +225,6 @@ bool ica_http_may_change_collection(struct ica_http_request *request,
     return ica_http_check_if_match(request, (uint64_t)collection->revision,
                                    (uint64_t)collection->n_text_revisions, is_required);
 }
+
+const struct ica_option ica_http_hidden_option = {
+    .name = "hidden", .type = ICA_OPTION_CHOICE, .fallback = "false", .choices = ica_http_truths};

@@ -69,4 +69,7 @@ enum MHD_Result ica_http_reply_not_found(struct ica_http_request *request, const
 bool ica_http_may_change_collection(struct ica_http_request *request,
                                     const struct ica_collection *collection, bool is_required);
 
+/* `hidden=true`, by which a client asks to see hidden images. It is read into an int. */
+extern const struct ica_option ica_http_hidden_option;
+
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Routes that list, create, read, change, update and delete collections. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
@@ -39,17 +40,35 @@ static enum ica_status append(void *context, const struct ica_collection *collec
 struct covers {
     json_t *list;
     size_t limit;
+    struct ica_hidden_images hidden;
 };
+
+static enum ica_status append_unless_document(void *context,
+                                              const struct ica_collection_image *image,
+                                              const struct ica_assignment *assignment,
+                                              struct ica_error *err)
+{
+    (void)assignment;
+    (void)err;
+    if (!strstr(image->tags, "document") && !strstr(image->tags, "screenshot")) {
+        (void)json_array_append_new(context, json_integer(image->number));
+    }
+    return ICA_OK;
+}
 
 static enum ica_status append_cover(void *context, const struct ica_group *group,
                                     struct ica_error *err)
 {
     struct covers *covers = context;
-    (void)err;
-    if (!group->is_hidden) {
-        (void)json_array_append_new(covers->list, json_integer(group->cover));
-    }
-    return json_array_size(covers->list) < covers->limit ? ICA_OK : ICA_ECANCELLED;
+    struct ica_collection_queries *queries = covers->hidden.queries;
+    struct ica_group shown = *group;
+    const struct ica_image_query cover = {
+        .filter = {.numbers = &shown.cover, .n_numbers = 1, .is_visible = true}, .limit = 1};
+    enum ica_status status = ica_lookup_visible_part(&covers->hidden, &shown, 0, NULL, err);
+    status = status
+                 ? status
+                 : queries->ops->images(queries, &cover, append_unless_document, covers->list, err);
+    return json_array_size(covers->list) < covers->limit ? status : ICA_ECANCELLED;
 }
 
 /* Cover images of the first `n` visible groups; none if the collection was just deleted. */
@@ -57,13 +76,15 @@ static json_t *covers_json(const struct ica_http_request *request, const char *i
 {
     struct ica_collection_queries *queries = NULL;
     struct ica_found_grouping first;
-    struct covers covers = {json_array(), n};
+    struct covers covers = {.list = json_array(), .limit = n};
     if (!ica_collections_query(request->service->config.collections, id, &queries, NULL) &&
-        !ica_lookup_grouping(queries, 0, &first, NULL)) {
+        !ica_lookup_grouping(queries, 0, &first, NULL) &&
+        !ica_lookup_hidden(queries, first.id, &covers.hidden, NULL)) {
         const struct ica_group_query query = {.grouping = first.id};
         (void)queries->ops->groups(queries, &query, append_cover, &covers, NULL);
     }
     ica_collection_queries_close(queries);
+    free(covers.hidden.items);
     return covers.list;
 }
 

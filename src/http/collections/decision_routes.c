@@ -110,6 +110,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         body->edit.group = place;
     } else if (ica_http_member_size(&members, "group", 0, INT64_MAX, &group)) {
         body->edit.group = (int64_t)group;
+    } else if (kind == ICA_DECISION_HIDE && body->edit.n_images > 0) {
+        body->edit.group = ICA_NO_CLUSTER;
     } else if (ica_decision_has_group((enum ica_decision_kind)kind)) {
         ica_http_members_require(&members, "group");
     }

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Routes that list the files of an export, and serve those that are not images. */
-#include <limits.h>
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "exports/collection_files.h"
+#include "exports/file_gate.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
@@ -36,24 +37,34 @@ static const struct ica_option list_options[] = {
 static const struct ica_option content_options[] = {
     {.name = "image", .type = ICA_OPTION_NUMBER, INTO(image), .fallback = "0", .max = INT32_MAX},
     {.name = "key", .type = ICA_OPTION_TEXT, INTO(key)},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .max = 1000000},
+    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(all), .fallback = "false", .choices = ica_http_truths},
 };
 /* clang-format on */
 
 struct listing {
-    const struct ica_collection *collection;
+    struct parameters wanted;
+    struct ica_file_gate gate;
     const struct ica_collection_result *outline;
     json_t *files;
+    int fd; /* the file with the wanted key, or -1 */
+    struct stat facts;
 };
 
-static json_t *url_of(const char *id, const struct ica_export_entry *entry, long long image)
+static json_t *url_of(const struct listing *listing, const struct ica_export_entry *entry,
+                      long long image)
 {
+    const char *id = listing->gate.collection->id;
+    bool all = listing->wanted.all;
     if (image > 0 && (!entry->is_related || entry->owner->upload)) {
-        return json_sprintf("/v1/collections/%s/images/%lld/%s", id, image,
-                            entry->is_related ? "sidecar" : "original");
+        return json_sprintf("/v1/collections/%s/images/%lld/%s%s", id, image,
+                            entry->is_related ? "sidecar" : "original", all ? "?hidden=true" : "");
     }
     char key[ICA_SHA256_TEXT_SIZE];
     ica_collection_file_key(entry->source, key);
-    return json_sprintf("/v1/collections/%s/files/content?image=%lld&key=%s", id, image, key);
+    return json_sprintf("/v1/collections/%s/files/content?image=%lld&grouping=%llu%s&key=%s", id,
+                        image, (unsigned long long)listing->wanted.grouping,
+                        all ? "&hidden=true" : "", key);
 }
 
 static json_t *group_of(const struct ica_result *result, const struct ica_planned_folder *folder)
@@ -71,54 +82,73 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
     size_t row = entry->owner->row;
     const struct ica_collection_image *image =
         row == SIZE_MAX ? NULL : listing->outline->images[row];
-    const char *name = entry->source + strlen(listing->collection->folder);
+    const char *name = ica_gate_relative_path(&listing->gate, entry->source);
     const char *kind = entry->is_related ? "related" : image ? "image" : "video";
     struct stat st = {0};
     if (image && (!entry->is_related || entry->owner->upload)) {
         st.st_size = entry->is_related ? 0 : (off_t)image->size_bytes;
         st.st_mtime = image->mtime_ns / NS_PER_S;
     } else {
-        (void)lstat(entry->source, &st); /* a failure shows when the file is downloaded */
+        int fd = -1;
+        enum ica_status status =
+            ica_gate_open(&listing->gate, entry->owner->path, entry->source, &fd, &st, err);
+        if (status) {
+            return status == ICA_ENOTFOUND ? ICA_OK : status;
+        }
+        (void)close(fd);
     }
     json_t *file = json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:I, s:I}", "kind", kind, "name",
-                             ica_listing_text(name + (*name == '/')), "target",
-                             ica_listing_text(entry->target), "url",
-                             url_of(listing->collection->id, entry, image ? image->number : 0),
-                             "image", image ? json_integer(image->number) : json_null(), "group",
+                             ica_listing_text(name), "target", ica_listing_text(entry->target),
+                             "url", url_of(listing, entry, image ? image->number : 0), "image",
+                             image ? json_integer(image->number) : json_null(), "group",
                              group_of(&listing->outline->result, entry->folder), "size",
                              (json_int_t)st.st_size, "mtime", (json_int_t)st.st_mtime);
     return json_array_append_new(listing->files, file) ? ica_error_nomem(err, "the answer")
                                                        : ICA_OK;
 }
 
+/* Visit the files of the export that the parameters describe. */
+static enum ica_status visit_export(struct ica_http_request *request,
+                                    const struct ica_snapshot *snapshot, ica_visit_entry *visit,
+                                    struct listing *listing, struct ica_error *err)
+{
+    const struct parameters *wanted = &listing->wanted;
+    struct ica_collections *collections = request->service->config.collections;
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    const struct ica_result_options result_options = {
+        .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted->grouping),
+        .with_aside = wanted->all,
+        .with_hidden = wanted->all,
+        .monitor = &monitor};
+    if (result_options.grouping == SIZE_MAX) {
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping not found in this collection.");
+    }
+    struct ica_collection_files files = {0};
+    struct ica_folder_plan plan = {0};
+    listing->gate = (struct ica_file_gate){collections, &snapshot->collection, wanted->all};
+    listing->outline = &files.outline;
+    enum ica_status status =
+        ica_collection_files_find(&files, collections, snapshot, &result_options, err);
+    files.sources.by_theme = wanted->theme_folders;
+    status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, err);
+    status = status ? status : ica_folder_plan_list(&plan, visit, listing, err);
+    listing->outline = NULL;
+    ica_folder_plan_clear(&plan);
+    ica_collection_files_clear(&files);
+    return status;
+}
+
 enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
 {
-    struct parameters wanted = {0};
-    struct ica_snapshot *snapshot =
-        ica_http_begin_snapshot(request, list_options, ICA_ARRAY_LEN(list_options), &wanted);
+    struct listing listing = {0};
+    struct ica_error error = {0};
+    struct ica_snapshot *snapshot = ica_http_begin_snapshot(
+        request, list_options, ICA_ARRAY_LEN(list_options), &listing.wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_monitor monitor = ica_http_client_monitor(request);
-    const struct ica_result_options result_options = {
-        .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping),
-        .with_aside = wanted.all,
-        .with_hidden = wanted.all,
-        .monitor = &monitor};
-    struct ica_collection_files files = {0};
-    struct ica_folder_plan plan = {0};
-    struct ica_error error = {0};
-    struct listing listing = {&snapshot->collection, &files.outline, json_array()};
-    enum ica_status status =
-        result_options.grouping == SIZE_MAX
-            ? ica_error_set(&error, ICA_ENOTFOUND, "Grouping not found in this collection.")
-            : ica_collection_files_find(&files, request->service->config.collections, snapshot,
-                                        &result_options, &error);
-    files.sources.by_theme = wanted.theme_folders;
-    status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, &error);
-    status = status ? status : ica_folder_plan_list(&plan, add_entry, &listing, &error);
-    ica_folder_plan_clear(&plan);
-    ica_collection_files_clear(&files);
+    listing.files = json_array();
+    enum ica_status status = visit_export(request, snapshot, add_entry, &listing, &error);
     ica_snapshot_release(snapshot);
     if (status) {
         json_decref(listing.files);
@@ -143,41 +173,73 @@ static enum MHD_Result reply_file(struct ica_http_request *request, int fd, uint
     return ica_http_reply(request, MHD_HTTP_OK, response);
 }
 
-static enum ica_status copy_path(void *context, const struct ica_collection_image *image,
-                                 const struct ica_assignment *assignment, struct ica_error *err)
+static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,
+                                      struct ica_error *err)
 {
-    (void)assignment;
-    (void)err;
-    (void)snprintf(context, PATH_MAX, "%s", image->problem ? "" : image->path);
-    return ICA_OK;
+    char key[ICA_SHA256_TEXT_SIZE];
+    ica_collection_file_key(path, key);
+    return listing->fd < 0 && listing->wanted.key && strcmp(key, listing->wanted.key) == 0
+               ? ica_gate_open(&listing->gate, owner, path, &listing->fd, &listing->facts, err)
+               : ICA_OK;
+}
+
+static enum ica_status open_video(void *context, const struct ica_export_entry *entry,
+                                  struct ica_error *err)
+{
+    return entry->owner->row == SIZE_MAX
+               ? open_if_wanted(context, entry->owner->path, entry->source, err)
+               : ICA_OK;
+}
+
+static enum ica_status open_related(struct listing *listing,
+                                    const struct ica_collection_image *image, struct ica_error *err)
+{
+    char *owner = ica_file_path(listing->gate.collection->folder, image->path);
+    struct ica_companions companions = {0};
+    enum ica_status status =
+        owner ? ica_gate_admit(&listing->gate, image, err) : ica_error_nomem(err, "a path");
+    status =
+        status ? status : ica_companions_find(&companions, (const char *const[]){owner}, 1, err);
+    if (!status) {
+        const struct ica_photo_set set = ica_related_files_of(&companions, owner);
+        for (size_t f = 1; f < set.n && !status; f++) {
+            status = open_if_wanted(listing, owner, set.paths[f], err);
+        }
+    }
+    ica_companions_clear(&companions);
+    free(owner);
+    return status;
 }
 
 enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
 {
-    struct parameters wanted = {0};
-    size_t n_options = ICA_ARRAY_LEN(content_options);
+    struct listing listing = {.fd = -1};
     struct ica_collection_queries *queries =
-        ica_http_parameters_read(request, content_options, n_options, &wanted)
+        ica_http_parameters_read(request, content_options, ICA_ARRAY_LEN(content_options),
+                                 &listing.wanted)
             ? ica_http_open_queries(request)
             : NULL;
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collection collection = queries->reader.collection;
-    const int64_t number = (int64_t)wanted.image;
-    const struct ica_image_query query = {.filter = {.numbers = &number, .n_numbers = 1},
-                                          .limit = 1};
+    const int64_t number = (int64_t)listing.wanted.image;
+    struct ica_snapshot *snapshot = NULL;
     struct ica_error error = {0};
-    char image[PATH_MAX] = "";
-    int fd = -1;
-    uint64_t size = 0;
-    enum ica_status status = queries->ops->images(queries, &query, copy_path, image, &error);
-    ica_collection_queries_close(queries);
-    if (!status) {
-        status = ica_collection_file_open(request->service->config.collections, collection.folder,
-                                          *image ? image : NULL, wanted.key ? wanted.key : "", &fd,
-                                          &size, &error);
+    enum ica_status status = ICA_OK;
+    if (number == 0) {
+        status = ica_snapshot_load(&snapshot, &queries->reader, &error);
+        status = status ? status : visit_export(request, snapshot, open_video, &listing, &error);
+    } else {
+        status = ica_snapshot_load_images(&snapshot, queries, &number, 1, &error);
+        ica_collection_queries_close(queries);
+        if (!status && snapshot->images->n > 0 && *snapshot->collection.folder) {
+            listing.gate = (struct ica_file_gate){request->service->config.collections,
+                                                  &snapshot->collection, listing.wanted.all};
+            status = open_related(&listing, snapshot->images->items, &error);
+        }
     }
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : reply_file(request, fd, size);
+    ica_snapshot_release(snapshot);
+    return listing.fd >= 0 ? reply_file(request, listing.fd, (uint64_t)listing.facts.st_size)
+           : status        ? ica_http_reply_collection_failure(request, &error)
+                    : ica_http_reply_not_found(request, "File not found in this collection.");
 }

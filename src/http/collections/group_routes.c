@@ -48,6 +48,8 @@ struct group_page {
     const struct groups_parameters *parameters;
     json_t *items;
     size_t n_visited; /* includes groups that were filtered out */
+    struct ica_hidden_images hidden;
+    bool is_by_id; /* asking for a hidden group by its id is asking to see it */
 };
 
 static enum ica_status add_to_page(void *context, const struct ica_group *group,
@@ -58,17 +60,41 @@ static enum ica_status add_to_page(void *context, const struct ica_group *group,
     struct ica_number_list members = {0};
     page->n_visited++;
     bool is_in_theme = !wanted->theme || (group->theme && strcmp(group->theme, wanted->theme) == 0);
-    if (!is_in_theme || (group->is_hidden && !wanted->hidden)) {
+    bool is_whole = wanted->hidden || (page->is_by_id && group->is_hidden);
+    if (!is_in_theme || (group->is_hidden && !is_whole)) {
         return ICA_OK;
     }
-    enum ica_status status = ica_lookup_members(page->queries, page->grouping, group->id,
-                                                (size_t)wanted->members, &members, err);
-    page->items = ica_http_json_append(page->items, ica_http_group_json(group, &members));
+    struct ica_group shown = *group;
+    size_t limit = (size_t)wanted->members;
+    enum ica_status status =
+        is_whole
+            ? ica_lookup_members(page->queries, page->grouping, group->id, limit, &members, err)
+            : ica_lookup_visible_part(&page->hidden, &shown, limit, &members, err);
+    if (shown.n_images > 0) {
+        page->items = ica_http_json_append(page->items, ica_http_group_json(&shown, &members));
+    }
     free(members.items);
     if (status || !page->items) {
         return status ? status : ica_error_nomem(err, "the answer");
     }
     return json_array_size(page->items) < wanted->page.limit ? ICA_OK : ICA_ECANCELLED;
+}
+
+static enum ica_status fill_page(struct group_page *page, const struct ica_group_query *query,
+                                 struct ica_error *err)
+{
+    enum ica_status status = ica_lookup_hidden(page->queries, page->grouping, &page->hidden, err);
+    return status ? status
+                  : page->queries->ops->groups(page->queries, query, add_to_page, page, err);
+}
+
+static json_t *hidden_json(const struct ica_hidden_images *hidden)
+{
+    json_t *numbers = json_array();
+    for (size_t i = 0; i < hidden->n; i++) {
+        numbers = ica_http_json_append(numbers, json_integer(hidden->items[i].image));
+    }
+    return numbers;
 }
 
 /* The groups of one page. A position is the offset of its first group in the list. */
@@ -83,17 +109,23 @@ static enum ica_status list_groups(struct group_page *page, size_t n_groups, con
     bool lists_ungrouped = first == 0 && !page->parameters->theme;
     const struct ica_image_query alone = {
         .grouping = page->grouping,
-        .filter = {.group = &no_group_id, .is_embedded = true},
+        .filter = {.group = &no_group_id,
+                   .is_embedded = true,
+                   .is_visible = !page->parameters->hidden},
         .limit = lists_ungrouped ? (size_t)page->parameters->members : 0};
     struct ica_number_list ungrouped = {0};
     char next[32];
-    enum ica_status status = queries->ops->groups(queries, &groups, add_to_page, page, err);
+    enum ica_status status = fill_page(page, &groups, err);
     status = status ? status : ica_lookup_images(queries, &alone, &ungrouped, err);
     (void)snprintf(next, sizeof next, "%zu", first + page->n_visited);
     *answer =
         ica_http_page_end(json_pack("{s:I, s:o, s:o}", "total", (json_int_t)n_groups, "groups",
                                     page->items, "ungrouped", ica_http_numbers_json(&ungrouped)),
                           list, first + page->n_visited < n_groups ? next : NULL);
+    if (first == 0 && page->parameters->hidden) {
+        (void)json_object_set_new(*answer, "hidden_images", hidden_json(&page->hidden));
+    }
+    free(page->hidden.items);
     free(ungrouped.items);
     return status;
 }
@@ -124,7 +156,7 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
         return ica_http_reply_unchanged(request);
     }
     (void)ica_text_parse_uint(position, 0, SIZE_MAX, &first);
-    struct group_page page = {queries, grouping.id, &parameters, json_array(), 0};
+    struct group_page page = {queries, grouping.id, &parameters, .items = json_array()};
     enum ica_status status =
         list_groups(&page, grouping.n_groups, list, (size_t)first, &answer, &error);
     return ica_http_reply_queried(request, queries, answer, status, &error);
@@ -137,22 +169,22 @@ static const struct ica_option grouping_option = {
 
 enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 {
-    static const struct groups_parameters whole = {
-        .page.limit = 1, .members = SIZE_MAX, .hidden = true};
+    struct groups_parameters whole = {.page.limit = 1, .members = SIZE_MAX};
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
-    uint64_t wanted = 0;
     int64_t id = ica_http_path_number(request, "group");
     struct ica_collection_queries *queries =
-        ica_http_parameter_read(request, &grouping_option, &wanted)
-            ? ica_http_open_grouping(request, wanted, &grouping)
+        ica_http_parameter_read(request, &grouping_option, &whole.grouping) &&
+                ica_http_parameter_read(request, &ica_http_hidden_option, &whole.hidden)
+            ? ica_http_open_grouping(request, whole.grouping, &grouping)
             : NULL;
     if (!queries) {
         return ica_http_reply_problem(request);
     }
     const struct ica_group_query query = {.grouping = grouping.id, .group = &id};
-    struct group_page page = {queries, grouping.id, &whole, json_array(), 0};
-    enum ica_status status = queries->ops->groups(queries, &query, add_to_page, &page, &error);
+    struct group_page page = {queries, grouping.id, &whole, json_array(), .is_by_id = true};
+    enum ica_status status = fill_page(&page, &query, &error);
+    free(page.hidden.items);
     json_t *group = json_incref(json_array_get(page.items, 0));
     json_decref(page.items);
     if (!status && !group) {
@@ -168,12 +200,20 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 
 /* ---- GET /v1/collections/{id}/themes --------------------------------------------------------- */
 
+struct visible_themes {
+    struct ica_theme_list list;
+    struct ica_hidden_images hidden;
+};
+
 static enum ica_status add_to_theme(void *context, const struct ica_group *group,
                                     struct ica_error *err)
 {
-    return group->is_hidden
-               ? ICA_OK
-               : ica_theme_list_add(context, group->theme, group->id, group->n_images, err);
+    struct visible_themes *themes = context;
+    struct ica_group shown = *group;
+    enum ica_status status = ica_lookup_visible_part(&themes->hidden, &shown, 0, NULL, err);
+    return status || group->is_hidden || shown.n_images == 0
+               ? status
+               : ica_theme_list_add(&themes->list, group->theme, group->id, shown.n_images, err);
 }
 
 static json_t *themes_json(const struct ica_theme_list *themes)
@@ -205,13 +245,15 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
         return ica_http_reply_unchanged(request);
     }
     const struct ica_group_query all = {.grouping = grouping.id};
-    struct ica_theme_list themes = {0};
-    enum ica_status status = queries->ops->groups(queries, &all, add_to_theme, &themes, &error);
+    struct visible_themes themes = {0};
+    enum ica_status status = ica_lookup_hidden(queries, grouping.id, &themes.hidden, &error);
+    status = status ? status : queries->ops->groups(queries, &all, add_to_theme, &themes, &error);
     json_t *answer = NULL;
     if (!status) {
-        ica_theme_list_sort(&themes);
-        answer = themes_json(&themes);
+        ica_theme_list_sort(&themes.list);
+        answer = themes_json(&themes.list);
     }
-    ica_theme_list_clear(&themes);
+    ica_theme_list_clear(&themes.list);
+    free(themes.hidden.items);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }

@@ -41,6 +41,8 @@ static const struct ica_option options[] = {
      .fallback = "false", .choices = ica_http_truths},
     {.name = "copies", .type = ICA_OPTION_CHOICE, INTO(has_copies),
      .fallback = "false", .choices = ica_http_truths},
+    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(with_hidden),
+     .fallback = "false", .choices = ica_http_truths},
     {.name = "facets", .type = ICA_OPTION_CHOICE, INTO(has_facets),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
@@ -100,6 +102,7 @@ bool ica_http_image_parameters_read(struct ica_http_request *request,
     filter->near = wanted->near ? wanted->place : NULL;
     filter->max_size_bytes = wanted->max_size < (uint64_t)MAX_SIZE ? &wanted->max_size : NULL;
     filter->has_problem = wanted->has_problem;
+    filter->is_visible = !wanted->with_hidden;
     return true;
 }
 

@@ -22,6 +22,7 @@ struct ica_http_image_parameters {
     const char *flag;  /* "blurred,dark", or "any" */
     int has_problem;
     int has_copies;
+    int with_hidden;
     struct ica_number_list copies; /* owned */
 };
 

@@ -8,6 +8,7 @@
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "exports/file_gate.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/image_parameters.h"
@@ -52,6 +53,7 @@ static bool read_parameters(struct ica_http_request *request, struct images_para
         return false;
     }
     filter->numbers = wanted->images ? wanted->numbers : NULL;
+    filter->is_visible &= !wanted->images;
     return ica_http_image_parameters_find_copies(request, &wanted->shared);
 }
 
@@ -242,6 +244,8 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
 struct image_file {
     struct ica_collection_image image;
     char path[ICA_MAX_COLLECTION_PATH];
+    struct ica_collection collection;
+    struct ica_file_gate gate;
 };
 
 static enum ica_status store_file(void *context, const struct ica_collection_image *image,
@@ -253,23 +257,32 @@ static enum ica_status store_file(void *context, const struct ica_collection_ima
     (void)snprintf(file->path, sizeof file->path, "%s", image->path);
     file->image = *image;
     file->image.path = file->path;
-    file->image.problem = file->image.notes = NULL;
+    file->image.problem = image->problem ? "" : NULL;
+    file->image.notes = NULL;
     file->image.tags = "";
     return ICA_OK;
 }
 
-/* Find the image named in the URL. Returns the queries, which the caller closes, or NULL if the
- * request is refused. */
+/* Find the image named in the URL, if the gate admits it. Returns the queries, which the caller
+ * closes, or NULL if the request is refused. */
 static struct ica_collection_queries *find_file(struct ica_http_request *request,
                                                 struct image_file *file)
 {
-    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    int with_hidden = false;
+    struct ica_collection_queries *queries =
+        ica_http_parameter_read(request, &ica_http_hidden_option, &with_hidden)
+            ? ica_http_open_queries(request)
+            : NULL;
     file->image.number = 0;
     if (queries && visit_image(request, queries, 0, store_file, file)) {
-        if (file->image.number) {
+        struct ica_error error = {0};
+        file->collection = queries->reader.collection;
+        file->gate = (struct ica_file_gate){request->service->config.collections, &file->collection,
+                                            with_hidden};
+        if (file->image.number && !ica_gate_admit(&file->gate, &file->image, &error)) {
             return queries;
         }
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, no_image);
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, file->image.number ? error.text : no_image);
     }
     ica_collection_queries_close(queries);
     return NULL;
@@ -350,14 +363,12 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 {
     struct ica_collections *collections = request->service->config.collections;
     struct image_file file;
-    struct ica_original_files files = {0};
     struct ica_buffer content;
     struct ica_error error = {0};
     struct ica_collection_queries *queries = find_file(request, &file);
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collection collection = queries->reader.collection;
     ica_collection_queries_close(queries);
     const struct ica_collection_image *of = &file.image;
     const char *type = media_type(of->info.format);
@@ -365,12 +376,7 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
         return ica_http_reply_unchanged_size(request, of->size_bytes);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
-    enum ica_status status = ica_original_files_open(&files, collections, &collection, &error);
-    if (!status) {
-        status = ica_original_files_read(&files, of, &content, &error);
-    }
-    ica_original_files_close(&files);
-
+    enum ica_status status = ica_gate_read_original(&file.gate, of, &content, &error);
     if (status) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);

@@ -137,7 +137,10 @@ static json_t *image_numbers_json(const struct ica_snapshot *snapshot, const siz
 {
     json_t *numbers = json_array();
     for (size_t i = 0; i < n; i++) {
-        numbers = ica_http_json_append(numbers, json_integer(snapshot->images->numbers[images[i]]));
+        if (!snapshot->images->items[images[i]].is_hidden) {
+            numbers =
+                ica_http_json_append(numbers, json_integer(snapshot->images->numbers[images[i]]));
+        }
     }
     return numbers;
 }
@@ -200,6 +203,7 @@ struct map_list {
     json_t *places;
     struct ica_number_list images; /* ascending */
     struct ica_number_list groups; /* the group of each image */
+    struct ica_hidden_images hidden;
 };
 
 static enum ica_status note_group(void *context, const struct ica_assignment *assignment,
@@ -216,8 +220,8 @@ static enum ica_status append_place(void *context, const struct ica_map_place *p
 {
     struct map_list *list = context;
     size_t image = ica_number_find(list->images.items, list->images.n, place->image);
-    if (image == SIZE_MAX) {
-        return ICA_OK; /* its file is gone */
+    if (image == SIZE_MAX || ica_is_hidden_image(&list->hidden, place->image)) {
+        return ICA_OK;
     }
     list->places = ica_http_json_append(
         list->places, json_pack("[I, f, f, o]", (json_int_t)place->image, place->x, place->y,
@@ -249,10 +253,12 @@ enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
     struct map_list list = {.places = json_array()};
     enum ica_status status =
         reader->ops->assignments(reader, grouping.id, note_group, &list, &error);
+    status = status ? status : ica_lookup_hidden(queries, grouping.id, &list.hidden, &error);
     status = status ? status
                     : store->ops->map(store, reader->collection.id, append_place, &list, &error);
     free(list.images.items);
     free(list.groups.items);
+    free(list.hidden.items);
     return ica_http_reply_queried(request, queries, json_pack("{s:o}", "places", list.places),
                                   status, &error);
 }

@@ -180,7 +180,7 @@ export const updateCollection = (id) => ask(pathOf(id, "update"), { method: "POS
  * One page of groups, each with its first `members`; `next` is the cursor of the next page.
  * @type {(id: string, which?: {grouping?: number, cursor?: string|null, hidden?: boolean,
  *   limit?: number, members?: number}, how?: How) =>
- *   Promise<{total: number, groups: Group[], ungrouped: number[], next: string|null,
+ *   Promise<{total: number, groups: Group[], ungrouped: number[], hidden_images?: number[], next: string|null,
  *     revision: Revision}>}
  */
 export const groups = (id, which, how) =>
@@ -189,7 +189,7 @@ export const groups = (id, which, how) =>
 /**
  * All groups, including hidden ones, and the ungrouped images.
  * @type {(id: string, how?: How & {members?: number, grouping?: number}) =>
- *   Promise<{groups: Group[], ungrouped: number[], revision: Revision}>}
+ *   Promise<{groups: Group[], ungrouped: number[], hidden: number[], revision: Revision}>}
  */
 export async function allGroups(id, { members = ALL_MEMBERS, grouping, ...how } = {}) {
   const first = await groups(id, { grouping, hidden: true, members }, how);
@@ -200,7 +200,7 @@ export async function allGroups(id, { members = ALL_MEMBERS, grouping, ...how } 
     all.push(...page.groups);
     ({ next: cursor, revision } = page);
   }
-  return { groups: all, ungrouped: first.ungrouped, revision };
+  return { groups: all, ungrouped: first.ungrouped, hidden: first.hidden_images ?? [], revision };
 }
 
 /**
@@ -250,7 +250,7 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
  * values. `images` lists up to 100 numbers: "12,15"; `near` is a latitude and a longitude. Place names
  * are in the page's language.
  * @type {(id: string, filters?: {group?: number|string, tag?: string, name?: string, camera?: string,
- *   colour?: string, near?: string, place?: string, taken_from?: string, taken_to?: string, problem?: boolean,
+ *   colour?: string, near?: string, place?: string, taken_from?: string, taken_to?: string, problem?: boolean, hidden?: boolean,
  *   flag?: string, images?: string, facets?: boolean, grouping?: number, limit?: number, cursor?: string|null},
  *   how?: How) => Promise<{total: number, found: number, images: Image[], next: string|null,
  *   revision: Revision, facets?: Facets}>}

@@ -146,7 +146,18 @@ export class KeptCollection extends KeptContents {
   /** @param {string[]} keys @param {"pin"|"hide"} kind @param {boolean} on */
   mark(keys, kind, on) {
     return this.#decide(keys.map((key) => ({ kind, group: Number(key), on })),
-      { kind: on ? kind : `un${kind}` });
+      { kind: on ? kind : `un${kind}`, title: this.cluster(keys[keys.length - 1])?.title ?? "" });
+  }
+
+  /** @param {string[]} ids @param {boolean} on */
+  hide(ids, on) {
+    return this.#decide({ kind: "hide", images: ids.map(Number), on }, { kind: on ? "hide" : "unhide" });
+  }
+
+  toggleHidden() {
+    return this.#change("names", async () => {
+      this.showsHidden = !this.showsHidden;
+    });
   }
 
   undo() {
@@ -238,7 +249,7 @@ export class KeptCollection extends KeptContents {
   }
 
   async #read(grouping = this.grouping.id) {
-    const { records, ...state } = await readState(this.id, grouping);
+    const { records, ...state } = await readState(this.id, grouping, { showsHidden: this.showsHidden });
     const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
     this.state = state;

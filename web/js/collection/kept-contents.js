@@ -48,6 +48,7 @@ export class KeptContents extends EventTarget {
     this.#groupKeysCache = null;
     this.#nearest = new Map();
     this.errors = state.problems;
+    this.images.hidden = state.hidden;
     this.learn(null, PRELOADED_UNGROUPED);
   }
 
@@ -119,7 +120,7 @@ export class KeptContents extends EventTarget {
   }
 
   get clusters() {
-    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
+    return this.#state.groups;
   }
 
   /** Empty if the grouping has none. */
@@ -133,7 +134,12 @@ export class KeptContents extends EventTarget {
   }
 
   get hiddenCount() {
-    return this.#state.groups.filter(({ hidden }) => hidden).length;
+    return this.#state.hidden.size;
+  }
+
+  /** @param {string} id */
+  isHidden(id) {
+    return this.#state.hidden.has(id);
   }
 
   /** How many images Clean up has set aside; no group shows them. */
@@ -236,7 +242,8 @@ export class KeptContents extends EventTarget {
       return;
     }
     this.#loading.add(key);
-    const filters = { grouping: this.grouping.id, group: group ? Number(key) : /** @type {const} */ ("none") };
+    const filters = { grouping: this.grouping.id, hidden: this.showsHidden,
+      group: group ? Number(key) : /** @type {const} */ ("none") };
     try {
       this.images.learn(limit ? (await api.images(this.id, { ...filters, limit })).images
         : await api.allImages(this.id, filters));
@@ -274,7 +281,7 @@ export class KeptContents extends EventTarget {
 
   /** Load all image details, for exports. */
   async complete() {
-    this.images.learn(await api.allImages(this.id, {}));
+    this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }));
   }
 
   /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */

@@ -26,14 +26,27 @@ export class RemoteFile {
 export class KeptImage {
   state = "ready";
   ground = "";
+  #images;
 
-  /** @param {string} collection @param {string} id */
-  constructor(collection, id) {
+  /** @param {KeptImages} images @param {string} id */
+  constructor(images, id) {
+    this.#images = images;
     this.id = id;
-    this.thumbnail = previewUrl(collection, Number(id));
-    this.original = originalUrl(collection, Number(id));
     /** @type {import("../api/collections.js").Image|null} */
     this.record = null;
+  }
+
+  /** The server sends a hidden image only on request. @param {typeof previewUrl} urlOf */
+  #url(urlOf) {
+    return urlOf(this.#images.collection, Number(this.id)) + (this.#images.hidden.has(this.id) ? "?hidden=true" : "");
+  }
+
+  get thumbnail() {
+    return this.#url(previewUrl);
+  }
+
+  get original() {
+    return this.#url(originalUrl);
   }
 
   get path() {
@@ -72,16 +85,17 @@ export class KeptImages {
   bytes = null;
   /** @type {Map<string, KeptImage>} */
   #images = new Map();
-  #collection;
+  /** @type {Set<string>} */
+  hidden = new Set();
 
   /** @param {string} collection */
   constructor(collection) {
-    this.#collection = collection;
+    this.collection = collection;
   }
 
   /** @param {string} id */
   get(id) {
-    const image = this.#images.get(id) ?? new KeptImage(this.#collection, id);
+    const image = this.#images.get(id) ?? new KeptImage(this, id);
     this.#images.set(id, image);
     return image;
   }

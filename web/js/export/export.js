@@ -20,7 +20,7 @@ export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as o
 /**
  * @typedef {object} ExportOptions
  * @property {(state: {done: number, total: number}) => void} [onProgress] bytes or images
- * @property {string[]} [only] the images of an archive, if not all
+ * @property {string[]} [only] the images to export, if not all
  * @property {string[]} [groups] keys of the groups whose videos go along with `only`
  * @property {() => Promise<{image: number, target: string}[]>} [samples] an archive has these images at
  *   these paths instead of the groups
@@ -40,26 +40,57 @@ const pause = () => new Promise((resolve) => {
 /** The table as people open it: programs have `--format csv`, which begins with the first column's name. */
 const tableOf = (document) => new Blob([BYTE_ORDER_MARK, toCsv(document)], { type: "text/csv" });
 
-/** @returns {Blob} */
-export function exportCsv(collection) {
-  return tableOf(collection.toDocument());
+/** The result document. That of a part names no other image, so it lacks the measures of the whole. */
+function documentOf(collection, only) {
+  const whole = collection.toDocument();
+  if (!only) {
+    return whole;
+  }
+  const names = new Set(only.map((id) => collection.image(id)?.id));
+  const clusters = [];
+  const numbers = whole.clusters.map(({ name, group, description, theme, unclustered, image_ids: all }) => {
+    const ids = all.filter((id) => names.has(id));
+    return ids.length && clusters.push({ name, group, description, theme, unclustered, size: ids.length, medoid: ids[0], image_ids: ids }) - 1;
+  });
+  const images = whole.images.filter(({ id }) => names.has(id))
+    .map((image) => ({ ...image, cluster: numbers[image.cluster], nearest_cluster: null, duplicate_set: null }));
+  return { language: whole.language, clusters, images, errors: [] };
 }
 
 /** @returns {Blob} */
-export function exportJson(collection) {
-  const document = { ...collection.toDocument(), reason: reasonOf(collection).text };
+export function exportCsv(collection, _images, { only } = {}) {
+  const whole = collection.toDocument();
+  const names = new Set(only?.map((id) => collection.image(id)?.id));
+  return tableOf(only ? { ...whole, images: whole.images.filter(({ id }) => names.has(id)), errors: [] } : whole);
+}
+
+/** @returns {Blob} */
+export function exportJson(collection, _images, { only } = {}) {
+  const document = { ...documentOf(collection, only), reason: only ? "" : reasonOf(collection).text };
   return new Blob([toJson(document)], { type: "application/json" });
 }
 
+/** What a gallery reads of a collection, narrowed to some images. */
+function partOf(collection, only) {
+  const wanted = new Set(only);
+  const narrow = (ids) => ids.filter((id) => wanted.has(id));
+  const clusters = collection.clusters.map((group, index) => ({ ...group, index, ids: narrow(group.ids),
+    representatives: narrow(group.representatives) })).filter(({ ids }) => ids.length > 0);
+  return { clusters, unclustered: narrow(collection.unclustered), errors: [], size: only.length, reason: "",
+    answer: collection.answer, language: collection.language,
+    image: (id) => collection.image(id), numberOf: (i) => collection.numberOf(clusters[i].index) };
+}
+
 /** @returns {Promise<Blob>} one HTML file, thumbnails and all */
-export async function exportGallery(collection, images, { onProgress, signal } = {}) {
-  const total = collection.size;
+export async function exportGallery(collection, images, { onProgress, signal, only, groups } = {}) {
+  const total = only?.length ?? collection.size;
   const pieces = [];
   let text = "";
   let done = 0;
   const files = collection.byEvent && await collection.exportFiles?.(false, { signal }) || [];
-  const videos = files.filter(({ kind }) => kind === "video").map(({ target }) => target);
-  for await (const part of galleryParts(collection, images, videos)) {
+  const videos = files.filter(({ kind, group }) => kind === "video" && (!only || groups.includes(String(group))))
+    .map(({ target }) => target);
+  for await (const part of galleryParts(only ? partOf(collection, only) : collection, images, videos)) {
     signal?.throwIfAborted();
     text += part;
     done += part.text.startsWith("<figure>") ? 1 : 0;
@@ -106,8 +137,8 @@ function* chosenFiles(folders, images, wanted) {
 async function savedFiles(collection, { only, groups = [], signal, onUnreadable }) {
   const isPart = Boolean(only) || collection.showsHidden;
   const ids = new Set(only ?? [...collection.clusters.flatMap((group) => group.ids), ...collection.unclustered]);
-  const files = (await collection.exportFiles(isPart, { signal })).filter(({ image, group }) =>
-    !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
+  const files = (await collection.exportFiles(collection.showsHidden || (isPart && groups.length === 0), { signal }))
+    .filter(({ image, group }) => !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
   files.forEach(({ image }) => ids.delete(String(image)));
   ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
   return files.map(({ name, target, url, size, mtime, image }) => ({
@@ -120,8 +151,7 @@ async function savedFiles(collection, { only, groups = [], signal, onUnreadable 
 async function groupFiles(collection, images, options) {
   const { only, onRenamed } = options;
   const whole = collection.toDocument(); // as it is now: the reader may go on editing
-  const names = new Set(only?.map((id) => collection.image(id)?.id));
-  const result = only ? { ...whole, images: whole.images.filter(({ id }) => names.has(id)), errors: [] } : whole;
+  const table = exportCsv(collection, images, options);
   const files = collection.exportFiles ? await savedFiles(collection, options)
     : [...chosenFiles(foldersOf(collection, whole.clusters.length), images, only && new Set(only))];
   for (const { path, name } of files) {
@@ -130,7 +160,7 @@ async function groupFiles(collection, images, options) {
     }
   }
   await pause();
-  return [{ name: CSV_NAME, blob: tableOf(result), date: new Date() }, ...files];
+  return [{ name: CSV_NAME, blob: table, date: new Date() }, ...files];
 }
 
 /** The files of an archive of class folders. */

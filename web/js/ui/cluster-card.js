@@ -27,6 +27,16 @@ export async function renameOnCard(card, key, actions) {
   }
 }
 
+/** Documents and chats are marked, so that the first screen can blur them. */
+function coverPicture(id, { collection, images }) {
+  const image = images.get(id);
+  const node = picture(image);
+  const group = collection.cluster(collection.clusterOf(id));
+  const words = [(image?.record ?? collection.image(id))?.tags, group?.description, group && collection.themeOf(group)];
+  node.classList.toggle("document", /document|screenshot|capturas? de/i.test(JSON.stringify(words)));
+  return node;
+}
+
 /**
  * What the cards of groups and of themes have in common.
  * @param {{title: string, covers: string[], lines: string[], place: object, rename: () => void}} face
@@ -35,7 +45,7 @@ export async function renameOnCard(card, key, actions) {
  */
 export function coverCard({ title, covers, lines, place, rename }, actions) {
   const mosaic = element("div", { className: `mosaic of-${covers.length}`, "aria-hidden": "true" },
-    ...covers.map((id) => picture(actions.images.get(id))));
+    ...covers.map((id) => coverPicture(id, actions)));
   const link = element("a", { className: "card-open", draggable: false, title,
     href: actions.route.addressOf(place) }, title);
   return element("div", { className: "card", draggable: actions.collection.role !== "read" }, mosaic,

@@ -108,19 +108,31 @@ export class ExportMenu extends HTMLElement {
     return this.#progress.node;
   }
 
+  /** What is on screen: an open group or theme. It is empty for the whole wall. */
+  get #scope() {
+    const actions = this.#actions;
+    const { theme, route: { place: { group } } } = actions;
+    const keys = group === null ? theme?.groups.map(({ key }) => key) : [group];
+    return keys ? { only: keys.flatMap((key) => actions.idsOf(key)), groups: keys,
+      title: group === null ? theme.name : actions.titleOf(group) } : {};
+  }
+
   #items() {
-    const { images } = this.#actions;
-    return KINDS.map((kind) => button("menu-item", [
+    const { collection, images } = this.#actions;
+    const { only, title } = this.#scope;
+    const scope = only ? plural("export.part", only.length, { title }) : plural("export.all", collection.size);
+    this.#menu.ariaDescription = scope;
+    return [element("p", { className: "menu-scope", "aria-hidden": "true" }, scope), ...KINDS.map((kind) => button("menu-item", [
       element("span", { className: "menu-title" }, t(`edit.${kind}`)),
       element("span", { className: "hint" },
-        images.bytes === null && kind === "zip" ? t("kept.zipWhy")
+        (only || images.bytes === null) && kind === "zip" ? t("kept.zipWhy")
           : t(`edit.${kind}Why`, { size: formatSize(images.bytes) })),
-    ], () => this.#export(kind), { role: "menuitem", tabIndex: -1 }));
+    ], () => this.#export(kind), { role: "menuitem", tabIndex: -1 }))];
   }
 
   #export(kind) {
     this.#menu.hidePopover();
-    this.#progress.run(kind, this.#actions.collection, this.#actions.images);
+    this.#progress.run(kind, this.#actions.collection, this.#actions.images, this.#scope);
   }
 
   /** The files of what is selected, as an archive. */

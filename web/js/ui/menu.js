@@ -29,7 +29,7 @@ export function menuOf(opener, { id, label, items }) {
     opener.setAttribute("aria-expanded", String(isOpen));
     if (isOpen) {
       place(menu, opener.getBoundingClientRect());
-      /** @type {HTMLElement} */ (menu.firstElementChild)?.focus();
+      /** @type {HTMLElement} */ (menu.querySelector(":scope > :not(p)"))?.focus();
     }
   });
   menu.addEventListener("keydown", (event) => onKey(menu, event));
@@ -55,7 +55,7 @@ function place(menu, { right, bottom }) {
 
 /** @param {HTMLElement} menu @param {KeyboardEvent} event */
 function onKey(menu, event) {
-  const items = /** @type {HTMLElement[]} */ ([...menu.children]);
+  const items = /** @type {HTMLElement[]} */ ([...menu.querySelectorAll(":scope > :not(p)")]);
   const index = items.indexOf(/** @type {HTMLElement} */ (document.activeElement));
   const to = new Map([["ArrowDown", index + 1], ["ArrowUp", index - 1], ["Home", 0],
     ["End", items.length - 1]]).get(event.key);

@@ -261,11 +261,10 @@ export class Results extends HTMLElement {
     this.#themeHead.draw(inGroup ? null : theme);
   }
 
-  /** Groups that are hidden can be looked at, to show them again. */
+  /** Hidden images can be looked at, to show them again. */
   #hiddenSwitch(collection) {
-    return button("jump", plural("kept.hiddenCount", collection.hiddenCount), () => {
-      collection.showsHidden = !collection.showsHidden;
-      this.#draw();
+    return button("jump", plural("kept.hiddenCount", collection.hiddenCount), async () => {
+      await collection.toggleHidden();
       this.#jumps.querySelector("[aria-pressed]").focus();
     }, { "aria-pressed": collection.showsHidden });
   }

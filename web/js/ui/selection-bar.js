@@ -48,12 +48,17 @@ export class SelectionBar extends HTMLElement {
     const images = selection.kind === "image";
     this.#text.textContent = plural(images ? "edit.imagesSelected" : "edit.groupsSelected",
       selection.size);
-    const marked = !images && this.#actions.collection.mark ? selection.keys.join() : "";
+    const marked = !images && this.#actions.collection.mark ? selection.keys.join() : this.#isHidden;
     const shape = `${selection.kind} ${selection.size > 1} ${marked} ${this.#actions.collection.themes.length > 0}`;
     if (this.#tools.dataset.shape !== shape) { // else a focused button would be lost
       this.#tools.dataset.shape = shape;
       this.#tools.replaceChildren(...(images ? this.#forImages() : this.#forGroups()), ...this.#forBoth(), this.#download);
     }
+  }
+
+  get #isHidden() {
+    const { collection, selection } = this.#actions;
+    return selection.keys.every((id) => collection.isHidden?.(id));
   }
 
   #forBoth() {
@@ -70,6 +75,10 @@ export class SelectionBar extends HTMLElement {
       tool("move", "edit.moveTo", () => actions.askMove(actions.selection.keys)),
       tool("add", "edit.newGroup", () => actions.move(actions.selection.keys, "new")),
       tool("alone", "edit.putAlone", () => actions.move(actions.selection.keys, ALONE)),
+      ...actions.collection.hide ? [tool("hide", this.#isHidden ? "kept.unhide" : "kept.hide", () => {
+        actions.collection.hide(actions.selection.keys, !this.#isHidden);
+        actions.selection.clear();
+      })] : [],
     ];
   }
 

@@ -24,7 +24,9 @@ function sentence({ kind, count, title, target }) {
       return t("themes.merged", { title });
     case "moveToTheme":
       return plural("themes.moved", count, { title });
-    case "pin": case "unpin": case "hide": case "unhide": case "cover":
+    case "hide": case "unhide":
+      return title ? t(`kept.did.${kind}`, { title }) : plural(`kept.did.${kind}Images`, count);
+    case "pin": case "unpin": case "cover":
       return t(`kept.did.${kind}`, { title: name });
     case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":
       return t(`kept.noted.${kind}`, { title: name });

@@ -49,6 +49,7 @@ static enum ica_status visit_image(void *context, const json_t *json, struct ica
         .size_bytes = (uint64_t)ica_remote_number(json, "size"),
         .problem = json_string_value(problem),
         .is_embedded = json_is_null(problem),
+        .is_hidden = json_is_true(json_object_get(json, "hidden")),
         .info = {.format = "",
                  .width = (uint32_t)ica_remote_number(json, "width"),
                  .height = (uint32_t)ica_remote_number(json, "height"),
@@ -73,7 +74,8 @@ static enum ica_status images(struct ica_collection_reader *self, ica_visit_imag
                               void *context, struct ica_error *err)
 {
     struct visit each = {.context = context, .image = visit};
-    return visit_list(self, "/images?limit=" ICA_REMOTE_PAGE, "images", visit_image, &each, err);
+    return visit_list(self, "/images?hidden=true&limit=" ICA_REMOTE_PAGE, "images", visit_image,
+                      &each, err);
 }
 
 static enum ica_status groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
@@ -146,7 +148,7 @@ static enum ica_status assignments(struct ica_collection_reader *self, int64_t g
 {
     char rest[ICA_MAX_REMOTE_ADDRESS / 2];
     struct visit each = {.context = context, .assignment = visit};
-    (void)snprintf(rest, sizeof rest, "/images?limit=" ICA_REMOTE_PAGE "&grouping=%lld",
+    (void)snprintf(rest, sizeof rest, "/images?hidden=true&limit=" ICA_REMOTE_PAGE "&grouping=%lld",
                    (long long)grouping);
     return visit_list(self, rest, "images", visit_assignment, &each, err);
 }

@@ -410,9 +410,18 @@ static const char corrections[] =
 static const char labels[] = "ALTER TABLE group_texts ADD label" TEXT " NOT NULL DEFAULT '',"
                              "  ADD is_broad boolean NOT NULL DEFAULT false;";
 
+static const char hidden_images[] =
+    "CREATE TABLE hidden_images (" IN_COLLECTION ","
+    "  image bigint NOT NULL, PRIMARY KEY (collection, image));"
+    "INSERT INTO hidden_images "
+    "SELECT DISTINCT g.collection, image FROM groups g JOIN assignments a"
+    "  ON (a.collection, a.grouping, a.group_id) = (g.collection, g.grouping, g.id) WHERE "
+    "is_hidden;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
     {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
     {1, access_keys}, {1, vector_indexes}, {2, themes},          {3, traits},
-    {4, scopes},      {4, corrections},    {5, labels},          {0, NULL},
+    {4, scopes},      {4, corrections},    {5, labels},          {6, hidden_images},
+    {0, NULL},
 };

@@ -60,7 +60,9 @@ static enum ica_status take_all(const struct ica_image_folder *folder,
             return ica_error_set(err, item->failure->status, "%.300s: %s", folder->given,
                                  item->failure->text);
         }
-        status = take_found(&out->items[out->n_items++], item, prefix, err);
+        if (!ica_path_patterns_reach(folder->excluded, folder->path, item->path + prefix)) {
+            status = take_found(&out->items[out->n_items++], item, prefix, err);
+        }
     }
     if (!status && out->n_items > 0) {
         qsort(out->items, out->n_items, sizeof *out->items, by_path);

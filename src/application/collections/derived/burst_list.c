@@ -19,15 +19,6 @@ struct candidates {
     size_t n;
 };
 
-static void mark_hidden(const struct ica_decided_groups *groups, bool is_hidden[])
-{
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        for (size_t m = 0; groups->items[g].is_hidden && m < groups->items[g].n_members; m++) {
-            is_hidden[groups->items[g].members[m]] = true;
-        }
-    }
-}
-
 static void list_candidates(struct candidates *out, const struct ica_snapshot *snapshot,
                             const struct ica_vector_matrix *matrix, const bool is_hidden[])
 {
@@ -114,7 +105,9 @@ enum ica_status ica_burst_list_get(struct ica_bursts *out, struct ica_collection
     if (!is_hidden) {
         return ica_error_nomem(err, "bursts");
     }
-    mark_hidden(&snapshot->groups[0], is_hidden);
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        is_hidden[i] = snapshot->images->items[i].is_hidden;
+    }
     const struct ica_derived_result stored = stored_list(collections, snapshot, is_hidden);
     void *files = NULL;
     enum ica_status status =

@@ -211,7 +211,8 @@ static void add_fault_question(const struct planner *planner, size_t image)
     const struct ica_cull_mark *mark = &planner->snapshot->marks[image];
     const struct role *role = &planner->roles[image];
     unsigned faults = faults_of(image_at(planner, image));
-    bool is_bad = faults && !(planner->traits[image] & ICA_PROTECTING_TRAITS);
+    bool is_bad = faults && !image_at(planner, image)->is_hidden &&
+                  !(planner->traits[image] & ICA_PROTECTING_TRAITS);
     if ((is_bad || mark->is_aside) && !mark->instead && !role->shot && !role->is_in_open_set) {
         struct ica_question *question = add_question(planner->plan, ICA_CLEAN_UP_BAD_SHOTS);
         question->because = faults;

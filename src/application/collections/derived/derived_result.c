@@ -39,9 +39,9 @@ struct ica_derived_result ica_derived_result_of_groups(struct ica_collections *c
     }
     ica_sha256_add(&result.inputs, &collection->images_revision, sizeof(int64_t));
     ica_sha256_add(&result.inputs, groups->groups, snapshot->images->n * sizeof *groups->groups);
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        if (groups->items[g].is_hidden) {
-            ica_sha256_add(&result.inputs, &groups->items[g].id, sizeof groups->items[g].id);
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (snapshot->images->items[i].is_hidden) {
+            ica_sha256_add(&result.inputs, &snapshot->images->numbers[i], sizeof(int64_t));
         }
     }
     return result;

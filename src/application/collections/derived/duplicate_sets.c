@@ -216,13 +216,11 @@ static void label(const struct finder *finder, const struct ica_snapshot *snapsh
 
 /* Count the hidden images that are in a set, and mark their rows unless `is_excluded` is NULL. */
 static size_t find_hidden(const struct finder *finder, const struct ica_snapshot *snapshot,
-                          size_t grouping, const int32_t sets[], bool is_excluded[])
+                          const int32_t sets[], bool is_excluded[])
 {
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     size_t n = 0;
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        for (size_t m = 0; groups->items[g].is_hidden && m < groups->items[g].n_members; m++) {
-            size_t image = groups->items[g].members[m];
+    for (size_t image = 0; image < snapshot->images->n; image++) {
+        if (snapshot->images->items[image].is_hidden) {
             size_t row = is_excluded ? ica_vector_matrix_find(finder->matrix,
                                                               snapshot->images->numbers[image])
                                      : SIZE_MAX;
@@ -237,7 +235,7 @@ static size_t find_hidden(const struct finder *finder, const struct ica_snapshot
 
 /* A hidden image may be all that connects the others of its set. */
 static enum ica_status exclude_hidden(struct finder *finder, const struct ica_snapshot *snapshot,
-                                      size_t grouping, int32_t sets[], struct ica_error *err)
+                                      int32_t sets[], struct ica_error *err)
 {
     enum ica_status status = load_matrix(finder, err);
     if (status) {
@@ -247,7 +245,7 @@ static enum ica_status exclude_hidden(struct finder *finder, const struct ica_sn
     if (!is_excluded) {
         return ica_error_nomem(err, "near-duplicates");
     }
-    (void)find_hidden(finder, snapshot, grouping, sets, is_excluded);
+    (void)find_hidden(finder, snapshot, sets, is_excluded);
     status = update(finder, is_excluded, err);
     label(finder, snapshot, sets);
     free(is_excluded);
@@ -268,8 +266,8 @@ enum ica_status ica_duplicate_sets_find(struct ica_collections *collections,
     enum ica_status status =
         refresh_for(&finder, snapshot->groupings->items[grouping].settings, err);
     label(&finder, snapshot, *sets);
-    if (!status && find_hidden(&finder, snapshot, grouping, *sets, NULL) > 0) {
-        status = exclude_hidden(&finder, snapshot, grouping, *sets, err);
+    if (!status && find_hidden(&finder, snapshot, *sets, NULL) > 0) {
+        status = exclude_hidden(&finder, snapshot, *sets, err);
     }
     finder_clear(&finder);
     return status;

@@ -12,7 +12,7 @@ enum ica_status ica_duplicate_sets_refresh(struct ica_collections *collections, 
                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* `*sets` (to be freed) gets for each image of the snapshot a number that it shares with its
- * near-duplicates, or ICA_NOISE. Images in hidden groups of the grouping (an index) count as
+ * near-duplicates, or ICA_NOISE. `grouping` (an index) has the settings. Hidden images count as
  * removed. The stored sets are refreshed if needed; fails like ica_duplicate_sets_refresh(). */
 enum ica_status ica_duplicate_sets_find(struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, size_t grouping,

@@ -12,15 +12,12 @@ static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_sn
                                     struct ica_error *err)
 {
     const struct ica_snapshot_images *images = snapshot->images;
-    const struct ica_decided_groups *groups = &snapshot->groups[0];
     enum ica_status status =
         ica_dataset_make(out, images->items, images->numbers, images->n, snapshot->decisions, err);
-    for (size_t g = 0; g < groups->n_groups && !status; g++) {
-        for (size_t m = 0; groups->items[g].is_hidden && m < groups->items[g].n_members; m++) {
-            out->samples[groups->items[g].members[m]].omission = ICA_OMIT_HIDDEN;
-        }
-    }
     for (size_t i = 0; i < out->n; i++) {
+        if (images->items[i].is_hidden) {
+            out->samples[i].omission = ICA_OMIT_HIDDEN;
+        }
         if (images->items[i].problem) {
             out->samples[i].omission = ICA_OMIT_UNREADABLE;
         } else if (snapshot->marks[i].is_aside) {

@@ -123,7 +123,7 @@ static int64_t find_nearest(const struct fit *fit, size_t row)
 struct rating {
     double score;     /* negative for an image without an embedding */
     int64_t nearest;  /* nearest other group, or NOT_SEARCHED */
-    int64_t is_shown; /* its group is not hidden; 64 bits to avoid padding */
+    int64_t is_shown; /* it is grouped and not hidden; 64 bits to avoid padding */
 };
 
 struct finder {
@@ -161,9 +161,10 @@ static enum ica_status rate(struct finder *finder, struct ica_error *err)
     enum ica_status status = ensure_fit(finder, err);
     for (size_t row = 0; !status && row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
-        finder->ratings[fit->table->images[row]] =
-            (struct rating){fit->scores[row], NOT_SEARCHED,
-                            group != ICA_NOISE && !fit->groups->items[group].is_hidden};
+        finder->ratings[fit->table->images[row]] = (struct rating){
+            fit->scores[row], NOT_SEARCHED,
+            group != ICA_NOISE &&
+                !finder->snapshot->images->items[fit->table->images[row]].is_hidden};
     }
     return status;
 }

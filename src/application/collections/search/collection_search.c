@@ -273,8 +273,9 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                            .monitor = patience ? patience->monitor : NULL,
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
+    const struct ica_image_query visible = {.filter.is_visible = true};
     enum ica_status status =
-        query->among ? list_matching(collections, id, *query->among, &among, err) : ICA_OK;
+        list_matching(collections, id, query->among ? *query->among : visible, &among, err);
     if (!status && (query->words || query->filter)) {
         status = ica_collection_source_open(&source, among.items, among.n, err);
     }

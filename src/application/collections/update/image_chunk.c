@@ -151,7 +151,9 @@ static enum ica_status on_result(void *context, const struct ica_batch_result *r
         (void)snprintf(slot->problem, sizeof slot->problem, "%s", failure->text);
     }
     slot->entry->image.problem = slot->problem;
-    slot->is_unreadable = result->outcome == ICA_BATCH_UNREADABLE;
+    /* A folder that cannot be listed is stored like a damaged file, so that every view names it. */
+    bool is_unlisted = slot->task->file && slot->task->file->failure;
+    slot->is_unreadable = result->outcome == ICA_BATCH_UNREADABLE && !is_unlisted;
     return ICA_OK;
 }
 

@@ -57,14 +57,15 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
     struct ica_image_task task = {
         .known = image,
         .file = file,
-        .is_same = image && image->size_bytes == file->size_bytes &&
+        .is_same = image && !file->failure && image->size_bytes == file->size_bytes &&
                    image->mtime_ns == file->mtime_ns &&
                    (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0),
         .beside = ica_fact_files_of(&comparison->fact_files, file->path),
     };
     task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");
     comparison->work->n_there += image && ica_image_counts(image);
-    if (!image || !file->failure) { /* keep the stored data until the file is readable */
+    /* An image keeps its stored data until its file is readable again. */
+    if (!image || !file->failure || image->problem) {
         add_task(comparison->work, &task);
     }
 }

@@ -128,6 +128,15 @@ static enum ica_status add_decision(void *context, const struct ica_decision *de
     return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
 }
 
+static enum ica_status load_decisions(struct update *update, struct ica_error *err)
+{
+    bool are_loaded = update->has_decisions;
+    update->has_decisions = true;
+    return are_loaded ? ICA_OK
+                      : ica_collection_read_decisions(update->database, update->id, add_decision,
+                                                      &update->decisions, err);
+}
+
 static enum ica_status replay_grouping(void *context, const struct ica_grouping *grouping,
                                        struct ica_error *err)
 {
@@ -136,11 +145,7 @@ static enum ica_status replay_grouping(void *context, const struct ica_grouping 
         .database = update->database, .collection = update->id, .grouping = grouping->id};
     struct ica_decided_groups outcome = {0};
     enum ica_status status = ica_assignment_rows_read_all(&rows, err);
-    if (!status && !update->has_decisions) {
-        update->has_decisions = true;
-        status = ica_collection_read_decisions(update->database, update->id, add_decision,
-                                               &update->decisions, err);
-    }
+    status = status ? status : load_decisions(update, err);
     size_t n = update->decisions.n;
     struct ica_decision *own = ica_array_new(n, sizeof *own);
     if (!status) {
@@ -359,10 +364,28 @@ static enum ica_status apply_change(struct update *update,
     if (!status && change->grouping_texts && ica_grouping_has_themes(change->grouping_texts)) {
         status = replay(update, change->grouping_texts->id, err);
     }
-    if (!status && change->decision && ica_decision_has_group(change->decision->kind)) {
+    if (!status && change->decision && ica_decision_affects_groups(change->decision)) {
         status = for_each_grouping(update, decide_in_grouping, err);
     }
     return status;
+}
+
+static enum ica_status update_hidden(struct update *update, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide'", update->id, {0}};
+    enum ica_decision_kind kind = update->decision ? update->decision->kind : ICA_DECISION_UNSET;
+    bool may_change =
+        update->has_decisions || kind == ICA_DECISION_HIDE || kind == ICA_DECISION_GATHER;
+    int64_t n_hidings = 0;
+    enum ica_status status =
+        may_change ? ica_sql_number(update->database, &sql, &n_hidings, err) : ICA_OK;
+    if (status || n_hidings == 0) {
+        return status;
+    }
+    status = load_decisions(update, err);
+    return status ? status
+                  : ica_hidden_images_update(update->database, update->id, &update->decisions, err);
 }
 
 enum ica_status ica_assignments_update(const struct ica_database *database, const char *id,
@@ -372,6 +395,7 @@ enum ica_status ica_assignments_update(const struct ica_database *database, cons
     struct update update = {.database = database, .id = id, .decision = change->decision};
     enum ica_status status = find_first_grouping(&update, err);
     status = status ? status : apply_change(&update, change, err);
+    status = status ? status : update_hidden(&update, err);
     ica_decisions_clear(&update.decisions);
     return status;
 }

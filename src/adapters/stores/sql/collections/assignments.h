@@ -17,4 +17,9 @@ enum ica_status ica_assignments_update(const struct ica_database *database, cons
 enum ica_status ica_assignments_build(const struct ica_database *database,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* The last step of an update: store which images are hidden, given all decisions. */
+enum ica_status ica_hidden_images_update(const struct ica_database *database, const char *id,
+                                         const struct ica_decisions *decisions,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

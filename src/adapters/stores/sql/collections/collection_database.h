@@ -13,6 +13,8 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
 /* Conditions on a row of `images`. */
 #define ICA_SQL_IS_SHOWN    " NOT is_gone AND (problem IS NULL OR problem <> '')"
 #define ICA_SQL_IS_EMBEDDED " seen_by IS NOT NULL"
+#define ICA_SQL_IS_HIDDEN                                                                          \
+    " ((SELECT 1 FROM hidden_images h WHERE h.collection = ?1 AND h.image = number) IS NOT NULL)"
 
 /* Joins `images` with their assignments `a` in grouping ?2. */
 #define ICA_SQL_WITH_ASSIGNMENT(dialect)                                                           \
@@ -23,7 +25,7 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
     "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
     "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
     "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, "                     \
-    "facts_stamp, quality, traits," ICA_SQL_IS_EMBEDDED
+    "facts_stamp, quality, traits," ICA_SQL_IS_HIDDEN "," ICA_SQL_IS_EMBEDDED
 
 /* Strings other than `path` point into the database row. */
 struct ica_image_row {

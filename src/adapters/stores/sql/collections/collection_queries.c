@@ -128,6 +128,21 @@ static enum ica_status count_image(void *context, struct ica_statement *row, str
                : ica_error_nomem(err, "the facets");
 }
 
+static enum ica_status count_all(struct ica_collection_queries *self, bool only_visible, size_t *n,
+                                 struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "SELECT count((SELECT 1 FROM images WHERE collection = ?1 AND number = image"
+        " AND" ICA_SQL_IS_SHOWN ")) FROM hidden_images WHERE collection = ?1",
+        id_of(self),
+        {0}};
+    int64_t n_hidden = 0;
+    enum ica_status status =
+        only_visible ? ica_sql_number(database_of(self), &sql, &n_hidden, err) : ICA_OK;
+    *n = self->reader.collection.n_images - (size_t)n_hidden;
+    return status;
+}
+
 static enum ica_status count(struct ica_collection_queries *self,
                              const struct ica_image_query *query, size_t *n,
                              struct ica_facets *facets, struct ica_error *err)
@@ -135,9 +150,10 @@ static enum ica_status count(struct ica_collection_queries *self,
     const struct ica_image_query all = {
         .grouping = query->grouping, .filter = query->filter, .limit = SIZE_MAX};
     struct tally tally = {.facets = facets};
-    if (!facets && ica_image_filter_is_empty(&query->filter)) {
-        *n = self->reader.collection.n_images;
-        return ICA_OK;
+    struct ica_image_filter rest = query->filter;
+    rest.is_visible = false;
+    if (!facets && ica_image_filter_is_empty(&rest)) {
+        return count_all(self, query->filter.is_visible, n, err);
     }
     enum ica_status status = ica_image_filter_run(
         database_of(self), id_of(self),
@@ -167,10 +183,7 @@ static enum ica_status visit_dated_image(void *context, struct ica_statement *ro
     "SELECT number, taken_at, coalesce(a.group_id, -1), latitude, longitude FROM images"           \
     ICA_SQL_WITH_ASSIGNMENT(dialect)                                                               \
     " WHERE images.collection = ?1 AND NOT is_gone AND problem IS NULL"                            \
-    "  AND (?3 <> 0 OR number NOT IN (SELECT image FROM groups g"                                  \
-    ICA_SQL_JOIN(dialect, "assignments", "h",                                                      \
-                 "h.collection = ?1 AND h.grouping = g.grouping AND h.group_id = g.id")            \
-    "   WHERE g.collection = ?1 AND is_hidden))"                                                   \
+    "  AND (?3 <> 0 OR NOT" ICA_SQL_IS_HIDDEN ")"                                                  \
     " ORDER BY taken_at DESC, number DESC"
 /* clang-format on */
 
@@ -418,6 +431,23 @@ static enum ica_status all_assignments(struct ica_collection_reader *self, int64
     return ica_sql_stream(database_of(self), &sql, visit_assignment, &rows, err);
 }
 
+/* clang-format off */
+#define SELECT_HIDDEN(dialect)                                                                     \
+    "SELECT h.image, group_id, position FROM hidden_images h"                                      \
+    ICA_SQL_JOIN(dialect, "assignments", "a",                                                      \
+                 "a.collection = ?1 AND a.grouping = ?2 AND a.image = h.image")                    \
+    " WHERE h.collection = ?1 ORDER BY h.image"
+/* clang-format on */
+
+static enum ica_status hidden(struct ica_collection_queries *self, int64_t grouping,
+                              ica_visit_assignment *visit, void *context, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        ICA_SQL_FOR(database_of(self), SELECT_HIDDEN), id_of(self), {grouping}};
+    struct visit rows = {.context = context, .assignment = visit};
+    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+}
+
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
 static enum ica_status all_decisions(struct ica_collection_reader *self, ica_visit_decision *visit,
@@ -477,6 +507,7 @@ static const struct ica_collection_queries_ops ops = {
     .groups = groups,
     .group_counts = group_counts,
     .members = members,
+    .hidden = hidden,
     .history = history,
     .preview = preview,
 };

@@ -50,6 +50,7 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         /* The first term selects the index flagged_images. */
         {filter->flags != 0, "flags > 0 AND (flags & ?12) <> 0", NULL},
         {filter->is_unmeasured, "quality IS NULL AND problem IS NULL", NULL},
+        {filter->is_visible, "NOT" ICA_SQL_IS_HIDDEN, NULL},
         {filter->has_problem, "problem IS NOT NULL", NULL},
         {filter->is_embedded, "problem IS NULL AND" ICA_SQL_IS_EMBEDDED, NULL},
         /* The first term spares SQLite the concatenation for most rows. */

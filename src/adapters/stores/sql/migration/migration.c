@@ -155,6 +155,7 @@ static const struct table {
     {"replays", "collection, grouping"},
     {"assignments", "collection, grouping, image"},
     {"groups", "collection, grouping, id"},
+    {"hidden_images", "collection, image"},
     {"maps", "collection"},
     {"derived_results", "collection, name"},
     {"embedding_passes", "collection, model"},

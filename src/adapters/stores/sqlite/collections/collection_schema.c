@@ -37,7 +37,11 @@ static const char settings[] = "PRAGMA page_size = 16384;"
         "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"                \
         "  number INTEGER NOT NULL, PRIMARY KEY (collection, number)) WITHOUT ROWID;"
 #define ADD_FIRST_TAKEN_AT "ALTER TABLE groups ADD COLUMN first_taken_at TEXT NOT NULL DEFAULT '';"
-#define ADD_GROUP_THEME    "ALTER TABLE groups ADD COLUMN theme TEXT;"
+#define HIDDEN_IMAGES                                                                              \
+    "hidden_images (collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"       \
+    "  image INTEGER NOT NULL, PRIMARY KEY (collection, image)) WITHOUT ROWID;"
+
+#define ADD_GROUP_THEME "ALTER TABLE groups ADD COLUMN theme TEXT;"
 #define OF_GROUPING                                                                                \
     "FOREIGN KEY (collection, grouping) REFERENCES groupings (collection, id) ON DELETE CASCADE"
 
@@ -422,7 +426,10 @@ static const struct ica_upgrade upgrades[] = {
     /* A sorted group's language-independent key, and whether a name is only broad. */
     {.version = 14,
      .sql = "ALTER TABLE group_texts ADD COLUMN label TEXT NOT NULL DEFAULT '';"
-            "ALTER TABLE group_texts ADD COLUMN is_broad INTEGER NOT NULL DEFAULT 0;",
+            "ALTER TABLE group_texts ADD COLUMN is_broad INTEGER NOT NULL DEFAULT 0;"},
+
+    {.version = 15,
+     .sql = "CREATE TABLE " HIDDEN_IMAGES,
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
 };
 
@@ -549,13 +556,13 @@ static enum ica_status adapt_to_format_11(const struct ica_database *database,
                : adapt_to_format_10(database, err);
 }
 
-static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+static enum ica_status adapt_to_format_14(const struct ica_database *database,
+                                          struct ica_error *err)
 {
-    enum ica_status status =
-        ica_database_run(database,
-                         "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;" TEXTS_VIEW
-                         " FROM main.group_texts;",
-                         err);
+    if (can_run(database, "SELECT is_broad FROM main.group_texts LIMIT 0")) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_database_run(database, TEXTS_VIEW " FROM main.group_texts;", err);
     if (status || can_run(database, "SELECT is_placed FROM main.images LIMIT 0")) {
         return status;
     }
@@ -570,6 +577,20 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
                : adapt_to_format_11(database, err);
 }
 
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    static const char tables[] = "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
+                                 "CREATE TEMP TABLE " HIDDEN_IMAGES;
+    static const char hidden[] =
+        "INSERT OR IGNORE INTO hidden_images "
+        "SELECT DISTINCT g.collection, image FROM groups g JOIN assignments a"
+        "  ON (a.collection, a.grouping, a.group_id) = (g.collection, g.grouping, g.id) WHERE "
+        "is_hidden;";
+    enum ica_status status = ica_database_run(database, tables, err);
+    status = status ? status : adapt_to_format_14(database, err);
+    return status ? status : ica_database_run(database, hidden, err);
+}
+
 const struct ica_schema ica_collection_schema = {
     .what = "collection store",
     .option = "--collections",
@@ -577,7 +598,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 14,
+    .version = 15,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// An export covers what is on screen, hidden images stay out of it, and screenshots are no readable covers.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before } from "node:test";
+
+import { readArchive } from "./support/archive.mjs";
+import { assertAccessible, eventually, pageTest } from "./support/browser.mjs";
+import { Client, plural, t } from "./support/client.mjs";
+import { samples, Scratch } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+const scratch = new Scratch();
+let server;
+
+before(async () => {
+  server = await Server.start();
+});
+
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+  scratch.remove();
+});
+
+/** Screenshots of chats on a phone. */
+async function chats(context) {
+  const phone = await context.newPage();
+  await phone.setViewportSize({ width: 390, height: 800 });
+  const paths = [1, 2, 3].map((n) => join(scratch.path, `chat-${n}.png`));
+  for (const [n, path] of paths.entries()) {
+    const bubble = (i) => `<p style="width:60%;padding:10px;border-radius:12px;margin:12px;${(i + n) % 3
+      ? "background:#fff" : "background:#cfb;margin-left:auto"}">${"See you at the station. ".repeat(1 + i * n % 3)}</p>`;
+    await phone.setContent(`<body style="margin:0;background:#eee;font:16px sans-serif">
+      <h3 style="margin:0;padding:20px;background:#075;color:#fff">Chat</h3>${[...Array(9).keys()].map(bubble).join("")}`);
+    await phone.screenshot({ path });
+  }
+  await phone.close();
+  return paths;
+}
+
+pageTest("exports and covers give nothing away", () => server.url, { widths: [1440] }, async (page, _, context) => {
+  const client = new Client(page);
+  const kindsIn = async (kind) => {
+    const path = await client.exportTo(kind);
+    const text = kind === "zip" ? JSON.stringify(readArchive(path)) : readFileSync(path, "utf8");
+    return [...new Set(text.match(/(mug|clock|chat)(?=-\d)/g))].sort();
+  };
+  const assertOnlyMugsAreExported = async () => {
+    const { title } = (await client.groups()).find((group) => /mug/i.test(group.title));
+    await page.getByRole("link", { name: title }).click();
+    await client.button("edit.export").click();
+    await page.getByText(plural("export.part", 5, { title })).waitFor();
+    await assertAccessible(page, "the export menu");
+    await page.keyboard.press("Escape");
+    for (const kind of ["zip", "gallery", "csv", "json"]) {
+      assert.deepEqual(await kindsIn(kind), ["mug"], kind);
+    }
+    await page.locator(".toolbar .back").click();
+  };
+  const assertBlurred = () => eventually(async () => {
+    const filters = await page.locator(".mosaic > :first-child img").evaluateAll((all) => all.map((img) => getComputedStyle(img).filter));
+    assert.deepEqual(filters, ["none", "none", "blur(5px)"]);
+  });
+
+  await context.test("in a result", async () => {
+    await client.cluster([...samples().filter((path) => /(mug|clock)-/.test(path)), ...await chats(page.context())]);
+    await assertBlurred();
+    await assertOnlyMugsAreExported();
+  });
+
+  await context.test("in a collection", async () => {
+    await client.button("kept.keepThis").click();
+    await client.button("kept.keep").click();
+    await page.locator("ic-collection .card").first().waitFor();
+    await assertBlurred();
+    await assertOnlyMugsAreExported();
+  });
+
+  await context.test("a hidden group is in no other grouping, until the user asks for it", async () => {
+    await page.locator(".card-open").last().click();
+    await client.button("kept.hide").click();
+    await client.groupBy(t("groupBy.aspect.colour"));
+    assert.deepEqual(await kindsIn("gallery"), ["clock", "mug"]);
+    await client.adjust();
+    await page.getByRole("button", { name: plural("kept.hiddenCount", 3) }).click();
+    await page.locator(".jump[aria-pressed=true]").waitFor();
+    assert.deepEqual(await kindsIn("zip"), ["chat", "clock", "mug"]);
+  });
+});

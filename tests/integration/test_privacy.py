@@ -1,0 +1,262 @@
+# SPDX-License-Identifier: Apache-2.0
+"""No route returns bytes other than those of a collection's listed, visible images and their files."""
+import contextlib
+import hashlib
+import itertools
+import os
+import random
+import subprocess
+import threading
+
+import server as support
+from collection_server import HUES, CollectionTest, photo, photos
+
+VIDEO = b"\0\0\0\x18ftypmp42"
+SECRET = b"top secret"
+EXCLUDED = ("--exclude", "*.wav", "--exclude", "private/")
+BY_HUE = {"strategy": "kmeans", "clusters": "2"}
+
+
+class Served(CollectionTest):
+    """A folder with a grouping by hue (1) and one by event (2)."""
+
+    def start(self, *flags):
+        stack = contextlib.ExitStack()
+        self.addCleanup(stack.close)
+        self.server = stack.enter_context(self.serve(*flags))
+        self.url = self.server.create("Roll", folder=str(self.photos), settings=BY_HUE)
+        self.server.wait()
+        self.change("POST", "/groupings", {"settings": {"strategy": "events"}})
+
+    def change(self, method, path, body=None):
+        answer = self.server.send_json(method, self.url + path, body, self.server.etag(self.url))
+        self.assertLess(answer.status, 300, answer.body)
+        self.server.wait()
+
+    def decide(self, **decision):
+        self.change("POST", "/decisions", decision)
+
+    def get(self, path):
+        return self.server.get(self.url + path)
+
+    def fetch(self, path):
+        answer = self.server.request("GET", self.url + path)
+        self.assertIn(answer.status, (200, 404), (path, answer.body))
+        return answer.body if answer.status == 200 else None
+
+    def fetch_file(self, name, image=0, more=""):
+        key = hashlib.sha256(bytes(self.photos.resolve() / name)).hexdigest()
+        return self.fetch(f"/files/content?image={image}&key={key}{more}")
+
+    def numbers(self):
+        return {image["name"]: image["id"] for image in self.get("/images")["images"]}
+
+    def exported(self, grouping):
+        return {file["name"] for file in self.get(f"/files?grouping={grouping}")["files"]}
+
+    def outside(self, name, content=SECRET):
+        path = self.folder / name
+        path.parent.mkdir(exist_ok=True)
+        path.write_bytes(content)
+        return path
+
+    def link(self, name, target):
+        (self.folder / "link").symlink_to(target)
+        os.replace(self.folder / "link", self.photos / name)
+
+
+class Gate(Served):
+    def test_only_the_indexed_bytes_are_an_original(self):
+        self.write([*photos(("red", 3)), ("text.jpg", SECRET)])
+        self.link("new.jpg", self.outside("keys.json"))
+        self.start()
+        self.link("red-0.png", self.folder / "keys.json")
+        self.link("red-1.png", self.outside("other.png", photo("blue", 0)))
+        sent = {name: self.fetch(f"/images/{number}/original") for name, number in self.numbers().items()}
+        self.assertEqual(sent, dict.fromkeys(["new.jpg", "text.jpg", "red-0.png", "red-1.png"]) | {"red-2.png": photo("red", 2)})
+
+    def test_excluded_and_unlisted_files_are_not_sent(self):
+        self.write([*photos(("red", 2)), ("red-0.wav", SECRET), ("red-0.xmp", b"<x/>"), ("clip.mp4", VIDEO),
+                    ("text.mp4", SECRET), ("private/a.png", photo("blue", 0))])
+        self.link("alias.png", self.photos / "private/a.png")
+        self.link("elsewhere", self.outside("home/film.mp4", VIDEO + SECRET).parent)
+        self.outside("keys.json").chmod(0o600)
+        (self.photos / "red-0.png").chmod(0o644)
+        os.link(self.folder / "keys.json", self.photos / "red-0.json")
+        self.start(*EXCLUDED)
+        self.assertEqual(self.exported(2), {"red-0.png", "red-1.png", "red-0.xmp", "clip.mp4"})
+        self.assertEqual([self.fetch_file("clip.mp4", 0, f"&grouping={n}") for n in (1, 2)], [None, VIDEO])
+        for name, image in itertools.product(("red-0.wav", "red-0.json", "text.mp4", "elsewhere/film.mp4"), range(3)):
+            self.assertIsNone(self.fetch_file(name, image, "&grouping=2"), name)
+
+    def test_an_image_can_be_excluded_after_it_was_indexed(self):
+        self.write([("a.png", photo("red", 0)), ("a.wav", SECRET), ("private/b.png", photo("red", 1))])
+        self.command("add", self.photos)
+        self.command("show", "photos", "--copy-to", self.folder / "out", *EXCLUDED)
+        self.assertEqual([path.name for path in self.folder.glob("out/*/*")], ["a.png"])
+        with self.serve(*EXCLUDED) as self.server:
+            self.url = "/v1/collections/" + self.server.get("/v1/collections")["collections"][0]["id"]
+            self.assertEqual([self.fetch("/images/2/" + part) for part in ("original", "preview")], [None, None])
+
+    def test_a_linked_folder_works_and_cannot_be_swapped(self):
+        files = {"a.png": photo("red", 0), "b.png": photo("blue", 0), "a.json": b"{}", "clips/c.mp4": VIDEO}
+        for name, content in files.items():
+            self.outside("disk/" + name, content)
+            self.outside("home/" + name, content + SECRET)
+        self.link("nas", self.folder / "disk")
+        self.start()
+        urls = {file["name"][4:]: file["url"].removeprefix(self.url) for file in self.get("/files?grouping=2")["files"]}
+        self.assertEqual({name: self.fetch(url) for name, url in urls.items()}, files)
+        self.link("nas", self.folder / "home")
+        self.assertEqual({self.fetch(url) for url in urls.values()}, {None})
+        done = threading.Event()
+
+        def swap():
+            targets = itertools.cycle(("disk", "home"))
+            while not done.is_set():
+                self.link("nas", self.folder / next(targets))
+
+        swapper = threading.Thread(target=swap)
+        swapper.start()
+        self.addCleanup(swapper.join)
+        self.addCleanup(done.set)
+        for name, url in list(urls.items()) * 50:
+            self.assertIn(self.fetch(url), (None, files[name]))
+
+    def test_an_unreadable_folder_is_named_until_it_can_be_read(self):
+        self.write([("a.png", photo("red", 0)), ("locked/b.png", photo("red", 1))])
+        unprivileged = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"] if os.getuid() == 0 else []
+
+        def messages(*arguments):
+            return subprocess.run([*unprivileged, support.PROGRAM, "collections", *arguments, "--collections", self.store,
+                                   *support.SMALL_MODEL], capture_output=True, text=True, check=True).stderr
+
+        for first in (("add", self.photos), ("update", "photos")):
+            (self.photos / "locked").chmod(0)
+            for command in (first, ("update", "photos"), ("show", "photos")):
+                self.assertIn("locked: Permission denied", messages(*command))
+            (self.photos / "locked").chmod(0o755)
+            self.assertNotIn("locked", messages("update", "photos"))
+            self.assertIn("2 images", self.command("show", "photos"))
+
+
+class Hiding(Served):
+    def setUp(self):
+        super().setUp()
+        self.write((f"IMG_20240501_10{n}{HUES.index(hue)}00 {hue}.png", photo(hue, n)) for hue in ("red", "blue") for n in range(3))
+        self.start()
+        self.red, self.blue = ({n for name, n in self.numbers().items() if hue in name} for hue in ("red", "blue"))
+        self.group = self.server.group_of(self.url, "red")
+        self.decide(kind="hide", group=self.group)
+
+    def assert_visible(self, wanted):
+        (event,) = self.get("/groups?grouping=2")["groups"]
+        views = {
+            "event": event["members"],
+            "open event": self.get(f"/groups/{event['id']}?grouping=2")["members"],
+            "list": self.numbers().values(),
+            "search": [hit["id"] for hit in self.get(f"/search?images={min(self.blue)}")["images"]],
+            "map": [place[0] for place in self.get("/map")["places"]],
+            "timeline": [n for period in self.get("/timeline?members=99")["periods"] for n in period["members"]],
+            "export": [file["image"] for file in self.get("/files?grouping=2")["files"]],
+            "previews": [n for n in range(1, 9) if self.fetch(f"/images/{n}/preview")],
+            "originals": [n for n in range(1, 9) if self.fetch(f"/images/{n}/original")],
+        }
+        self.assertEqual({view: set(found) for view, found in views.items()}, dict.fromkeys(views, wanted))
+        self.assertEqual((event["images"], self.get("/images")["found"]), (len(wanted), len(wanted)))
+        self.assertLessEqual({event["cover"], *self.server.get("/v1/collections?covers=4")["collections"][0]["covers"]}, wanted)
+
+    def test_a_hidden_group_and_its_new_members_are_hidden_everywhere(self):
+        self.write([("IMG_20240501_103000 red.png", photo("red", 3))])
+        self.change("POST", "/update")
+        self.assert_visible(self.blue)
+        for output in ((), ("--format", "csv")):
+            self.assertNotIn("red.png", self.command("show", "Roll", "--grouping", 2, *output))
+        self.assertEqual(self.fetch("/images/7/original?hidden=true"), photo("red", 3))
+        self.change("POST", "/undo")
+        self.assert_visible(self.blue | self.red | {7})
+
+    def test_images_stay_hidden_when_their_group_is_gone(self):
+        self.change("PATCH", "/groupings/1", {"settings": BY_HUE | {"clusters": "6"}})
+        self.assert_visible(self.blue)
+        self.change("DELETE", "/groupings/1")
+        self.assert_visible(self.blue)
+        self.decide(kind="hide", images=sorted(self.red), on=False)
+        self.assert_visible(self.blue | self.red)
+
+    def test_only_an_edit_of_the_hidden_images_shows_them(self):
+        (event,) = self.get("/groups?grouping=2")["groups"]
+        for on in (True, False):
+            self.decide(kind="hide", grouping=2, group=event["id"], on=on)
+        self.assert_visible(self.blue)
+        self.decide(kind="gather", images=[min(self.red)], into="new")
+        self.assert_visible(self.blue | {min(self.red)})
+        self.decide(kind="hide", group=self.group, on=False)
+        self.assert_visible(self.blue | self.red)
+
+
+class Walk(Served):
+    def step(self, chance, number):
+        """One random change to the folder or the collection."""
+        files = sorted(path for folder in self.photos.iterdir() if not folder.is_symlink() and folder.name != "private"
+                       for path in folder.iterdir())
+        file = chance.choice(files)
+        action = chance.choice(["link", "link folder", "rename", "exclude", "hide", "hide", "show", "update", "update"])
+        if action == "link":
+            self.link(file.with_suffix(chance.choice([".png", ".json", ".mp4"])), chance.choice(self.secrets))
+        elif action == "link folder":
+            moved = file.parent.rename(self.photos / f"moved{number}")
+            for path in moved.iterdir():
+                self.outside(f"home{number}/{path.name}", VIDEO + SECRET)
+            self.link(file.parent, self.folder / f"home{number}")
+        elif action in ("rename", "exclude"):
+            file.rename((file.parent if action == "rename" else self.photos / "private") / f"new{number}{file.suffix}")
+        elif action == "hide":
+            image = chance.choice(sorted(self.numbers().values()))
+            self.decide(kind="hide", images=[image])
+            self.hidden.add(image)
+        elif action == "show" and (known := sorted(self.hidden & set(self.server.names(self.url)))):
+            self.decide(kind="hide", images=known[:1], on=False)
+            self.hidden.remove(known[0])
+        else:
+            self.change("POST", "/update")
+
+    def check(self):
+        """Ask for everything that has ever been in the folder. Returns how many files were sent."""
+        images = {image["id"]: image for image in self.get("/images?hidden=true&limit=1000")["images"]}
+        self.names |= {path.relative_to(self.photos) for folder in self.photos.iterdir() for path in folder.iterdir()}
+        sent = [self.fetch_file(name, 0, "&grouping=2") for name in self.names if name.suffix == ".mp4"]
+        for number in range(1, max(images) + 2):
+            image = images.get(number)
+            stem = image and os.path.splitext(image["name"])[0]
+            parts = [self.fetch(f"/images/{number}/{part}") for part in ("original", "preview", "sidecar")]
+            parts += [self.fetch_file(name, number) for name in self.names if str(name.with_suffix("")) == stem]
+            if not image or number in self.hidden:
+                self.assertEqual(set(parts), {None}, number)
+            elif parts[0]:
+                self.assertEqual(hashlib.sha256(parts[0]).hexdigest(), image["sha256"])
+            sent += parts
+        for file in self.get("/files?grouping=2")["files"]:
+            self.assertNotIn(file["image"], self.hidden)
+            sent.append(self.fetch(file["url"].removeprefix(self.url)))
+        excluded = {path.read_bytes() for path in self.photos.glob("private/*")}
+        self.assertFalse([content for content in sent if content and (SECRET in content or content in excluded)])
+        return sum(map(bool, sent))
+
+    def test_no_route_returns_other_bytes(self):
+        for hue, n in itertools.product(HUES, range(4)):
+            name = f"{hue}/{n}"
+            self.write([(name + ".png", photo(hue, n)), (name + ".json", name.encode()), (name + ".wav", SECRET),
+                        (f"{hue}/clip.mp4", VIDEO + hue.encode())])
+        self.write([("private/own.png", photo("red", 9))])
+        self.secrets = [self.outside("keys.json"), self.outside("film.mp4", VIDEO + SECRET), self.photos / "private/own.png"]
+        self.hidden, self.names = set(), set()
+        self.start(*EXCLUDED)
+        chance = random.Random(int(os.environ.get("ICA_TEST_SEED", "1")))
+        for number in range(30):
+            self.step(chance, number)
+            self.assertGreater(self.check(), 0)
+
+
+if __name__ == "__main__":
+    support.main()
