@@ -5,13 +5,15 @@ import json
 import os
 import pathlib
 import re
+import select
 import shutil
+import socket
 import subprocess
 import unittest
 from unittest import mock
 
 import server as support
-from collection_server import ADD_THEME, CollectionTest, Worker, photos
+from collection_server import ADD_THEME, PATIENCE_S, CollectionTest, Worker, photos
 from postgres_server import Postgres
 from s3_server import S3Server
 
@@ -141,7 +143,46 @@ class Migrations(PostgresTest):
         self.assertEqual(self.sql(TABLES) + self.sql("TABLE jobs"), [("1",), ("theirs",)])
 
 
+def relay_one_connection(listener, port):
+    """Like a draining proxy, it refuses all later ones."""
+    with listener:
+        client = listener.accept()[0]
+    with client, socket.create_connection(("127.0.0.1", port)) as server:
+        while True:
+            for source in select.select([client, server], [], [])[0]:
+                if not (data := source.recv(65536)):
+                    return
+                (server if source is client else client).sendall(data)
+
+
 class Restarts(PostgresTest):
+    def test_writes_work_again_after_a_read_only_period(self):
+        database = self.store.rsplit("/", 1)[1]
+        with self.serve(*self.blobs) as server:
+            collection = server.create("Family")
+            self.postgres.sql(f"ALTER DATABASE {database} SET default_transaction_read_only = on")
+            self.postgres.sql(f"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{database}'")
+            self.assertEqual(server.send(collection, photos(("red", 1))).status, 403)
+            with concurrent.futures.ThreadPoolExecutor(8) as threads:  # fills the pool with read-only sessions
+                list(threads.map(server.get, [collection] * 32))
+            self.postgres.sql(f"ALTER DATABASE {database} RESET default_transaction_read_only")
+            self.assertEqual(server.send(collection, photos(("red", 2))).status, 202)
+            self.assertEqual({job["state"] for job in server.wait()}, {"done"})
+            self.assertIn("is read-only: reconnecting", server.read_log())
+
+    def test_a_slow_statement_survives_a_draining_proxy(self):
+        self.write(photos(("red", 1)))
+        self.command("add", self.photos, *self.blobs)
+        self.sql("CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(3); RETURN OLD; END';"
+                 "CREATE TRIGGER slow BEFORE DELETE ON collections FOR EACH ROW EXECUTE FUNCTION slow()")
+        listener = socket.create_server(("127.0.0.1", 0))
+        listener.settimeout(PATIENCE_S)
+        url = self.store.replace(f":{self.postgres.port}/", f":{listener.getsockname()[1]}/")
+        with concurrent.futures.ThreadPoolExecutor(1) as threads:
+            threads.submit(relay_one_connection, listener, self.postgres.port)
+            self.command("remove", "photos", *self.blobs, store=url)
+        self.assertEqual(self.sql("SELECT count(*) FROM collections"), [("0",)])
+
     def test_a_server_reconnects_after_a_crash(self):
         with self.serve(*self.blobs) as server:
             collection = server.create("Family")

@@ -15,6 +15,8 @@
 
 /* ---- Errors ---------------------------------------------------------------------------------- */
 
+#define READ_ONLY "25006"
+
 /* SQLSTATEs, or their classes (postgresql.org/docs/current/errcodes-appendix.html). */
 static const struct error_kind {
     const char *state;
@@ -23,7 +25,7 @@ static const struct error_kind {
     const char *text;
 } kinds[] = {
     {"23", ICA_EIO, ICA_SQL_FAILURE_CONSTRAINT, "rejected a change"},
-    {"25006", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "is read-only"},
+    {READ_ONLY, ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "is read-only"},
     {"3F000", ICA_EDENIED, ICA_SQL_FAILURE_OTHER, "has no schema that this user may write to"},
     {"40001", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
     {"40P01", ICA_EBUSY, ICA_SQL_FAILURE_TRANSIENT, "is busy"},
@@ -67,6 +69,12 @@ static enum ica_status postgres_error(struct ica_postgres_connection *connection
     }
     reason = reason ? reason : PQerrorMessage(connection->libpq);
     connection->failure = kind->failure;
+    if (strcmp(kind->state, READ_ONLY) == 0) {
+        connection->is_read_only = true;
+        if (connection->n_transactions > 0) { /* A newer session may be able to write. */
+            connection->failure = ICA_SQL_FAILURE_TRANSIENT;
+        }
+    }
     return ica_error_set(err, kind->status, "The database %.200s %s: %.*s.", name, kind->text,
                          (int)strcspn(reason, "\n"), reason);
 }
@@ -174,20 +182,28 @@ static void cancel(PGconn *libpq)
     }
 }
 
-/* Whether this connection's host ignores a new connection too. A refusal counts as a response. */
+/* Whether this connection's host ignores a new connection too. A draining proxy refuses or drops
+ * new connections while it serves the old ones. libpq calls that "no response" as well, so only the
+ * time tells the two apart. Half of the timeout is enough, because libpq may round it down. */
 static bool is_stalled(PGconn *libpq)
 {
     const char *keys[MAX_OPTIONS + 1] = {"host", "hostaddr", "port"};
     const char *values[MAX_OPTIONS + 1] = {PQhost(libpq), PQhostaddr(libpq), PQport(libpq)};
     size_t n = 3;
+    double timeout_s = 0;
     PQconninfoOption *options = PQconninfo(libpq);
     for (const PQconninfoOption *at = options; at && at->keyword && n < MAX_OPTIONS; at++) {
         if (strncmp(at->keyword, "host", strlen("host")) != 0 && strcmp(at->keyword, "port") != 0) {
             keys[n] = at->keyword;
             values[n++] = at->val;
         }
+        if (at->val && strcmp(at->keyword, "connect_timeout") == 0) {
+            timeout_s = strtod(at->val, NULL);
+        }
     }
-    bool is_silent = options && PQpingParams(keys, values, 0) == PQPING_NO_RESPONSE;
+    double start_s = ica_now_s();
+    bool is_silent = timeout_s > 0 && PQpingParams(keys, values, 0) == PQPING_NO_RESPONSE &&
+                     ica_now_s() - start_s > timeout_s / 2;
     PQconninfoFree(options);
     return is_silent;
 }

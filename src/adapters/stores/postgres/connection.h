@@ -13,6 +13,7 @@ struct ica_postgres_connection {
     struct ica_database database; /* its handle is this connection */
     PGconn *libpq;
     enum ica_sql_failure failure;
+    bool is_read_only; /* it has refused a write */
     int64_t n_changes;
     int lock_timeout_ms; /* 0: the default */
     uint64_t n_transactions;

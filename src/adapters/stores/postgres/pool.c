@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A pool of PostgreSQL connections, which are opened on demand, replaced when lost, and closed when
- * idle for long. */
+/* A pool of PostgreSQL connections, which are opened on demand, replaced when lost or read-only,
+ * and closed when idle for long. */
 #include "adapters/stores/postgres/pool.h"
 
 #include <pthread.h>
@@ -44,6 +44,7 @@ struct pool {
     size_t n_granted; /* replaces the size until `full_until_s` */
     double full_until_s;
     atomic_long full_warning;
+    atomic_long read_only_warning;
     struct ica_error outage; /* why the last attempt to connect failed; ICA_OK if it did not */
     double outage_start_s;
 };
@@ -103,10 +104,10 @@ static struct slot *claim(struct pool *pool)
 }
 
 /* The server has few connections, so a burst must not keep them from other processes for good. */
-static void close_idle(struct pool *pool, double now_s)
+static void close_idle(struct pool *pool, double since_s)
 {
     for (struct slot *slot = pool->slots; slot; slot = slot->next) {
-        if (!slot->is_taken && now_s - slot->released_s > MAX_IDLE_S) {
+        if (!slot->is_taken && slot->released_s <= since_s) {
             ica_postgres_disconnect(&slot->connection);
         }
     }
@@ -175,8 +176,14 @@ static enum ica_status make_ready(struct pool *pool, struct ica_postgres_connect
 
 /* ---- The pool ---- */
 
+/* A session stays read-only after the database has become writable, or has moved to another host.
+ * If one refused a write, the idle ones would too, so they are all closed. */
 static void release(struct pool *pool, struct slot *slot)
 {
+    bool is_read_only = slot->connection.is_read_only;
+    if (is_read_only && ica_log_is_due(&pool->read_only_warning)) {
+        ica_log(ICA_LOG_WARNING, AREA, "%s is read-only: reconnecting", pool->name);
+    }
     if (slot->connection.libpq) {
         ica_postgres_roll_back(&slot->connection);
     }
@@ -188,7 +195,7 @@ static void release(struct pool *pool, struct slot *slot)
     slot->is_taken = false;
     slot->released_s = ica_now_s();
     pool->n_taken--;
-    close_idle(pool, slot->released_s);
+    close_idle(pool, slot->released_s - (is_read_only ? 0 : MAX_IDLE_S));
     (void)pthread_cond_signal(&pool->released);
     (void)pthread_mutex_unlock(&pool->mutex);
 }
