@@ -105,7 +105,7 @@ static enum ica_status add_field(struct ica_buffer *form, const char *lead, cons
 static enum ica_status from_web_identity(struct lookup *lookup, const char *role,
                                          const char *token_file, struct ica_error *err)
 {
-    const char *session = ica_s3_variable("AWS_ROLE_SESSION_NAME", "image-cluster-ai");
+    const char *session = ica_s3_variable("AWS_ROLE_SESSION_NAME", lookup->profile.session_name);
     const char *url = lookup->address->sts_endpoint;
     struct ica_buffer *form = &lookup->request;
     if (!role || !token_file) {
@@ -117,7 +117,9 @@ static enum ica_status from_web_identity(struct lookup *lookup, const char *role
     status = status ? status : add_field(form, "Action", "AssumeRoleWithWebIdentity", err);
     status = status ? status : add_field(form, "&Version", "2011-06-15", err);
     status = status ? status : add_field(form, "&RoleArn", role, err);
-    status = status ? status : add_field(form, "&RoleSessionName", session, err);
+    status = status
+                 ? status
+                 : add_field(form, "&RoleSessionName", session ? session : "image-cluster-ai", err);
     status = status ? status
                     : add_field(form, "&WebIdentityToken", ica_buffer_text(&lookup->token), err);
     status =
@@ -155,6 +157,26 @@ static enum ica_status from_container(struct lookup *lookup, const char *url, st
     return status;
 }
 
+/* A profile that cannot be honoured must not leave the choice to another source. */
+static enum ica_status check_profile(const struct ica_s3_profile *profile, struct ica_error *err)
+{
+    const char *name = profile->name ? profile->name : "default";
+    if (profile->name && !profile->is_found) {
+        return ica_error_set(err, ICA_EINVALID, "The profile %.100s does not exist.", name);
+    }
+    bool chains_roles =
+        profile->role && !profile->token_file &&
+        (profile->role_source ||
+         strcmp(ica_s3_variable("AWS_ROLE_ARN", profile->role), profile->role) != 0);
+    if (chains_roles || (profile->sign_in && !profile->process)) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "The profile %.100s %s, which is not supported: use credential_process.", name,
+            chains_roles ? "assumes a role without a token file" : "needs SSO or `aws login`");
+    }
+    return ICA_OK;
+}
+
 /* Only the first source that is configured is used: falling back would change the identity. */
 static enum ica_status from_first_source(struct lookup *lookup, const char **source,
                                          struct ica_error *err)
@@ -171,6 +193,11 @@ static enum ica_status from_first_source(struct lookup *lookup, const char **sou
         set_key(&lookup->key, id, secret, getenv("AWS_SESSION_TOKEN"));
         return ICA_OK;
     }
+    *source = "the AWS profile";
+    enum ica_status status = check_profile(profile, err);
+    if (status) {
+        return status;
+    }
     if (token_file || profile->role) {
         *source = "web identity";
         return from_web_identity(lookup, ica_s3_variable("AWS_ROLE_ARN", profile->role), token_file,
@@ -178,13 +205,11 @@ static enum ica_status from_first_source(struct lookup *lookup, const char **sou
     }
     if (profile->process && !profile->access_key) {
         *source = "credential_process";
-        enum ica_status status =
-            ica_helper_run_shell(profile->process, TIMEOUT_S, &lookup->response, err);
+        status = ica_helper_run_shell(profile->process, TIMEOUT_S, &lookup->response, err);
         parse_json(lookup);
         return status;
     }
-    if (profile->access_key || (ica_s3_variable("AWS_PROFILE", NULL) && !profile->region)) {
-        *source = "the AWS profile";
+    if (profile->access_key || profile->secret_key) {
         set_key(&lookup->key, profile->access_key, profile->secret_key, profile->session_token);
         return ICA_OK;
     }

@@ -4,6 +4,7 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,6 +37,14 @@ static void set(struct ica_s3_profile *profile, const char *name, const char *va
         {"credential_process", &profile->process},
         {"role_arn", &profile->role},
         {"web_identity_token_file", &profile->token_file},
+        {"role_session_name", &profile->session_name},
+        {"source_profile", &profile->role_source},
+        {"credential_source", &profile->role_source},
+        {"sso_session", &profile->sign_in},
+        {"sso_start_url", &profile->sign_in},
+        {"sso_account_id", &profile->sign_in},
+        {"sso_role_name", &profile->sign_in},
+        {"login_session", &profile->sign_in},
         {"region", &profile->region},
     };
     for (size_t i = 0; i < ICA_ARRAY_LEN(settings); i++) {
@@ -45,20 +54,33 @@ static void set(struct ica_s3_profile *profile, const char *name, const char *va
     }
 }
 
+static size_t indent_of(const char *line, const char *text)
+{
+    const char *start = line;
+    while (start > text && (start[-1] == ' ' || start[-1] == '\t')) {
+        start--;
+    }
+    return (size_t)(line - start);
+}
+
 void ica_s3_profile_parse(struct ica_s3_profile *profile, char *text, const char *name)
 {
     static const char lead[] = "[profile ";
     struct ica_text_lines lines = {0};
     bool is_wanted = false;
+    size_t outer_indent = SIZE_MAX; /* deeper lines belong to the last setting, as under "s3 =" */
     lines.rest = text;
     for (char *line; (line = ica_text_lines_next(&lines));) {
-        char *equals = strchr(line, '=');
+        char *equals = strpbrk(line, "=:");
         if (*line == '[') {
             line[strcspn(line, "]")] = '\0';
             line += strncmp(line, lead, strlen(lead)) == 0 ? strlen(lead) : 1;
             is_wanted = strcmp(ica_text_value(line), name) == 0;
-        } else if (is_wanted && equals) {
-            line[strcspn(line, BLANKS "=")] = '\0';
+            profile->is_found |= is_wanted;
+            outer_indent = SIZE_MAX;
+        } else if (is_wanted && equals && *line != ';' && indent_of(line, text) <= outer_indent) {
+            outer_indent = indent_of(line, text);
+            line[strcspn(line, BLANKS "=:")] = '\0';
             set(profile, line, equals + 1 + strspn(equals + 1, BLANKS));
         }
     }
@@ -72,15 +94,20 @@ static void read_file(struct ica_s3_profile *profile, const char *variable, cons
     ica_buffer_init(text, MAX_FILE_BYTES);
     if (!ica_text_file_read(ica_s3_variable(variable, usual), text, NULL) && text->size) {
         ica_s3_profile_parse(profile, (char *)text->data,
-                             ica_s3_variable("AWS_PROFILE", "default"));
+                             profile->name ? profile->name : "default");
     }
 }
 
 void ica_s3_profile_read(struct ica_s3_profile *out)
 {
-    *out = (struct ica_s3_profile){0};
+    *out = (struct ica_s3_profile){
+        .name = ica_s3_variable("AWS_PROFILE", ica_s3_variable("AWS_DEFAULT_PROFILE", NULL))};
     read_file(out, "AWS_CONFIG_FILE", "config", &out->config);
+    const char *key_in_config = out->access_key;
     read_file(out, "AWS_SHARED_CREDENTIALS_FILE", "credentials", &out->credentials);
+    if (out->process && out->access_key == key_in_config) {
+        out->access_key = NULL; /* Only a key in the credentials file comes before the command. */
+    }
 }
 
 void ica_s3_profile_clear(struct ica_s3_profile *profile)

@@ -3,6 +3,8 @@
 #ifndef ICA_ADAPTERS_STORES_S3_S3_SETTINGS_H
 #define ICA_ADAPTERS_STORES_S3_S3_SETTINGS_H
 
+#include <stdbool.h>
+
 #include "base/buffer.h"
 #include "base/error.h"
 
@@ -19,12 +21,17 @@ struct ica_s3_profile {
     const char *process;
     const char *role;
     const char *token_file;
+    const char *session_name;
+    const char *role_source; /* whose key assumes the role; unsupported */
+    const char *sign_in;     /* a setting of SSO or `aws login`; unsupported */
     const char *region;
+    const char *name; /* NULL unless a variable names the profile */
+    bool is_found;
     struct ica_buffer config;
     struct ica_buffer credentials;
 };
 
-/* Read the profile AWS_PROFILE. A file that cannot be read counts as empty. */
+/* Read the profile AWS_PROFILE, else AWS_DEFAULT_PROFILE. An unreadable file counts as empty. */
 void ica_s3_profile_read(struct ica_s3_profile *out);
 void ica_s3_profile_clear(struct ica_s3_profile *profile);
 
