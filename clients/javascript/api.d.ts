@@ -520,7 +520,7 @@ export interface components {
         QualityFlag: "blurred" | "dark" | "overexposed" | "blank" | "tiny" | "odd_aspect_ratio" | "foreign";
         /** @description Quality flags and scores; null if the image has not been measured. */
         Quality: {
-            /** @description The faults with a score of 0.5 or more. */
+            /** @description The faults with a score of 0.5 or more, except those that are usual in the set. */
             flags: components["schemas"]["QualityFlag"][];
             /** @description Higher is worse. */
             scores: {

@@ -23,7 +23,8 @@
     X(ECANCELLED,   "cancelled",              499,  8)                                             \
     X(EMODEL,       "model failed",           500,  9)                                             \
     X(EUNAVAILABLE, "not available here",     415,  9)                                             \
-    X(EUNFIT,       "to be mended",           500,  1)
+    X(EUNFIT,       "to be mended",           500,  1)                                             \
+    X(EWITHHELD,    "withheld by the store",  409,  5)
 /* clang-format on */
 
 #define ICA_STATUS_ENUM(code, text, http, exit) ICA_##code,

@@ -30,7 +30,7 @@ struct ica_blob_store_ops {
     enum ica_status (*sync)(struct ica_blob_store *self, struct ica_error *err);
 
     /* Append the content to `out`. Fails with ICA_ENOTFOUND, ICA_ECORRUPT (hash mismatch),
-     * ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
+     * ICA_EWITHHELD (this file is denied or archived), ICA_ETOOLARGE, ICA_EIO, ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_blob_store *self, const char *sha256, struct ica_buffer *out,
                             struct ica_error *err);
 

@@ -305,18 +305,21 @@ static enum ica_status open_location(const struct ica_blobs_request *request, co
 {
     char path[ICA_MAX_PATH];
     struct ica_blob_store *markers;
+    *out = NULL;
     enum ica_status status = open_part(request->place, id, MARKER, &markers, err);
     status = status ? status : join_location(request, id, markers, err);
     status = status ? status : open_part(request->place, id, FILES, out, err);
+    status = status ? status : write_path(request->place, id, MARKER, path, err);
     if (!status && ica_blobs_are_in_s3(request->place)) {
-        ica_s3_blob_store_report_outages(*out);
+        status = ica_s3_blob_store_report_outages(*out, path, err);
     }
     if (!status && request->pool) {
-        status = write_path(request->place, id, MARKER, path, err);
-        status = status ? status : blob_markers_guard(out, markers, path, request->pool, err);
+        status = blob_markers_guard(out, markers, path, request->pool, err);
         if (!status) {
             return ICA_OK;
         }
+    }
+    if (status) {
         ica_blob_store_destroy(*out);
         *out = NULL;
     }

@@ -155,7 +155,8 @@ enum ica_status ica_preview_resolve(struct ica_blob_store *blobs, struct ica_buf
     if (status) {
         ica_buffer_clear(preview);
     }
-    return status == ICA_ENOTFOUND || status == ICA_ECORRUPT ? ICA_OK : status;
+    return status == ICA_ENOTFOUND || status == ICA_ECORRUPT || status == ICA_EWITHHELD ? ICA_OK
+                                                                                        : status;
 }
 
 enum ica_status ica_previews_resolve(struct ica_blob_store *blobs,

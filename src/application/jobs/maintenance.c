@@ -14,17 +14,20 @@
 
 /* ---- Unused files ---------------------------------------------------------------------------- */
 
+#define MAX_FAILED_REMOVALS 8 /* More in a row are the fault of the store, not of its files. */
+
 struct sweep {
     const struct ica_collections_config *config;
     int64_t until_s;
     const atomic_bool *is_over;
     struct ica_blob_usage *usage;
+    size_t n_failed; /* removals since the last that worked */
 };
 
 static enum ica_status sweep_file(void *context, const char *sha256, uint64_t size_bytes,
                                   int64_t put_s, struct ica_error *err)
 {
-    const struct sweep *sweep = context;
+    struct sweep *sweep = context;
     struct ica_collection_store *store = sweep->config->store;
     struct ica_blob_store *blobs = sweep->config->blobs;
     bool used = true;
@@ -36,7 +39,12 @@ static enum ica_status sweep_file(void *context, const char *sha256, uint64_t si
         int64_t released_s = 0;
         status = store->ops->released_at(store, sha256, &released_s, err);
         if (!status && released_s <= sweep->until_s) {
-            return blobs->ops->remove(blobs, sha256, sweep->until_s, err);
+            status = blobs->ops->remove(blobs, sha256, sweep->until_s, err);
+            sweep->n_failed = status ? sweep->n_failed + 1 : 0;
+            if (status != ICA_EBUSY || sweep->n_failed > MAX_FAILED_REMOVALS) {
+                return status;
+            }
+            status = ICA_OK; /* The store has logged the cause, and the file counts as unused. */
         }
     }
     sweep->usage->n++;

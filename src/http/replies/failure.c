@@ -8,7 +8,8 @@
 static bool is_for_client(enum ica_status status)
 {
     return status == ICA_EINVALID || status == ICA_ENOTFOUND || status == ICA_ETOOLARGE ||
-           status == ICA_EBUSY || status == ICA_EQUOTA || status == ICA_ENOMEM;
+           status == ICA_EBUSY || status == ICA_EQUOTA || status == ICA_ENOMEM ||
+           status == ICA_EWITHHELD;
 }
 
 static void refuse_with_reason(struct ica_http_request *request, const struct ica_error *error)

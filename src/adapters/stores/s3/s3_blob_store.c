@@ -163,7 +163,7 @@ static enum ica_status read_blob(struct ica_blob_store *self, const char *sha256
         }
         do {
             status = read_copy(self, copies.items[--copies.n].key, sha256, out, err);
-        } while (status == ICA_ECORRUPT && copies.n > 0);
+        } while ((status == ICA_ECORRUPT || status == ICA_EWITHHELD) && copies.n > 0);
         if (status != ICA_ENOTFOUND) { /* otherwise a put has replaced it since the listing */
             return status;
         }
@@ -277,7 +277,8 @@ enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *
     return ICA_OK;
 }
 
-void ica_s3_blob_store_report_outages(struct ica_blob_store *store)
+enum ica_status ica_s3_blob_store_report_outages(struct ica_blob_store *store,
+                                                 const char *witness_url, struct ica_error *err)
 {
-    ica_s3_client_report_outages(client_of(store));
+    return ica_s3_client_report_outages(client_of(store), witness_url, err);
 }

@@ -11,7 +11,10 @@ enum ica_status ica_s3_blob_store_open(struct ica_blob_store **out, const char *
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Make such a store fail with ICA_EBUSY whenever the bucket is unusable, and log the cause. Without
- * this it returns the cause, as start-up and `doctor` need. */
-void ica_s3_blob_store_report_outages(struct ica_blob_store *store);
+ * this it returns the cause, as start-up and `doctor` need. `witness_url` holds small
+ * objects, which are read to tell one refused file from a refused bucket. Fails like opening. */
+enum ica_status ica_s3_blob_store_report_outages(struct ica_blob_store *store,
+                                                 const char *witness_url,
+                                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -39,8 +39,8 @@ struct ica_s3_client {
     char signature[96]; /* for CURLOPT_AWS_SIGV4 */
     struct ica_s3_credentials credentials;
     bool is_direct;
-    bool reports_outages;
-    atomic_bool is_stalled; /* The last request timed out. */
+    struct ica_s3_client *witness; /* NULL unless outages are reported */
+    atomic_bool is_stalled;        /* The last request timed out. */
     atomic_size_t n_active;
     atomic_size_t n_requests; /* varies the back-off */
     atomic_bool is_down;      /* retries failed, and are skipped until the server responds again */
@@ -48,6 +48,7 @@ struct ica_s3_client {
     enum ica_status outage;
     /* If a missing permission caused the outage, only this operation can end it. */
     const char *denied;
+    char withheld[128];           /* the last key that was logged as such */
     CURL *idle[MAX_IDLE_HANDLES]; /* Each keeps its connection. */
     size_t n_idle;
 };
@@ -226,7 +227,7 @@ static enum ica_status status_from_http(long http_status, const char *code)
         return ICA_ENOTFOUND;
     }
     if (strcmp(code, "InvalidObjectState") == 0) { /* The object is archived. */
-        return ICA_EUNAVAILABLE;
+        return ICA_EWITHHELD;
     }
     if (strcmp(code, "EntityTooLarge") == 0 || http_status == 413) {
         return ICA_ETOOLARGE;
@@ -315,6 +316,11 @@ static enum ica_status send_signed(struct ica_s3_client *client, const struct ic
     return status;
 }
 
+static bool is_refusal(enum ica_status status)
+{
+    return status == ICA_EDENIED || status == ICA_EIO;
+}
+
 /* Servers differ in how they reject a key, so any refusal is a reason to look for a newer one. */
 static enum ica_status send_with_current_key(struct ica_s3_client *client,
                                              const struct request *request, struct ica_error *err)
@@ -323,21 +329,34 @@ static enum ica_status send_with_current_key(struct ica_s3_client *client,
     struct ica_s3_key next;
     enum ica_status status = ica_s3_credentials_get(&client->credentials, false, &key, err);
     status = status ? status : send_signed(client, &key, request, err);
-    bool has_next = (status == ICA_EDENIED || status == ICA_EIO) &&
+    bool has_next = is_refusal(status) &&
                     !ica_s3_credentials_get(&client->credentials, true, &next, NULL) &&
                     (strcmp(key.id, next.id) != 0 || strcmp(key.secret, next.secret) != 0 ||
                      strcmp(key.token, next.token) != 0);
     return has_next ? send_signed(client, &next, request, err) : status;
 }
 
+static const char *operation_of(const struct request *request)
+{
+    return request->key ? request->method : "listing";
+}
+
+static void log_failure(const struct ica_s3_client *client, const struct request *request,
+                        const struct ica_error *cause)
+{
+    ica_log(ICA_LOG_WARNING, "s3", "S3 %s at %s/%s%s failed: %s", operation_of(request),
+            client->address.endpoint, client->address.prefix, request->key ? request->key : "",
+            cause->text);
+}
+
 /* Log the start of an outage, a change of its kind, and its end. `cause` is NULL if S3 worked. */
-static void record_outcome(struct ica_s3_client *client, const char *operation,
+static void record_outcome(struct ica_s3_client *client, const struct request *request,
                            const struct ica_error *cause)
 {
+    const char *operation = operation_of(request);
     (void)pthread_mutex_lock(&client->mutex);
     if (cause && cause->status != client->outage) {
-        ica_log(ICA_LOG_WARNING, "s3", "S3 %s at %s failed: %s", operation,
-                client->address.endpoint, cause->text);
+        log_failure(client, request, cause);
         client->outage = cause->status;
         client->denied = strstr(cause->text, "AccessDenied") ? operation : NULL;
     } else if (!cause && client->outage &&
@@ -348,18 +367,38 @@ static void record_outcome(struct ica_s3_client *client, const char *operation,
     (void)pthread_mutex_unlock(&client->mutex);
 }
 
-static enum ica_status report(struct ica_s3_client *client, const char *operation,
+/* The cause goes to the log only: it can name the bucket and the role. */
+static enum ica_status report_withheld(struct ica_s3_client *client, const struct request *request,
+                                       const struct ica_error *cause, struct ica_error *err)
+{
+    (void)pthread_mutex_lock(&client->mutex);
+    if (request->key && strcmp(client->withheld, request->key) != 0) {
+        (void)snprintf(client->withheld, sizeof client->withheld, "%s", request->key);
+        log_failure(client, request, cause);
+    }
+    (void)pthread_mutex_unlock(&client->mutex);
+    return ica_error_set(err, ICA_EWITHHELD, "%s",
+                         cause->status == ICA_EWITHHELD
+                             ? "This file is archived: restore it in the file store."
+                             : "The file store denies access to this file.");
+}
+
+static enum ica_status report(struct ica_s3_client *client, const struct request *request,
                               enum ica_status status, const struct ica_error *cause,
                               struct ica_error *err)
 {
+    const char *operation = operation_of(request);
     bool is_outage =
         status == ICA_EBUSY || status == ICA_EDENIED || status == ICA_EIO || status == ICA_EINVALID;
-    if (!client->reports_outages) {
+    if (!client->witness) {
         return status ? ica_error_set(err, status, "S3 %s at %.150s failed: %s", operation,
                                       client->address.endpoint, cause->text)
                       : ICA_OK;
     }
-    record_outcome(client, operation, is_outage ? cause : NULL);
+    record_outcome(client, request, is_outage ? cause : NULL);
+    if (status == ICA_EWITHHELD) {
+        return report_withheld(client, request, cause, err);
+    }
     if (is_outage) {
         return ica_error_set(err, ICA_EBUSY, "The file store is unavailable: try again later.");
     }
@@ -367,26 +406,33 @@ static enum ica_status report(struct ica_s3_client *client, const char *operatio
 }
 
 /* While the server is stalled, one request at a time waits for it, and the others fail at once. */
+static enum ica_status send_unreported(struct ica_s3_client *client, const struct request *request,
+                                       struct ica_error *cause)
+{
+    bool is_turned_away =
+        atomic_fetch_add(&client->n_active, 1) > 0 && atomic_load(&client->is_stalled);
+    enum ica_status status = is_turned_away
+                                 ? ica_error_set(cause, ICA_EBUSY, "The server does not respond.")
+                                 : send_with_current_key(client, request, cause);
+    atomic_fetch_sub(&client->n_active, 1);
+    if (!status && !request->key) { /* A proxy's maintenance page may come with status 200. */
+        char next[ICA_S3_TOKEN_SIZE];
+        status = ica_s3_parse_page(request->out, NULL, NULL, next, cause);
+    }
+    return status;
+}
+
 static enum ica_status send_request(struct ica_s3_client *client, const struct request *request,
                                     struct ica_error *err)
 {
     struct ica_error cause = {0};
-    bool is_turned_away =
-        atomic_fetch_add(&client->n_active, 1) > 0 && atomic_load(&client->is_stalled);
-    enum ica_status status = is_turned_away
-                                 ? ica_error_set(&cause, ICA_EBUSY, "The server does not respond.")
-                                 : send_with_current_key(client, request, &cause);
-    atomic_fetch_sub(&client->n_active, 1);
-    if (!status && !request->key) { /* A proxy's maintenance page may come with status 200. */
-        char next[ICA_S3_TOKEN_SIZE];
-        status = ica_s3_parse_page(request->out, NULL, NULL, next, &cause);
-    }
-    return report(client, request->key ? request->method : "listing", status, &cause, err);
+    return report(client, request, send_unreported(client, request, &cause), &cause, err);
 }
 
-void ica_s3_client_report_outages(struct ica_s3_client *client)
+enum ica_status ica_s3_client_report_outages(struct ica_s3_client *client, const char *witness_url,
+                                             struct ica_error *err)
 {
-    client->reports_outages = true;
+    return ica_s3_client_open(&client->witness, witness_url, err);
 }
 
 bool ica_s3_client_is_down(struct ica_s3_client *client)
@@ -407,11 +453,28 @@ enum ica_status ica_s3_put(struct ica_s3_client *client, const char *key, const 
     return send_request(client, &request, err);
 }
 
+static enum ica_status stop_if_readable(void *witness, const struct ica_s3_object *object,
+                                        struct ica_error *err)
+{
+    const struct request request = {.method = "GET", .key = object->key};
+    return send_request(witness, &request, err) ? ICA_OK : ICA_ECANCELLED;
+}
+
+/* S3 refuses one object, for its owner, tags or encryption key, in the same words as all of them.
+ * The second attempt covers an outage that ended just before the witness was read. */
 enum ica_status ica_s3_get(struct ica_s3_client *client, const char *key, struct ica_buffer *out,
                            struct ica_error *err)
 {
     const struct request request = {.method = "GET", .key = key, .out = out};
-    return send_request(client, &request, err);
+    struct ica_error cause = {0};
+    enum ica_status status = send_unreported(client, &request, &cause);
+    if (is_refusal(status) && client->witness &&
+        ica_s3_list(client->witness, "", stop_if_readable, client->witness, NULL) ==
+            ICA_ECANCELLED) {
+        status = send_unreported(client, &request, &cause);
+        status = is_refusal(status) ? ICA_EWITHHELD : status;
+    }
+    return report(client, &request, status, &cause, err);
 }
 
 enum ica_status ica_s3_delete(struct ica_s3_client *client, const char *key, struct ica_error *err)
@@ -488,7 +551,7 @@ enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
     return ICA_OK;
 }
 
-void ica_s3_client_close(struct ica_s3_client *client)
+static void destroy(struct ica_s3_client *client)
 {
     if (!client) {
         return;
@@ -500,4 +563,10 @@ void ica_s3_client_close(struct ica_s3_client *client)
     (void)pthread_mutex_destroy(&client->mutex);
     free(client);
     curl_global_cleanup();
+}
+
+void ica_s3_client_close(struct ica_s3_client *client)
+{
+    destroy(client ? client->witness : NULL);
+    destroy(client);
 }

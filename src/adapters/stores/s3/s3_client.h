@@ -17,8 +17,11 @@ enum ica_status ica_s3_client_open(struct ica_s3_client **out, const char *url,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* From now on, a failure that is not about one object is an outage: its cause is logged once, and
- * callers get ICA_EBUSY without the endpoint or the bucket. Call before the client is shared. */
-void ica_s3_client_report_outages(struct ica_s3_client *client);
+ * callers get ICA_EBUSY without the endpoint or the bucket. Call before the client is shared.
+ * A refused download is about one object if an object under `witness_url` can still be read. Fails
+ * like ica_s3_client_open(). */
+enum ica_status ica_s3_client_report_outages(struct ica_s3_client *client, const char *witness_url,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Whether there is such an outage. */
 bool ica_s3_client_is_down(struct ica_s3_client *client);
@@ -27,7 +30,8 @@ bool ica_s3_client_is_down(struct ica_s3_client *client);
 enum ica_status ica_s3_put(struct ica_s3_client *client, const char *key, const void *bytes,
                            size_t size, const char *sha256, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the object to `out`, which is unchanged on failure. ICA_ENOTFOUND, ICA_ETOOLARGE. */
+/* Append the object to `out`, which is unchanged on failure. ICA_ENOTFOUND, ICA_ETOOLARGE,
+ * ICA_EWITHHELD. */
 enum ica_status ica_s3_get(struct ica_s3_client *client, const char *key, struct ica_buffer *out,
                            struct ica_error *err) ICA_MUST_CHECK;
 

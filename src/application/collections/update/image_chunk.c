@@ -91,6 +91,9 @@ static enum ica_status read_uploaded_sidecar(const struct chunk *chunk, struct s
     enum ica_status status = config->blobs->ops->read(config->blobs, sha256, &content, &failure);
     if (!status) {
         ica_outside_facts_take_xmp(config->sidecar, &content, info, &slot->features.notes);
+    } else if (status == ICA_EWITHHELD) {
+        record_failure(chunk->intake, slot->entry->image.path, failure.text);
+        slot->is_unreadable = true;
     }
     ica_buffer_clear(&content);
     return status == ICA_EBUSY ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;

@@ -169,7 +169,7 @@ static enum ica_status take_in_transaction(const struct ica_database *database, 
             database,
             "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
             " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
-            " ORDER BY state = 'waiting', created_ms, jobs.rowid LIMIT 1",
+            " ORDER BY state = 'waiting', changed_ms, jobs.rowid LIMIT 1",
             "FOR UPDATE SKIP LOCKED", ""),
         .texts = {take_args->collection ? take_args->collection : ""},
         .read = read_id,
