@@ -5,6 +5,7 @@
 usage: bench_quality.py make FOLDER [--large PHOTO...]
        bench_quality.py score PROGRAM FOLDER [--peer PYTHON] [--with-embedding]
        bench_quality.py foreign PROGRAM
+       bench_quality.py sets PROGRAM SET...
 
 `make` needs numpy, scipy and Pillow. It copies the held-out photos of the photo sets into FOLDER, plants faults
 in some (planted_faults.py), and adds faultless lookalikes. Large photos, of which there are few, get a fault of
@@ -14,6 +15,9 @@ each kind. A file's path is SIZE/FLAG/KIND/NAME.
 that fault. Where cleanvision calls a blank image dark, light or blurry, that is not held against it.
 
 `foreign` puts four unrelated photos into sets of a few classes, and also checks mixed sets, where none is foreign.
+
+`sets` counts the flags in photo sets, with their class folders and in one folder. It then plants a blurred, a dark and
+an overexposed image in each class, five times over, and counts those that are found.
 """
 import argparse
 import collections
@@ -117,6 +121,44 @@ def timed(label: str, command: list[str]) -> Any:
     return json.loads(run.stdout[run.stdout.index("{"):])
 
 
+def issues(program: str, folder: pathlib.Path, files: list[pathlib.Path], is_flat: bool) -> Flags:
+    """`files` and the keys are relative to the folder. Flags depend on an image's folder; `is_flat` puts all in one."""
+    with tempfile.TemporaryDirectory() as scratch:
+        copies = {pathlib.Path(scratch, "~".join(file.parts) if is_flat else file): file for file in files}
+        for copy, file in copies.items():
+            copy.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(folder / file, copy)
+        listed = timed(f"issues, {len(files)} files", [program, "issues", "-q", "-r", "-f", "json", scratch])
+        return {str(copies[pathlib.Path(image["path"])]): image["quality"]["flags"] for image in listed["images"]}
+
+
+def score_set(program: str, name: str) -> None:
+    import numpy as np
+    import planted_faults as planted
+
+    source = photo_sets.folder(name)
+    files = sorted(path.relative_to(source) for path in source.glob("*/*"))
+    classes = sorted({file.parent for file in files})
+    rng = np.random.default_rng(4)
+    n_found: collections.Counter[bool] = collections.Counter()
+    n_planted = 0
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = shutil.copytree(source, pathlib.Path(scratch, name))
+        for _ in range(5):
+            faulty = [parent / f"{flag}.jpg" for parent in classes for flag in ("blurred", "dark", "overexposed")]
+            n_planted += len(faulty)
+            for file in faulty:
+                members, kinds = sorted((source / file.parent).iterdir()), list(planted.FAULTS[file.stem].values())
+                photo = planted.open_small(members[rng.integers(len(members))])
+                (folder / file).write_bytes(planted.jpeg(kinds[rng.integers(len(kinds))](photo, rng), rng))
+            for is_flat in (False, True):
+                found = issues(program, folder, files + faulty, is_flat)
+                n_found[is_flat] += sum(file.stem in found.get(str(file), []) for file in faulty)
+    for is_flat in (False, True):
+        print(f"{name}, {'one folder' if is_flat else 'class folders'}: {len(issues(program, source, files, is_flat))} of "
+              f"{len(files)} flagged; {n_found[is_flat]} of {n_planted} planted faults found")
+
+
 def score(program: str, folder: pathlib.Path, peer: str | None, with_embedding: bool) -> None:
     files = sorted(path.relative_to(folder) for path in folder.glob("*/*/*/*"))
     sizes = sorted({file.parts[0] for file in files})
@@ -127,8 +169,7 @@ def score(program: str, folder: pathlib.Path, peer: str | None, with_embedding: 
     print(f"{len(files)} files; {measure.machine()}\nimage-cluster-ai")
     found: Flags = {}
     for size in sizes:
-        listed = timed(f"issues, {size} files", [program, "issues", "-q", "-r", "-f", "json", str(folder / size)])
-        found |= {relative(image["path"]): image["quality"]["flags"] for image in listed["images"]}
+        found |= issues(program, folder, [file for file in files if file.parts[0] == size], is_flat=True)
         if with_embedding:
             timed(f"cluster, {size} files", [program, "cluster", "-q", "-r", "-f", "json", str(folder / size)])
     report(files, found)
@@ -179,11 +220,17 @@ def main() -> None:
     scoring.add_argument("--peer")
     scoring.add_argument("--with-embedding", action="store_true")
     finding.add_argument("program")
+    judging = commands.add_parser("sets")
+    judging.add_argument("program")
+    judging.add_argument("sets", nargs="+")
     arguments = parser.parse_args()
     if arguments.command == "make":
         make(arguments.folder, arguments.large)
     elif arguments.command == "score":
         score(arguments.program, arguments.folder.resolve(), arguments.peer, arguments.with_embedding)
+    elif arguments.command == "sets":
+        for name in arguments.sets:
+            score_set(arguments.program, name)
     else:
         foreign(arguments.program)
 

@@ -74,7 +74,8 @@ def places_of(images: Iterable[dict[str, Any]], name: str = "id") -> dict[str, P
 
 @dataclass(frozen=True)
 class Quality:
-    """An image's quality issues. Scores run from 0 to 1, and `flags` lists those of 0.5 or more."""
+    """An image's quality issues. Scores run from 0 to 1, and `flags` lists those of 0.5 or more,
+    unless they are usual in the set."""
     flags: list[str]
     scores: dict[str, float]  # blurred, dark, overexposed, blank, tiny, odd_aspect_ratio, foreign
 

@@ -40,6 +40,9 @@ class Quality(CollectionTest):
             cls.files = {"sharp.jpg": render("clock-1.jpg"), "blurred.jpg": render("clock-1.jpg", blur=4),
                          "dark.jpg": render("clock-2.jpg", gain=0.15), "tiny.jpg": render("clock-3.jpg", (96, 72)),
                          "mug.jpg": render("mug-1.jpg"), "=black.png": png(640, 480, (0, 0, 0))}
+            samples = sorted(path.name for path in SAMPLES.glob("*.jpg") if "candle" not in path.name)[:14]
+            cls.classes = [(f"{folder}/{name}", render(name, size, gain=gain)) for name in samples for folder, size, gain
+                           in (("icons", (64, 64), 1), ("dim", (320, 240), 0.15), ("plain", (320, 240), 1))]
 
     def setUp(self):
         super().setUp()
@@ -114,6 +117,28 @@ class Quality(CollectionTest):
                 outliers = list(csv.DictReader(io.StringIO(self.command("outliers", "photos", "-f", "csv", "-n", "2", *where))))
                 self.assertEqual((len(outliers), outliers[0]["outlier_score"]), (2, "1"))
             self.assertEqual(flags_of(json.loads(self.command("show", "photos", "-f", "json"))["images"], "id"), FLAGS)
+
+    def test_the_traits_of_a_class_are_no_faults(self):
+        shutil.rmtree(self.photos)
+        self.photos.mkdir()
+        planted = {"plain/dark.jpg": ["dark"], "plain/tiny.jpg": ["tiny"], "dim/=black.png": ["blank"],
+                   "icons/blurred.jpg": ["blurred"]}
+        self.write(self.classes + [(path, self.files[path.split("/")[1]]) for path in planted])
+        self.assertEqual(flags_of(json.loads(self.run_program("issues", "-r", ".", "-f", "json").stdout)["images"], "path"), planted)
+        self.assertEqual(flags_of(json.loads(self.cluster("-r", "-f", "json"))["images"], "id"), planted)
+        self.command("add", self.photos, *ONE_GROUP)
+        with self.serve() as server:
+            collection = f"/v1/collections/{server.get('/v1/collections')['collections'][0]['id']}"
+            self.assertCountEqual([image["name"] for image in server.get(f"{collection}/images?flag=any")["images"]], planted)
+            for where in ((), ("--server", f"http://127.0.0.1:{server.port}")):
+                self.assertEqual(flags_of(json.loads(self.command("issues", "photos", "-f", "json", *where))["images"], "path"), planted)
+        self.assertRegex(self.command("clean-up", "photos"), r"(?i)\b3 +bad shots|bad shots +3\b")
+
+        last, *others = (path for path, _ in self.classes if path.startswith("icons/"))
+        for path in others:
+            (self.photos / path).unlink()
+        self.command("update", "photos")
+        self.assertIn(last, self.command("issues", "photos", "--flag", "tiny"))
 
     def test_covers_of_a_collection(self):
         self.command("add", self.photos, *ONE_GROUP)

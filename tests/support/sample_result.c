@@ -201,9 +201,10 @@ void ica_sample_result_init(struct ica_result *result)
         ica_buffer_init(&result->images[i].thumbnail, 16);
         result->clustering.memberships[i] = images[i].membership;
     }
-    result->images[0].quality = (struct ica_quality){true, {[ICA_FAULT_BLURRED] = 12}};
-    result->images[N_IMAGES - 1].quality =
-        (struct ica_quality){true, {[ICA_FAULT_BLURRED] = 93, [ICA_FAULT_DARK] = 50}};
+    result->images[0].quality =
+        (struct ica_quality){.is_measured = true, .scores = {[ICA_FAULT_BLURRED] = 12}};
+    result->images[N_IMAGES - 1].quality = (struct ica_quality){
+        .is_measured = true, .scores = {[ICA_FAULT_BLURRED] = 93, [ICA_FAULT_DARK] = 50}};
     result->images[N_IMAGES - 1].notes = ica_text_copy("Neuschwanstein\ncastle \"old\"\nsnow\n");
     assert_int_equal(ica_buffer_append(&result->images[0].thumbnail, "\xFF\xD8\xFF\xD9", 4, NULL),
                      ICA_OK);

@@ -6,6 +6,7 @@
 #include "base/memory.h"
 #include "domain/quality/assessment.h"
 #include "domain/quality/foreign.h"
+#include "domain/quality/usual.h"
 #include "support/cmocka_all.h"
 #include "support/test_random.h"
 
@@ -241,6 +242,47 @@ static void test_foreign(void **state)
     assert_int_equal(count_foreign(classes, 100, &found), 0);
 }
 
+static void test_a_patterned_sprite_is_not_blank(void **state)
+{
+    (void)state;
+    assert_int_equal(flags_of(exposed(filled(32, 32, 128), 1, 30)), FLAG(TINY));
+    assert_int_equal(flags_of(exposed(filled(32, 32, 128), 1, 2)), FLAG(TINY) | FLAG(BLANK));
+}
+
+#define FOLDER ((size_t)14)
+
+/* How many are flagged in a folder with these blur scores, beside as many sharp images. */
+static size_t count_blurred(const uint8_t scores[FOLDER], bool has_one_size, bool has_camera)
+{
+    struct ica_quality qualities[2 * FOLDER];
+    struct ica_judged_image images[2 * FOLDER];
+    size_t n = 0;
+    for (size_t i = 0; i < 2 * FOLDER; i++) {
+        qualities[i] =
+            (struct ica_quality){.is_measured = true, .scores = {i % 2 ? scores[i / 2] : 0}};
+        images[i] = (struct ica_judged_image){i % 2 ? "a/1" : "b/1", has_one_size ? 1 : i,
+                                              has_camera, &qualities[i]};
+    }
+    ica_quality_find_usual(images, 2 * FOLDER);
+    for (size_t i = 0; i < 2 * FOLDER; i++) {
+        n += ica_quality_has(&qualities[i], ICA_FAULT_BLURRED);
+    }
+    return n;
+}
+
+static void test_traits_and_accidents(void **state)
+{
+    (void)state;
+    const uint8_t gradual[FOLDER] = {5, 10, 18, 25, 30, 35, 42, 48, 52, 55, 60, 62, 66, 95};
+    const uint8_t accidents[FOLDER] = {1, 1, 2, 2, 3, 5, 8, 20, 55, 70, 80, 85, 90, 95};
+    const uint8_t most[FOLDER] = {5, 60, 62, 65, 70, 70, 72, 75, 75, 78, 80, 80, 82, 95};
+    assert_int_equal(count_blurred(gradual, false, true), 1);
+    assert_int_equal(count_blurred(accidents, true, false), 6);
+    assert_int_equal(count_blurred(most, true, false), 1);   /* a class */
+    assert_int_equal(count_blurred(most, false, false), 13); /* collected rejects */
+    assert_int_equal(count_blurred(most, true, true), 13);   /* a shaky evening */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -252,6 +294,8 @@ int main(void)
         cmocka_unit_test(test_any_shape),
         cmocka_unit_test(test_lists_of_flags),
         cmocka_unit_test(test_foreign),
+        cmocka_unit_test(test_a_patterned_sprite_is_not_blank),
+        cmocka_unit_test(test_traits_and_accidents),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

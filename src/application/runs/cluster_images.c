@@ -474,7 +474,7 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
             ? ica_run_classify(grouping, run->examples, result, err)
             : ica_run_find_groups(grouping, &result->clustering, err);
     if (!status && (!run->has_known_images || run->options.rescores_foreign)) {
-        status = ica_run_find_foreign(&features->view, work, result, err);
+        status = ica_run_judge_quality(&features->view, work, result, err);
     }
     status = status ? status : ica_run_apply_flags(result, err);
     result->timings.embed_s = embedded_s - run->started_s;

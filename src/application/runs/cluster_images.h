@@ -78,7 +78,7 @@ struct ica_run_options {
     bool exact_pixels;    /* preprocess exactly as PyTorch's transforms do: ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
     bool is_background;   /* the files of all other runs go first */
-    /* recompute known images' foreign (out-of-distribution) score, which depends on the set */
+    /* recompute known images' flags and foreign score, which depend on the set */
     bool rescores_foreign;
     enum ica_thumbnails thumbnails;
     uint32_t thumbnail_side; /* length of the longer side */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The quality steps that involve a run's whole image set: outlier scores and the choice of
+/* The quality steps that involve a run's whole image set: flags, outlier scores and the choice of
  * covers. */
 #include "application/runs/run_steps.h"
 
@@ -8,10 +8,22 @@
 #include "base/memory.h"
 #include "domain/clustering/arrangement.h"
 #include "domain/quality/foreign.h"
+#include "domain/quality/usual.h"
 
-enum ica_status ica_run_find_foreign(const struct ica_features *features, struct ica_work work,
-                                     struct ica_result *result, struct ica_error *err)
+enum ica_status ica_run_judge_quality(const struct ica_features *features, struct ica_work work,
+                                      struct ica_result *result, struct ica_error *err)
 {
+    struct ica_judged_image *judged = ica_array_new(features->n, sizeof *judged);
+    if (!judged) {
+        return ica_error_nomem(err, "the quality flags");
+    }
+    for (size_t i = 0; i < features->n; i++) {
+        struct ica_result_image *image = &result->images[i];
+        judged[i] = ica_judged_image_of(image->id, &image->info, &image->quality);
+    }
+    ica_quality_find_usual(judged, features->n);
+    free(judged);
+
     double *scores = ica_array_new(features->n, sizeof *scores);
     if (!scores) {
         return ica_error_nomem(err, "foreign images");

@@ -66,11 +66,11 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
 
 /* ---- Quality (run_quality.c) ---- */
 
-/* Score how foreign (unlike the rest) each image is; the rows of `features` are the result's
- * images. Fails with ICA_ECANCELLED, ICA_ENOMEM. */
-enum ica_status ica_run_find_foreign(const struct ica_features *features, struct ica_work work,
-                                     struct ica_result *result,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+/* Lift the flags that are usual in the set, and find foreign images; the rows of `features` are the
+ * result's images. Fails with ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_run_judge_quality(const struct ica_features *features, struct ica_work work,
+                                      struct ica_result *result,
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* After clustering: keep flagged images off the covers, and make outliers of junk. ICA_ENOMEM. */
 enum ica_status ica_run_apply_flags(struct ica_result *result,

@@ -23,6 +23,7 @@
 #define POCKET_GLOW    60.0
 #define POCKET_EDGE    1.5
 #define VISIBLE_EDGE   2.5
+#define FAINT_GRAIN    3.0
 #define VISIBLE_POINT  8.0 /* more than a hot pixel leaves after shrinking */
 
 /* Scores of an enlarged preview between these do not settle whether the image is blurred (ADR 3).
@@ -75,6 +76,9 @@ enum ica_status ica_quality_assess(const struct ica_pixels *picture,
     }
     *out = (struct ica_quality){.is_measured = true};
     score_size(info, out);
+    if (!m.has_focus) { /* In so small a picture, strong grain is the drawing itself. */
+        m.grain = fmin(m.grain, FAINT_GRAIN);
+    }
     /* Stars on an empty sky are no fault. Noise stays within six standard deviations. */
     double blank = blankness(&m);
     ica_quality_set(out, ICA_FAULT_BLANK,

@@ -27,6 +27,11 @@ unsigned ica_quality_flags(const struct ica_quality *quality)
     return flags;
 }
 
+void ica_quality_keep_flags(struct ica_quality *quality, unsigned flags)
+{
+    quality->usual |= (uint8_t)(ica_quality_flags(quality) & ~flags);
+}
+
 bool ica_quality_read_flags(const char *text, unsigned *flags)
 {
     return ica_choice_list_read(ica_faults, "any", text, flags);

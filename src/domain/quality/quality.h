@@ -20,13 +20,13 @@ enum ica_fault {
     ICA_FAULT_BLANK,
     ICA_FAULT_TINY,
     ICA_FAULT_ODD_ASPECT_RATIO,
-    ICA_FAULT_FOREIGN, /* unlike the rest of its set; all others depend on the image alone */
+    ICA_FAULT_FOREIGN, /* unlike the rest of its set; the other scores depend on the image alone */
     ICA_N_FAULTS
 };
 
 #define ICA_ALL_FLAGS   ((1U << ICA_N_FAULTS) - 1)
 #define ICA_WORST_SCORE 100
-#define ICA_FLAG_SCORE  50 /* a fault is flagged from this score on */
+#define ICA_FLAG_SCORE  50 /* a fault is flagged from this score on, unless it is usual */
 
 /* "blurred", "dark", ...: the names in all outputs, indexed by fault. */
 extern const struct ica_choice ica_faults[ICA_N_FAULTS + 1];
@@ -35,10 +35,14 @@ extern const struct ica_choice ica_faults[ICA_N_FAULTS + 1];
 struct ica_quality {
     bool is_measured;
     uint8_t scores[ICA_N_FAULTS]; /* 0 to ICA_WORST_SCORE */
+    uint8_t usual; /* a bit for each flag that is lifted as a trait of the set (usual.h) */
 };
 
 /* A set of faults, one bit each. */
 unsigned ica_quality_flags(const struct ica_quality *quality);
+
+/* Restore `usual` from the flags that were stored beside the scores. */
+void ica_quality_keep_flags(struct ica_quality *quality, unsigned flags);
 
 #define ICA_FLAGS_SYNTAX                                                                           \
     "any, or a comma-separated list of blurred, dark, overexposed, blank, tiny, odd_aspect_ratio " \
@@ -49,7 +53,7 @@ bool ica_quality_read_flags(const char *text, unsigned *flags);
 
 static inline bool ica_quality_has(const struct ica_quality *quality, enum ica_fault fault)
 {
-    return quality->scores[fault] >= ICA_FLAG_SCORE;
+    return quality->scores[fault] >= ICA_FLAG_SCORE && !(quality->usual & 1U << fault);
 }
 
 /* The score as users see it, in [0, 1]. */

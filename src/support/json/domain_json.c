@@ -62,6 +62,14 @@ struct ica_quality ica_json_read_quality(const json_t *json)
         ica_quality_set(&quality, fault,
                         json_number_value(json_object_get(scores, ica_faults[fault].name)));
     }
+    const json_t *names = json_object_get(json, "flags");
+    unsigned flags = 0;
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const char *name = json_string_value(json_array_get(names, i));
+        unsigned flag = 0;
+        flags |= name && ica_quality_read_flags(name, &flag) ? flag : 0;
+    }
+    ica_quality_keep_flags(&quality, flags);
     return quality;
 }
 

@@ -179,7 +179,7 @@ static enum ica_status update_quality(const struct update *update, struct ica_er
             status ? status : ica_quality_update(collections, unmeasured, update->monitor, err);
     }
     ica_snapshot_release(unmeasured);
-    return status ? status : ica_quality_update_foreign(collections, id, update->monitor, err);
+    return status ? status : ica_quality_update_flags(collections, id, update->monitor, err);
 }
 
 /* Better names can take minutes. They give way to the collection's next job, which continues them.

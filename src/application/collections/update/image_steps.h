@@ -101,11 +101,11 @@ enum ica_status ica_quality_update(struct ica_collections *collections,
                                    const struct ica_monitor *monitor,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Score how foreign (unlike the rest) each image is, if images have changed. A large collection
+/* Lift the usual flags and find foreign images, if images have changed. A large collection
  * waits until its size has changed by 5 %. Fails like ica_quality_update(). */
-enum ica_status ica_quality_update_foreign(struct ica_collections *collections, const char *id,
-                                           const struct ica_monitor *monitor,
-                                           struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_quality_update_flags(struct ica_collections *collections, const char *id,
+                                         const struct ica_monitor *monitor,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- The map (collection_map.c) ----
  * The stored 2D layout of a collection's images (domain/map/map.h). New images are placed without

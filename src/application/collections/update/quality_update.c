@@ -10,6 +10,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "domain/quality/foreign.h"
+#include "domain/quality/usual.h"
 #include "domain/stages.h"
 
 #define LARGE_COLLECTION 20000
@@ -120,7 +121,7 @@ enum ica_status ica_quality_update(struct ica_collections *collections,
     return status;
 }
 
-/* ---- Foreign images: those unlike the rest --------------------------------------------------- */
+/* ---- What depends on the set: usual flags and foreign images ---- */
 
 /* The collection when it was last scored. */
 struct scoring_state {
@@ -146,23 +147,34 @@ static enum ica_status is_due(const struct ica_derived_result *stored,
     return status;
 }
 
-/* Write the scores that have changed; `*revision` becomes that of the images afterwards. */
-static enum ica_status store_foreign(struct ica_collection_store *store,
-                                     const struct ica_snapshot *snapshot,
-                                     const struct ica_vector_table *table, const double scores[],
-                                     int64_t *revision, struct ica_error *err)
+/* Write the qualities that have changed; `*revision` becomes that of the images afterwards. */
+static enum ica_status store_flags(struct ica_collection_store *store,
+                                   const struct ica_snapshot *snapshot,
+                                   const struct ica_vector_table *table, const double foreign[],
+                                   int64_t *revision, struct ica_error *err)
 {
-    struct ica_image_quality *changed = ica_array_new(table->n, sizeof *changed);
-    if (!changed) {
-        return ica_error_nomem(err, "foreign images");
+    struct ica_image_quality *found = ica_array_new(table->n, sizeof *found);
+    struct ica_judged_image *judged = ica_array_new(table->n, sizeof *judged);
+    if (!found || !judged) {
+        free(found);
+        free(judged);
+        return ica_error_nomem(err, "the quality flags");
     }
-    struct ica_collection_change change = {.qualities = changed};
     for (size_t row = 0; row < table->n; row++) {
         const struct ica_collection_image *image = &snapshot->images->items[table->images[row]];
-        struct ica_quality quality = image->quality;
-        ica_quality_set_foreign(&quality, scores[row]);
-        if (quality.scores[ICA_FAULT_FOREIGN] != image->quality.scores[ICA_FAULT_FOREIGN]) {
-            changed[change.n_qualities++] = (struct ica_image_quality){image->number, quality};
+        found[row] = (struct ica_image_quality){image->number, image->quality};
+        judged[row] = ica_judged_image_of(image->path, &image->info, &found[row].quality);
+    }
+    ica_quality_find_usual(judged, table->n);
+    free(judged);
+    struct ica_collection_change change = {.qualities = found};
+    for (size_t row = 0; row < table->n; row++) {
+        const struct ica_quality *before = &snapshot->images->items[table->images[row]].quality;
+        struct ica_quality *now = &found[row].quality;
+        ica_quality_set_foreign(now, foreign[row]);
+        if (now->usual != before->usual ||
+            now->scores[ICA_FAULT_FOREIGN] != before->scores[ICA_FAULT_FOREIGN]) {
+            found[change.n_qualities++] = found[row];
         }
     }
     *revision = snapshot->collection.images_revision;
@@ -170,14 +182,14 @@ static enum ica_status store_foreign(struct ica_collection_store *store,
         change.n_qualities > 0
             ? store->ops->change(store, snapshot->collection.id, 0, &change, revision, err)
             : ICA_OK;
-    free(changed);
+    free(found);
     return status;
 }
 
-static enum ica_status score_foreign(struct ica_collections *collections,
-                                     const struct ica_snapshot *snapshot,
-                                     const struct ica_monitor *monitor, int64_t *revision,
-                                     struct ica_error *err)
+static enum ica_status judge_all(struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_monitor *monitor, int64_t *revision,
+                                 struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     const struct ica_work work = {&config->engine->executor->parallel, monitor};
@@ -189,16 +201,16 @@ static enum ica_status score_foreign(struct ica_collections *collections,
     enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
     status =
         status ? status : ica_foreign_scores(table->rows, table->n, table->dim, work, scores, err);
-    status = status ? status : store_foreign(config->store, snapshot, table, scores, revision, err);
+    status = status ? status : store_flags(config->store, snapshot, table, scores, revision, err);
     ica_vector_table_release(table);
     free(scores);
     return status;
 }
 
-enum ica_status ica_quality_update_foreign(struct ica_collections *collections, const char *id,
-                                           const struct ica_monitor *monitor, struct ica_error *err)
+enum ica_status ica_quality_update_flags(struct ica_collections *collections, const char *id,
+                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
-    const struct ica_derived_result stored = ica_derived_result_of(collections, id, "foreign");
+    const struct ica_derived_result stored = ica_derived_result_of(collections, id, "flags");
     struct ica_collection collection;
     bool has_work = false;
     enum ica_status status =
@@ -210,8 +222,7 @@ enum ica_status ica_quality_update_foreign(struct ica_collections *collections, 
     struct ica_snapshot *snapshot = NULL;
     struct scoring_state now = {.n_images = (int64_t)collection.n_images};
     status = ica_collections_snapshot(collections, id, &snapshot, err);
-    status =
-        status ? status : score_foreign(collections, snapshot, monitor, &now.images_revision, err);
+    status = status ? status : judge_all(collections, snapshot, monitor, &now.images_revision, err);
     if (!status) {
         ica_derived_result_save(&stored, sizeof now, &now, 1);
     }

@@ -106,9 +106,10 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
         .ctime_ns = ica_column_int64(row, 25),
         .facts_stamp = ica_column_int64(row, 26),
         .quality = read_quality(row, 27),
-        .is_hidden = ica_column_int(row, 29) != 0,
-        .is_embedded = ica_column_int(row, 30) != 0,
+        .is_hidden = ica_column_int(row, 30) != 0,
+        .is_embedded = ica_column_int(row, 31) != 0,
     };
+    ica_quality_keep_flags(&image.quality, (unsigned)ica_column_int(row, 29));
     read_metadata(row, &image.info.facts);
     ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);
     ica_row_copy_text(row, 23, image.sidecar.sha256, sizeof image.sidecar.sha256);
