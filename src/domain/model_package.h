@@ -45,6 +45,8 @@ struct ica_model_package {
     char graph[ICA_MAX_MODEL_FILE_NAME];   /* one of `files` */
     char weights[ICA_MAX_MODEL_FILE_NAME]; /* one of `files`; the graph itself if it embeds them */
     char int8_graph[ICA_MAX_MODEL_FILE_NAME]; /* the quantized graph, one of `files`; "" for none */
+    /* One of `files`: it finds the faces that `graph` embeds. "" for a model of whole images. */
+    char face_detector[ICA_MAX_MODEL_FILE_NAME];
     /* Files of the text encoder or caption decoder; "" if the model has neither. */
     char text_graph[ICA_MAX_MODEL_FILE_NAME]; /* one of `files` */
     char tokenizer[ICA_MAX_MODEL_FILE_NAME];  /* one of `files`; for a captioner, its vocabulary */

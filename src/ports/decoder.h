@@ -17,7 +17,7 @@
 #include "domain/image/resize.h"
 #include "domain/quality/quality.h"
 
-#define ICA_MAX_THUMBNAIL_SIDE 1024
+#define ICA_MAX_THUMBNAIL_SIDE 2048
 
 struct ica_decode_limits {
     uint64_t max_pixels;       /* width * height in the header */

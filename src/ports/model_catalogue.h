@@ -33,10 +33,11 @@ struct ica_model_catalogue {
     size_t n_entries;
 };
 
-/* Whether the model is installed and embeds images, unlike a captioner. */
+/* Whether the model is installed and embeds images, unlike a captioner or a face model. */
 static inline bool ica_catalogue_can_embed(const struct ica_catalogue_entry *entry)
 {
-    return entry->installed && !ica_model_is_captioner(&entry->model);
+    return entry->installed && !ica_model_is_captioner(&entry->model) &&
+           !entry->package.face_detector[0];
 }
 
 /* The entry of that name; NULL if there is none. */

@@ -38,6 +38,9 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
         status = ica_program_open_model_set(program, settings, n_threads, err);
     }
     if (!status) {
+        status = ica_program_open_analysers(program, settings, err);
+    }
+    if (!status) {
         status = ica_program_open_describers(program, settings, n_threads, err);
     }
     if (!status) {
@@ -64,6 +67,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
             .own_concepts = program->own_concepts,
             .features = program->features,
             .vocabulary = program->vocabulary,
+            .analysers = program->analysers,
             .siglip = program->siglip,
         };
     }
@@ -80,6 +84,9 @@ void ica_program_close_engine(struct program *program)
     }
     for (size_t i = 0; i < sizeof program->captioners / sizeof *program->captioners; i++) {
         ica_captioner_destroy(program->captioners[i]);
+    }
+    for (size_t i = 0; program->analysers[i]; i++) {
+        program->analysers[i]->destroy(program->analysers[i]);
     }
     ica_second_embedder_close(program->siglip);
     ica_model_set_close(program->models);

@@ -248,6 +248,11 @@ static enum ica_status refuse_model(const struct ica_model_catalogue *catalogue,
                              "--describer %s.",
                              name, entry->model.caption.architecture);
     }
+    if (entry->package.face_detector[0]) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The model %s is only for faces: use it with `cluster --by person`.",
+                             name);
+    }
     bool is_pullable = ica_model_package_is_pullable(&entry->package);
     return ica_error_set(err, ICA_ENOTFOUND,
                          "Model %s is not installed here (no complete weights in %.250s): run "

@@ -50,6 +50,7 @@ struct program {
     struct ica_second_embedder *siglip;                       /* NULL unless it is installed */
     struct ica_feature_cache *features;                       /* NULL: embeddings are not cached */
     struct ica_describer *describers[ICA_MAX_DESCRIBERS + 1]; /* NULL after the last */
+    struct ica_analyser *analysers[2];                        /* NULL after the last */
     struct ica_image_index *index;
     struct ica_image_folder *library_folder;
     struct ica_library *library;          /* the server's indexed folder, or NULL */
@@ -144,6 +145,11 @@ size_t ica_program_n_threads(const struct ica_settings *settings);
 enum ica_status ica_program_open_decoder(struct program *program,
                                          const struct ica_settings *settings, size_t n_threads,
                                          struct ica_error *err);
+
+/* Needs the model set. Nothing is loaded until an analyser is prepared. */
+enum ica_status ica_program_open_analysers(struct program *program,
+                                           const struct ica_settings *settings,
+                                           struct ica_error *err);
 
 /* Needs the model set. The vocabulary is read lazily. */
 enum ica_status ica_program_open_vocabulary(struct program *program,

@@ -40,6 +40,9 @@ enum ica_status ica_program_open_search(struct ica_program *self,
         status = ica_program_open_model_set(program, settings, n_threads, err);
     }
     if (!status) {
+        status = ica_program_open_analysers(program, settings, err);
+    }
+    if (!status) {
         status = ica_program_find_model(program, model, &program->embedder, err);
     }
     if (!status) {
@@ -58,6 +61,7 @@ enum ica_status ica_program_open_search(struct ica_program *self,
         .describers = no_describers,
         .features = program->features,
         .vocabulary = program->vocabulary,
+        .analysers = program->analysers,
     };
     return status;
 }

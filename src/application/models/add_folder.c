@@ -47,6 +47,11 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
                              "--preset, --text, --tokenizer and --output apply to a graph file, "
                              "not to a folder with a manifest.");
     }
+    if (request->known) {
+        *model = request->known->model;
+        *package = request->known->package;
+        return apply_overrides(request, model, package, err);
+    }
     enum ica_status status = tools->read_folder(request->graph, model, package, err);
     if (!status && !model->input.name[0]) {
         return ica_error_set(err, ICA_EINVALID,

@@ -20,6 +20,8 @@ struct ica_add_request {
     const char *title;
     const char *licence;
     const char *output; /* name of the embedding output; "": detected */
+    /* Stands in for the manifest of a folder that has none. May be NULL. */
+    const struct ica_catalogue_entry *known;
 };
 
 /* Copy the files into the store, detect the graph's inputs and outputs, test the model and commit

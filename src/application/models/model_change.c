@@ -40,7 +40,7 @@ bool ica_model_change_offers(const struct ica_catalogue_entry *entry)
     for (size_t i = 0; i < package->n_files; i++) {
         is_known = is_known && package->files[i].sha256[0];
     }
-    return !entry->problem &&
+    return !entry->problem && !package->face_detector[0] &&
            (entry->installed || (is_known && ica_model_package_is_pullable(package)));
 }
 

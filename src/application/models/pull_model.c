@@ -69,11 +69,14 @@ static enum ica_status bring_file(const struct ica_model_tools *tools,
     } else {
         const struct ica_download download = {
             .path = path, .max_bytes = request->max_bytes, .monitor = request->monitor};
-        request->begin_file(request->context, file);
+        if (request->begin_file) {
+            request->begin_file(request->context, file);
+        }
         status = ica_download_fetch(tools->downloader, &download, file, err);
     }
     free(path);
-    if (!status && !promised.sha256[0] && !request->trust(request->context, file)) {
+    if (!status && !promised.sha256[0] &&
+        !(request->trust && request->trust(request->context, file))) {
         status = ica_error_set(
             err, ICA_ECANCELLED,
             "%s is not trusted: the manifest has no SHA-256 for it. The download is kept; pull "

@@ -15,11 +15,11 @@ struct ica_pull_request {
     const struct ica_catalogue_entry *entry;
     uint64_t max_bytes; /* limit for a file whose size the entry does not give */
 
-    /* Called before a file is fetched. */
+    /* Called before a file is fetched. May be NULL. */
     void (*begin_file)(void *context, const struct ica_model_file *file);
 
     /* Whether to trust a downloaded file that has no recorded hash. `file` has its actual size and
-     * hash. */
+     * hash. NULL trusts none. */
     bool (*trust)(void *context, const struct ica_model_file *file);
 
     void *context;

@@ -25,6 +25,7 @@
 #include "domain/clustering/clustering.h"
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/result.h"
+#include "ports/analyser.h"
 #include "ports/clock.h"
 #include "ports/codec.h"
 #include "ports/concept_store.h"
@@ -54,6 +55,7 @@ struct ica_engine {
     struct ica_feature_cache *features;       /* NULL: no caching */
     struct ica_vocabulary_source *vocabulary; /* NULL: none */
     struct ica_second_embedder *siglip;       /* NULL: it is not installed */
+    struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
 };
 
 #define ICA_MAX_IMAGES 1000000
@@ -111,6 +113,9 @@ enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
                                           const struct ica_model *model, const char *name,
                                           struct ica_describer **out,
                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* The engine's analyser of that name, whether or not its models are installed; else NULL. */
+struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name);
 
 /* Whether SigLIP is installed, with the weights that the vocabulary was made for. */
 bool ica_engine_has_siglip(const struct ica_engine *engine);

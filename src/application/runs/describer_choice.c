@@ -14,6 +14,16 @@ static struct ica_describer *find_named(const struct ica_engine *engine, const c
     return *describer;
 }
 
+struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name)
+{
+    for (size_t i = 0; engine->analysers && engine->analysers[i]; i++) {
+        if (strcmp(engine->analysers[i]->name, name) == 0) {
+            return engine->analysers[i];
+        }
+    }
+    return NULL;
+}
+
 bool ica_engine_has_siglip(const struct ica_engine *engine)
 {
     const struct ica_vocabulary *vocabulary = NULL;

@@ -14,6 +14,7 @@
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
 #include "cli/models/models_verbs.h"
+#include "ports/analyser.h"
 
 #define MAX_ANSWER 16
 #define MAX_SAID   2048
@@ -39,6 +40,15 @@ static void tell(const char *end, const char *format, ...)
 
 /* ---- add --------------------------------------------------------------------------------------
  */
+
+static enum ica_status tell_faces(const char *verb, const char *name, struct ica_error *err)
+{
+    struct ica_buffer text;
+    ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
+    enum ica_status status =
+        ica_buffer_printf(&text, err, "%s %s. Use it with `cluster --by person`.\n", verb, name);
+    return ica_models_print(&text, status, err);
+}
 
 static enum ica_status tell_added(const struct ica_model *model,
                                   const struct ica_model_package *package, struct ica_error *err)
@@ -96,6 +106,17 @@ static char *find_checkpoint(const char *path)
     return folder;
 }
 
+/* The face models are published without a manifest, so their folder is known by its file names. */
+static const struct ica_catalogue_entry *find_bare(const struct ica_model_catalogue *catalogue,
+                                                   const char *folder)
+{
+    const struct ica_catalogue_entry *entry = ica_catalogue_find(catalogue, ICA_FACES);
+    bool is_bare =
+        entry && entry->package.face_detector[0] && !has_file(folder, "manifest.json") &&
+        (has_file(folder, entry->package.face_detector) || has_file(folder, entry->package.graph));
+    return is_bare ? entry : NULL;
+}
+
 static struct ica_add_request make_request(const struct ica_settings *settings, const char *source)
 {
     return (struct ica_add_request){
@@ -125,7 +146,8 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
     ica_byte_progress_init(&progress, command->models.clock, settings->quiet);
     ica_byte_progress_begin(&progress, "copying");
     char *checkpoint = find_checkpoint(path);
-    const struct ica_add_request request = make_request(settings, checkpoint ? checkpoint : path);
+    struct ica_add_request request = make_request(settings, checkpoint ? checkpoint : path);
+    request.known = find_bare(command->models.catalogue, path);
     enum ica_status status = (checkpoint        ? ica_add_checkpoint
                               : is_folder(path) ? ica_add_folder
                                                 : ica_add_model)(
@@ -133,7 +155,8 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
     free(checkpoint);
     ica_byte_progress_erase(&progress);
     if (!status) {
-        status = tell_added(&model, package, err);
+        status = package->face_detector[0] ? tell_faces("Added", model.name, err)
+                                           : tell_added(&model, package, err);
     }
     free(package);
     return status;
@@ -244,6 +267,9 @@ static enum ica_status pull_entry(const struct ica_models_command *command, stru
     };
     enum ica_status status = ica_pull_model(&command->models.tools, &request, err);
     ica_byte_progress_erase(&pulling->progress);
+    if (!status && pulling->entry->package.face_detector[0]) {
+        return tell_faces("Installed", pulling->entry->model.name, err);
+    }
     return status ? status : tell_pulled(&pulling->entry->model, err);
 }
 

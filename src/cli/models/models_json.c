@@ -68,20 +68,25 @@ static json_t *make_item(const struct ica_models_command *command,
     return item;
 }
 
-/* Captioners have a list of their own: whoever reads "models" takes each for one that groups. */
+/* Captioners and analysers have their own lists: whoever reads "models" takes each for one that
+ * groups. */
 enum ica_status ica_models_append_list_json(const struct ica_models_command *command,
                                             struct ica_buffer *out, struct ica_error *err)
 {
     const struct ica_model_catalogue *catalogue = command->models.catalogue;
     json_t *models = json_array();
     json_t *captioners = json_array();
+    json_t *analysers = json_array();
     json_t *root = with_path(json_object(), "store", command->models.tools.store->folder);
     int failed = json_object_set_new(root, "models", models) |
-                 json_object_set_new(root, "captioners", captioners);
+                 json_object_set_new(root, "captioners", captioners) |
+                 json_object_set_new(root, "analysers", analysers);
     for (size_t i = 0; i < catalogue->n_entries && !failed; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
-        failed = json_array_append_new(ica_model_is_captioner(&entry->model) ? captioners : models,
-                                       make_item(command, entry));
+        json_t *list = ica_model_is_captioner(&entry->model) ? captioners
+                       : entry->package.face_detector[0]     ? analysers
+                                                             : models;
+        failed = json_array_append_new(list, make_item(command, entry));
     }
     if (failed) {
         json_decref(root);

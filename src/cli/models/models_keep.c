@@ -218,6 +218,10 @@ enum ica_status ica_models_default(struct ica_models_command *command, const cha
                                "The model %s writes captions and cannot group images: use it with "
                                "--describer %s.",
                                name, entry->model.caption.architecture);
+    } else if (!status && entry->package.face_detector[0]) {
+        status = ica_error_set(err, ICA_EINVALID,
+                               "The model %s is only for faces: use it with `cluster --by person`.",
+                               name);
     } else if (!status && !entry->installed) {
         status = ica_error_set(err, ICA_EINVALID,
                                "The model %s is not installed: pull or add it first.", name);

@@ -27,6 +27,8 @@ static void describe_output(const struct ica_catalogue_entry *entry, char *text,
     const struct ica_model *model = &entry->model;
     if (ica_model_is_captioner(model)) {
         (void)snprintf(text, size, "%6s %8s  %-5s", "-", "captions", "-");
+    } else if (entry->package.face_detector[0]) {
+        (void)snprintf(text, size, "%6zu %8s  %-5s", model->dim, "-", "faces");
     } else {
         (void)snprintf(text, size, "%6zu %8zu  %-5s", model->dim, model->n_classes,
                        entry->package.tokenizer[0] ? "words" : "-");

@@ -108,12 +108,31 @@ static void check_siglip(const struct program *program, struct ica_checkup *chec
     }
 }
 
+/* Most users never ask for faces, so missing models are nothing to warn of. */
+static void check_analysers(struct program *program, const struct ica_settings *settings,
+                            struct ica_checkup *checkup)
+{
+    if (!program->models || ica_program_open_analysers(program, settings, NULL)) {
+        return;
+    }
+    for (struct ica_analyser **each = program->analysers; *each; each++) {
+        struct ica_error err = {0};
+        enum ica_status status = (*each)->prepare(*each, false, NULL, &err);
+        bool is_missing = status == ICA_EUNAVAILABLE;
+        ica_checkup_add(checkup, (*each)->name,
+                        status && !is_missing ? ICA_CHECK_PROBLEM : ICA_CHECK_OK, "%s%s",
+                        is_missing ? "Optional. " : "",
+                        status ? err.text : "the models are installed and load");
+    }
+}
+
 void ica_check_models(struct program *program, const struct ica_settings *settings,
                       struct ica_checkup *checkup)
 {
     check_engine(program, checkup);
     check_default(program, settings, checkup);
     check_siglip(program, checkup);
+    check_analysers(program, settings, checkup);
     for (size_t i = 0; program->catalogue && i < program->catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &program->catalogue->entries[i];
         if (entry->problem) {

@@ -251,6 +251,13 @@ static enum ica_status read_image_files(const struct ica_json_document *manifest
         status = check_role(manifest, package, "weights", package->weights, false);
     }
     if (!status) {
+        status = ica_member_optional(manifest, manifest->root, "face_detector",
+                                     package->face_detector, sizeof package->face_detector);
+    }
+    if (!status) {
+        status = check_role(manifest, package, "face_detector", package->face_detector, false);
+    }
+    if (!status) {
         status = ica_member_optional(manifest, manifest->root, "int8_graph", package->int8_graph,
                                      sizeof package->int8_graph);
     }

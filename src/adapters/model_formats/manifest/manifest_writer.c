@@ -56,6 +56,7 @@ static int put_files(json_t *root, const struct ica_model_package *package)
     }
     return failed | put_text(root, "graph", package->graph) |
            put_text(root, "weights", package->weights) |
+           put_text(root, "face_detector", package->face_detector) |
            put_text(root, "int8_graph", package->int8_graph);
 }
 
