@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/image/photo_notes.h"
 #include "domain/search/folded_text.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 31)
@@ -81,6 +82,10 @@ static bool add_labels(struct ica_search_catalogue *self, const char *list, cons
         char typed[ICA_MAX_FOLDED_LABEL];
         char folded[ICA_MAX_FOLDED_LABEL];
         size_t size = strcspn(list, separator);
+        if (*separator == '\n' && ica_note_is_face(list)) { /* its name is a remark too */
+            list += size;
+            continue;
+        }
         (void)snprintf(typed, sizeof typed, "%.*s", (int)size, list);
         uint32_t label = intern(self, folded, ica_text_fold(typed, folded, sizeof folded));
         if (!label || !ica_array_reserve((void **)&self->uses, &self->uses_capacity,

@@ -14,7 +14,7 @@
 
 /* Fill in the date and other metadata missing from `info` and from the caller's `*notes`
  * (ica_notes_complete()). A packet that is damaged or larger than ICA_MAX_XMP_BYTES yields what
- * precedes the error, or nothing. */
+ * precedes the error, or nothing. Face regions are turned upright by `info->orientation`. */
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes);
 
 /* ---- IPTC (iptc.c) ----

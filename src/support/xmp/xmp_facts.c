@@ -11,8 +11,10 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/image/box.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
+#include "support/xmp/xmp_people.h"
 #include "support/xmp/xmp_visit.h"
 
 struct findings {
@@ -24,6 +26,7 @@ struct findings {
     char title[ICA_MAX_NOTE_BYTES];
     struct ica_note_lines lines;
     struct ica_note_lines own_keywords; /* keywords that this program added */
+    bool has_people;
 };
 
 #define ADOBE         "http://ns.adobe.com/"
@@ -53,9 +56,6 @@ static const struct trait_rule {
     {ADOBE "photoshop/1.0/ Headline", ICA_TRAIT_DESCRIBED},
     {ACDSEE "caption", ICA_TRAIT_DESCRIBED},
     {ACDSEE "notes", ICA_TRAIT_DESCRIBED},
-    {"http://iptc.org/std/Iptc4xmpExt/2008-02-29/ PersonInImage", ICA_TRAIT_DESCRIBED},
-    {"http://www.metadataworkinggroup.com/schemas/regions/ Name", ICA_TRAIT_DESCRIBED},
-    {"http://ns.microsoft.com/photo/1.2/t/Region# PersonDisplayName", ICA_TRAIT_DESCRIBED},
     {"http://ns.acdsee.com/regions/ Name", ICA_TRAIT_DESCRIBED},
     {ADOBE "camera-raw-settings/1.0/ ", ICA_TRAIT_EDITED},
     {"http://darktable.sf.net/ ", ICA_TRAIT_EDITED},
@@ -192,6 +192,7 @@ static unsigned trait_of(const char *name)
 static void on_value(void *context, const char *name, const char *text, size_t size)
 {
     struct findings *found = context;
+    found->has_people |= ica_xmp_names_person(name);
     unsigned trait = trait_of(name);
     char value[ICA_MAX_NOTE_BYTES];
     ica_photo_text(text, trait ? size : 0, value, sizeof value);
@@ -201,6 +202,33 @@ static void on_value(void *context, const char *name, const char *text, size_t s
     } else if (ica_photo_caption_is_personal(value)) {
         ica_note_lines_add(&found->lines, text, size, true);
     }
+}
+
+/* Faces that this program exported are left out: read back, its guesses would pass for the user's
+ * word, and outlive their correction. */
+static void add_people(struct ica_note_lines *lines, struct ica_xmp_bytes packet,
+                       unsigned orientation)
+{
+    struct ica_xmp_people people;
+    (void)ica_xmp_people_read(packet, &people);
+    for (enum ica_people_list list = 0; list < ICA_PEOPLE_ADDED; list++) { /* boxes first */
+        for (size_t i = 0; i < people.n; i++) {
+            const struct ica_xmp_person *person = &people.items[i];
+            if (person->list != list || person->is_own ||
+                !ica_photo_caption_is_personal(person->name)) {
+                continue;
+            }
+            const struct ica_named_face face = {
+                {person->name, strlen(person->name)},
+                ica_box_to_upright(ica_xmp_person_box(person), orientation)};
+            if (person->is_face) {
+                ica_note_lines_add_face(lines, face);
+            } else {
+                ica_note_lines_add(lines, face.name.text, face.name.size, true);
+            }
+        }
+    }
+    free(people.items);
 }
 
 /* Group names exported by this program do not count as a user's description. */
@@ -214,6 +242,9 @@ void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *inf
     struct findings found = {.latitude = NAN, .longitude = NAN};
     const struct ica_xmp_visitor visitor = {.context = &found, .text = on_text, .value = on_value};
     (void)ica_xmp_visit(packet, size, &visitor);
+    if (found.has_people) {
+        add_people(&found.lines, (struct ica_xmp_bytes){packet, size}, info->orientation);
+    }
     ica_photo_take_camera(&found.info.facts, found.make, strlen(found.make), found.model,
                           strlen(found.model));
     ica_photo_take_place(&found.info.facts, found.latitude, found.longitude);

@@ -100,14 +100,25 @@ static size_t position(const struct walk *walk)
 
 static void emit_text(const struct walk *walk)
 {
-    walk->visitor->text(walk->visitor->context, walk->property, walk->text, walk->n_text);
+    if (walk->visitor->text) {
+        walk->visitor->text(walk->visitor->context, walk->property, walk->text, walk->n_text);
+    }
+}
+
+static void emit_tag(const struct walk *walk, const char *name, bool is_end)
+{
+    if (walk->visitor->tag) {
+        size_t end = position(walk) + (size_t)XML_GetCurrentByteCount(walk->parser);
+        const struct ica_xmp_tag tag = {name, walk->depth, is_end, position(walk), end};
+        walk->visitor->tag(walk->visitor->context, &tag);
+    }
 }
 
 static void visit_attributes(const struct walk *walk, const char **attributes)
 {
     for (; *attributes; attributes += 2) {
         enum ica_xmp_property property = find_property(attributes[0]);
-        if (property) {
+        if (property && walk->visitor->text) {
             walk->visitor->text(walk->visitor->context, property, attributes[1],
                                 strlen(attributes[1]));
         }
@@ -135,6 +146,7 @@ static void on_start(void *context, const char *name, const char **attributes)
         return;
     }
     walk->depth++;
+    emit_tag(walk, name, false);
     if (walk->depth == DESCRIPTION && is_name(name, RDF, "Description")) {
         visit_attributes(walk, attributes);
     } else if (walk->depth == PROPERTY) {
@@ -192,6 +204,7 @@ static void on_end(void *context, const char *name)
     if (walk->is_leaf && walk->visitor->value) {
         walk->visitor->value(walk->visitor->context, walk->holder, walk->text, walk->n_text);
     }
+    emit_tag(walk, name, true);
     walk->is_leaf = false;
     walk->n_text = 0;
     walk->depth--;

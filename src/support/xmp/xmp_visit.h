@@ -32,10 +32,20 @@ enum ica_xmp_property {
     ICA_N_XMP_PROPERTIES,
 };
 
+/* A start or end tag within rdf:RDF. The end tag of an empty element, <a/>, has no bytes. */
+struct ica_xmp_tag {
+    const char *name; /* the namespace, a space, and the local name */
+    int depth;        /* 1 for a description, 2 for a property */
+    bool is_end;
+    size_t begin;
+    size_t end;
+};
+
 struct ica_xmp_visitor {
     void *context;
 
-    /* Gets a property's text, in UTF-8 without a final 0. Called once per item of a list. */
+    /* Gets a property's text, in UTF-8 without a final 0. Called once per item of a list. May be
+     * NULL. */
     void (*text)(void *context, enum ica_xmp_property property, const char *text, size_t size);
 
     /* Gets the byte range of a property's element, after its texts. Not called for properties
@@ -45,6 +55,9 @@ struct ica_xmp_visitor {
     /* Every text at any depth, known or not, under the name of the innermost property or field that
      * holds it: the namespace, a space, and the local name. NULL: not wanted. */
     void (*value)(void *context, const char *name, const char *text, size_t size);
+
+    /* Gets an element's start tag before its values, and its end tag after them. May be NULL. */
+    void (*tag)(void *context, const struct ica_xmp_tag *tag);
 };
 
 /* The result of parsing a packet. */

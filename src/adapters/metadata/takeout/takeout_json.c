@@ -43,7 +43,8 @@ bool ica_takeout_json_read(const uint8_t *bytes, size_t size, struct ica_takeout
     const json_t *people = json_object_get(root, "people");
     for (size_t i = 0; i < json_array_size(people); i++) {
         const json_t *name = json_object_get(json_array_get(people, i), "name");
-        ica_note_lines_add(&out->people, json_string_value(name), json_string_length(name), true);
+        const struct ica_note text = {json_string_value(name), json_string_length(name)};
+        ica_note_lines_add_face(&out->people, (struct ica_named_face){.name = text});
     }
     bool is_favourite = json_is_true(json_object_get(root, "favorited"));
     bool is_of_photo = taken || has_place || is_favourite;

@@ -203,7 +203,7 @@ struct sidecar {
 
 static void read(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes)
 {
-    struct ica_image_info recorded = {0};
+    struct ica_image_info recorded = {.orientation = info->orientation};
     char *recorded_notes = NULL;
     ica_xmp_read(bytes, size, &recorded, &recorded_notes);
     ica_photo_complete(&recorded, info);
