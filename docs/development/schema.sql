@@ -153,6 +153,23 @@ CREATE TABLE looks (
     FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE
 );
 
+-- What analysers have found, such as faces. An analyser is a row of `models` without a hash, and is
+-- on while it has a pass. An image that it has analysed has an empty row in `vectors`.
+CREATE TABLE annotations (
+    image INTEGER NOT NULL,
+    model INTEGER NOT NULL,
+    cell INTEGER NOT NULL, -- where its centre is in a grid of 32 x 32; identifies it in the image
+    cluster INTEGER NOT NULL DEFAULT 0, -- 0 until it is grouped
+    box BLOB NOT NULL, -- four floats: x, y, width and height, as fractions of the upright image
+    time_ms INTEGER NOT NULL,
+    text TEXT NOT NULL, -- for a face, its name in the photo's metadata
+    score REAL NOT NULL,
+    vector BLOB NOT NULL,
+    UNIQUE (image, model, cell),
+    FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE
+);
+CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;
+
 -- The models that have embedded a collection. The revision grows with each change of an image.
 CREATE TABLE collection_models (
     collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
@@ -345,6 +362,7 @@ CREATE TABLE embedding_passes (
     model INTEGER NOT NULL REFERENCES models (id),
     not_before_ms INTEGER NOT NULL DEFAULT 0,
     logged_ms INTEGER NOT NULL DEFAULT 0, -- the time of the last progress event
+    is_shared INTEGER NOT NULL DEFAULT 0, -- others than the owner see an analyser's results
     PRIMARY KEY (collection, model)
 );
 

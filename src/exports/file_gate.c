@@ -42,16 +42,6 @@ enum ica_status ica_gate_admit(const struct ica_file_gate *gate,
                : ICA_OK;
 }
 
-static bool has_hash(const struct ica_buffer *content, const char *sha256)
-{
-    struct ica_sha256 hash;
-    char text[ICA_SHA256_TEXT_SIZE];
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, ica_buffer_text(content), content->size);
-    ica_sha256_text(&hash, text);
-    return strcmp(text, sha256) == 0;
-}
-
 enum ica_status ica_gate_read_original(const struct ica_file_gate *gate,
                                        const struct ica_collection_image *image,
                                        struct ica_buffer *out, struct ica_error *err)
@@ -60,13 +50,7 @@ enum ica_status ica_gate_read_original(const struct ica_file_gate *gate,
     enum ica_status status = ica_gate_admit(gate, image, err);
     status =
         status ? status : ica_original_files_open(&files, gate->collections, gate->collection, err);
-    status = status ? status : ica_original_files_read(&files, image, out, err);
-    /* The messages of these two errors would describe the target of a link. */
-    bool is_other = status == ICA_ETOOLARGE || status == ICA_EINVALID;
-    if (files.folder && (is_other || (!status && !has_hash(out, image->sha256)))) {
-        status = ica_error_set(err, ICA_ENOTFOUND,
-                               "The file has changed since it was indexed. Update the collection.");
-    }
+    status = status ? status : ica_original_files_read_indexed(&files, image, out, err);
     ica_original_files_close(&files);
     return status;
 }

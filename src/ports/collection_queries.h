@@ -8,6 +8,7 @@
 
 #include "base/buffer.h"
 #include "domain/collection/facets.h"
+#include "ports/annotation_store.h"
 #include "ports/collection_reader.h"
 
 /* All conditions must hold; all zero matches every image. */
@@ -34,7 +35,8 @@ struct ica_image_filter {
     bool is_unmeasured; /* readable, but of unknown quality */
     bool has_problem;
     bool is_embedded;
-    bool is_visible; /* not hidden */
+    bool is_visible;    /* not hidden */
+    const char *awaits; /* the name of an analyser that has yet to analyse it */
 };
 
 struct ica_image_query {
@@ -42,6 +44,12 @@ struct ica_image_query {
     struct ica_image_filter filter;
     int64_t after; /* the number of the last image of the previous page; 0: none */
     size_t limit;
+};
+
+struct ica_annotation_query {
+    const char *analyser;
+    int64_t image; /* 0: all */
+    bool with_vectors;
 };
 
 struct ica_group_query {
@@ -141,6 +149,15 @@ struct ica_collection_queries_ops {
 
     enum ica_status (*history)(struct ica_collection_queries *self,
                                struct ica_collection_history *out, struct ica_error *err);
+
+    enum ica_status (*analysis_state)(struct ica_collection_queries *self, const char *analyser,
+                                      enum ica_analysis_state *out, struct ica_error *err);
+
+    /* Visit an analyser's annotations, ordered by id. */
+    enum ica_status (*annotations)(struct ica_collection_queries *self,
+                                   const struct ica_annotation_query *query,
+                                   ica_visit_stored_annotation *visit, void *context,
+                                   struct ica_error *err);
 
     /* Append the JPEG to `out`, and nothing if there is none. */
     enum ica_status (*preview)(struct ica_collection_queries *self, int64_t image,

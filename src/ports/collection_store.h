@@ -166,6 +166,7 @@ struct ica_collection_store {
     struct ica_vector_store *vectors;  /* the embeddings of its images */
     struct ica_embedding_queue *queue; /* embeddings yet to be computed */
     struct ica_derived_store *derived; /* cached results, such as duplicate sets */
+    struct ica_annotation_store *annotations;
 };
 
 static inline void ica_collection_store_destroy(struct ica_collection_store *self)

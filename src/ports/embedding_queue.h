@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: embedding queue. The images that a second model has yet to embed, in the background.
+ * Analysers use it too, as ica_analyser_model() (ports/annotation_store.h).
  *
  * The store maintains it: an image enters when it is added or its file changes, and leaves when its
  * embedding is put (ports/vector_store.h), by whichever process. Putting one twice does no harm, so

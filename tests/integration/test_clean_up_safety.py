@@ -161,7 +161,7 @@ class Safety(CollectionTest):
         columns = [name for _, name, *_ in database.execute("PRAGMA table_info(images)")]
         for newer in columns[columns.index("traits"):]:
             database.execute(f"ALTER TABLE images DROP COLUMN {newer}")
-        database.execute("DROP TABLE hidden_images")
+        database.executescript("DROP TABLE hidden_images; DROP TABLE annotations; ALTER TABLE embedding_passes DROP COLUMN is_shared")
         for newer in ("label", "is_broad"):
             database.execute(f"ALTER TABLE group_texts DROP COLUMN {newer}")
         database.executescript("ALTER TABLE decisions RENAME COLUMN scope TO is_by_event; PRAGMA user_version = 11")

@@ -34,6 +34,46 @@ enum ica_status ica_original_files_decode(const struct ica_original_files *files
     return status;
 }
 
+static bool has_hash(const struct ica_buffer *content, const char *sha256)
+{
+    struct ica_sha256 hash;
+    char text[ICA_SHA256_TEXT_SIZE];
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, ica_buffer_text(content), content->size);
+    ica_sha256_text(&hash, text);
+    return strcmp(text, sha256) == 0;
+}
+
+enum ica_status ica_original_files_read_indexed(const struct ica_original_files *files,
+                                                const struct ica_collection_image *image,
+                                                struct ica_buffer *out, struct ica_error *err)
+{
+    enum ica_status status = ica_original_files_read(files, image, out, err);
+    /* The messages of these two errors would describe the target of a link. */
+    bool is_other = status == ICA_ETOOLARGE || status == ICA_EINVALID;
+    return files->folder && (is_other || (!status && !has_hash(out, image->sha256)))
+               ? ica_error_set(err, ICA_ENOTFOUND,
+                               "The file has changed since it was indexed. Update the collection.")
+               : status;
+}
+
+enum ica_status ica_original_files_picture(const struct ica_original_files *files,
+                                           const struct ica_collection_image *image, uint32_t side,
+                                           struct ica_decoded *out, struct ica_error *err)
+{
+    struct ica_buffer file;
+    ica_buffer_init(&file, files->config->max_file_bytes);
+    enum ica_status status = ica_original_files_read_indexed(files, image, &file, err);
+    const struct ica_decode_request request = {.bytes = file.data,
+                                               .size_bytes = file.size,
+                                               .crop = files->config->engine->embedder->model.crop,
+                                               .thumbnail_side = side};
+    status =
+        status ? status : ica_decoder_decode(files->config->engine->decoder, &request, out, err);
+    ica_buffer_clear(&file);
+    return status;
+}
+
 static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
                                  struct ica_error *err)
 {

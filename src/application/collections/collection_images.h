@@ -37,6 +37,19 @@ enum ica_status ica_original_files_decode(const struct ica_original_files *files
                                           struct ica_decoded *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_original_files_read() into an empty buffer, but ICA_ENOTFOUND unless the file still has
+ * the bytes that were indexed. */
+enum ica_status ica_original_files_read_indexed(const struct ica_original_files *files,
+                                                const struct ica_collection_image *image,
+                                                struct ica_buffer *out,
+                                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* Decode the indexed bytes into `out->thumbnail`, of up to `side` pixels. `out` is as above. */
+enum ica_status ica_original_files_picture(const struct ica_original_files *files,
+                                           const struct ica_collection_image *image, uint32_t side,
+                                           struct ica_decoded *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* Accepts an all-zero struct. */
 void ica_original_files_close(struct ica_original_files *files);
 

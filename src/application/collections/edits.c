@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -301,6 +302,9 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
                                      const struct ica_edit *edit, int64_t *group,
                                      struct ica_error *err)
 {
+    if (ica_decision_is_about_people(edit->kind)) {
+        return ica_collection_people_edit(self, id, revision, edit, err);
+    }
     struct edit_builder builder = {.base = {.make = make_decision, .clear = clear_decision},
                                    .edit = edit};
     enum ica_status status = ica_optimistic_change(self, id, revision, &builder.base, err);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/access/access.h"
+#include "application/collections/analysis/analysis.h"
 #include "application/collections/derived/burst_list.h"
 #include "application/collections/derived/outliers.h"
 #include "application/collections/naming/group_names.h"
@@ -77,7 +78,7 @@ static enum ica_status update(struct ica_collection_client *self, const char *id
     enum ica_status status = ica_jobs_run_now(&((struct local_client *)self)->jobs, id,
                                               forgets_missing, monitor, &summary, err);
     *n_missing = summary.n_missing;
-    return status;
+    return status ? status : ica_analyses_complete(collections_of(self), id, monitor, err);
 }
 
 static enum ica_status put_grouping(struct ica_collection_client *self, const char *id,

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The work that a job runner does besides jobs: background embedding and vector indexing. */
+/* The work that a job runner does besides jobs: analyses, embedding and vector indexing. */
 #include "application/jobs/background_work.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "application/collections/analysis/analysis.h"
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/second_embedding.h"
 #include "base/deadline.h"
@@ -11,8 +14,9 @@
 #include "base/memory.h"
 #include "ports/vector_index.h"
 
-#define IMAGES_PER_WORKER 4 /* sets the batch size, and so how long a new job waits */
-#define PAUSE_S           60
+#define IMAGES_PER_WORKER   4 /* sets the batch size, and so how long a new job waits */
+#define PAUSE_S             60
+#define GROUPING_INTERVAL_S 60
 
 static bool should_continue(void *stop, const char *stage, size_t done, size_t total)
 {
@@ -22,77 +26,126 @@ static bool should_continue(void *stop, const char *stage, size_t done, size_t t
     return !atomic_load((const atomic_bool *)stop);
 }
 
-static enum ica_status embed_batch(const struct ica_background_pass *pass,
-                                   const struct ica_queue_batch *batch, const atomic_bool *stop,
-                                   struct ica_error *err)
+/* One user of the queue: an analyser, or the background model if that is NULL. */
+struct task {
+    struct ica_background_pass *pass;
+    struct ica_analyser *analyser;
+    struct ica_model model;
+    const struct ica_monitor *monitor;
+};
+
+static enum ica_status run_batch(const struct task *task, const struct ica_queue_batch *batch,
+                                 struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(pass->collections);
+    struct ica_collections *collections = task->pass->collections;
+    const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_embedding_queue *queue = config->store->queue;
-    const struct ica_monitor monitor = {.step = should_continue,
-                                        .context = (void *)(uintptr_t)stop};
-    const struct ica_second_embedding work = {.collections = pass->collections,
+    const struct ica_second_embedding work = {.collections = collections,
                                               .id = batch->collection,
                                               .embedder = config->background,
                                               .is_background = true,
-                                              .monitor = &monitor};
+                                              .monitor = task->monitor};
     struct ica_number_list failed = {0};
-    enum ica_status status = ica_second_embedding_run(&work, batch->images, batch->n, &failed, err);
-    enum ica_status finished = queue->ops->finish(queue, &config->background->model, batch,
-                                                  failed.items, failed.n, status ? NULL : err);
+    enum ica_status status =
+        task->analyser ? ica_analysis_run(collections, batch->collection, task->analyser,
+                                          batch->images, batch->n, &failed, err)
+                       : ica_second_embedding_run(&work, batch->images, batch->n, &failed, err);
+    enum ica_status finished =
+        queue->ops->finish(queue, &task->model, batch, failed.items, failed.n, status ? NULL : err);
     free(failed.items);
     status = status ? status : finished;
-    status =
-        status ? status : ica_groupings_review(pass->collections, batch->collection, &monitor, err);
+    if (!status && !task->analyser) {
+        status = ica_groupings_review(collections, batch->collection, task->monitor, err);
+    }
     /* A review that conflicts with an edit is retried after the next batch. */
     return status == ICA_ECONFLICT && !finished ? ICA_OK : status;
 }
 
-/* A folder that cannot be opened holds up its own collection only. */
-static void back_off(struct ica_background_pass *pass, const struct ica_queue_batch *batch,
-                     const struct ica_error *error)
+/* Faces are grouped when none is left to analyse, and now and then during a long pass. */
+static enum ica_status group_faces(const struct task *task, bool is_analysing,
+                                   struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(pass->collections);
-    struct ica_embedding_queue *queue = config->store->queue;
-    const struct ica_model *model = &config->background->model;
-    if (batch->n == 0 || error->status == ICA_EMODEL ||
-        queue->ops->pause(queue, model, batch->collection, PAUSE_S * 1000, NULL)) {
-        pass->resume_s = ica_now_s() + PAUSE_S;
+    struct ica_background_pass *pass = task->pass;
+    struct ica_annotation_store *store =
+        ica_collections_config(pass->collections)->store->annotations;
+    char id[ICA_COLLECTION_ID_SIZE] = "";
+    if (is_analysing && ica_now_s() < pass->grouped_s + GROUPING_INTERVAL_S) {
+        return ICA_OK;
     }
-    if (!pass->has_warned) {
-        ica_log(ICA_LOG_WARNING, "jobs", "background embedding with %s is paused: %s", model->name,
-                error->text);
-    }
-    pass->has_warned = true;
+    enum ica_status status = store->ops->find_ungrouped(store, task->analyser, id, err);
+    status = status || !*id
+                 ? status
+                 : ica_collection_people_update(pass->collections, id, task->monitor, err);
+    pass->grouped_s = ica_now_s();
+    return status;
 }
 
+/* A folder that cannot be opened holds up its own collection only. */
+static void back_off(const struct task *task, const struct ica_queue_batch *batch,
+                     const struct ica_error *error)
+{
+    struct ica_background_pass *pass = task->pass;
+    struct ica_embedding_queue *queue = ica_collections_config(pass->collections)->store->queue;
+    if (batch->n == 0 || error->status == ICA_EMODEL ||
+        (task->analyser && error->status == ICA_EUNAVAILABLE) ||
+        queue->ops->pause(queue, &task->model, batch->collection, PAUSE_S * 1000, NULL)) {
+        pass->resume_s[task->analyser != NULL] = ica_now_s() + PAUSE_S;
+    }
+    /* Analysers are asked for work also where none is on; job runners report a failing store. */
+    if (!pass->has_warned && (!task->analyser || batch->n > 0 || error->status == ICA_ECORRUPT)) {
+        ica_log(ICA_LOG_WARNING, "jobs", "background embedding with %s is paused: %s",
+                task->model.name, error->text);
+        pass->has_warned = true;
+    }
+}
+
+/* False if there was nothing to do. */
+static bool work_on(const struct task *task)
+{
+    struct ica_background_pass *pass = task->pass;
+    const struct ica_collections_config *config = ica_collections_config(pass->collections);
+    struct ica_embedding_queue *queue = config->store->queue;
+    if (ica_now_s() < pass->resume_s[task->analyser != NULL]) {
+        return false;
+    }
+    struct ica_error error = {0};
+    struct ica_queue_batch batch;
+    size_t limit = ica_size_min(IMAGES_PER_WORKER * config->engine->executor->parallel.n_workers,
+                                ICA_MAX_QUEUE_BATCH);
+    enum ica_status status =
+        queue->ops->take(queue, &task->model, limit, pass->lease_ms, &batch, &error);
+    status = status || batch.n == 0 ? status : run_batch(task, &batch, &error);
+    if (!status && task->analyser && strcmp(task->analyser->name, ICA_FACES) == 0) {
+        status = group_faces(task, batch.n > 0, &error);
+    }
+    if (status && status != ICA_ECANCELLED) {
+        back_off(task, &batch, &error);
+    } else if (batch.n > 0) {
+        pass->has_warned = false;
+    }
+    return batch.n > 0;
+}
+
+/* Analysers come first, because a user has asked for them. */
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop)
 {
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
+    const struct ica_monitor monitor = {.step = should_continue,
+                                        .context = (void *)(uintptr_t)stop};
     struct ica_executor *executor = config->engine->executor;
-    struct ica_embedding_queue *queue = config->store->queue;
-    if (!config->background || ica_now_s() < pass->resume_s) {
-        return ICA_BACKGROUND_NOTHING;
-    }
     if (!executor->ops->is_idle(executor)) {
         return ICA_BACKGROUND_YIELDED;
     }
-    struct ica_error error = {0};
-    struct ica_queue_batch batch;
-    size_t limit =
-        ica_size_min(IMAGES_PER_WORKER * executor->parallel.n_workers, ICA_MAX_QUEUE_BATCH);
-    enum ica_status status =
-        queue->ops->take(queue, &config->background->model, limit, pass->lease_ms, &batch, &error);
-    if (!status && batch.n == 0) {
-        return ICA_BACKGROUND_NOTHING;
+    for (struct ica_analyser *const *one = config->engine->analysers; one && *one; one++) {
+        if (work_on(&(struct task){pass, *one, ica_analyser_model(*one), &monitor})) {
+            return ICA_BACKGROUND_WORKED;
+        }
     }
-    status = status ? status : embed_batch(pass, &batch, stop, &error);
-    if (status && status != ICA_ECANCELLED) {
-        back_off(pass, &batch, &error);
-    } else {
-        pass->has_warned = false;
-    }
-    return ICA_BACKGROUND_WORKED;
+    return config->background &&
+                   work_on(&(struct task){pass, NULL, config->background->model, &monitor})
+               ? ICA_BACKGROUND_WORKED
+               : ICA_BACKGROUND_NOTHING;
 }
 
 #define PAUSE_MS 5000

@@ -9,16 +9,17 @@
 #include "application/ingest/scheduler.h"
 
 /* ---- Background embedding ----
- * The work with the lowest priority: embedding the images of all collections with the background
- * model, one small batch of the embedding queue at a time. It is not a job, so nobody who waits for
- * a collection's jobs waits for it. */
+ * The work with the lowest priority: running analysers, and embedding the images of all collections
+ * with the background model, one small batch of the embedding queue at a time. It is not a job, so
+ * nobody who waits for a collection's jobs waits for it. */
 
 /* Belongs to one thread. */
 struct ica_background_pass {
     struct ica_collections *collections; /* borrowed */
     unsigned lease_ms;
-    double resume_s; /* when to retry after a failure; initially 0 */
-    bool has_warned; /* a failure was logged since the last success */
+    double resume_s[2]; /* when embedding and analysing resume after a failure; initially 0 */
+    double grouped_s;   /* when faces were last grouped; initially 0 */
+    bool has_warned;    /* a failure was logged since the last success */
 };
 
 enum ica_background_step {

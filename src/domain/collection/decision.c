@@ -18,21 +18,35 @@
 /* ---- The log ---- */
 
 const struct ica_choice ica_decision_kinds[] = {
-    {"gather", ICA_DECISION_GATHER},     {"name", ICA_DECISION_NAME},
-    {"describe", ICA_DECISION_DESCRIBE}, {"cover", ICA_DECISION_COVER},
-    {"hide", ICA_DECISION_HIDE},         {"pin", ICA_DECISION_PIN},
-    {"distinct", ICA_DECISION_DISTINCT}, {"keep", ICA_DECISION_KEEP},
-    {"label", ICA_DECISION_LABEL},       {"fits", ICA_DECISION_FITS},
-    {"cull", ICA_DECISION_CULL},         {"fine", ICA_DECISION_FINE},
-    {"theme", ICA_DECISION_THEME},       {"date", ICA_DECISION_DATE},
-    {"place", ICA_DECISION_PLACE},       {0},
+    {"gather", ICA_DECISION_GATHER},
+    {"name", ICA_DECISION_NAME},
+    {"describe", ICA_DECISION_DESCRIBE},
+    {"cover", ICA_DECISION_COVER},
+    {"hide", ICA_DECISION_HIDE},
+    {"pin", ICA_DECISION_PIN},
+    {"distinct", ICA_DECISION_DISTINCT},
+    {"keep", ICA_DECISION_KEEP},
+    {"label", ICA_DECISION_LABEL},
+    {"fits", ICA_DECISION_FITS},
+    {"cull", ICA_DECISION_CULL},
+    {"fine", ICA_DECISION_FINE},
+    {"theme", ICA_DECISION_THEME},
+    {"date", ICA_DECISION_DATE},
+    {"place", ICA_DECISION_PLACE},
+    {"person-name", ICA_DECISION_PERSON_NAME},
+    {"person-merge", ICA_DECISION_PERSON_MERGE},
+    {"person-distinct", ICA_DECISION_PERSON_DISTINCT},
+    {"person-remove", ICA_DECISION_PERSON_REMOVE},
+    {"person-hide", ICA_DECISION_PERSON_HIDE},
+    {"person-cover", ICA_DECISION_PERSON_COVER},
+    {0},
 };
 
 bool ica_decision_has_group(enum ica_decision_kind kind)
 {
     return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP &&
            kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE &&
-           !ica_decision_is_correction(kind);
+           !ica_decision_is_correction(kind) && !ica_decision_is_about_people(kind);
 }
 
 bool ica_decision_affects_groups(const struct ica_decision *decision)

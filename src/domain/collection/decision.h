@@ -36,6 +36,13 @@ enum ica_decision_kind {
     ICA_DECISION_THEME,    /* rename `theme` to `text`; if NULL, move the group to theme `text` */
     ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images */
     ICA_DECISION_PLACE,    /* set the images' position to the coordinates in `text` */
+    /* In these, the group is a person, and the witnesses and images are faces. */
+    ICA_DECISION_PERSON_NAME,     /* `text` is the name; "" removes it */
+    ICA_DECISION_PERSON_MERGE,    /* the person who has the faces is this one */
+    ICA_DECISION_PERSON_DISTINCT, /* the person who has the faces is someone else */
+    ICA_DECISION_PERSON_REMOVE,   /* the faces do not show this person */
+    ICA_DECISION_PERSON_HIDE,     /* do not list the person; the text "" lists them again */
+    ICA_DECISION_PERSON_COVER,    /* the first face stands for the person */
 };
 
 struct ica_decision {
@@ -93,6 +100,11 @@ bool ica_decision_has_group(enum ica_decision_kind kind);
 
 /* The same for one decision: hiding single images affects no group. */
 bool ica_decision_affects_groups(const struct ica_decision *decision);
+
+static inline bool ica_decision_is_about_people(enum ica_decision_kind kind)
+{
+    return kind >= ICA_DECISION_PERSON_NAME;
+}
 
 /* Whether decisions of this kind correct the date or the place of images. */
 bool ica_decision_is_correction(enum ica_decision_kind kind);

@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/error.h"
+
 /* In fractions of the upright image's sides, from its top left corner. All zero: no box. */
 struct ica_box {
     float x;
@@ -23,5 +25,36 @@ struct ica_annotation {
     const float *vector; /* of unit length; NULL if none */
     size_t dim;
 };
+
+/* An annotation's id is its image and the cell of a grid in which its centre lies. It therefore
+ * survives a new analysis of the image, and does not pass to a neighbour after a crop. */
+#define ICA_ANNOTATION_GRID  32
+#define ICA_ANNOTATION_CELLS 1024
+
+static inline int64_t ica_annotation_id(int64_t image, size_t cell)
+{
+    return image * ICA_ANNOTATION_CELLS + (int64_t)cell;
+}
+
+static inline int64_t ica_annotation_image(int64_t id)
+{
+    return id / ICA_ANNOTATION_CELLS;
+}
+
+/* The annotations of one image, ascending by cell. Starts all zero. */
+struct ica_annotations {
+    struct ica_placed_annotation {
+        size_t cell;
+        struct ica_annotation annotation; /* owns its text and vector */
+    } * items;
+    size_t n;
+    size_t capacity;
+};
+
+/* Copy an annotation into the list `context`, at its cell or the next free one. ICA_ENOMEM. */
+enum ica_status ica_annotations_add(void *context, const struct ica_annotation *annotation,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_annotations_clear(struct ica_annotations *list);
 
 #endif

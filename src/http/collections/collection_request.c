@@ -228,3 +228,25 @@ bool ica_http_may_change_collection(struct ica_http_request *request,
 
 const struct ica_option ica_http_hidden_option = {
     .name = "hidden", .type = ICA_OPTION_CHOICE, .fallback = "false", .choices = ica_http_truths};
+
+bool ica_http_sees_people(const struct ica_http_request *request,
+                          struct ica_collection_queries *queries)
+{
+    const struct ica_collection *collection = &queries->reader.collection;
+    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
+    return ica_http_caller_role(request->service, &request->caller, collection) == ICA_ROLE_OWNER ||
+           (!queries->ops->analysis_state(queries, ICA_FACES, &state, NULL) &&
+            state == ICA_ANALYSIS_SHARED);
+}
+
+struct ica_collection_queries *ica_http_open_people(struct ica_http_request *request)
+{
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (queries && !ica_http_sees_people(request, queries)) {
+        ica_collection_queries_close(queries);
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
+                        "The owner of this collection has not shared its people.");
+        return NULL;
+    }
+    return queries;
+}

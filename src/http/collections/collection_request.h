@@ -72,4 +72,12 @@ bool ica_http_may_change_collection(struct ica_http_request *request,
 /* `hidden=true`, by which a client asks to see hidden images. It is read into an int. */
 extern const struct ica_option ica_http_hidden_option;
 
+/* Whether the caller may see the people of the collection: its owner, or anyone if they are shared.
+ * False if the store fails. */
+bool ica_http_sees_people(const struct ica_http_request *request,
+                          struct ica_collection_queries *queries);
+
+/* Like ica_http_open_queries(), for a caller who may see the people. Refuses others with 403. */
+struct ica_collection_queries *ica_http_open_people(struct ica_http_request *request);
+
 #endif

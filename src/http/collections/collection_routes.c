@@ -230,6 +230,10 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     json_t *groupings = json_array();
     enum ica_status status = queries->ops->groupings(queries, append_grouping, groupings, &error);
     (void)json_object_set_new(json, "groupings", groupings);
+    enum ica_analysis_state faces = ICA_ANALYSIS_OFF;
+    status = status ? status : queries->ops->analysis_state(queries, ICA_FACES, &faces, &error);
+    (void)json_object_set_new(json, "people",
+                              json_boolean(faces && ica_http_sees_people(request, queries)));
     status = status ? status : add_models(request, queries->reader.collection.id, json, &error);
     status = status ? status : add_background(config, queries->reader.collection.id, json, &error);
     if (status) {

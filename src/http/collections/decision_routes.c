@@ -19,12 +19,22 @@
 
 /* ---- GET /v1/collections/{id}/decisions ------------------------------------------------------ */
 
+struct decision_list {
+    json_t *items;
+    bool sees_people;
+};
+
 static enum ica_status append_decision(void *context, const struct ica_decision *decision,
                                        struct ica_error *err)
 {
-    json_t **list = context;
-    *list = ica_http_json_append(*list, ica_http_decision_json(decision));
-    return *list ? ICA_OK : ica_error_nomem(err, "the answer");
+    struct decision_list *list = context;
+    struct ica_decision shown = *decision;
+    if (ica_decision_is_about_people(shown.kind)) {
+        shown.n_images = 0; /* they are faces */
+        shown.text = list->sees_people ? shown.text : "";
+    }
+    list->items = ica_http_json_append(list->items, ica_http_decision_json(&shown));
+    return list->items ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 
 enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
@@ -37,11 +47,11 @@ enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
     if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
-    json_t *list = json_array();
+    struct decision_list list = {json_array(), ica_http_sees_people(request, queries)};
     enum ica_status status =
-        queries->reader.ops->decisions(&queries->reader, append_decision, (void *)&list, &error);
-    return ica_http_reply_queried(request, queries, json_pack("{s:o}", "decisions", list), status,
-                                  &error);
+        queries->reader.ops->decisions(&queries->reader, append_decision, &list, &error);
+    return ica_http_reply_queried(request, queries, json_pack("{s:o}", "decisions", list.items),
+                                  status, &error);
 }
 
 /* ---- POST /v1/collections/{id}/decisions ----------------------------------------------------- */
@@ -57,6 +67,7 @@ struct body {
     uint64_t *images;  /* owned */
     uint64_t *groups;  /* owned */
     uint64_t *instead; /* owned */
+    uint64_t other;    /* the second person */
 };
 
 static void read_replacements(struct ica_http_members *members, struct body *body)
@@ -71,6 +82,28 @@ static void read_replacements(struct ica_http_members *members, struct body *bod
     }
 }
 
+/* {"kind": "person-merge", "person": 3, "other": 4}: see docs/people.md */
+static bool read_person(struct ica_http_members *members, struct body *body)
+{
+    uint64_t person = 0;
+    bool is_on = true;
+    ica_http_members_require(members, "person");
+    (void)ica_http_member_size(members, "person", 1, INT64_MAX, &person);
+    (void)ica_http_member_text(members, "text", body->text, sizeof body->text);
+    (void)ica_http_member_flag(members, "on", &is_on);
+    (void)ica_http_member_sizes(members, "faces", 1, INT64_MAX, ICA_MAX_COLLECTION_IMAGES,
+                                body->images, &body->edit.n_images);
+    body->edit.n_groups = ica_http_member_size(members, "other", 1, INT64_MAX, &body->other);
+    body->edit.group = (int64_t)person;
+    body->edit.groups = (const int64_t *)&body->other;
+    body->edit.images = (const int64_t *)body->images;
+    body->edit.text = body->edit.kind != ICA_DECISION_PERSON_HIDE ? body->text : is_on ? "yes" : "";
+    if (ica_http_members_end(members)) {
+        ica_collection_queries_close(ica_http_open_people(members->request));
+    }
+    return !members->request->problem.status;
+}
+
 /* {"kind": "gather", "group": 3, "groups": [4, 5]}: see docs/collections.md */
 static bool read_body(struct ica_http_request *request, struct body *body)
 {
@@ -80,7 +113,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     uint64_t group = 0;
     uint64_t grouping = 0;
     bool is_on = true;
-    body->images = ica_array_new(json_array_size(json_object_get(members.object, "images")),
+    body->images = ica_array_new(json_array_size(json_object_get(members.object, "images")) +
+                                     json_array_size(json_object_get(members.object, "faces")),
                                  sizeof *body->images);
     body->groups = ica_array_new(json_array_size(json_object_get(members.object, "groups")),
                                  sizeof *body->groups);
@@ -92,6 +126,10 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     }
     ica_http_members_require(&members, "kind");
     (void)ica_http_member_word(&members, "kind", ica_decision_kinds, &kind);
+    body->edit.kind = (enum ica_decision_kind)kind;
+    if (ica_decision_is_about_people(body->edit.kind)) {
+        return read_person(&members, body);
+    }
     (void)ica_http_member_size(&members, "grouping", 0, 1000000, &grouping);
     (void)ica_http_member_text(&members, "text", body->text, sizeof body->text);
     (void)ica_http_member_flag(&members, "on", &is_on);
@@ -116,7 +154,6 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         ica_http_members_require(&members, "group");
     }
     bool is_switch = kind == ICA_DECISION_HIDE || kind == ICA_DECISION_PIN;
-    body->edit.kind = (enum ica_decision_kind)kind;
     body->edit.grouping = (int64_t)grouping;
     body->edit.text = is_switch ? (is_on ? "yes" : "") : body->text;
     body->edit.images = (const int64_t *)body->images; /* below INT64_MAX, see above */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/derived/duplicate_list.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -43,6 +44,7 @@ static const struct ica_option options[] = {
      .fallback = "false", .choices = ica_http_truths},
     {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(with_hidden),
      .fallback = "false", .choices = ica_http_truths},
+    {.name = "person", .type = ICA_OPTION_NUMBER, INTO(person), .fallback = "0", .max = 1e15},
     {.name = "facets", .type = ICA_OPTION_CHOICE, INTO(has_facets),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
@@ -106,39 +108,71 @@ bool ica_http_image_parameters_read(struct ica_http_request *request,
     return true;
 }
 
-static bool is_listed(const struct ica_image_filter *filter, int64_t image)
-{
-    size_t i = 0;
-    while (i < filter->n_numbers && filter->numbers[i] != image) {
-        i++;
-    }
-    return i < filter->n_numbers;
-}
-
-bool ica_http_image_parameters_find_copies(struct ica_http_request *request,
-                                           struct ica_http_image_parameters *wanted)
+/* Keep only the images of `list`, which is taken over. */
+static void narrow(struct ica_http_image_parameters *wanted, struct ica_number_list list)
 {
     static const int64_t none[1];
-    const char *id = ica_http_path_part(&request->parts, "id");
-    if (!wanted->has_copies || !ica_http_knows_collection(request, id)) {
-        return !wanted->has_copies;
-    }
-    const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_image_filter *filter = &wanted->filter;
-    struct ica_duplicate_list list;
-    struct ica_error error = {0};
-    enum ica_status status =
-        ica_duplicate_list_get(&list, request->service->config.collections, id, &monitor, &error);
-    for (size_t i = 0; !status && i < list.n; i++) {
-        if (!filter->numbers || is_listed(filter, list.copies[i].image)) {
-            status = ica_number_list_add(&wanted->copies, list.copies[i].image, &error);
+    size_t n = 0;
+    for (size_t i = 0; i < list.n; i++) {
+        if (!filter->numbers ||
+            ica_number_find(filter->numbers, filter->n_numbers, list.items[i]) != SIZE_MAX) {
+            list.items[n++] = list.items[i];
         }
     }
+    free(wanted->narrowed.items);
+    wanted->narrowed = list;
+    filter->numbers = list.items ? list.items : none;
+    filter->n_numbers = ica_numbers_sort_unique(list.items, n);
+}
+
+static enum ica_status narrow_to_copies(struct ica_http_request *request,
+                                        struct ica_http_image_parameters *wanted, const char *id,
+                                        struct ica_error *err)
+{
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    struct ica_duplicate_list list;
+    struct ica_number_list images = {0};
+    enum ica_status status =
+        ica_duplicate_list_get(&list, request->service->config.collections, id, &monitor, err);
+    for (size_t i = 0; !status && i < list.n; i++) {
+        status = ica_number_list_add(&images, list.copies[i].image, err);
+    }
     free(list.copies);
-    filter->numbers = wanted->copies.items ? wanted->copies.items : none;
-    filter->n_numbers = wanted->copies.n;
+    narrow(wanted, images);
+    return status;
+}
+
+static enum ica_status narrow_to_person(struct ica_collection_queries *queries,
+                                        struct ica_http_image_parameters *wanted,
+                                        struct ica_error *err)
+{
+    struct ica_people people = {0};
+    struct ica_number_list images = {0};
+    enum ica_status status = ica_collection_people_load(queries, false, &people, err);
+    const struct ica_person *person = ica_people_find(&people, (int64_t)wanted->person);
+    for (size_t m = 0; person && m < person->n_faces && !status; m++) {
+        status = ica_number_list_add(
+            &images, ica_annotation_image(people.faces.items[person->faces[m]].id), err);
+    }
+    ica_people_clear(&people);
+    narrow(wanted, images);
+    return status;
+}
+
+bool ica_http_image_parameters_narrow(struct ica_http_request *request,
+                                      struct ica_http_image_parameters *wanted)
+{
+    const char *id = ica_http_path_part(&request->parts, "id");
+    struct ica_error error = {0};
+    struct ica_collection_queries *queries = wanted->person ? ica_http_open_people(request) : NULL;
+    enum ica_status status = queries ? narrow_to_person(queries, wanted, &error) : ICA_OK;
+    ica_collection_queries_close(queries);
+    if (!status && wanted->has_copies && ica_http_knows_collection(request, id)) {
+        status = narrow_to_copies(request, wanted, id, &error);
+    }
     if (status) {
         ica_http_refuse_failure(request, &error);
     }
-    return !status;
+    return !request->problem.status;
 }

@@ -23,7 +23,9 @@ struct ica_http_image_parameters {
     int has_problem;
     int has_copies;
     int with_hidden;
-    struct ica_number_list copies; /* owned */
+    uint64_t person;
+
+    struct ica_number_list narrowed; /* owned; the images that `copies` and `person` leave */
 };
 
 /* Read these parameters and the `n` of the route's own `table`, whose struct must begin with
@@ -32,9 +34,9 @@ bool ica_http_image_parameters_read(struct ica_http_request *request,
                                     const struct ica_option table[], size_t n,
                                     struct ica_http_image_parameters *wanted);
 
-/* With `copies=true`, narrow the filter's numbers to images that have a near-duplicate. This may
+/* Narrow the filter's ascending numbers by `copies` and `person`, which SQL cannot test. This may
  * write to the store, so no queries may be open. False if the request is refused. */
-bool ica_http_image_parameters_find_copies(struct ica_http_request *request,
-                                           struct ica_http_image_parameters *wanted);
+bool ica_http_image_parameters_narrow(struct ica_http_request *request,
+                                      struct ica_http_image_parameters *wanted);
 
 #endif

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
@@ -53,8 +54,9 @@ static bool read_parameters(struct ica_http_request *request, struct images_para
         return false;
     }
     filter->numbers = wanted->images ? wanted->numbers : NULL;
+    filter->n_numbers = ica_numbers_sort_unique(wanted->numbers, filter->n_numbers);
     filter->is_visible &= !wanted->images;
-    return ica_http_image_parameters_find_copies(request, &wanted->shared);
+    return ica_http_image_parameters_narrow(request, &wanted->shared);
 }
 
 struct image_page {
@@ -176,7 +178,7 @@ static enum MHD_Result reply_list(struct ica_http_request *request, bool lists_i
     enum MHD_Result answer = read_parameters(request, &wanted)
                                  ? reply_page(request, &wanted.page, &wanted.shared, lists_issues)
                                  : ica_http_reply_problem(request);
-    free(wanted.shared.copies.items);
+    free(wanted.shared.narrowed.items);
     return answer;
 }
 
@@ -192,12 +194,12 @@ enum MHD_Result ica_http_issues_reply(struct ica_http_request *request)
 
 /* ---- One image ------------------------------------------------------------------------------- */
 
-/* Visit the image named in the URL; false if the request is refused. */
+/* Visit one image; false if the request is refused. */
 static bool visit_image(struct ica_http_request *request, struct ica_collection_queries *queries,
-                        int64_t grouping, ica_visit_assigned_image *visit, void *context)
+                        int64_t grouping, int64_t number, ica_visit_assigned_image *visit,
+                        void *context)
 {
     struct ica_error error = {0};
-    int64_t number = ica_http_path_number(request, "image");
     const struct ica_image_query query = {
         .grouping = grouping, .filter = {.numbers = &number, .n_numbers = 1}, .limit = 1};
     if (queries->ops->images(queries, &query, visit, context, &error)) {
@@ -231,7 +233,9 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
     struct ica_collection_queries *queries = ica_http_parameter_read(request, &language, &one)
                                                  ? ica_http_open_grouping(request, 0, &grouping)
                                                  : NULL;
-    bool has_answer = queries && visit_image(request, queries, grouping.id, store_json, &one);
+    bool has_answer =
+        queries && visit_image(request, queries, grouping.id,
+                               ica_http_path_number(request, "image"), store_json, &one);
     ica_collection_queries_close(queries);
     if (!has_answer) {
         return ica_http_reply_problem(request);
@@ -263,9 +267,9 @@ static enum ica_status store_file(void *context, const struct ica_collection_ima
     return ICA_OK;
 }
 
-/* Find the image named in the URL, if the gate admits it. Returns the queries, which the caller
+/* Find an image, if the gate admits it. Returns the queries, which the caller
  * closes, or NULL if the request is refused. */
-static struct ica_collection_queries *find_file(struct ica_http_request *request,
+static struct ica_collection_queries *find_file(struct ica_http_request *request, int64_t number,
                                                 struct image_file *file)
 {
     int with_hidden = false;
@@ -274,7 +278,7 @@ static struct ica_collection_queries *find_file(struct ica_http_request *request
             ? ica_http_open_queries(request)
             : NULL;
     file->image.number = 0;
-    if (queries && visit_image(request, queries, 0, store_file, file)) {
+    if (queries && visit_image(request, queries, 0, number, store_file, file)) {
         struct ica_error error = {0};
         file->collection = queries->reader.collection;
         file->gate = (struct ica_file_gate){request->service->config.collections, &file->collection,
@@ -320,7 +324,8 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     struct image_file file;
     struct ica_buffer jpeg;
     struct ica_error error = {0};
-    struct ica_collection_queries *queries = find_file(request, &file);
+    struct ica_collection_queries *queries =
+        find_file(request, ica_http_path_number(request, "image"), &file);
     if (!queries) {
         return ica_http_reply_problem(request);
     }
@@ -365,7 +370,8 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     struct image_file file;
     struct ica_buffer content;
     struct ica_error error = {0};
-    struct ica_collection_queries *queries = find_file(request, &file);
+    struct ica_collection_queries *queries =
+        find_file(request, ica_http_path_number(request, "image"), &file);
     if (!queries) {
         return ica_http_reply_problem(request);
     }
@@ -391,7 +397,8 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
     struct image_file file;
     struct ica_buffer content;
     struct ica_error error = {0};
-    struct ica_collection_queries *queries = find_file(request, &file);
+    struct ica_collection_queries *queries =
+        find_file(request, ica_http_path_number(request, "image"), &file);
     if (!queries) {
         return ica_http_reply_problem(request);
     }
@@ -407,4 +414,47 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
         return ica_http_reply_collection_failure(request, &error);
     }
     return reply_bytes(request, &content, "application/rdf+xml");
+}
+
+/* ---- GET /v1/collections/{id}/faces/{face}/preview ---- */
+
+static enum ica_status find_box(void *context, const struct ica_stored_annotation *stored,
+                                struct ica_error *err)
+{
+    struct ica_face *face = context;
+    (void)err;
+    face->box = stored->id == face->id ? stored->annotation.box : face->box;
+    return ICA_OK;
+}
+
+enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
+{
+    struct image_file file;
+    struct ica_error error = {0};
+    struct ica_face face = {.id = ica_http_path_number(request, "face")};
+    const struct ica_annotation_query query = {.analyser = ICA_FACES,
+                                               .image = ica_annotation_image(face.id)};
+    struct ica_collection_queries *queries = find_file(request, query.image, &file);
+    if (!queries) {
+        return ica_http_reply_problem(request);
+    }
+    enum ica_status status =
+        ica_http_sees_people(request, queries)
+            ? queries->ops->annotations(queries, &query, find_box, &face, &error)
+            : ICA_OK;
+    ica_collection_queries_close(queries);
+    if (!status && face.box.width <= 0) {
+        return ica_http_reply_not_found(request, "Face not found in this collection.");
+    }
+    if (!status && is_not_modified(request, &file.image)) {
+        return ica_http_reply_unchanged(request);
+    }
+    struct ica_buffer jpeg;
+    ica_buffer_init(&jpeg, SIZE_MAX);
+    if (status || ica_collection_face_portrait(file.gate.collections, &file.collection, &file.image,
+                                               face.box, &jpeg, &error)) {
+        ica_buffer_clear(&jpeg);
+        return ica_http_reply_collection_failure(request, &error);
+    }
+    return reply_bytes(request, &jpeg, "image/jpeg");
 }

@@ -129,13 +129,14 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
 {
     struct ica_found_grouping grouping;
     struct ica_collection_queries *queries =
-        ica_http_image_parameters_find_copies(request, &wanted->shared)
+        ica_http_image_parameters_narrow(request, &wanted->shared)
             ? ica_http_open_grouping(request, wanted->shared.grouping, &grouping)
             : NULL;
     if (!queries) {
-        free(wanted->shared.copies.items);
+        free(wanted->shared.narrowed.items);
         return ica_http_reply_problem(request);
     }
+    wanted->query.ignores_people = !ica_http_sees_people(request, queries);
     ica_collection_queries_close(queries);
     struct ica_error error = {0};
     struct ica_collection_hits hits = {0};
@@ -149,7 +150,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
     enum MHD_Result answer = status ? ica_http_reply_collection_failure(request, &error)
                                     : reply_images(request, &hits, wanted);
     ica_collection_hits_clear(&hits);
-    free(wanted->shared.copies.items);
+    free(wanted->shared.narrowed.items);
     return answer;
 }
 

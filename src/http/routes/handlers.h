@@ -89,6 +89,7 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request);
 
 /* image_upload.c */
 void ica_http_images_close(struct ica_http_image_upload *upload); /* accepts NULL */
@@ -132,6 +133,12 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_map_reply(struct ica_http_request *request);
+
+/* people_routes.c */
+enum MHD_Result ica_http_people_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_people_switch_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_people_questions_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_faces_reply(struct ica_http_request *request);
 
 /* timeline_routes.c */
 enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request);

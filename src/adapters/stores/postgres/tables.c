@@ -418,10 +418,22 @@ static const char hidden_images[] =
     "  ON (a.collection, a.grouping, a.group_id) = (g.collection, g.grouping, g.id) WHERE "
     "is_hidden;";
 
+/* A stamp of -1 makes the next update read the regions of named faces. */
+static const char annotations[] =
+    "ALTER TABLE embedding_passes ADD is_shared boolean NOT NULL DEFAULT false;"
+    "CREATE TABLE annotations ("
+    "  image bigint NOT NULL, model bigint NOT NULL, cell bigint NOT NULL,"
+    "  cluster bigint NOT NULL DEFAULT 0, box bytea NOT NULL, time_ms bigint NOT NULL,"
+    "  text" TEXT " NOT NULL, score float8 NOT NULL, vector bytea NOT NULL,"
+    "  UNIQUE (image, model, cell),"
+    "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+    "CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;"
+    "UPDATE images SET facts_stamp = -1 WHERE notes IS NOT NULL;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
     {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
     {1, access_keys}, {1, vector_indexes}, {2, themes},          {3, traits},
     {4, scopes},      {4, corrections},    {5, labels},          {6, hidden_images},
-    {0, NULL},
+    {6, annotations}, {0, NULL},
 };

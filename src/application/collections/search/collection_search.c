@@ -271,6 +271,7 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                            .id = id,
                                            .engine = &engine,
                                            .monitor = patience ? patience->monitor : NULL,
+                                           .ignores_people = query->ignores_people,
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
     const struct ica_image_query visible = {.filter.is_visible = true};

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/update/second_embedding.h"
 #include "base/log.h"
 #include "base/memory.h"
@@ -76,7 +77,7 @@ static size_t row_of(const struct ica_collection_source *self, int64_t image)
     return ica_number_find(self->numbers, self->base.catalogue->n_rows, image);
 }
 
-/* ---- Names of groups, themes and events ---- */
+/* ---- Names of groups, themes, events and people ---- */
 
 struct group_visit {
     const struct ica_collection_source *source;
@@ -135,12 +136,29 @@ static enum ica_status select_grouping(void *context, const struct ica_grouping_
     return ICA_OK;
 }
 
+static void match_people(const struct group_visit *visit)
+{
+    const struct ica_people *people = &visit->source->people;
+    for (size_t p = 0; p < people->n; p++) {
+        const struct ica_person *person = &people->items[p];
+        uint32_t match = person->is_hidden ? 0 : match_text(visit->query, person->name);
+        for (size_t m = 0; m < person->n_faces && match; m++) {
+            size_t row = row_of(visit->source,
+                                ica_annotation_image(people->faces.items[person->faces[m]].id));
+            if (row != SIZE_MAX) {
+                visit->matches[row].given |= match;
+            }
+        }
+    }
+}
+
 static enum ica_status match_groups(struct ica_search_source *base,
                                     const struct ica_label_query *query,
                                     struct ica_label_match matches[], struct ica_error *err)
 {
     const struct ica_collection_source *self = (const struct ica_collection_source *)base;
     struct group_visit visit = {.source = self, .query = query, .matches = matches};
+    match_people(&visit);
     enum ica_status status =
         ica_collections_query(self->collections, self->id, &visit.queries, err);
     status = status ? status
@@ -270,6 +288,9 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
         atomic_fetch_add(&self->shared->n_references, 1);
     }
     (void)pthread_mutex_unlock(&cache->mutex);
+    if (!status && !self->ignores_people) {
+        status = ica_collection_people_load(queries, false, &self->people, err);
+    }
     ica_collection_queries_close(queries);
     if (status) {
         return status;
@@ -294,4 +315,5 @@ void ica_collection_source_close(struct ica_collection_source *self)
     unload(self, ICA_REFINED);
     free((void *)self->base.admitted);
     ica_shared_catalogue_release(self->shared);
+    ica_people_clear(&self->people);
 }

@@ -5,6 +5,7 @@
 
 #include "application/collections/collections.h"
 #include "application/search/text_search.h"
+#include "domain/people/people.h"
 
 struct ica_shared_catalogue;
 
@@ -25,7 +26,9 @@ struct ica_collection_source {
     const char *id;
     const struct ica_engine *engine;
     const struct ica_monitor *monitor;
-    bool refines; /* the caller waits while the best candidates are embedded */
+    bool ignores_people;
+    struct ica_people people; /* loaded on opening */
+    bool refines;             /* the caller waits while the best candidates are embedded */
     /* Private: */
     struct ica_shared_catalogue *shared;
     struct ica_vector_matrix *parts[ICA_N_SEARCH_PASSES][2]; /* loaded when they are needed */

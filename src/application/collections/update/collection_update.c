@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/analysis/collection_people.h"
 #include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/lookups.h"
 #include "application/collections/naming/group_names.h"
@@ -252,6 +253,9 @@ enum ica_status ica_collection_update(struct ica_collections *collections,
     }
     if (!status) {
         status = ica_duplicate_sets_refresh(collections, id, monitor, err);
+    }
+    if (!status) {
+        status = ica_collection_people_update(collections, id, monitor, err);
     }
     return status || !can_refine ? status : refine_names(&update, err);
 }

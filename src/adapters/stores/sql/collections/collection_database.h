@@ -16,6 +16,10 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
 #define ICA_SQL_IS_HIDDEN                                                                          \
     " ((SELECT 1 FROM hidden_images h WHERE h.collection = ?1 AND h.image = number) IS NOT NULL)"
 
+/* The rows of `models` for all versions of an analyser. Unlike models, analysers have no hash. */
+#define ICA_SQL_ANALYSER(name)                                                                     \
+    "(SELECT id FROM models WHERE name = " name " AND weights_sha256 = '')"
+
 /* Joins `images` with their assignments `a` in grouping ?2. */
 #define ICA_SQL_WITH_ASSIGNMENT(dialect)                                                           \
     ICA_SQL_LEFT_JOIN(dialect, "assignments", "a",                                                 \

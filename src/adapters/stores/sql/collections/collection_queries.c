@@ -204,6 +204,20 @@ static enum ica_status preview(struct ica_collection_queries *self, int64_t imag
     return ica_collection_read_preview(database_of(self), id_of(self), image, out, err);
 }
 
+static enum ica_status analysis_state(struct ica_collection_queries *self, const char *analyser,
+                                      enum ica_analysis_state *out, struct ica_error *err)
+{
+    return ica_sql_analysis_state(database_of(self), id_of(self), analyser, out, err);
+}
+
+static enum ica_status annotations(struct ica_collection_queries *self,
+                                   const struct ica_annotation_query *query,
+                                   ica_visit_stored_annotation *visit, void *context,
+                                   struct ica_error *err)
+{
+    return ica_sql_annotations(database_of(self), id_of(self), query, visit, context, err);
+}
+
 /* ---- Groupings and groups -------------------------------------------------------------------- */
 
 static enum ica_status all_groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
@@ -509,6 +523,8 @@ static const struct ica_collection_queries_ops ops = {
     .members = members,
     .hidden = hidden,
     .history = history,
+    .analysis_state = analysis_state,
+    .annotations = annotations,
     .preview = preview,
 };
 

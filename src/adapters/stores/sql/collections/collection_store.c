@@ -20,6 +20,7 @@ struct collection_store {
     struct ica_sql_vector_store vectors;
     struct ica_sql_embedding_queue queue;
     struct ica_sql_derived_store derived;
+    struct ica_sql_annotation_store annotations;
     struct ica_miniature_source miniatures;
 };
 
@@ -337,6 +338,8 @@ enum ica_status ica_sql_collection_store_open(struct ica_collection_store **out,
     store->base.queue = &store->queue.base;
     store->base.vectors = &store->vectors.base;
     store->base.derived = &store->derived.base;
+    ica_sql_annotation_store_init(&store->annotations, pool);
+    store->base.annotations = &store->annotations.base;
     store->miniatures.read = read_miniature;
     *out = &store->base;
     return ICA_OK;

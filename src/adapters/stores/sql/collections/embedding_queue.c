@@ -98,6 +98,12 @@ static enum ica_status end(struct ica_embedding_queue *self, const struct call *
     return ica_pool_give_back(queue_of(self)->pool, call->database, status);
 }
 
+/* An analyser's pass starts only on request, and clients poll its progress. */
+static bool is_analyser(const struct ica_model *model)
+{
+    return model->dim == 0;
+}
+
 /* A pass that started during another write would miss that write's images, so it is left to the
  * next call. */
 static enum ica_status start_passes(const struct call *call, struct ica_error *err)
@@ -111,6 +117,9 @@ static enum ica_status start_passes(const struct call *call, struct ica_error *e
                         " FROM collections WHERE NOT EXISTS (SELECT 1 FROM embedding_passes"
                         "  WHERE collection = collections.id AND model = " ICA_SQL_MODEL ")",
                         "FOR NO KEY UPDATE SKIP LOCKED", " ON CONFLICT DO NOTHING");
+    if (is_analyser(call->model)) {
+        return ICA_OK;
+    }
     enum ica_status status = run(call, (struct statement){.sql = add_model}, err);
     return status ? status : run(call, (struct statement){.sql = add_passes}, err);
 }
@@ -260,7 +269,7 @@ static enum ica_status finish(struct ica_embedding_queue *self, const struct ica
     for (size_t i = 0; i < n_failed && !status; i++) {
         status = count_attempt(&call, failed[i], err);
     }
-    status = status ? status : log_progress(&call, batch->is_promoted, err);
+    status = status || is_analyser(model) ? status : log_progress(&call, batch->is_promoted, err);
     return end(self, &call, status, err);
 }
 

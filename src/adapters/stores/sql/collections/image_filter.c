@@ -51,6 +51,10 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
         {filter->flags != 0, "flags > 0 AND (flags & ?12) <> 0", NULL},
         {filter->is_unmeasured, "quality IS NULL AND problem IS NULL", NULL},
         {filter->is_visible, "NOT" ICA_SQL_IS_HIDDEN, NULL},
+        {filter->awaits != NULL,
+         "EXISTS (SELECT 1 FROM embedding_queue q WHERE q.image = images.id"
+         " AND model IN " ICA_SQL_ANALYSER("?20") ")",
+         NULL},
         {filter->has_problem, "problem IS NOT NULL", NULL},
         {filter->is_embedded, "problem IS NULL AND" ICA_SQL_IS_EMBEDDED, NULL},
         /* The first term spares SQLite the concatenation for most rows. */
@@ -132,6 +136,7 @@ static void bind_filter(struct ica_statement *statement, const struct ica_image_
     ica_bind_text(statement, 17, exif_date(filter->taken_from, dates[0]));
     ica_bind_text(statement, 18, exif_date(filter->taken_to, dates[1]));
     ica_bind_text(statement, 19, filter->theme);
+    ica_bind_text(statement, 20, filter->awaits);
 }
 
 struct page {

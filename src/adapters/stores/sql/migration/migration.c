@@ -146,6 +146,7 @@ static const struct table {
     {"images", "id"},
     {"vectors", "id"},
     {"looks", "image, model"},
+    {"annotations", "image, model, cell"},
     {"miniatures", "image"},
     {"previews", "image"},
     {"groupings", "collection, id"},

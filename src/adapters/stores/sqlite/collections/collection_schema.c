@@ -13,6 +13,7 @@ static const char settings[] = "PRAGMA page_size = 16384;"
                                "PRAGMA auto_vacuum = INCREMENTAL;"
                                "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = FULL;"
+                               "PRAGMA secure_delete = ON;"
                                "PRAGMA foreign_keys = ON;";
 
 /* Derived from groupings and decisions: assignments.h. */
@@ -428,6 +429,18 @@ static const struct ica_upgrade upgrades[] = {
      .sql = "ALTER TABLE group_texts ADD COLUMN label TEXT NOT NULL DEFAULT '';"
             "ALTER TABLE group_texts ADD COLUMN is_broad INTEGER NOT NULL DEFAULT 0;"},
 
+    /* Analysers. ICA_OUTDATED_FACTS makes the next update read the regions of named faces. */
+    {.version = 15,
+     .sql = "ALTER TABLE embedding_passes ADD COLUMN is_shared INTEGER NOT NULL DEFAULT 0;"
+            "CREATE TABLE annotations ("
+            "  image INTEGER NOT NULL, model INTEGER NOT NULL, cell INTEGER NOT NULL,"
+            "  cluster INTEGER NOT NULL DEFAULT 0, box BLOB NOT NULL, time_ms INTEGER NOT NULL,"
+            "  text TEXT NOT NULL, score REAL NOT NULL, vector BLOB NOT NULL,"
+            "  UNIQUE (image, model, cell),"
+            "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+            "CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;"
+            "UPDATE images SET facts_stamp = -1 WHERE notes IS NOT NULL;"},
+
     {.version = 15,
      .sql = "CREATE TABLE " HIDDEN_IMAGES,
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
@@ -503,7 +516,8 @@ static enum ica_status adapt_to_format_9(const struct ica_database *database, st
 {
     static const char format_9_views[] =
         "CREATE TEMP VIEW collections AS SELECT *, 0 AS n_text_revisions FROM main.collections;"
-        "CREATE TEMP VIEW embedding_passes (collection, model) AS SELECT '', 0 WHERE 0;"
+        "CREATE TEMP VIEW embedding_passes (collection, model, is_shared)"
+        "  AS SELECT '', 0, 0 WHERE 0;"
         "CREATE TEMP VIEW embedding_queue (collection, model, attempts)"
         "  AS SELECT '', 0, 0 WHERE 0;"
         "DROP VIEW temp.group_texts;" TEXTS_VIEW ", '' AS theme"
@@ -588,6 +602,12 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
         "is_hidden;";
     enum ica_status status = ica_database_run(database, tables, err);
     status = status ? status : adapt_to_format_14(database, err);
+    if (!status && !can_run(database, "SELECT is_shared FROM embedding_passes LIMIT 0")) {
+        status = ica_database_run(database,
+                                  "CREATE TEMP VIEW embedding_passes AS"
+                                  " SELECT *, 0 AS is_shared FROM main.embedding_passes",
+                                  err);
+    }
     return status ? status : ica_database_run(database, hidden, err);
 }
 

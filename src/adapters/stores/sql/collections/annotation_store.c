@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Stores annotations. An analyser is on while it has a row in `embedding_passes`. An analysed image
+ * has an empty row in `vectors`, which owns its annotations, so the triggers of the embedding queue
+ * serve analysers unchanged. In all statements, ?1 is the collection and ?2 the analyser's name. */
+#include "adapters/stores/sql/collections/store_parts.h"
+
+#include <string.h>
+
+#include "adapters/stores/sql/collections/collection_database.h"
+#include "base/memory.h"
+
+#define MAX_DIM     2048
+#define OF_ANALYSER " model IN " ICA_SQL_ANALYSER("?2")
+#define OF_PASS     " WHERE collection = ?1 AND" OF_ANALYSER
+#define OF_IMAGE                                                                                   \
+    OF_ANALYSER " AND image = (SELECT id FROM images WHERE collection = ?1 AND number = ?3)"
+
+static struct ica_sql_pool *pool_of(struct ica_annotation_store *self)
+{
+    return ((struct ica_sql_annotation_store *)self)->pool;
+}
+
+static enum ica_status prepare(const struct ica_database *database, const char *sql, const char *id,
+                               const char *analyser, struct ica_statement **out,
+                               struct ica_error *err)
+{
+    enum ica_status status = ica_database_prepare(database, sql, out, err);
+    if (!status) {
+        ica_bind_text(*out, 1, id);
+        ica_bind_text(*out, 2, analyser);
+    }
+    return status;
+}
+
+/* ---- Reading ---- */
+
+enum ica_status ica_sql_analysis_state(const struct ica_database *database, const char *id,
+                                       const char *analyser, enum ica_analysis_state *out,
+                                       struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    bool is_on = false;
+    enum ica_status status = prepare(database, "SELECT is_shared FROM embedding_passes" OF_PASS, id,
+                                     analyser, &statement, err);
+    status = status ? status : ica_database_step(database, statement, &is_on, err);
+    *out = !is_on                         ? ICA_ANALYSIS_OFF
+           : ica_column_int(statement, 0) ? ICA_ANALYSIS_SHARED
+                                          : ICA_ANALYSIS_PRIVATE;
+    ica_statement_free(statement);
+    return status;
+}
+
+struct reading {
+    const struct ica_database *database;
+    ica_visit_stored_annotation *visit;
+    void *context;
+};
+
+static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct reading *reading = context;
+    float vector[MAX_DIM];
+    size_t size = ica_column_size(row, 9);
+    struct ica_stored_annotation stored = {
+        .id = ica_annotation_id(ica_column_int64(row, 0), (size_t)ica_column_int(row, 1)),
+        .cluster = ica_column_int64(row, 2),
+        .annotation = {.time_ms = ica_column_int64(row, 4),
+                       .text = ica_row_text(row, 5),
+                       .score = (float)ica_column_double(row, 6),
+                       .dim = size / sizeof *vector},
+        .taken_at = ica_row_text(row, 7),
+        .is_hidden = ica_column_int(row, 8) != 0};
+    if (size > sizeof vector || ica_column_size(row, 3) != sizeof(struct ica_box)) {
+        return ica_collection_damaged(reading->database, err);
+    }
+    memcpy(&stored.annotation.box, ica_column_blob(row, 3), sizeof(struct ica_box));
+    stored.annotation.vector = size ? memcpy(vector, ica_column_blob(row, 9), size) : NULL;
+    return reading->visit(reading->context, &stored, err);
+}
+
+/* clang-format off */
+#define SELECT_ANNOTATIONS(dialect)                                                                \
+    "SELECT number, cell, cluster, box, time_ms, text, score, taken_at,"                           \
+    "  is_gone OR" ICA_SQL_IS_HIDDEN ", CASE WHEN ?5 THEN vector END FROM images"                  \
+    ICA_SQL_JOIN(dialect, "annotations", "a", "a.image = images.id AND" OF_ANALYSER)               \
+    " WHERE collection = ?1 AND number BETWEEN ?3 AND ?4 ORDER BY number, cell"
+/* clang-format on */
+
+enum ica_status ica_sql_annotations(const struct ica_database *database, const char *id,
+                                    const struct ica_annotation_query *query,
+                                    ica_visit_stored_annotation *visit, void *context,
+                                    struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = prepare(database, ICA_SQL_FOR(database, SELECT_ANNOTATIONS), id,
+                                     query->analyser, &statement, err);
+    if (!status) {
+        ica_bind_int(statement, 3, query->image);
+        ica_bind_int(statement, 4, query->image ? query->image : INT64_MAX);
+        ica_bind_bool(statement, 5, query->with_vectors);
+        ica_statement_stream(statement);
+        status = ica_rows_visit(database, statement, visit_row,
+                                &(struct reading){database, visit, context}, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status find_ungrouped(struct ica_annotation_store *self,
+                                      const struct ica_analyser *analyser,
+                                      char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
+{
+    static const char sql[] =
+        "SELECT (SELECT collection FROM images WHERE id = image) FROM annotations"
+        " WHERE cluster = 0 AND" OF_ANALYSER " LIMIT 1";
+    const struct ica_database *database = NULL;
+    struct ica_statement *statement = NULL;
+    bool is_found = false;
+    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    status = status ? status : prepare(database, sql, "", analyser->name, &statement, err);
+    status = status ? status : ica_database_step(database, statement, &is_found, err);
+    (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", is_found ? ica_row_text(statement, 0) : "");
+    ica_statement_free(statement);
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+/* ---- Writing ---- */
+
+struct write {
+    struct ica_analysis analysis;
+    enum ica_analysis_state state;
+    int64_t revision;
+    const struct ica_analysed_image *images;
+    const struct ica_stored_annotation *changed;
+    size_t n;
+};
+
+/* Run a statement with the further parameters ?3 and ?4. */
+static enum ica_status run(const struct ica_database *database, const struct write *write,
+                           const char *sql, int64_t number, const char *text, struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = prepare(database, sql, write->analysis.collection,
+                                     write->analysis.analyser->name, &statement, err);
+    if (!status) {
+        ica_bind_int(statement, 3, number);
+        ica_bind_text(statement, 4, text);
+        status = ica_rows_visit(database, statement, NULL, NULL, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+/* Announce a change that conflicts with no edit. This also locks the collection. */
+#define NEXT_REVISION                                                                              \
+    "UPDATE collections SET revision = revision + 1,"                                              \
+    " n_text_revisions = n_text_revisions + 1 WHERE id = ?1"
+
+static enum ica_status write_state(const struct ica_database *database, void *context,
+                                   struct ica_error *err)
+{
+    static const char *const on[] = {
+        (NEXT_REVISION),
+        ("INSERT INTO models (name, version, weights_sha256) VALUES (?2, ?4, '')"
+         " ON CONFLICT DO NOTHING"),
+        ("INSERT INTO embedding_passes (collection, model, is_shared) SELECT ?1, id, ?3 <> 0"
+         " FROM models WHERE name = ?2 AND version = ?4 AND weights_sha256 = ''"
+         " ON CONFLICT (collection, model) DO UPDATE SET is_shared = excluded.is_shared"),
+        NULL};
+    static const char *const off[] = {
+        "UPDATE collections SET revision = revision + 1, n_text_revisions = 0 WHERE id = ?1",
+        ("DELETE FROM embedding_passes" OF_PASS),
+        ("DELETE FROM embedding_queue" OF_PASS),
+        ("DELETE FROM vectors WHERE image IN (SELECT id FROM images WHERE collection = ?1)"
+         " AND" OF_ANALYSER),
+        ("DELETE FROM decisions WHERE collection = ?1 AND kind LIKE 'person-%'"
+         " AND ?2 = '" ICA_FACES "'"),
+        NULL};
+    const struct write *write = context;
+    enum ica_status status = ICA_OK;
+    for (const char *const *sql = write->state ? on : off; *sql && !status; sql++) {
+        status = run(database, write, *sql, write->state == ICA_ANALYSIS_SHARED,
+                     write->analysis.analyser->version, err);
+    }
+    return status;
+}
+
+static enum ica_status set_state(struct ica_annotation_store *self, struct ica_analysis analysis,
+                                 enum ica_analysis_state state, struct ica_error *err)
+{
+    enum ica_status status =
+        ica_pool_write(pool_of(self), write_state, &(struct write){analysis, .state = state}, err);
+    if (status || state != ICA_ANALYSIS_OFF) {
+        return status;
+    }
+    /* SQLite has overwritten the deleted rows, but its log still holds the old pages. */
+    const struct ica_database *database = NULL;
+    status = ica_pool_take(pool_of(self), ICA_CONNECTION_WRITE, &database, err);
+    if (!status && ica_database_dialect(database) == ICA_SQL_SQLITE) {
+        status = ica_database_run(database, "PRAGMA wal_checkpoint(TRUNCATE)", err);
+    }
+    return ica_pool_give_back(pool_of(self), database, status);
+}
+
+static enum ica_status write_images(const struct ica_database *database, void *context,
+                                    struct ica_error *err)
+{
+    static const char add[] =
+        "INSERT INTO annotations (image, model, cell, box, time_ms, text, score, vector)"
+        " SELECT image, model, ?4, ?5, ?6, ?7, ?8, ?9 FROM vectors WHERE" OF_IMAGE;
+#define MARK(empty)                                                                                \
+    "INSERT INTO vectors (image, model, n_numbers, vector) SELECT image, model, 0, " empty         \
+    " FROM embedding_queue WHERE (SELECT sha256 FROM images WHERE id = image) = ?4 AND" OF_IMAGE
+    const char *mark = ica_database_choose(database, MARK("x''"), MARK("''::bytea"));
+#undef MARK
+    const char *lock = ica_database_choose(
+        database, "SELECT 1", "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE");
+    const struct write *write = context;
+    struct ica_statement *statement = NULL;
+    enum ica_status status = run(database, write, lock, 0, "", err);
+    status = status ? status
+                    : prepare(database, add, write->analysis.collection,
+                              write->analysis.analyser->name, &statement, err);
+    for (size_t i = 0; i < write->n && !status; i++) {
+        const struct ica_analysed_image *image = &write->images[i];
+        status = run(database, write, mark, image->number, image->sha256, err);
+        size_t n = !status && ica_database_changes(database) > 0 ? image->annotations.n : 0;
+        for (size_t k = 0; k < n && !status; k++) {
+            const struct ica_annotation *one = &image->annotations.items[k].annotation;
+            struct ica_binder binder = {statement, 2};
+            ica_binder_int(&binder, image->number);
+            ica_binder_int(&binder, (int64_t)image->annotations.items[k].cell);
+            ica_binder_blob(&binder, &one->box, sizeof one->box);
+            ica_binder_int(&binder, one->time_ms);
+            ica_binder_text(&binder, one->text);
+            ica_binder_double(&binder, (double)one->score);
+            ica_binder_blob(&binder, one->vector, one->dim * sizeof *one->vector);
+            status = ica_database_enqueue(database, statement, err);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status put(struct ica_annotation_store *self, struct ica_analysis analysis,
+                           const struct ica_analysed_image images[], size_t n,
+                           struct ica_error *err)
+{
+    return ica_pool_write(pool_of(self), write_images,
+                          &(struct write){analysis, .images = images, .n = n}, err);
+}
+
+static enum ica_status write_clusters(const struct ica_database *database, void *context,
+                                      struct ica_error *err)
+{
+    static const char sql[] =
+        "UPDATE annotations SET cluster = ?5, text = ?6 WHERE cell = ?4 AND" OF_IMAGE;
+    const struct write *write = context;
+    struct ica_statement *statement = NULL;
+    enum ica_status status =
+        run(database, write, NEXT_REVISION " AND revision = ?3", write->revision, "", err);
+    if (!status && ica_database_changes(database) == 0) {
+        return ica_error_set(err, ICA_ECONFLICT, "The collection has changed meanwhile.");
+    }
+    status = status ? status
+                    : prepare(database, sql, write->analysis.collection,
+                              write->analysis.analyser->name, &statement, err);
+    for (size_t i = 0; i < write->n && !status; i++) {
+        const struct ica_stored_annotation *one = &write->changed[i];
+        ica_bind_int(statement, 3, ica_annotation_image(one->id));
+        ica_bind_int(statement, 4, one->id % ICA_ANNOTATION_CELLS);
+        ica_bind_int(statement, 5, one->cluster);
+        ica_bind_text(statement, 6, one->annotation.text);
+        status = ica_database_enqueue(database, statement, err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
+static enum ica_status assign(struct ica_annotation_store *self, struct ica_analysis analysis,
+                              int64_t revision, const struct ica_stored_annotation changed[],
+                              size_t n, struct ica_error *err)
+{
+    struct write write = {analysis, .revision = revision, .changed = changed, .n = n};
+    return ica_pool_write(pool_of(self), write_clusters, &write, err);
+}
+
+void ica_sql_annotation_store_init(struct ica_sql_annotation_store *store,
+                                   struct ica_sql_pool *pool)
+{
+    static const struct ica_annotation_store_ops ops = {
+        .set_state = set_state, .put = put, .assign = assign, .find_ungrouped = find_ungrouped};
+    *store = (struct ica_sql_annotation_store){.base = {&ops}, .pool = pool};
+}

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs analysers on the images of a collection. */
+#include "application/collections/analysis/analysis.h"
+
+#include <stdlib.h>
+
+#include "application/collections/analysis/collection_people.h"
+#include "application/collections/collection_images.h"
+#include "base/memory.h"
+
+enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
+                                    const char *name, enum ica_analysis_state state, bool downloads,
+                                    const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct ica_annotation_store *store = config->store->annotations;
+    struct ica_analyser *analyser = ica_engine_analyser(config->engine, name);
+    if (!analyser) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, "This program cannot analyse %s.", name);
+    }
+    enum ica_status status = state ? analyser->prepare(analyser, downloads, monitor, err) : ICA_OK;
+    return status ? status
+                  : store->ops->set_state(store, (struct ica_analysis){id, analyser}, state, err);
+}
+
+struct batch {
+    struct ica_analyser *analyser;
+    struct ica_original_files files;
+    struct ica_snapshot *snapshot;
+    struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
+};
+
+static void analyse_image(void *context, size_t i)
+{
+    struct batch *batch = context;
+    const struct ica_collection_image *image = &batch->snapshot->images->items[i];
+    struct ica_analysed_image *result = &batch->results[i];
+    struct ica_decoded decoded = {0};
+    bool is_done =
+        !ica_original_files_picture(&batch->files, image, batch->analyser->side, &decoded, NULL) &&
+        !batch->analyser->analyse(batch->analyser, &decoded.thumbnail, ica_annotations_add,
+                                  &result->annotations, NULL);
+    result->number = image->number;
+    result->sha256 = is_done ? image->sha256 : "";
+    ica_decoded_clear(&decoded);
+}
+
+enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
+                                 struct ica_analyser *analyser, const int64_t images[], size_t n,
+                                 struct ica_number_list *failed, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(collections);
+    struct ica_annotation_store *store = config->store->annotations;
+    struct ica_collection_queries *queries = NULL;
+    struct batch batch = {.analyser = analyser};
+    enum ica_status status = analyser->prepare(analyser, false, NULL, err);
+    status = status ? status : ica_collections_query(collections, id, &queries, err);
+    status = status ? status : ica_snapshot_load_images(&batch.snapshot, queries, images, n, err);
+    ica_collection_queries_close(queries);
+    status = status ? status
+                    : ica_original_files_open(&batch.files, collections,
+                                              &batch.snapshot->collection, err);
+    n = status ? 0 : batch.snapshot->images->n;
+    if (n > 0) {
+        ica_parallel_run(&config->engine->executor->parallel, n, analyse_image, &batch);
+        status = store->ops->put(store, (struct ica_analysis){id, analyser}, batch.results, n, err);
+    }
+    for (size_t i = 0; i < n; i++) {
+        status = status || *batch.results[i].sha256
+                     ? status
+                     : ica_number_list_add(failed, batch.results[i].number, err);
+        ica_annotations_clear(&batch.results[i].annotations);
+    }
+    ica_original_files_close(&batch.files);
+    ica_snapshot_release(batch.snapshot);
+    return status;
+}
+
+static enum ica_status complete(struct ica_collections *collections, const char *id,
+                                struct ica_analyser *analyser, const struct ica_monitor *monitor,
+                                struct ica_error *err)
+{
+    const struct ica_image_query query = {.filter.awaits = analyser->name, .limit = SIZE_MAX};
+    struct ica_collection_queries *queries = NULL;
+    struct ica_number_list waiting = {0};
+    struct ica_number_list failed = {0}; /* they stay in the queue */
+    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->analysis_state(queries, analyser->name, &state, err);
+    status = status || !state ? status : ica_lookup_images(queries, &query, &waiting, err);
+    ica_collection_queries_close(queries);
+    const size_t step =
+        ica_size_min(8 * ica_collections_config(collections)->engine->executor->parallel.n_workers,
+                     ICA_MAX_QUEUE_BATCH);
+    for (size_t done = 0; done < waiting.n && !status; done += step) {
+        status = ica_monitor_step(monitor, analyser->name, done, waiting.n)
+                     ? ica_analysis_run(collections, id, analyser, waiting.items + done,
+                                        ica_size_min(step, waiting.n - done), &failed, err)
+                     : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+    }
+    free(waiting.items);
+    free(failed.items);
+    return status;
+}
+
+enum ica_status ica_analyses_complete(struct ica_collections *collections, const char *id,
+                                      const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_analyser *const *analyser = ica_collections_config(collections)->engine->analysers;
+    enum ica_status status = ICA_OK;
+    for (; analyser && *analyser && !status; analyser++) {
+        status = complete(collections, id, *analyser, monitor, err);
+    }
+    return status ? status : ica_collection_people_update(collections, id, monitor, err);
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs analysers (ports/analyser.h) on the images of a collection. */
+#ifndef ICA_APPLICATION_COLLECTIONS_ANALYSIS_ANALYSIS_H
+#define ICA_APPLICATION_COLLECTIONS_ANALYSIS_ANALYSIS_H
+
+#include "application/collections/collections.h"
+#include "application/collections/lookups.h"
+
+/* Turn the analyser `name` on or off. Turning it on prepares it, which downloads its models if
+ * `downloads`. Fails like its `prepare`, and like the store. */
+enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
+                                    const char *name, enum ica_analysis_state state, bool downloads,
+                                    const struct ica_monitor *monitor,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* Analyse and store `n` <= ICA_MAX_QUEUE_BATCH images. Those whose files cannot be read or have
+ * changed are appended to `failed`. ICA_ENOTFOUND (the collection or its folder), and fails like
+ * the analyser and the store. */
+enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
+                                 struct ica_analyser *analyser, const int64_t images[], size_t n,
+                                 struct ica_number_list *failed,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* Do at once what the background would do for this collection, with all analysers that are on. */
+enum ica_status ica_analyses_complete(struct ica_collections *collections, const char *id,
+                                      const struct ica_monitor *monitor,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
