@@ -20,7 +20,7 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {{id: number, name: string|null, settings: Record<string, string>, reason: string|null,
  *   due: boolean, groups: number}} Grouping
  * @typedef {{model: string, done: number, total: number, failed: number}} BackgroundPass
- * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, revision: Revision}} Collection
+ * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, people: boolean, revision: Revision}} Collection
  * @typedef {{id: number, name: string|null, named_by_user: boolean, description: string|null,
  *   images: number, flagged: number, cover: number, hidden: boolean, pinned: boolean, score: number|null,
  *   broad?: boolean,
@@ -43,7 +43,8 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {{id: string, collection: string, state: string, stage: string|null, done: number,
  *   total: number, message: string|null}} Job
  * @typedef {{kind: string, group?: number, into?: "new"|"none", groups?: number[],
- *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number}} Decision
+ *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number,
+ *   person?: number, other?: number, faces?: number[]}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
  *   instead?: number[], undone: boolean, redoable: boolean, holds: boolean}} MadeDecision
  * @typedef {{revision: Revision, group: number|null}} Decided
@@ -68,7 +69,7 @@ const BATCH_BYTES = 256 * 2 ** 20; // per request, which limits the cost of a fa
 const BATCH_FILES = 1000;
 
 /** @type {(id: string, ...parts: (string|number)[]) => string} */
-const pathOf = (id, ...parts) => ["v1/collections", encodeURIComponent(id), ...parts].join("/");
+export const pathOf = (id, ...parts) => ["v1/collections", encodeURIComponent(id), ...parts].join("/");
 
 /** @type {(path: string, values?: object) => string} */
 function withQuery(path, values = {}) {
@@ -250,7 +251,7 @@ export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", 
  * values. `images` lists up to 100 numbers: "12,15"; `near` is a latitude and a longitude. Place names
  * are in the page's language.
  * @type {(id: string, filters?: {group?: number|string, tag?: string, name?: string, camera?: string,
- *   colour?: string, near?: string, place?: string, taken_from?: string, taken_to?: string, problem?: boolean, hidden?: boolean,
+ *   colour?: string, near?: string, place?: string, taken_from?: string, taken_to?: string, problem?: boolean, person?: number, hidden?: boolean,
  *   flag?: string, images?: string, facets?: boolean, grouping?: number, limit?: number, cursor?: string|null},
  *   how?: How) => Promise<{total: number, found: number, images: Image[], next: string|null,
  *   revision: Revision, facets?: Facets}>}
@@ -523,3 +524,14 @@ export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparis
  *   Promise<{places: [number, number, number, number|null][], revision: Revision}>}
  */
 export const map = (id, which, how) => ask(withQuery(pathOf(id, "map"), which), how);
+
+/** @typedef {{id: number, image: number, box: number[], person: number, name: string|null}} Face */
+
+/** @type {(id: string, numbers: number[], how?: How) => Promise<Face[]>} */
+export async function facesIn(id, numbers, how) {
+  const found = [];
+  for (let i = 0; i < numbers.length; i += MAX_IMAGE_NUMBERS) {
+    found.push(...(await ask(withQuery(pathOf(id, "faces"), { images: numbers.slice(i, i + MAX_IMAGE_NUMBERS).join() }), how)).faces);
+  }
+  return found;
+}

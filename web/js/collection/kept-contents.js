@@ -142,6 +142,21 @@ export class KeptContents extends EventTarget {
     return this.#state.hidden.has(id);
   }
 
+  /** Whether faces are on, and this user may see the people. */
+  get hasPeople() {
+    return this.#state.collection.people;
+  }
+
+  /** The boxes of the faces on a cover. @param {string} id */
+  boxesOf(id) {
+    return this.#state.faces.filter(({ image }) => String(image) === id).map(({ box }) => box);
+  }
+
+  /** @param {string} id */
+  facesOf(id) {
+    return api.facesIn(this.id, [Number(id)]);
+  }
+
   /** How many images Clean up has set aside; no group shows them. */
   get asideCount() {
     return this.#state.asideCount;

@@ -6,7 +6,8 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 
 /**
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
- *   loose: string[], asideCount: number, hidden: Set<string>, problems: {file: string, reason: string}[],
+ *   loose: string[], asideCount: number, hidden: Set<string>, faces: api.Face[],
+ *   problems: {file: string, reason: string}[],
  *   decisions: api.MadeDecision[], role: api.Role}} State
  */
 
@@ -37,7 +38,8 @@ export async function readState(id, wanted, { showsHidden = false, ...how } = {}
       const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]
         .filter((image) => aside.has(image)).length;
       const covers = await api.imagesByNumber(id, shown.flatMap(({ representatives }) => representatives.map(Number)), {}, how);
-      return { collection, grouping, groups: shown, loose, asideCount, hidden, problems, decisions, role,
+      const faces = collection.people ? await api.facesIn(id, covers.map((cover) => cover.id), how) : [];
+      return { collection, grouping, groups: shown, loose, asideCount, hidden, faces, problems, decisions, role,
         records: [...unread, ...covers] };
     }
   }

@@ -2,6 +2,7 @@
 
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
+import { keepFacesWhole } from "./face-crop.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { renameInPlace } from "./rename-field.js";
@@ -34,6 +35,10 @@ function coverPicture(id, { collection, images }) {
   const group = collection.cluster(collection.clusterOf(id));
   const words = [(image?.record ?? collection.image(id))?.tags, group?.description, group && collection.themeOf(group)];
   node.classList.toggle("document", /document|screenshot|capturas? de/i.test(JSON.stringify(words)));
+  const boxes = collection.boxesOf?.(id) ?? [];
+  if (boxes.length > 0) {
+    keepFacesWhole(node, image, boxes);
+  }
   return node;
 }
 

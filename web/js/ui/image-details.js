@@ -75,6 +75,17 @@ function nearestPart(actions, id, { nearest, outlier_score: score }) {
         { "aria-describedby": "nearest-group" })));
 }
 
+/** Fills itself when the server has answered. */
+function peoplePart(collection, id) {
+  const part = element("div", { className: "details-people", hidden: true }, element("h3", {}, t("people.title")));
+  collection.facesOf(id).then((faces) => {
+    const named = new Map(faces.filter(({ name }) => name).map(({ person, name }) => [person, name]));
+    named.forEach((name, person) => part.append(element("a", { href: `#${collection.address}/people?person=${person}` }, name)));
+    part.hidden = named.size === 0;
+  }, () => {});
+  return part;
+}
+
 /** "a.jpg (more pixels, sharper)" */
 function bestCopy({ best }) {
   const why = best?.because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
@@ -125,6 +136,7 @@ export function imageDetails(actions, id) {
   return [
     element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known),
       button("button small edits", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),
+    actions.collection.hasPeople && peoplePart(actions.collection, id),
     nearestPart(actions, id, known),
     element("div", {}, element("h3", {}, t("lightbox.about")),
       filePart(actions.collection, actions.images.get(id), known)),

@@ -31,7 +31,7 @@ function sentence({ kind, count, title, target }) {
     case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":
       return t(`kept.noted.${kind}`, { title: name });
     default:
-      return plural("edit.cut", count);
+      return kind.startsWith("person-") ? t(`people.did.${kind.slice("person-".length)}`) : plural("edit.cut", count);
   }
 }
 

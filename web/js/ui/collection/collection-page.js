@@ -36,6 +36,7 @@ import { WorkBar } from "./work-bar.js";
 const VIEWS = {
   "": async () => ({ show: showGroups }),
   timeline: () => import("../timeline/timeline-view.js"),
+  people: () => import("../people/people-view.js"),
   search: () => import("../insight/search-view.js"),
   map: () => import("../insight/map-view.js"),
   "clean-up": () => import("../clean-up/clean-up-view.js"),
@@ -270,8 +271,9 @@ export class CollectionPage extends HTMLElement {
 
   #drawViews() {
     const collection = this.#collection;
-    const isMissing = (/** @type {string} */ view) => ["", "events"].includes(view) && collection?.role === "read"
-      && !collection.groupings.some((one) => isByEvent(one) === (view === "events"));
+    const isMissing = (/** @type {string} */ view) => (view === "people" ? collection?.role !== "owner" && !collection?.hasPeople
+      : ["", "events"].includes(view) && collection?.role === "read"
+        && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
     this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view,
       (view) => (collection && !isMissing(view) ? `#${collection.address}${view && `/${view}`}` : null));
   }

@@ -9,7 +9,7 @@ import { SearchField, suggestGroups } from "./search-field.js";
 
 /** Each view by the last part of its address, with the key of its name and its icon. */
 const TABS = /** @type {const} */ ([["", "themes.title", "alike"], ["events", "byEvent.title", "calendar"],
-  ["timeline", "timeline.title", "image"], ["clean-up", "cleanUp.title", "bin"]]);
+  ["people", "people.title", "person"], ["timeline", "timeline.title", "image"], ["clean-up", "cleanUp.title", "bin"]]);
 const DATASET_VIEWS = ["labels", "outliers", "compare", "map"];
 
 export class LibraryBar {
