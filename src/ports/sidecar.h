@@ -42,6 +42,11 @@ struct ica_keyword_change {
     const struct ica_location *location;
     /* A date or a position in here replaces that of the sidecar and the sources. May be NULL. */
     const struct ica_image_info *corrected;
+    /* They replace the faces that an earlier change added; with NULL, those stay. A face gets no
+     * region if it has no box, or if the sidecar or a source names someone in that place. */
+    const struct ica_named_face *faces;
+    size_t n_faces;
+    const struct ica_image_info *info; /* the photo's size and orientation; needed with `faces` */
 };
 
 struct ica_sidecar {
@@ -75,7 +80,7 @@ struct ica_takeout_facts {
     double longitude;
     char file_name[ICA_MAX_NOTE_BYTES]; /* the photo's name before Takeout shortened it */
     char description[ICA_MAX_NOTE_BYTES];
-    struct ica_note_lines people; /* their names, as remarks */
+    struct ica_note_lines people; /* as faces without boxes */
     unsigned traits;              /* enum ica_photo_trait */
 };
 

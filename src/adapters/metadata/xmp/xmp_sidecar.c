@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/metadata/xmp/face_regions.h"
 #include "adapters/metadata/xmp/keywords.h"
 #include "adapters/metadata/xmp/properties.h"
 #include "base/memory.h"
@@ -428,7 +429,12 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     struct ica_buffer made;
     ica_buffer_init(&made, ICA_MAX_XMP_BYTES);
     enum ica_status status = size ? ICA_OK : make_blank(image, &made, err);
-    struct sidecar sidecar = new_sidecar(size ? bytes : made.data, size ? size : made.size);
+    if (size && change->faces) { /* earlier faces of ours would keep a source's from being copied */
+        status = ica_buffer_append(&made, bytes, size, err);
+        status = status ? status : ica_face_regions_remove(&made, err);
+    }
+    struct sidecar sidecar =
+        made.size ? new_sidecar(made.data, made.size) : new_sidecar(bytes, size);
     status = status ? status : open_sidecar(&sidecar, change->top, err);
     struct ica_buffer erased;
     ica_buffer_init(&erased, ICA_MAX_XMP_BYTES);
@@ -447,6 +453,9 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
     status = status ? status : assemble(&sidecar, out, err);
+    if (!status && change->faces) {
+        status = ica_face_regions_write(out, &sidecar.properties, change, err);
+    }
     clear_sidecar(&sidecar);
     ica_buffer_clear(&erased);
     ica_buffer_clear(&made);
