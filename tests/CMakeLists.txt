@@ -98,6 +98,10 @@ endif()
 add_executable(embed_texts tools/embed_texts.c)
 target_link_libraries(embed_texts PRIVATE ica_options ica_test_support ica_application ${ICA_ADAPTERS})
 
+# Nor one that prints face vectors.
+add_executable(find_faces tools/find_faces.c)
+target_link_libraries(find_faces PRIVATE ica_options ica_program)
+
 # A captioner as it is published, but very small and with made-up weights.
 set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
 set(florence_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_florence.py)

@@ -27,6 +27,24 @@ static void use_as_source(const struct ica_buffer *source)
     ica_buffer_clear(&twice);
 }
 
+/* Adding and replacing a face leaves a valid sidecar. */
+static void add_face(const uint8_t *data, size_t size, bool is_valid)
+{
+    static const struct ica_named_face face = {{"Eva", 3}, {0.5F, 0.5F, 0.25F, 0.25F}};
+    static const struct ica_image_info info = {.width = 4, .height = 3, .orientation = 6};
+    const struct ica_keyword_change change = {.faces = &face, .n_faces = 1, .info = &info};
+    struct ica_buffer out;
+    ica_buffer_init(&out, MAX_BYTES);
+    enum ica_status status = ica_xmp_sidecar.write("a.jpg", data, size, &change, &out, NULL);
+    if (is_valid && status == ICA_ECORRUPT) {
+        abort();
+    }
+    if (!status && !is_valid) {
+        add_face(out.data, out.size, true);
+    }
+    ica_buffer_clear(&out);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static const struct ica_keyword keyword = {{"groups", "birds"}};
@@ -46,6 +64,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             abort();
         }
     }
+    add_face(data, size, false);
     use_as_source(&(struct ica_buffer){.data = (uint8_t *)data, .size = size});
     ica_buffer_clear(&once);
     if (!ica_xmp_sidecar.from_iptc(data, size, &once, NULL)) {

@@ -145,6 +145,7 @@ class SearchFilters(CollectionTest):
             for i, word in enumerate(("Zoltan", "Quirino", "京都", "Zacarias"), 1):
                 self.assertEqual(ask(word)[0], [f"{i}.jpg"])
                 self.assertCountEqual(ask(f"mug -{word}", weaker="true")[0], [f"{k}.jpg" for k in range(1, 5) if k != i])
+            self.assertEqual(ask("mug -0", weaker="true")[0], ask("mug -7", weaker="true")[0])  # not their boxes
 
     def test_a_search_by_image_or_embedding_takes_a_filter(self):
         self.write_roll()
