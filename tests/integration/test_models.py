@@ -388,7 +388,7 @@ class ModelsTest(unittest.TestCase):
 
     def test_untested_entries_are_hidden_until_installed(self):
         document = json.loads(self.good("-f", "json"))
-        models = {entry["name"]: entry for entry in document["models"] + document["captioners"]}
+        models = {entry["name"]: entry for entry in document["models"] + document["captioners"] + document["analysers"]}
         hidden = {name for name, entry in models.items() if entry["untested"]}
         self.assertEqual(models.keys() - self.good().split(), hidden)
         self.assertIn(f"{len(hidden)} untested models are hidden", self.good())
