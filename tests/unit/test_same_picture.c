@@ -129,6 +129,23 @@ static void test_other_pictures_are_not(void **state)
     assert_false(is_same(scene, page, 0, &original));
 }
 
+/* The scene with `variant` percent of its contrast. */
+static void faded_scene(double x, double y, unsigned variant, double rgb[3])
+{
+    scene(x, y, 0, rgb);
+    double shift = (120 - rgb[0]) * 0.9 * (1 - variant / 100.0);
+    for (int c = 0; c < 3; c++) {
+        rgb[c] += shift;
+    }
+}
+
+static void test_contrast_is_limited_both_ways(void **state)
+{
+    (void)state;
+    assert_true(is_same(scene, faded_scene, 70, &original));
+    assert_false(is_same(scene, faded_scene, 35, &original));
+}
+
 static void plain(double x, double y, unsigned variant, double rgb[3])
 {
     (void)x;
@@ -161,6 +178,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_copies_are_the_same),
         cmocka_unit_test(test_other_pictures_are_not),
+        cmocka_unit_test(test_contrast_is_limited_both_ways),
         cmocka_unit_test(test_plain_pictures),
         cmocka_unit_test(test_sides),
     };

@@ -34,7 +34,7 @@
 #define MAX_SHIFT         0.08
 #define MIDDLE            128 /* brightness */
 #define MAX_LIGHT         80
-#define MAX_GAIN          2 /* upper limit of the contrast ratio; any positive ratio below it passes */
+#define MAX_GAIN          2 /* largest ratio of the two contrasts, either way */
 
 /* What resizing and re-encoding may change; more is an edit. These are heuristics, not fitted to
  * data. */
