@@ -21,6 +21,7 @@
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
 #include "cli/interrupt.h"
+#include "exports/confined_path.h"
 #include "support/files/system_folder.h"
 
 #define MAX_NAMED 10
@@ -109,6 +110,9 @@ static bool is_group_or_theme_folder(int parent, const char *name)
 static enum ica_status make_target(const char *path, struct contents *contents,
                                    struct ica_error *err)
 {
+    if (ica_path_check_outside_library(path, err)) {
+        return ICA_EINVALID;
+    }
     char copy[PATH_MAX];
     (void)snprintf(copy, sizeof copy, "%s", path);
     ica_file_make_folders(copy);

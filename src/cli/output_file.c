@@ -9,12 +9,16 @@
 
 #include "base/file_io.h"
 #include "base/text.h"
+#include "exports/confined_path.h"
 
 enum ica_status ica_output_file_check(const char *path, struct ica_error *err)
 {
     struct stat facts;
     if (stat(path, &facts) == 0 && S_ISDIR(facts.st_mode)) {
         return ica_error_set(err, ICA_EINVALID, "It is a folder.");
+    }
+    if (ica_path_check_outside_library(path, err)) {
+        return ICA_EINVALID;
     }
     char *folder = ica_text_copy(path);
     if (!folder) {

@@ -12,6 +12,7 @@
 #include "base/file_io.h"
 #include "base/text.h"
 #include "domain/file_names/file_names.h"
+#include "support/files/system_folder.h"
 
 #define MAX_EXTENSION_BYTES 32
 #define MAX_NUMBER_BYTES    24
@@ -159,6 +160,10 @@ enum ica_status ica_confined_path(struct ica_target_folder *target, const char *
     if (asprintf(&plain, "%s/%s", target->path, relative) < 0) {
         return ica_error_nomem(err, "a path");
     }
+    if (ica_path_check_outside_library(plain, err)) {
+        free(plain);
+        return ICA_EINVALID;
+    }
     plain[trusted + 1] = 0;
     ica_file_make_folders(plain);
     plain[trusted + 1] = relative[0];
@@ -216,4 +221,20 @@ bool ica_path_is_within(const char *path, const char *folder)
     }
     size_t length = outer[1] ? strlen(outer) : 0;
     return strncmp(inner, outer, length) == 0 && (inner[length] == '/' || !inner[length]);
+}
+
+enum ica_status ica_path_check_outside_library(const char *path, struct ica_error *err)
+{
+    char folder[PATH_MAX];
+    if (!*path || !resolve(path, folder)) {
+        return ICA_OK; /* nothing can be written there */
+    }
+    for (char *slash; (slash = strrchr(folder, '/')); *slash = 0) {
+        if (ica_is_library_folder(folder)) {
+            return ica_error_set(
+                err, ICA_EINVALID,
+                "%.300s is another program's library, which is treated as read-only.", folder);
+        }
+    }
+    return ICA_OK;
 }

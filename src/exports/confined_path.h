@@ -39,4 +39,9 @@ void ica_target_folder_clear(struct ica_target_folder *target);
 /* Whether `path`, which need not exist, is `folder` or would lie in it once links are resolved. */
 bool ica_path_is_within(const char *path, const char *folder);
 
+/* ICA_EINVALID if `path`, which need not exist, lies in another program's library once links are
+ * resolved. Call it before writing or moving a file: that program's database would not know. */
+enum ica_status ica_path_check_outside_library(const char *path,
+                                               struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -64,10 +64,15 @@ class Folders(InFolder):
         self.assertEqual({f".{word}" for text in formats for word in re.findall(r"\w+", text)}, set(names.IMAGE_SUFFIXES))
         folders = re.findall(r'^    "([^.].*)",$', (ROOT / "src/support/files/system_folder.c").read_text(), re.MULTILINE)
         self.assertEqual({name.lower() for name in folders}, names.SYSTEM_FOLDERS)
+        joined = re.sub(r'"\s*\\\n\s*"', "", (ROOT / "src/support/files/system_folder.c").read_text())
+        for patterns in names.PACKAGES, names.ORIGINALS, names.CACHES:
+            self.assertIn(f'"{patterns}"', joined)
 
     def test_a_folder_has_the_images_that_the_library_finds(self):
         for name in ("b.JPG", "a [1] {x,y}.jpg", ".hidden.jpg", "sub/c.jpg", "@eaDir/d.jpg", "private/e.jpg", "raw/f.jpg", "sub/g.png"):
             self.write(name, SAMPLES[0].read_bytes())
+        for folder in "A.photoslibrary/originals", "A.photoslibrary/resources", "B Previews.lrdata", "me/files_trashbin":
+            self.write(f"{folder}/h.jpg", SAMPLES[0].read_bytes())
         self.write("private/.nomedia")
         self.write("notes.txt")
         (self.folder / "a-link.jpg").symlink_to("b.JPG")

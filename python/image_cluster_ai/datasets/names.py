@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Rules for file names: suffixes, folders to skip, and patterns.
 
-IMAGE_SUFFIXES and SYSTEM_FOLDERS mirror src/domain/image/format.c and src/support/files/system_folder.c; a test compares them.
+The suffixes and folders mirror src/domain/image/format.c and src/support/files/system_folder.c; a test compares them.
 """
 
+import fnmatch
 import functools
 import re
 import unicodedata
@@ -25,6 +26,10 @@ SYSTEM_FOLDERS = frozenset({
     "@eadir", "@__thumb", "#recycle", "@recycle", "$recycle.bin", "recycler", "network trash folder", "#snapshot",
     "@recently-snapshot", "lost+found", "system volume information", "__macosx",
 })
+PACKAGES = "*.photoslibrary|*.photolibrary|*.migratedphotolibrary|iphoto library|*.aplibrary|*.migratedaplibrary|*.cocatalog"
+ORIGINALS = "originals|masters|modified"
+CACHES = ("*/*.lrdata|*/*.lrcat-data|captureone/cache|*/appdata_oc*|*/files_trashbin|*/files_versions|"
+          "__groupfolders/trash|__groupfolders/versions")
 
 _BRACES = re.compile(r"\{(?:(\d+)\.\.(\d+)|([^{}]*,[^{}]*))\}")
 _GLOB_TOKEN = re.compile(r"\\.|\*\*/|\*\*|\[[!^]?[^\]/]+\]|.", re.DOTALL)
@@ -38,6 +43,15 @@ def has_suffix(name: str, suffixes: tuple[str, ...]) -> bool:
 def is_skipped(name: str, *, is_folder: bool) -> bool:
     """Whether a folder entry is hidden, or holds a system's thumbnails, snapshots or deleted files."""
     return (name.startswith(".") and name not in (".", "..")) or (is_folder and name.lower() in SYSTEM_FOLDERS)
+
+
+def is_library_cache(folder: str) -> bool:
+    """Whether the folder at this path holds the previews, caches or bin of another program's library."""
+    def matches(text: str, patterns: str) -> bool:
+        return any(fnmatch.fnmatchcase(text, pattern) for pattern in patterns.split("|"))
+
+    parent, name = f"/{folder.lower()}".split("/")[-2:]
+    return matches(f"{parent}/{name}", CACHES) or (matches(parent, PACKAGES) and not matches(name, ORIGINALS))
 
 
 def printable(name: str) -> str:

@@ -94,6 +94,9 @@ class LocalStorage:
             return
         if (facts.st_dev, facts.st_ino) in entered or (entered and {".nomedia", ".noimage"}.intersection(entries)):
             return
+        if entered and (names.is_library_cache(os.path.realpath(folder))
+                        or (".immich" in entries and os.path.basename(folder) in ("thumbs", "encoded-video"))):
+            return
         entered.add((facts.st_dev, facts.st_ino))
         is_store = "collections.db" in entries or "collections.db.incomplete" in entries
         for name in entries:
@@ -202,7 +205,8 @@ class RemoteStorage:
         @functools.cache
         def is_entered(path: str) -> bool:
             return len(path.rstrip("/")) <= len(folder) or (
-                path not in unwanted and not skip(path, True) and is_entered(os.path.dirname(path)))
+                path not in unwanted and not skip(path, True) and not names.is_library_cache(path)
+                and is_entered(os.path.dirname(path)))
 
         return (file for file in files if file.path.count("/") - folder.count("/") <= depth
                 and is_entered(os.path.dirname(file.path)) and not skip(file.path, False))

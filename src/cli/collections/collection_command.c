@@ -36,7 +36,7 @@ enum ica_status ica_collection_check_target(const struct ica_collection_command 
                ? ica_error_set(err, ICA_EINVALID,
                                "%.300s is in the collection store. Choose a folder outside it.",
                                target)
-               : ICA_OK;
+               : ica_path_check_outside_library(target, err);
 }
 
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,

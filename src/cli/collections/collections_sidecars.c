@@ -438,6 +438,7 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
                           "Choose another folder, then copy the sidecars next to the photos.",
                           exporter.target.path);
     }
+    status = status ? status : ica_path_check_outside_library(exporter.target.path, err);
     status = status ? status : find_companions(&exporter, &scratch, err);
     status = status ? status : export_all(&exporter, groups, err);
     ica_taken_names_clear(&exporter.stems);

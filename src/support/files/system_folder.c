@@ -2,9 +2,11 @@
 /* Folders that systems and devices make beside the photos. */
 #include "support/files/system_folder.h"
 
+#include <fnmatch.h>
 #include <limits.h>
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -48,15 +50,71 @@ bool ica_is_system_folder(const char *name)
     return strncmp(name, ".Trash-", strlen(".Trash-")) == 0; /* Linux, one for each user */
 }
 
+/* ---- Other programs' libraries ---- */
+
+/* Apple Photos, iPhoto, Aperture and Capture One keep the photos in a few top-level folders. */
+#define PACKAGES                                                                                   \
+    "*.photoslibrary|*.photolibrary|*.migratedphotolibrary|iphoto "                                \
+    "library|*.aplibrary|*.migratedaplibrary|*.cocatalog"
+#define ORIGINALS "originals|masters|modified"
+/* "PARENT/NAME" of the previews, old versions and bins of Lightroom, Capture One and Nextcloud. */
+#define CACHES                                                                                     \
+    "*/*.lrdata|*/*.lrcat-data|captureone/cache|*/appdata_oc*|*/files_trashbin|*/"                 \
+    "files_versions|__groupfolders/trash|__groupfolders/versions"
+#define LIBRARIES                                                                                  \
+    PACKAGES "|*.lrlibrary|*.lrdata|*.lrcat-data|photo booth library|*.imovielibrary|*.fcpbundle"
+
+/* Copy the first of the alternatives in `*list` to `out`, and advance. False after the last. */
+static bool next_alternative(const char **list, char out[NAME_MAX])
+{
+    size_t length = strcspn(*list, "|");
+    (void)snprintf(out, NAME_MAX, "%.*s", (int)length, *list);
+    *list += length + ((*list)[length] == '|');
+    return length > 0;
+}
+
+static bool matches(const char *name, const char *patterns)
+{
+    bool found = false;
+    for (char pattern[NAME_MAX]; !found && next_alternative(&patterns, pattern);) {
+        found = fnmatch(pattern, name, FNM_CASEFOLD) == 0;
+    }
+    return found;
+}
+
+static bool has_mark(const char *folder, const char *marks)
+{
+    bool found = false;
+    for (char mark[NAME_MAX]; !found && next_alternative(&marks, mark);) {
+        char path[PATH_MAX];
+        found = snprintf(path, sizeof path, "%s/%s", folder, mark) < PATH_MAX &&
+                access(path, F_OK) == 0;
+    }
+    return found;
+}
+
+static bool is_library_cache(const char *path)
+{
+    char real[PATH_MAX];
+    char *slash = realpath(path, real) ? strrchr(real, '/') : NULL;
+    const char *parent = slash ? memrchr(real, '/', (size_t)(slash - real)) : NULL;
+    if (!parent) {
+        return false;
+    }
+    bool is_cache = matches(parent + 1, CACHES);
+    *slash = 0;
+    return is_cache || (matches(parent + 1, PACKAGES) && !matches(slash + 1, ORIGINALS)) ||
+           (matches(slash + 1, "thumbs|encoded-video") && has_mark(path, ".immich"));
+}
+
 bool ica_is_no_media_folder(const char *path)
 {
-    static const char *const marks[] = {".nomedia", ".noimage"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(marks); i++) {
-        char mark[PATH_MAX];
-        int length = snprintf(mark, sizeof mark, "%s/%s", path, marks[i]);
-        if (length > 0 && (size_t)length < sizeof mark && access(mark, F_OK) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return has_mark(path, ".nomedia|.noimage") || is_library_cache(path);
+}
+
+bool ica_is_library_folder(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return matches(slash ? slash + 1 : path, LIBRARIES) ||
+           has_mark(path, ".ocdata|.ncdata|.immich");
 }

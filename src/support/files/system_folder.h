@@ -9,8 +9,11 @@
  * rather than the user's files. */
 bool ica_is_system_folder(const char *name);
 
-/* Whether the folder `path` has a marker that hides its whole tree from galleries: Android's
- * .nomedia or Nextcloud's .noimage. */
+/* Whether the folder `path` has a marker that hides its whole tree from galleries (Android's
+ * .nomedia, Nextcloud's .noimage), or holds the previews, caches or bin of a library. */
 bool ica_is_no_media_folder(const char *path);
+
+/* Whether `path` is the top of a library: a tree whose files another program's database lists. */
+bool ica_is_library_folder(const char *path);
 
 #endif
