@@ -787,7 +787,7 @@ export interface components {
                 /** @description A file is missing, or has changed since the last update. */
                 changed: boolean;
                 /** @description All but `video` protect a shot from being suggested. */
-                traits: ("chosen" | "described" | "edited" | "series" | "video")[];
+                traits: ("chosen" | "described" | "edited" | "series" | "video" | "library")[];
             }[];
             /** @description The first image of the best shot; 0 for a bad shot. */
             best: number;
@@ -2023,7 +2023,7 @@ export interface components {
              */
             drop_leaks?: boolean;
             /**
-             * @description Keep one of the near-duplicates that share a split and a class.
+             * @description Omit spare copies among images that share a split and a class.
              * @default false
              */
             drop_duplicates?: boolean;

@@ -130,7 +130,7 @@ class Curation(ABC):
 
     def samples(self, *, split: str | None = None, drop_leaks: bool = False, drop_duplicates: bool = False) -> Records[Sample]:
         """The corrected dataset. `drop_leaks` omits training images that have a near-duplicate in a validation or test split.
-        `drop_duplicates` keeps one of the near-duplicates that share a split and a class."""
+        `drop_duplicates` omits spare copies among images that share a split and a class."""
         return self._samples("kept", split=split, drop_leaks=drop_leaks, drop_duplicates=drop_duplicates)
 
     def changes(self, *, split: str | None = None, drop_leaks: bool = False, drop_duplicates: bool = False) -> Records[Sample]:

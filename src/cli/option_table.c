@@ -171,7 +171,7 @@ const struct ica_option ica_options[] = {
      .help = "omit training images that have a near-duplicate in a validation or test split"},
     {.name = "drop-duplicates", .type = ICA_OPTION_FLAG, INTO(drop_duplicates),
      .commands = COLLECTIONS, .group = "Collections",
-     .help = "keep one of the near-duplicates that share a split and a class"},
+     .help = "omit spare copies among images that share a split and a class"},
     {.name = "path-column", .type = ICA_OPTION_TEXT, INTO(path_column), .commands = COLLECTIONS,
      .group = "Collections", .argument = "TITLE",
      .help = "column to import paths from, if it is not called path, filename, image or similar"},

@@ -11,6 +11,7 @@
 #include "domain/image/photo_name.h"
 #include "domain/image/photo_notes.h"
 #include "domain/image/same_picture.h"
+#include "domain/image/unseen_content.h"
 
 /* ---- Comparing two copies ---- */
 
@@ -139,11 +140,12 @@ static bool copy_has_metadata_of(const struct ica_result_image *a, const struct 
            (y->traits & ~x->traits) == 0 && has_notes(a->notes, b->notes);
 }
 
-/* Whether `a` has an identical related file for each one of `b`. */
+/* Whether `a` has an identical related file for each one of `b`. Annotations refer to their image
+ * by name, so no other file can take its place. */
 static bool copy_has_companions_of(const struct ica_result_image *a,
                                    const struct ica_result_image *b)
 {
-    bool has_all = true;
+    bool has_all = !b->copy.is_annotated;
     for (size_t i = 0; i < b->copy.n_companions && has_all; i++) {
         const char *wanted = b->copy.companions[i];
         has_all = false;
@@ -179,20 +181,28 @@ static bool has_format_for(const struct ica_result_image *a, const struct ica_re
            !is_format(b, "svg") && !is_format(b, "gif");
 }
 
-/* A larger file may be less compressed, or hold data that we ignore, such as a depth map. Embedded
- * videos are not compared, so they are replaced only by identical files. */
+/* A larger file may be less compressed. Embedded videos and other unseen content are not compared,
+ * so they are replaced only by identical files. */
 static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
            !copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes &&
-           !(b->info.facts.traits & ICA_TRAIT_VIDEO);
+           !(b->info.facts.traits & ICA_TRAIT_VIDEO) &&
+           !(b->copy.unseen & (ICA_UNSEEN_MORE | ~a->copy.unseen));
 }
 
-/* Whether nothing is lost if `a` stays and `b` goes, provided both are still on the disk. */
-static bool copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
+static bool share_folder(const char *a, const char *b)
+{
+    size_t length = (size_t)(ica_photo_name(a) - a);
+    return strncmp(a, b, length) == 0 && !strchr(b + length, '/');
+}
+
+/* A test set must not shrink because a picture has leaked from it: the training copy goes. */
+bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return (are_identical(a, b) || has_picture_of(a, b)) && copy_has_metadata_of(a, b) &&
-           copy_has_companions_of(a, b);
+           copy_has_companions_of(a, b) &&
+           (!b->copy.is_held_out || share_folder(path_of(a), path_of(b)));
 }
 
 /* ---- Choosing ---- */
@@ -317,10 +327,11 @@ bool ica_has_simpler_name(const char *a, const char *b)
 
 /* ---- The best copy ---- */
 
-/* Whether other copies may be removed in favour of this one. */
+/* Whether other copies may be removed in favour of this one. A library may drop its file at any
+ * time, for example once it is in the cloud. */
 static bool is_reliable(const struct ica_result_image *image)
 {
-    return !image->copy.is_changed && !image->copy.is_link;
+    return !image->copy.is_changed && !image->copy.is_link && !image->copy.is_in_library;
 }
 
 /* Whether to keep `a` rather than `b`. Both point into the same array. */
@@ -333,8 +344,8 @@ static bool is_preferred(const struct ica_result_image *a, const struct ica_resu
     if (a->info.incomplete != b->info.incomplete) {
         return b->info.incomplete;
     }
-    if (copy_replaces(a, b) != copy_replaces(b, a)) {
-        return copy_replaces(a, b);
+    if (ica_copy_replaces(a, b) != ica_copy_replaces(b, a)) {
+        return ica_copy_replaces(a, b);
     }
     if (compare(a, b, &better) < ICA_N_MERITS) {
         return better;
@@ -404,14 +415,14 @@ static void follow_choice(const struct copy_set *set)
 static void find_replacement(const struct copy_set *set, size_t m, size_t best)
 {
     const struct ica_result_image *image = member(set, m);
-    if (is_reliable(&set->images[best]) && copy_replaces(&set->images[best], image)) {
+    if (is_reliable(&set->images[best]) && ica_copy_replaces(&set->images[best], image)) {
         set->fates[m] = spare_for(best);
         return;
     }
     for (size_t k = 0; k < set->n; k++) {
         const struct ica_result_image *other = member(set, k);
         if (k != m && set->fates[k].verdict != ICA_COPY_SPARE && is_reliable(other) &&
-            copy_replaces(other, image) && is_preferred(other, image)) {
+            ica_copy_replaces(other, image) && is_preferred(other, image)) {
             set->fates[m] = spare_for(set->rows[k]);
             return;
         }
@@ -469,6 +480,9 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
     for (size_t m = 0; m < set.n; m++) {
         if (member(&set, m)->copy.is_changed) {
             fates[m].verdict = ICA_COPY_CHANGED;
+        } else if (member(&set, m)->copy.is_in_library &&
+                   (fates[m].verdict == ICA_COPY_SPARE || fates[m].verdict == ICA_COPY_UNIQUE)) {
+            fates[m].verdict = ICA_COPY_IN_LIBRARY;
         } else if (fates[m].verdict == ICA_COPY_SPARE && is_linked(&set, m)) {
             fates[m].verdict = ICA_COPY_LINKED;
         }

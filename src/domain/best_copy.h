@@ -17,6 +17,10 @@ void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature
  * frames of a burst. */
 bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b);
 
+/* Whether nothing is lost if `a` stays and `b` goes, provided both are still on the disk. Clean-up,
+ * the lists of duplicates and dataset exports all decide by this. */
+bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b);
+
 /* ---- Choosing ---- */
 
 /* Ways in which a copy can be better than the others, most important first. */
@@ -52,6 +56,7 @@ struct ica_copy_fate {
         ICA_COPY_VERSION,     /* a different version of the picture than the best copy */
         ICA_COPY_UNIQUE,      /* no kept copy has everything that it has */
         ICA_COPY_LINKED,      /* a link, or the same file as a kept copy */
+        ICA_COPY_IN_LIBRARY,  /* another program's library owns it */
         ICA_COPY_CHANGED,     /* changed or missing on disk since the comparison */
         ICA_COPY_UNCONFIRMED, /* a chosen copy is changed or missing on disk */
         ICA_COPY_SPARE,

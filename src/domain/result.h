@@ -24,10 +24,16 @@ struct ica_copy_facts {
     size_t look;     /* equal for the images of a set that differ by no visible edit */
     unsigned chroma; /* colourfulness: ica_miniature_chroma() */
     bool is_chosen;  /* a user has decided that it stays */
+    unsigned unseen; /* enum ica_unseen_content */
+    /* Only in collections: */
+    size_t colouring; /* equal for the images of a set that are not colour variants */
+    bool is_held_out; /* in a validation or test split */
     /* Only for files on disk: */
-    bool is_changed;   /* its file is missing, or not the one that was compared */
-    bool is_untouched; /* its size and times vouch for its content, so it is not read */
-    bool is_link;      /* its path leads through a symbolic link */
+    bool is_annotated;  /* a label or settings file that cannot move with it refers to it */
+    bool is_in_library; /* another program's library owns it */
+    bool is_changed;    /* its file is missing, or not the one that was compared */
+    bool is_untouched;  /* its size and times vouch for its content, so it is not read */
+    bool is_link;       /* its path leads through a symbolic link */
     uint64_t device;
     uint64_t inode; /* 0 = unknown */
     size_t n_companions;

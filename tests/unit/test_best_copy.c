@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "domain/image/unseen_content.h"
 #include "support/cmocka_all.h"
 
 static struct ica_result_image image(uint32_t width, uint64_t file_bytes, double sharpness,
@@ -81,7 +82,7 @@ static void assert_fates(struct ica_result_image a, struct ica_result_image b, c
         .n_images = 2, .images = images, .clustering.near_duplicates = {.n_sets = 1, .sets = &set}};
     struct ica_copy_fate fates[2];
     ica_copy_fates(&result, 0, true, fates);
-    const char found[] = {"BCVULX?-"[fates[0].verdict], "BCVULX?-"[fates[1].verdict], 0};
+    const char found[] = {"BCVULIX?-"[fates[0].verdict], "BCVULIX?-"[fates[1].verdict], 0};
     assert_string_equal(found, expected);
 }
 
@@ -110,6 +111,8 @@ static void test_what_stays_has_everything(void **state)
     assert_fates(CHANGED(plain, copy.id = "a (1).jpg"), plain, "-B");
     assert_fates(plain, CHANGED(large, copy.copy.is_changed = true), "BX");
     assert_fates(plain, CHANGED(large, copy.copy.is_link = true), "BU");
+    assert_fates(CHANGED(plain, copy.copy.is_in_library = true), large, "IB");
+    assert_fates(CHANGED(plain, copy.copy.unseen = ICA_UNSEEN_ALPHA), large, "UB");
     assert_fates(CHANGED(plain, copy.copy.is_chosen = true), large, "C-");
     assert_fates(CHANGED(plain, copy.copy.is_chosen = copy.copy.is_changed = true), large, "X?");
 }

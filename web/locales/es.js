@@ -657,6 +657,7 @@ export default {
       edited: "Conservar: está editada",
       series: "Conservar: parte de un horquillado, panorama o apilado",
       video: "Tiene un vídeo",
+      library: "Conservar: está en la biblioteca de otro programa",
     },
     yourCall: "Conviene revisarla: {why}",
     faults: "Problemas de calidad",

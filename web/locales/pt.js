@@ -658,6 +658,7 @@ export default {
       edited: "Manter: foi editada",
       series: "Manter: parte de um bracketing, panorama ou empilhamento",
       video: "Tem um vídeo",
+      library: "Manter: está na biblioteca de outro programa",
     },
     yourCall: "Vale conferir: {why}",
     faults: "Problemas de qualidade",

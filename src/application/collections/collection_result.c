@@ -10,6 +10,7 @@
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_run.h"
 #include "application/collections/derived/copy_check.h"
+#include "application/collections/derived/copy_content.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/stored_scores.h"
 #include "application/collections/grouping_settings.h"
@@ -19,6 +20,7 @@
 #include "base/path_bytes.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/dataset/dataset.h"
 #include "domain/image/image_id.h"
 #include "domain/image/local_time.h"
 #include "domain/reason.h"
@@ -207,6 +209,15 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_snap
     return is_culled || choice;
 }
 
+static void mark_held_out(struct ica_collection_result *out, const struct ica_snapshot *snapshot)
+{
+    size_t offset = ica_split_offset(snapshot->images->items, snapshot->images->n);
+    for (size_t row = 0; row < out->result.n_images && offset != SIZE_MAX; row++) {
+        out->result.images[row].copy.is_held_out =
+            ica_split_is_held_out(out->images[row]->path + offset);
+    }
+}
+
 static enum ica_status choose_copies(struct ica_collection_result *out,
                                      const struct ica_snapshot *snapshot, struct ica_error *err)
 {
@@ -247,6 +258,11 @@ static enum ica_status confirm_copies(struct ica_collection_result *out,
     if (!status) {
         status = ica_copies_confirm(&out->result, ica_collections_config(collections)->engine,
                                     &files.base, &known, monitor, err);
+    }
+    if (!status) {
+        const struct ica_derived_result contents =
+            ica_derived_result_of(collections, collection->id, "copy-contents");
+        status = ica_copies_compare_content(&out->result, &files, &contents, monitor, err);
     }
     ica_original_files_close(&files);
     if (known.n > n) {
@@ -434,6 +450,7 @@ static enum ica_status build_result(struct ica_collection_result *out,
         ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
     }
     narrow_sets(out, snapshot);
+    mark_held_out(out, snapshot);
     if (result_options->trusts_stamps) {
         ica_copies_trust_stamps(config, &snapshot->collection, out->images, &out->result);
     }

@@ -247,6 +247,17 @@ static enum ica_status print(const struct plan *plan, struct ica_error *err)
     return status;
 }
 
+static void list_omissions(const struct plan *plan)
+{
+    const struct ica_dataset_query changes = {.rows = ICA_ROWS_CHANGES, .split = plan->query.split};
+    for (size_t i = 0; i < plan->dataset.n && plan->query.rows == ICA_ROWS_KEPT; i++) {
+        const struct ica_sample *sample = &plan->dataset.samples[i];
+        if (sample->omission && ica_sample_is_selected(sample, &changes)) {
+            ica_complain("left out (%s): %s", ica_sample_status(sample), sample->image->path);
+        }
+    }
+}
+
 static void warn_of_leaks(const struct plan *plan)
 {
     size_t n = 0;
@@ -291,6 +302,7 @@ static enum ica_status run(const struct ica_collection_command *command, enum ic
     ica_progress_erase(&progress);
     status = status ? status : print(&plan, err);
     if (!status && !settings->quiet) {
+        list_omissions(&plan);
         warn_of_leaks(&plan);
     }
     ica_dataset_clear(&plan.dataset);

@@ -20,6 +20,7 @@ static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_VERSION] = "another version",
     [ICA_COPY_UNIQUE] = "has something that the other copies lack",
     [ICA_COPY_LINKED] = "a link, or linked to another copy",
+    [ICA_COPY_IN_LIBRARY] = "in another program's library",
     [ICA_COPY_CHANGED] = "missing or changed since the last update",
     [ICA_COPY_UNCONFIRMED] = "a copy that you chose is missing, changed or a link",
 };
@@ -112,13 +113,10 @@ static enum ica_status append_rest(struct ica_buffer *out, const struct ica_coll
 static json_t *copy_row(const struct ica_collection_result *made, size_t s, size_t row)
 {
     static const char *const verdicts[ICA_COPY_SPARE + 1] = {
-        [ICA_COPY_BEST] = "best",
-        [ICA_COPY_CHOSEN] = "chosen",
-        [ICA_COPY_VERSION] = "version",
-        [ICA_COPY_UNIQUE] = "unique",
-        [ICA_COPY_LINKED] = "linked",
-        [ICA_COPY_CHANGED] = "changed",
-        [ICA_COPY_UNCONFIRMED] = "unconfirmed",
+        [ICA_COPY_BEST] = "best",       [ICA_COPY_CHOSEN] = "chosen",
+        [ICA_COPY_VERSION] = "version", [ICA_COPY_UNIQUE] = "unique",
+        [ICA_COPY_LINKED] = "linked",   [ICA_COPY_IN_LIBRARY] = "library",
+        [ICA_COPY_CHANGED] = "changed", [ICA_COPY_UNCONFIRMED] = "unconfirmed",
         [ICA_COPY_SPARE] = "spare",
     };
     const struct ica_result_image *image = &made->result.images[row];
@@ -186,7 +184,7 @@ static void report_held_back(const struct ica_collection_result *made, size_t s)
         enum ica_copy_verdict verdict = made->fates[set->members[m]].verdict;
         const char *name = made->result.images[set->members[m]].id;
         if (verdict == ICA_COPY_LINKED || verdict == ICA_COPY_CHANGED ||
-            verdict == ICA_COPY_UNCONFIRMED) {
+            verdict == ICA_COPY_UNCONFIRMED || verdict == ICA_COPY_IN_LIBRARY) {
             ica_complain("%s is skipped: %s", name, reasons[verdict]);
         } else if (has_changed && verdict != ICA_COPY_SPARE && verdict != ICA_COPY_CHOSEN) {
             ica_complain("%s stays: a copy of it is %s", name, reasons[ICA_COPY_CHANGED]);

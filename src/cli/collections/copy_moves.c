@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "application/collections/derived/clean_up.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "cli/console.h"
@@ -102,6 +103,21 @@ static enum ica_status check_pair(const struct mover *mover, struct ica_spare_ph
     return ICA_OK;
 }
 
+static enum ica_status check_marks(const struct mover *mover, struct ica_spare_photo spare,
+                                   const struct ica_photo_set *set, struct ica_error *err)
+{
+    const struct ica_collections_config *config =
+        ica_collections_config(mover->command->tools.collections);
+    const struct ica_fact_readers readers = {config->sidecar, config->takeout};
+    int64_t known_ns =
+        ica_clean_up_marks_known_until_ns(mover->snapshot, spare.image, spare.keeper);
+    unsigned traits = ica_photo_traits(&image_of(mover, spare.image)->info.facts, set->paths[0]);
+    return ica_photo_is_marked_since(&readers, set, traits, known_ns)
+               ? ica_error_set(err, ICA_ECONFLICT,
+                               "It was rated, described or edited after it was set aside.")
+               : ICA_OK;
+}
+
 /* The target may be a parent of the collection's folder or the store, so a path below it could lead
  * into them. */
 static enum ica_status check_destination(const struct mover *mover, const char *name,
@@ -173,7 +189,9 @@ static enum ica_status plan_photo(struct mover *mover, struct plan *plan,
     if (spare.keeper != SIZE_MAX) {
         kept = ica_related_files_of(&mover->companions, mover->paths[spare.keeper]);
     }
-    enum ica_status status = check_pair(mover, spare, err);
+    enum ica_status status = ica_path_check_outside_library(set.paths[0], err);
+    status = status ? status : check_pair(mover, spare, err);
+    status = status ? status : check_marks(mover, spare, &set, err);
     if (!status) {
         status = plan_file(mover, plan, set.paths[0], image_of(mover, spare.image)->path, err);
     }

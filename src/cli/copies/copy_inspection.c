@@ -14,8 +14,13 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "cli/copies/annotations.h"
 #include "domain/image/photo_name.h"
+#include "domain/image/unseen_content.h"
 #include "exports/companions.h"
+#include "exports/confined_path.h"
+
+#define MAX_FILE_BYTES ((size_t)256 << 20)
 
 static bool is_link(const char *path)
 {
@@ -54,6 +59,38 @@ static enum ica_status hash_companions(const struct ica_photo_set *set, struct i
     return ICA_OK;
 }
 
+/* NX Studio writes NKSC_PARAM/NAME.nksc, and Capture One CaptureOne/SettingsNNN/NAME.cos. Returns
+ * the ctime of such a file, or 0. */
+static int64_t settings_time_ns(const char *photo)
+{
+    const char *name = ica_photo_name(photo);
+    int n_folder = (int)(name - photo);
+    char path[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%.*sNKSC_PARAM/%s.nksc", n_folder, photo, name);
+    int64_t found = ica_file_stamp(path).ctime_ns;
+    (void)snprintf(path, sizeof path, "%.*sCaptureOne", n_folder, photo);
+    DIR *versions = opendir(path);
+    for (const struct dirent *entry; versions && !found && (entry = readdir(versions));) {
+        (void)snprintf(path, sizeof path, "%.*sCaptureOne/%s/%s.cos", n_folder, photo,
+                       entry->d_name, name);
+        found = ica_file_stamp(path).ctime_ns;
+    }
+    if (versions) {
+        (void)closedir(versions);
+    }
+    return found;
+}
+
+static unsigned unseen_in(const char *path)
+{
+    struct ica_buffer file;
+    ica_buffer_init(&file, MAX_FILE_BYTES);
+    unsigned unseen = ica_file_read(path, &file, NULL) ? ICA_UNSEEN_MORE
+                                                       : ica_unseen_content(file.data, file.size);
+    ica_buffer_clear(&file);
+    return unseen;
+}
+
 enum ica_status ica_copies_inspect(struct ica_result *result, const char *const paths[],
                                    bool verifies, struct ica_error *err)
 {
@@ -76,6 +113,12 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
             struct ica_result_image *image = &result->images[row];
             struct ica_photo_set set = ica_related_files_of(&companions, images[row]);
             ica_copy_inspect(images[row], verifies ? image->sha256 : NULL, &image->copy);
+            image->copy.is_annotated =
+                ica_annotation_time_ns(images[row]) || settings_time_ns(images[row]);
+            image->copy.is_in_library = ica_path_check_outside_library(images[row], NULL) != ICA_OK;
+            if (!verifies) { /* a collection has stored this */
+                image->copy.unseen = unseen_in(images[row]);
+            }
             status = hash_companions(&set, &image->copy, err);
         }
     }
@@ -110,30 +153,13 @@ static unsigned traits_from_sidecar(const struct ica_fact_readers *readers, cons
     return traits;
 }
 
-/* NX Studio writes NKSC_PARAM/NAME.nksc, and Capture One CaptureOne/SettingsNNN/NAME.cos. */
-static bool has_settings_in_subfolder(const char *photo)
-{
-    const char *name = ica_photo_name(photo);
-    int n_folder = (int)(name - photo);
-    char path[PATH_MAX];
-    (void)snprintf(path, sizeof path, "%.*sNKSC_PARAM/%s.nksc", n_folder, photo, name);
-    bool found = access(path, F_OK) == 0;
-    (void)snprintf(path, sizeof path, "%.*sCaptureOne", n_folder, photo);
-    DIR *versions = opendir(path);
-    for (const struct dirent *entry; versions && !found && (entry = readdir(versions));) {
-        (void)snprintf(path, sizeof path, "%s/%s.cos", entry->d_name, name);
-        found = faccessat(dirfd(versions), path, F_OK, 0) == 0;
-    }
-    if (versions) {
-        (void)closedir(versions);
-    }
-    return found;
-}
-
 static unsigned traits_of_set(const struct ica_fact_readers *readers,
                               const struct ica_photo_set *set)
 {
-    unsigned traits = has_settings_in_subfolder(set->paths[0]) ? ICA_TRAIT_EDITED : 0;
+    unsigned traits =
+        (settings_time_ns(set->paths[0]) ? ICA_TRAIT_EDITED : 0U) |
+        (ica_annotation_time_ns(set->paths[0]) ? ICA_TRAIT_DESCRIBED : 0U) |
+        (ica_path_check_outside_library(set->paths[0], NULL) ? ICA_TRAIT_IN_LIBRARY : 0U);
     for (size_t i = 1; i < set->n; i++) {
         const char *suffix = strrchr(set->paths[i], '.');
         if (ica_companion_is_video(set->paths[i])) {
@@ -159,4 +185,22 @@ enum ica_status ica_related_files_inspect(const struct ica_fact_readers *readers
     }
     ica_companions_clear(&companions);
     return status;
+}
+
+bool ica_photo_is_marked_since(const struct ica_fact_readers *readers,
+                               const struct ica_photo_set *set, unsigned own_traits,
+                               int64_t since_ns)
+{
+    const char *photo = set->paths[0];
+    bool is_marked = settings_time_ns(photo) > since_ns || ica_annotation_time_ns(photo) > since_ns;
+    for (size_t i = 0; i < set->n && !is_marked; i++) {
+        const char *suffix = strrchr(set->paths[i], '.');
+        unsigned traits = i == 0 ? own_traits
+                          : suffix && ica_suffix_is_of_sidecar(suffix)
+                              ? traits_from_sidecar(readers, set->paths[i], suffix)
+                              : 0;
+        is_marked =
+            (traits & ICA_PROTECTING_TRAITS) && ica_file_stamp(set->paths[i]).ctime_ns > since_ns;
+    }
+    return is_marked;
 }

@@ -5,6 +5,7 @@
 
 #include "application/folders/outside_facts.h"
 #include "domain/result.h"
+#include "exports/companions.h"
 
 /* Record the identity of the file at `path`, whether it is a link, and whether its hash is still
  * `sha256`. With a hash, `path` must be absolute, and any symbolic link in it counts. With NULL,
@@ -22,5 +23,11 @@ enum ica_status ica_related_files_inspect(const struct ica_fact_readers *readers
                                           const char *const paths[], const bool is_wanted[],
                                           size_t n, unsigned traits[],
                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether a file that gives the photo a protecting trait has changed after `since_ns`. This goes by
+ * ctime, because photo managers and sync tools preserve mtime. */
+bool ica_photo_is_marked_since(const struct ica_fact_readers *readers,
+                               const struct ica_photo_set *set, unsigned own_traits,
+                               int64_t since_ns);
 
 #endif

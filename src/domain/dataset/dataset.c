@@ -73,6 +73,17 @@ static bool has_splits(const struct ica_collection_image images[], size_t n, siz
     return (kinds & (kinds - 1)) != 0;
 }
 
+size_t ica_split_offset(const struct ica_collection_image images[], size_t n)
+{
+    size_t root = root_length(images, n);
+    return has_splits(images, n, root) ? root : SIZE_MAX;
+}
+
+bool ica_split_is_held_out(const char *path)
+{
+    return split_kind_of(path) & (VALIDATION | TEST);
+}
+
 static bool read_path(struct ica_sample *sample, size_t root, bool with_splits)
 {
     const char *path = sample->image->path + root;
@@ -160,42 +171,6 @@ void ica_dataset_clear(struct ica_dataset *dataset)
     }
     free(dataset->samples);
     *dataset = (struct ica_dataset){0};
-}
-
-/* ---- Near-duplicates ---- */
-
-/* Copies in different classes both stay: only the user knows which label is right. */
-static bool repeats_earlier(struct ica_sample *const set[], size_t i)
-{
-    for (size_t k = 0; k < i; k++) {
-        if (strcmp(set[k]->split, set[i]->split) == 0 &&
-            strcmp(set[k]->label, set[i]->label) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-void ica_samples_mark_duplicates(struct ica_sample *const set[], size_t n, size_t number,
-                                 const struct ica_dataset_query *query)
-{
-    const char *held_out = NULL;
-    bool leaks = false;
-    for (size_t i = 0; i < n; i++) {
-        held_out = *set[i]->split && !set[i]->is_training ? set[i]->split : held_out;
-    }
-    for (size_t i = 0; held_out && i < n; i++) {
-        leaks |= *set[i]->split && strcmp(set[i]->split, held_out) != 0;
-    }
-    for (size_t i = 0; i < n; i++) {
-        set[i]->duplicate_set = number;
-        set[i]->is_leak = leaks && *set[i]->split;
-        if (query->drops_leaks && leaks && set[i]->is_training) {
-            set[i]->omission = ICA_OMIT_LEAK;
-        } else if (query->drops_duplicates && repeats_earlier(set, i)) {
-            set[i]->omission = ICA_OMIT_DUPLICATE;
-        }
-    }
 }
 
 /* ---- One sample ---- */

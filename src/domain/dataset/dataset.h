@@ -76,10 +76,11 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
                                  const struct ica_decisions *decisions,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Record that the `n` samples, the best copy first, form the near-duplicate set `number`, and omit
- * those that the query drops. */
-void ica_samples_mark_duplicates(struct ica_sample *const set[], size_t n, size_t number,
-                                 const struct ica_dataset_query *query);
+/* Where the name of the split begins in the images' paths; SIZE_MAX if there are no splits. */
+size_t ica_split_offset(const struct ica_collection_image images[], size_t n);
+
+/* Whether the first folder of `path` is a validation or test split. */
+bool ica_split_is_held_out(const char *path);
 
 /* Whether the query lists the sample. */
 bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query);

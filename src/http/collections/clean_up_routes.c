@@ -14,8 +14,13 @@
 #include "support/json/domain_json.h"
 
 static const struct ica_choice trait_names[] = {
-    {"chosen", ICA_TRAIT_CHOSEN}, {"described", ICA_TRAIT_DESCRIBED}, {"edited", ICA_TRAIT_EDITED},
-    {"series", ICA_TRAIT_SERIES}, {"video", ICA_TRAIT_VIDEO},         {0},
+    {"chosen", ICA_TRAIT_CHOSEN},
+    {"described", ICA_TRAIT_DESCRIBED},
+    {"edited", ICA_TRAIT_EDITED},
+    {"series", ICA_TRAIT_SERIES},
+    {"video", ICA_TRAIT_VIDEO},
+    {"library", ICA_TRAIT_IN_LIBRARY},
+    {0},
 };
 
 /* The state of one request. */

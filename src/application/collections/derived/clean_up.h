@@ -74,6 +74,11 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
 enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, size_t image,
                                            size_t *keeper, struct ica_error *err) ICA_MUST_CHECK;
 
+/* The time, since the epoch, after which a mark on `image` overrules the decision to remove it in
+ * favour of `keeper`. INT64_MAX without such a decision. */
+int64_t ica_clean_up_marks_known_until_ns(const struct ica_snapshot *snapshot, size_t image,
+                                          size_t keeper);
+
 /* Accepts an all-zero struct. */
 void ica_clean_up_clear(struct ica_clean_up *plan);
 

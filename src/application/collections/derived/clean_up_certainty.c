@@ -9,10 +9,12 @@
 #include <string.h>
 
 #include "application/collections/collection_images.h"
+#include "application/collections/derived/copy_content.h"
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/image/unseen_content.h"
 
 #define QUESTIONS_PER_STEP 16
 
@@ -49,14 +51,14 @@ static const struct ica_collection_image *image_at(const struct verifier *verifi
     return &verifier->plan->snapshot->images->items[image];
 }
 
-static bool decode(const struct verifier *verifier, size_t image, struct ica_decoded *out)
+static bool decode(const struct verifier *verifier, size_t image, struct ica_decoded *out,
+                   unsigned *unseen)
 {
     const struct ica_decode_request request = {.main_image_only = true,
                                                .miniature_pixels = ICA_CLOSE_UP_PIXELS};
     ica_decoded_clear(out);
     *out = (struct ica_decoded){0};
-    return !ica_original_files_decode(&verifier->files, image_at(verifier, image), request, out,
-                                      NULL) &&
+    return ica_copy_decode(&verifier->files, image_at(verifier, image), request, out, unseen) &&
            !out->info.incomplete;
 }
 
@@ -76,12 +78,15 @@ static bool is_same_up_close(const struct verifier *verifier, const struct ica_q
         *out = *known;
         return out->is_same;
     }
+    unsigned unseen;
     if (keeper->image != file->keeper) {
-        keeper->image = decode(verifier, file->keeper, &keeper->decoded) ? file->keeper : SIZE_MAX;
+        keeper->image =
+            decode(verifier, file->keeper, &keeper->decoded, &unseen) ? file->keeper : SIZE_MAX;
     }
     struct ica_decoded frame = {0};
-    if (keeper->image == file->keeper && decode(verifier, file->image, &frame)) {
-        verdict.is_same = ica_close_up_covers(&keeper->decoded.miniature, &frame.miniature);
+    if (keeper->image == file->keeper && decode(verifier, file->image, &frame, &unseen)) {
+        verdict.is_same = !(unseen & ICA_UNSEEN_MORE) &&
+                          ica_close_up_covers(&keeper->decoded.miniature, &frame.miniature);
         *out = verdict;
     }
     ica_decoded_clear(&frame);
@@ -147,7 +152,7 @@ enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_
 {
     const struct ica_collection *collection = &plan->snapshot->collection;
     const struct ica_derived_result result =
-        ica_derived_result_of(plan->collections, collection->id, "close-ups");
+        ica_derived_result_of(plan->collections, collection->id, "close-ups-2");
     struct verifier verifier = {.plan = plan};
     if (ica_original_files_open(&verifier.files, plan->collections, collection, NULL)) {
         return ICA_OK; /* nothing is certain while the folder is not mounted */

@@ -5,12 +5,14 @@
 #include "application/collections/derived/clean_up.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #include "base/memory.h"
 #include "base/scratch.h"
 
-#define NS_PER_S 1000000000
+#define NS_PER_S  1000000000
+#define SUGGESTED "suggested" /* the text of a decision that accepts suggestions */
 
 static void count(struct ica_clean_up_tally *tally, bool counts,
                   const struct ica_collection_image *image)
@@ -93,8 +95,11 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
     struct outcome *outcomes = ica_scratch_array(&scratch, n, sizeof *outcomes);
     int64_t *images = ica_scratch_array(&scratch, n, sizeof *images);
     int64_t *instead = ica_scratch_array(&scratch, n, sizeof *instead);
-    struct ica_edit edit = {
-        .kind = ICA_DECISION_CULL, .images = images, .instead = instead, .may_omit_keepers = true};
+    struct ica_edit edit = {.kind = ICA_DECISION_CULL,
+                            .text = SUGGESTED,
+                            .images = images,
+                            .instead = instead,
+                            .may_omit_keepers = true};
     for (size_t q = 0; q < plan->n_questions && !scratch.failed; q++) {
         const struct ica_question *question = &plan->questions[q];
         accept_question(snapshot, question, whole_sections >> question->section & 1U, outcomes);
@@ -142,4 +147,23 @@ enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, 
                ? ica_error_set(err, ICA_ECONFLICT,
                                "%.300s, which is kept in its place, is damaged.", to_keep->path)
                : ICA_OK;
+}
+
+/* A user may give up a marked photo knowingly. But none is ever suggested, so any mark on an
+ * accepted one is new, whatever the clocks say. */
+int64_t ica_clean_up_marks_known_until_ns(const struct ica_snapshot *snapshot, size_t image,
+                                          size_t keeper)
+{
+    const struct ica_cull_mark *mark = &snapshot->marks[image];
+    for (size_t d = snapshot->decisions->n; d-- > 0;) {
+        const struct ica_decision *decision = &snapshot->decisions->items[d];
+        if (mark->is_aside ? decision->number == mark->decision
+                           : decision->kind == ICA_DECISION_KEEP && !decision->is_undone &&
+                                 keeper != ICA_NO_KEEPER &&
+                                 ica_decision_names(decision, snapshot->images->numbers[keeper])) {
+            return strcmp(decision->text, SUGGESTED) == 0 ? 0
+                                                          : (decision->decided_s + 1) * NS_PER_S;
+        }
+    }
+    return INT64_MAX;
 }

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/derived/duplicate_list.h"
+#include "application/collections/collection_result.h"
 #include "application/collections/derived/folder_labels.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -25,40 +25,119 @@ static enum ica_status check_split(const struct ica_dataset *dataset, const char
                      "Split not found. Splits are top-level folders such as train, val and test.");
 }
 
-static enum ica_status mark_duplicates(struct ica_dataset *dataset,
-                                       const struct ica_snapshot *snapshot,
-                                       const struct ica_duplicate_list *list,
-                                       const struct ica_dataset_query *query, struct ica_error *err)
+/* A member of a set of near-duplicates. */
+struct copy {
+    struct ica_sample *sample;
+    const struct ica_result_image *image;
+    const struct ica_result_image *instead; /* NULL unless it is spare */
+};
+
+/* A larger, cropped or mirrored copy gives a test image away too; a colour variant does not. */
+static bool is_leak(const struct copy *a, const struct copy *b)
 {
-    bool needs_list =
-        query->drops_leaks || query->drops_duplicates || query->rows == ICA_ROWS_LEAKS;
-    if (needs_list && !list->copies && dataset->n > 0) {
-        return ica_error_set(err, ICA_ENOTFOUND,
-                             "Near-duplicates cannot be checked: the collection's folder is "
-                             "missing, or no image is embedded yet.");
+    return *a->sample->split && *b->sample->split &&
+           strcmp(a->sample->split, b->sample->split) != 0 &&
+           !(a->sample->is_training && b->sample->is_training) &&
+           a->image->copy.colouring == b->image->copy.colouring;
+}
+
+/* Copies in different classes both stay: only the user knows which label is right. */
+static bool repeats(const struct copy *copy, const struct copy *kept)
+{
+    return copy != kept && !kept->sample->omission && !kept->image->copy.is_changed &&
+           !copy->image->copy.is_changed && !copy->image->copy.is_chosen &&
+           strcmp(copy->sample->split, kept->sample->split) == 0 &&
+           strcmp(copy->sample->label, kept->sample->label) == 0 &&
+           (copy->instead == kept->image || ica_copy_replaces(kept->image, copy->image));
+}
+
+/* Works backwards, so that the first of equal copies stays. */
+static void mark_set(const struct copy set[], size_t n, size_t number,
+                     const struct ica_dataset_query *query)
+{
+    for (size_t i = n; i-- > 0;) {
+        struct ica_sample *sample = set[i].sample;
+        bool is_repeated = false;
+        sample->duplicate_set = number;
+        for (size_t k = 0; k < n; k++) {
+            sample->is_leak = sample->is_leak || is_leak(&set[i], &set[k]);
+            is_repeated = is_repeated || (query->drops_duplicates && repeats(&set[i], &set[k]));
+        }
+        if (query->drops_leaks && sample->is_leak && sample->is_training) {
+            sample->omission = ICA_OMIT_LEAK;
+        } else if (is_repeated) {
+            sample->omission = ICA_OMIT_DUPLICATE;
+        }
     }
-    struct ica_sample **set = ica_array_new(list->n, sizeof *set);
+}
+
+/* List the members that are not omitted yet, spare ones last. Returns how many. */
+static size_t list_set(struct copy out[], struct ica_dataset *dataset,
+                       const struct ica_snapshot *snapshot,
+                       const struct ica_collection_result *made,
+                       const struct ica_duplicate_set *set)
+{
+    const struct ica_result_image *images = made->result.images;
     size_t n = 0;
-    size_t n_sets = 0;
+    for (int spare = 0; spare < 2; spare++) {
+        for (size_t m = 0; m < set->n_members; m++) {
+            size_t row = set->members[m];
+            struct ica_sample *sample =
+                &dataset->samples[made->images[row] - snapshot->images->items];
+            if (!sample->omission && (made->fates[row].verdict == ICA_COPY_SPARE) == spare) {
+                out[n++] = (struct copy){sample, &images[row],
+                                         spare ? &images[made->fates[row].instead] : NULL};
+            }
+        }
+    }
+    return n;
+}
+
+static enum ica_status mark_sets(struct ica_dataset *dataset, const struct ica_snapshot *snapshot,
+                                 const struct ica_collection_result *made,
+                                 const struct ica_dataset_query *query, struct ica_error *err)
+{
+    const struct ica_near_duplicates *found = &made->result.clustering.near_duplicates;
+    struct copy *set = ica_array_new(made->result.n_images, sizeof *set);
     if (!set) {
         return ica_error_nomem(err, "near-duplicates");
     }
-    for (size_t i = 0; list->copies && i < list->n; i++) {
-        size_t at = ica_snapshot_find_image(snapshot, list->copies[i].image);
-        if (at != SIZE_MAX && !dataset->samples[at].omission) {
-            size_t place = list->copies[i].is_best ? 0 : n;
-            set[n++] = set[place];
-            set[place] = &dataset->samples[at];
-        }
-        if (i + 1 == list->n || list->copies[i + 1].begins_set) {
-            if (n > 1) {
-                ica_samples_mark_duplicates(set, n, ++n_sets, query);
-            }
-            n = 0;
+    for (size_t s = 0, n_sets = 0; s < found->n_sets; s++) {
+        size_t n = list_set(set, dataset, snapshot, made, &found->sets[s]);
+        if (n > 1) {
+            mark_set(set, n, ++n_sets, query);
         }
     }
     free(set);
     return ICA_OK;
+}
+
+static enum ica_status mark_duplicates(struct ica_dataset *dataset,
+                                       struct ica_collections *collections,
+                                       const struct ica_snapshot *snapshot,
+                                       const struct ica_dataset_query *query,
+                                       const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_result_options options = {.finds_duplicates = true,
+                                               .only_duplicates = true,
+                                               .with_aside = true,
+                                               .trusts_stamps = true,
+                                               .monitor = monitor};
+    struct ica_collection_result made = {0};
+    enum ica_status status =
+        ica_collection_result_make(&made, collections, snapshot, &options, err);
+    status = status ? status : mark_sets(dataset, snapshot, &made, query, err);
+    ica_collection_result_clear(&made);
+    if (status != ICA_ENOTFOUND) {
+        return status;
+    }
+    bool needs_sets =
+        query->drops_leaks || query->drops_duplicates || query->rows == ICA_ROWS_LEAKS;
+    return needs_sets && dataset->n > 0
+               ? ica_error_set(err, ICA_ENOTFOUND,
+                               "Near-duplicates cannot be checked: the collection's folder is "
+                               "missing, or no image is embedded yet.")
+               : ICA_OK;
 }
 
 enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
@@ -67,14 +146,9 @@ enum ica_status ica_dataset_export_plan(struct ica_dataset *out,
                                         const struct ica_dataset_query *query,
                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
-    struct ica_duplicate_list list = {0};
     enum ica_status status = ica_corrected_labels_find(out, collections, snapshot, monitor, err);
     status = status ? status : check_split(out, query->split, err);
-    if (!status) {
-        status = ica_duplicate_list_get(&list, collections, snapshot->collection.id, monitor, err);
-    }
-    status = status ? status : mark_duplicates(out, snapshot, &list, query, err);
-    free(list.copies);
+    status = status ? status : mark_duplicates(out, collections, snapshot, query, monitor, err);
     return status ? status : ica_dataset_name_targets(out, err);
 }
 
