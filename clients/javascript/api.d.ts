@@ -325,6 +325,8 @@ export interface components {
                 /** @description The hash of its weights. */
                 weights_sha256: string;
             }[];
+            /** @description Whether faces are on, and the caller may see the people. */
+            people?: boolean;
             /** @description Null without SigLIP, or with `--no-background-embedding`. */
             background?: components["schemas"]["BackgroundPass"] | null;
         };
@@ -685,11 +687,70 @@ export interface components {
             /** @description Whether it applies to the current first grouping. */
             holds: boolean;
         };
+        Person: {
+            /** @description Its id. */
+            id: number;
+            /** @description The person's name. */
+            name: string | null;
+            /** @description How many images show the person. */
+            images: number;
+            /** @description The id of a face. */
+            cover: number;
+            /** @description Up to six faces. */
+            examples: number[];
+            /** @description Whether the person is hidden. */
+            hidden: boolean;
+        };
+        People: {
+            /** @description Whether faces are on. */
+            enabled: boolean;
+            /** @description Whether keys other than the owner see the people. */
+            shared: boolean;
+            /** @description Whether faces are still being found or grouped. */
+            working: boolean;
+            /** @description Images that were analysed. */
+            done: number;
+            /** @description All images. */
+            total: number;
+            /** @description Images that could not be read; they are tried again. */
+            failed: number;
+            /** @description Without strangers. */
+            people: components["schemas"]["Person"][];
+        };
+        PeopleChange: {
+            /** @description Whether faces are on. */
+            enabled?: boolean;
+            /** @description Whether keys other than the owner see the people. */
+            shared?: boolean;
+        };
+        PeopleQuestions: {
+            /** @description The pairs. */
+            questions: {
+                person: components["schemas"]["Person"];
+                other: components["schemas"]["Person"];
+            }[];
+        };
+        Face: {
+            /** @description Its id. */
+            id: number;
+            /** @description The image's number. */
+            image: number;
+            /** @description Left, top, width and height, as fractions of the upright image. */
+            box: number[];
+            /** @description The person's id. */
+            person: number;
+            /** @description The person's name. */
+            name: string | null;
+        };
+        Faces: {
+            /** @description Ordered by image. */
+            faces: components["schemas"]["Face"][];
+        };
         /**
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
@@ -719,8 +780,14 @@ export interface components {
             instead?: number[];
             /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. `date`: `1978`, `1979-06`, `1979-06-15`, `1979-06-15 14:30`, or a shift such as `-1y2d3h4m5s`. `place`: a town such as `Lagos, Portugal`, or `LATITUDE, LONGITUDE`; it is stored as coordinates. */
             text?: string;
+            /** @description The kinds `person-...`: the person to name, merge into, tell apart, take faces from, hide or give a cover. */
+            person?: number;
+            /** @description `person-merge`, `person-distinct`: the other person. */
+            other?: number;
+            /** @description `person-remove`, `person-cover`: faces of the person. */
+            faces?: number[];
             /**
-             * @description `hide`, `pin`: false unhides or unpins.
+             * @description `hide`, `person-hide`, `pin`: false unhides or unpins.
              * @default true
              */
             on?: boolean;
@@ -1732,6 +1799,11 @@ export interface components {
              */
             copies?: boolean;
             /**
+             * @description Only this person; 0 for anyone.
+             * @default 0
+             */
+            person?: number;
+            /**
              * @description Include hidden images.
              * @default false
              */
@@ -1823,6 +1895,29 @@ export interface components {
              */
             grouping?: number;
         };
+        PeopleQuery: {
+            /**
+             * @description Include hidden people.
+             * @default false
+             */
+            hidden?: boolean;
+        };
+        FacesQuery: {
+            /**
+             * @description Only this person; 0 for anyone.
+             * @default 0
+             */
+            person?: number;
+            /** @description Up to 100 image numbers, such as 12,15. */
+            images?: string;
+        };
+        FacePreviewQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
         SearchCollectionQuery: {
             /** @description What the images should show, and when and where they were taken: `beach in Portugal 2024`. Words in double quotes are never dates or places. */
             text?: string;
@@ -1903,6 +1998,11 @@ export interface components {
              * @default false
              */
             copies?: boolean;
+            /**
+             * @description Only this person; 0 for anyone.
+             * @default 0
+             */
+            person?: number;
             /**
              * @description Include hidden images.
              * @default false
@@ -2135,6 +2235,12 @@ export type CollectionTheme = components['schemas']['CollectionTheme'];
 export type CollectionThemes = components['schemas']['CollectionThemes'];
 export type GroupingJob = components['schemas']['GroupingJob'];
 export type Decision = components['schemas']['Decision'];
+export type Person = components['schemas']['Person'];
+export type People = components['schemas']['People'];
+export type PeopleChange = components['schemas']['PeopleChange'];
+export type PeopleQuestions = components['schemas']['PeopleQuestions'];
+export type Face = components['schemas']['Face'];
+export type Faces = components['schemas']['Faces'];
 export type DecisionKind = components['schemas']['DecisionKind'];
 export type Decisions = components['schemas']['Decisions'];
 export type NewDecision = components['schemas']['NewDecision'];
@@ -2189,6 +2295,9 @@ export type SidecarQuery = components['schemas']['SidecarQuery'];
 export type GroupsQuery = components['schemas']['GroupsQuery'];
 export type GroupQuery = components['schemas']['GroupQuery'];
 export type ThemesQuery = components['schemas']['ThemesQuery'];
+export type PeopleQuery = components['schemas']['PeopleQuery'];
+export type FacesQuery = components['schemas']['FacesQuery'];
+export type FacePreviewQuery = components['schemas']['FacePreviewQuery'];
 export type SearchCollectionQuery = components['schemas']['SearchCollectionQuery'];
 export type IssuesQuery = components['schemas']['IssuesQuery'];
 export type OutliersQuery = components['schemas']['OutliersQuery'];

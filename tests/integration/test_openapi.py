@@ -364,6 +364,7 @@ class Generated(TestCase):
                  str(N_CASES), "--seed", "1", "--generation-database", "none", "--workers", "2",
                  "--request-timeout", str(support.ANSWER_TIMEOUT_S), "--continue-on-failure",
                  "--exclude-path-regex", "/(events|use|install)$",  # which do not end, or download
+                 "--exclude-operation-id", "switchPeople",  # downloads too
                  "--warnings", "off", "--no-color", "--suppress-health-check", "all"],
                 cwd=folder, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                 check=False)

@@ -18,10 +18,10 @@
 
 /* The mean cosine at which two clusters are one person. People change with the years, whereas
  * siblings look alike on the same day, so with dates it falls as the photos lie further apart. */
-#define UNDATED_COSINE   0.40
-#define SAME_DAY_COSINE  0.47
-#define FAR_APART_COSINE 0.37
-#define FAR_APART_YEARS  6.0
+#define UNDATED_COSINE   0.39
+#define SAME_DAY_COSINE  0.48
+#define FAR_APART_COSINE 0.38
+#define FAR_APART_YEARS  10.0
 
 /* Faces of one photo are different people, except in collages and mirrors. */
 #define COLLAGE_MARGIN 0.25 /* one face this far above the threshold joins nevertheless */
@@ -41,7 +41,6 @@ struct cluster {
     const char *name;
     double n_dated;
     double year_sum;
-    double year_squares;
     bool is_decided;
     bool has_changed;
 };
@@ -65,9 +64,8 @@ static double margin_of(const struct grouping *self, size_t a, size_t b)
     const struct cluster *y = &self->clusters[b];
     double threshold = UNDATED_COSINE;
     if (x->n_dated > 0 && y->n_dated > 0) {
-        double mean_squared_gap = x->year_squares / x->n_dated + y->year_squares / y->n_dated -
-                                  2 * (x->year_sum / x->n_dated) * (y->year_sum / y->n_dated);
-        double apart = fmin(sqrt(fmax(mean_squared_gap, 0)) / FAR_APART_YEARS, 1);
+        double gap = fabs(x->year_sum / x->n_dated - y->year_sum / y->n_dated);
+        double apart = fmin(gap / FAR_APART_YEARS, 1);
         threshold = SAME_DAY_COSINE + apart * (FAR_APART_COSINE - SAME_DAY_COSINE);
     }
     return ica_dot(mean_of(self, a), mean_of(self, b), self->faces->dim) - threshold;
@@ -120,7 +118,6 @@ static void merge(struct grouping *self, size_t large, size_t small)
                                             .name = x.name ? x.name : y.name,
                                             .n_dated = x.n_dated + y.n_dated,
                                             .year_sum = x.year_sum + y.year_sum,
-                                            .year_squares = x.year_squares + y.year_squares,
                                             .is_decided = x.is_decided || y.is_decided};
     self->clusters[large].next = y.next;
     self->clusters[small].next = x.next;
@@ -242,7 +239,6 @@ static enum ica_status restore_clusters(struct grouping *self, size_t order[],
                                                     .name = face->name,
                                                     .n_dated = year > 0,
                                                     .year_sum = year,
-                                                    .year_squares = year * year,
                                                     .is_decided = face->is_decided,
                                                     .has_changed = !face->cluster};
         if (i > 0 && face->cluster && face->cluster == faces[order[i - 1]].cluster) {

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names faces after the people that their photos' metadata mentions. */
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
 #include "domain/collection/collection.h"
+#include "domain/image/box.h"
 #include "domain/image/photo_notes.h"
 #include "domain/people/faces.h"
-
-#define MIN_OVERLAP 0.2F /* intersection over union; programs draw their regions differently */
 
 /* A face in a photo that mentions a name without a box. */
 struct vote {
@@ -34,13 +32,6 @@ struct election {
     bool failed;
 };
 
-static float overlap(struct ica_box a, struct ica_box b)
-{
-    float both = fmaxf(fminf(a.x + a.width, b.x + b.width) - fmaxf(a.x, b.x), 0) *
-                 fmaxf(fminf(a.y + a.height, b.y + b.height) - fmaxf(a.y, b.y), 0);
-    return both > 0 ? both / (a.width * a.height + b.width * b.height - both) : 0;
-}
-
 static void set_name(struct election *self, size_t face, struct ica_note name)
 {
     char **own = &self->faces->items[face].name;
@@ -51,14 +42,10 @@ static void set_name(struct election *self, size_t face, struct ica_note name)
 static void name_region(struct election *self, struct ica_face_range photo,
                         const struct ica_named_face *region)
 {
-    const struct ica_face *faces = self->faces->items;
-    size_t best = photo.first;
     for (size_t i = photo.first; i < photo.end; i++) {
-        best =
-            overlap(faces[i].box, region->box) > overlap(faces[best].box, region->box) ? i : best;
-    }
-    if (best < photo.end && overlap(faces[best].box, region->box) >= MIN_OVERLAP) {
-        set_name(self, best, region->name);
+        if (ica_boxes_coincide(self->faces->items[i].box, region->box)) {
+            set_name(self, i, region->name);
+        }
     }
 }
 

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// The People view with the real face models: on, name, merge, undo, export, off.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, before } from "node:test";
+
+import { Client } from "../../clients/javascript/image-cluster-ai.js";
+import { readArchive } from "./support/archive.mjs";
+import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { plural, t } from "./support/client.mjs";
+import { Scratch } from "./support/images.mjs";
+import { Server } from "./support/server.mjs";
+
+const MODELS = process.env.ICA_TEST_FACES ?? join(process.env.ICA_TEST_PHOTOS ?? "", "models", "faces");
+const scratch = new Scratch();
+let server;
+
+before(async () => {
+  if (existsSync(MODELS)) {
+    execFileSync(process.env.ICA_TEST_PROGRAM, ["models", "add", MODELS, "--models-dir", scratch.path]);
+  }
+  server = await Server.start("--models-dir", scratch.path);
+  const roll = await new Client(server.api).openCollection("Roll");
+  await roll.add(["tight.jpg", "close-up.jpg", "pair.jpg"]
+    .map((name) => ({ name, data: readFileSync(new URL(`../data/faces/${name}`, import.meta.url)) })));
+});
+after(async () => {
+  assert.equal(await server?.stop(), 0);
+  scratch.remove();
+});
+
+pageTest("people are found, corrected and forgotten", () => server.url, {}, async (page, _, context) => {
+  if (!existsSync(MODELS)) {
+    context.skip("no face models at ICA_TEST_FACES");
+    return;
+  }
+  const press = (name) => page.getByRole("button", { name, exact: true }).first().click();
+  const openPeople = () => page.locator(".kept-views").getByRole("link", { name: t("people.title") }).click();
+  const assertNames = (wanted) => eventually(async () => assert.deepEqual(await page.locator(".person-name").allTextContents(), wanted));
+  const check = async (what) => {
+    await assertFits(page, what);
+    await assertAccessible(page, what);
+  };
+  const name = async (text) => {
+    await press(t("people.addName"));
+    await page.locator(".rename").fill(text);
+    await page.keyboard.press("Enter");
+  };
+
+  await page.getByRole("link", { name: "Roll" }).click();
+  await openPeople();
+  await press(t("people.on"));
+  await page.getByText(plural("people.count", 2)).waitFor();
+  await name("Eileen");
+  await assertNames(["Eileen", t("people.addName")]);
+  await name("Eileen");
+  await assertNames(["Eileen"]);
+  await press(t("edit.undo"));
+  await name("<b>Grace");
+  await assertNames(["Eileen", "<b>Grace"]);
+  await check("the people");
+
+  await page.getByRole("link", { name: "Eileen" }).click();
+  await page.evaluate(() => delete window.showSaveFilePicker);
+  const [download] = await Promise.all([page.waitForEvent("download"), press(plural("export.part", 2, { title: "Eileen" }))]);
+  assert.deepEqual([...new Set(JSON.stringify(readArchive(await download.path())).match(/[\w-]+\.jpg/g))].sort(), ["pair.jpg", "tight.jpg"]);
+  await check("a person");
+  await page.getByRole("option", { name: "pair.jpg" }).click();
+  await eventually(async () => assert.deepEqual((await page.locator(".details-people a").allTextContents()).sort(), ["<b>Grace", "Eileen"]));
+  await page.keyboard.press("Escape");
+  await page.getByRole("option", { name: "pair.jpg" }).click({ modifiers: ["Control"] });
+  await press(t("people.remove"));
+  await page.getByRole("button", { name: plural("export.part", 1, { title: "Eileen" }) }).waitFor();
+
+  await openPeople();
+  await press(t("people.options"));
+  await page.getByRole("menuitem", { name: t("people.off") }).click();
+  await press(t("people.delete"));
+  await page.getByText(t("people.offer")).waitFor();
+  await check("the offer");
+});

@@ -1,0 +1,169 @@
+# SPDX-License-Identifier: Apache-2.0
+"""People in a served collection, with the real face models."""
+import contextlib
+import json
+import pathlib
+import sqlite3
+import time
+import urllib.parse
+
+import face_models
+import server as support
+import test_access
+from collection_server import PATIENCE_S, CollectionTest, Keeper, Worker, local_store_only
+
+FACES = pathlib.Path(support.HERE, "..", "data", "faces")
+SOURCES = {"a": "tight.jpg", "b": "close-up.jpg", "both": "pair.jpg"}  # Collins, Hopper, and the two
+
+
+class People(CollectionTest):
+    keys = test_access.Access.keys
+
+    def setUp(self):
+        super().setUp()
+        self.models = face_models.install(self.folder / "models")
+        self.running = contextlib.ExitStack()
+        self.addCleanup(self.running.close)
+        self.add("a-1", "a-2", "b-1", "both-1")
+
+    def add(self, *names, ending=b""):
+        self.write((f"{name}.jpg", (FACES / SOURCES[name.split("-")[0]]).read_bytes() + name.encode() + ending) for name in names)
+
+    def start(self, *flags, kind=Keeper):
+        self.server = self.running.enter_context(kind("--collections", str(self.store), *self.models, *flags))
+
+    def open(self):
+        self.url = self.server.create("Roll", folder=str(self.photos))
+        self.server.wait()
+
+    def switch(self, **state):
+        answer = self.server.send_json("PATCH", self.url + "/people", state)
+        self.assertEqual(answer.status, 200, answer.body)
+
+    def get(self, path):
+        return self.server.get(self.url + path)
+
+    def wait_until(self, is_reached):
+        end = time.monotonic() + PATIENCE_S
+        while not is_reached(state := self.get("/people")):
+            self.assertLess(time.monotonic(), end, state)
+            time.sleep(0.05)
+        return state
+
+    def names_of(self, path):
+        return " ".join(sorted(image["name"][:-4] for image in self.get(path)["images"]))
+
+    def people(self):
+        """[(name, photos)] once the work is done."""
+        self.server.wait()
+        self.listed = self.wait_until(lambda state: not state["working"])["people"]
+        return [(person["name"], self.names_of(f"/images?person={person['id']}")) for person in self.listed]
+
+    def decide(self, kind, index, **members):
+        answer = self.server.decide(self.url, kind=f"person-{kind}", person=self.listed[index]["id"], **members)
+        self.assertEqual(answer.status, 200, answer.body)
+
+    def post(self, path):
+        self.assertLess(self.server.send_json("POST", self.url + path, etag=self.server.etag(self.url)).status, 300)
+
+    def search(self, words):
+        return self.names_of("/search?" + urllib.parse.urlencode({"text": words}))
+
+    def name_both(self):
+        self.switch(enabled=True)
+        self.assertEqual(self.people(), [(None, "a-1 a-2 both-1"), (None, "b-1 both-1")])
+        self.decide("name", 0, text="Eileen Collins")
+        self.decide("name", 1, text="Grace")
+
+    def test_corrections_can_be_undone_and_survive_updates(self):
+        self.start()
+        self.open()
+        self.assertEqual((self.people(), self.get("")["people"]), ([], False))
+        self.name_both()
+        self.assertEqual([self.search(words) for words in ("Eileen and Grace", "grace", "Eileen without Grace", "without Grace")],
+                         ["both-1", "b-1 both-1", "a-1 a-2", "a-1 a-2"])
+        self.decide("merge", 0, other=self.listed[1]["id"])
+        self.add("b-2")
+        self.post("/update")
+        self.assertEqual(self.people(), [("Eileen Collins", "a-1 a-2 b-1 b-2 both-1")])
+        self.post("/undo")
+        self.assertEqual(self.people(), [("Eileen Collins", "a-1 a-2 both-1"), ("Grace", "b-1 b-2 both-1")])
+
+        first, second, _ = self.get(f"/faces?person={self.listed[0]['id']}")["faces"]
+        self.decide("remove", 0, faces=[first["id"]])
+        self.decide("cover", 0, faces=[second["id"]])
+        self.decide("hide", 1)
+        self.add("a-1", "a-2", "b-1", "b-2", "both-1", ending=b"edited")  # so all are analysed again
+        self.post("/update")
+        self.assertEqual((self.people(), self.listed[0]["cover"]), ([("Eileen Collins", "a-2 both-1")], second["id"]))
+
+        portrait = f"{self.url}/faces/{second['id']}/preview"
+        self.assertEqual(self.server.request("GET", portrait).body[:2], b"\xff\xd8")
+        self.server.decide(self.url, kind="hide", images=[second["image"]])
+        self.assertEqual((self.people(), self.server.request("GET", portrait).status), ([("Eileen Collins", "both-1")], 404))
+        self.switch(enabled=False)
+        self.assertEqual((self.people(), [one["kind"] for one in self.get("/decisions")["decisions"]]), ([], ["hide"]))
+
+    def test_takeout_names_a_person_also_in_other_photos(self):
+        self.start()
+        self.open()
+        self.switch(enabled=True)
+        self.people()
+        self.write([("b-1.jpg.json", json.dumps({"photoTakenTime": {"timestamp": "1500000000"}, "people": [{"name": "Grace"}]}).encode())])
+        self.post("/update")
+        self.assertEqual(self.people(), [("Grace", "b-1 both-1"), (None, "a-1 a-2 both-1")])
+
+    def test_two_workers_finish_a_pass_that_was_killed(self):
+        self.add(*(f"a-{n}" for n in range(3, 60)))
+        self.start("--threads", "1")
+        self.open()
+        self.switch(enabled=True)
+        done = self.wait_until(lambda state: state["done"] > 0)["done"]
+        self.server.kill()
+        self.start("--no-jobs")
+        self.assertGreaterEqual(self.get("/people")["done"], done)
+        for _ in range(2):
+            self.running.enter_context(Worker(self.store, *self.models, "--model", "efficientnet-lite2"))
+        self.people()
+        self.assertEqual([len(self.get(f"/faces?person={person['id']}")["faces"]) for person in self.listed], [60, 2])
+
+    @local_store_only
+    def test_turning_on_downloads_and_turning_off_leaves_nothing_on_disk(self):
+        self.models = ("--models-dir", str(self.folder / "empty"), *self.running.enter_context(face_models.mirror()))
+        self.start()
+        self.open()
+        self.name_both()
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database:
+            traces = [b"Eileen Collins", *(vector[:32] for (vector,) in database.execute("SELECT vector FROM annotations"))]
+
+        def n_on_disk():
+            content = b"".join(path.read_bytes() for path in self.store.glob("collections.db*"))
+            return sum(trace in content for trace in traces)
+
+        self.assertEqual(n_on_disk(), 6)
+        self.switch(enabled=False)
+        self.assertEqual(n_on_disk(), 0)
+
+    @local_store_only
+    def test_a_share_includes_people_only_if_the_owner_says_so(self):
+        owner, guest = self.keys("create", "owner", "--rights", "admin"), self.keys("create", "guest")
+        self.start("--require-key", "--keys", str(self.folder / "keys.json"), kind=test_access.Guarded)
+        self.server.key = owner
+        self.open()
+        self.name_both()
+        self.server.send_json("POST", self.url + "/access", {"key": "guest", "role": "write"})
+        person = self.listed[0]
+        paths = ("/people", "/people/questions", "/faces?images=1", f"/images?person={person['id']}", f"/faces/{person['cover']}/preview")
+        for is_shared in (False, True):
+            self.server.key = owner
+            self.switch(shared=is_shared)
+            self.server.key = guest
+            seen = [self.server.request("GET", self.url + path).status == 200 for path in paths]
+            seen += [b"both-1" in self.server.request("GET", self.url + "/search?text=Eileen").body, "Grace" in str(self.get("/decisions")),
+                     self.get("")["people"], self.server.decide(self.url, kind="person-hide", person=person["id"]).status == 200]
+            self.assertEqual(seen, [is_shared] * 9)
+            self.assertEqual(self.server.send_json("PATCH", self.url + "/people", {"enabled": False}).status, 403)
+
+
+if __name__ == "__main__":
+    support.main()

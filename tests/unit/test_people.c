@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Grouping faces, naming them from metadata, and replaying corrections. A face here is a direction
+ * in a plane, so two faces have the cosine of the angle between them. */
+#include "domain/people/people.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "domain/image/photo_notes.h"
+#include "support/cmocka_all.h"
+
+static struct ica_people people;
+
+static int clear(void **state)
+{
+    (void)state;
+    ica_people_clear(&people);
+    return 0;
+}
+
+/* Returns the face's id. */
+static int64_t add(int64_t image, float degrees, const char *date)
+{
+    const float vector[] = {cosf(degrees / 57.2958F), sinf(degrees / 57.2958F)};
+    const struct ica_face_range photo = ica_faces_of_image(&people.faces, image);
+    size_t cell = photo.end - photo.first;
+    const struct ica_annotation found = {
+        .box = {0.3F * (float)cell, 0, 0.2F, 0.2F}, .vector = vector, .dim = 2};
+    const struct ica_face face = {.id = ica_annotation_id(image, cell)};
+    assert_int_equal(ica_faces_add(&people.faces, face, &found, date, NULL), ICA_OK);
+    return face.id;
+}
+
+/* `wanted` has the last digit of each face's cluster. */
+static void assert_grouped(const char *wanted)
+{
+    char found[64] = "";
+    float vectors[128];
+    size_t size = people.faces.n * 2 * sizeof(float);
+    memcpy(vectors, people.faces.vectors, size);
+    assert_int_equal(ica_faces_group(&people.faces, ICA_WORK_ALONE, NULL), ICA_OK);
+    memcpy(people.faces.vectors, vectors, size);
+    for (size_t i = 0; i < people.faces.n; i++) {
+        found[i] = (char)('0' + people.faces.items[i].cluster % 10);
+    }
+    assert_string_equal(found, wanted);
+}
+
+static void decide(enum ica_decision_kind kind, int64_t witness, int64_t face, const char *text)
+{
+    const struct ica_decision decision = {.kind = kind,
+                                          .witnesses = &witness,
+                                          .n_witnesses = 1,
+                                          .images = &face,
+                                          .n_images = 1,
+                                          .text = text};
+    assert_true(ica_decisions_add(&people.decisions, &decision));
+}
+
+static void test_lookalikes_in_one_photo_stay_apart_but_a_collage_joins(void **state)
+{
+    (void)state;
+    for (int64_t image = 1; image <= 2; image++) {
+        add(image, 0, "");
+        add(image, 55, "");
+    }
+    add(3, 0, "");
+    add(3, 5, "");
+    assert_grouped("121211");
+}
+
+static void test_years_between_photos_allow_more_change(void **state)
+{
+    (void)state;
+    add(1, 0, "2020:05:01");
+    add(2, 64, "2020:05:01");
+    add(3, -64, "2010:05:01");
+    assert_grouped("121");
+}
+
+static void test_long_bursts_of_one_person_are_joined(void **state)
+{
+    (void)state;
+    for (int64_t image = 1; image <= 30; image++) {
+        add(image, image <= 15 ? 0 : 40, "");
+    }
+    assert_grouped("111111111111111111111111111111");
+}
+
+static void test_new_faces_never_merge_two_corrected_people(void **state)
+{
+    (void)state;
+    add(1, 0, "");
+    add(2, 70, "");
+    assert_grouped("12");
+    people.faces.items[0].is_decided = people.faces.items[1].is_decided = true;
+    add(3, 30, "");
+    add(4, 200, "");
+    assert_grouped("1213");
+}
+
+static void test_a_removed_face_draws_its_likes(void **state)
+{
+    (void)state;
+    int64_t right = add(1, 0, "");
+    int64_t wrong = add(2, 50, "");
+    assert_grouped("11");
+    decide(ICA_DECISION_PERSON_REMOVE, right, wrong, "");
+    add(3, 45, "");
+    assert_int_equal(ica_people_replay(&people, NULL), ICA_OK);
+    assert_grouped("188");
+}
+
+static void test_a_face_can_leave_the_person_that_it_founded(void **state)
+{
+    (void)state;
+    int64_t first = add(1, 0, "");
+    int64_t founder = add(2, 10, "");
+    int64_t other = add(3, 180, "");
+    assert_grouped("112");
+    decide(ICA_DECISION_PERSON_REMOVE, first, founder, "");
+    decide(ICA_DECISION_PERSON_MERGE, founder, other, "");
+    decide(ICA_DECISION_PERSON_NAME, other, 0, "Guest");
+    decide(ICA_DECISION_PERSON_REMOVE, other, founder, "");
+    assert_int_equal(ica_people_replay(&people, NULL), ICA_OK);
+    assert_int_equal(people.n, 3);
+    assert_string_equal(ica_people_of_face(&people, 2)->name, "Guest");
+    assert_true(ica_people_of_face(&people, 1)->is_stranger);
+}
+
+static void test_an_answered_question_is_not_asked_again(void **state)
+{
+    struct ica_merge_question questions[ICA_MAX_MERGE_QUESTIONS];
+    size_t n = 0;
+    (void)state;
+    int64_t known = add(1, 0, "");
+    add(2, 0, "");
+    int64_t doubtful = add(3, 69, "");
+    add(4, 180, "");
+    assert_grouped("1123");
+    assert_int_equal(ica_people_replay(&people, NULL), ICA_OK);
+    assert_int_equal(ica_merge_questions_find(&people, questions, &n, NULL), ICA_OK);
+    assert_int_equal(n, 1);
+    assert_int_equal(questions[0].other->id, 2);
+    decide(ICA_DECISION_PERSON_DISTINCT, doubtful, known, "");
+    assert_int_equal(ica_merge_questions_find(&people, questions, &n, NULL), ICA_OK);
+    assert_int_equal(n, 0);
+}
+
+static void test_names_without_boxes_need_a_photo_that_tells_a_couple_apart(void **state)
+{
+    static struct ica_note_lines lines;
+    (void)state;
+    ica_note_lines_add_face(&lines, (struct ica_named_face){.name = {"Bride", 5}});
+    char *one = ica_notes_new("", lines.text);
+    ica_note_lines_add_face(&lines, (struct ica_named_face){.name = {"Groom", 5}});
+    char *both = ica_notes_new("", lines.text);
+    const struct ica_image_notes notes[] = {{1, both}, {2, one}};
+    add(1, 0, "");
+    add(1, 120, "");
+    add(2, 120, "");
+    assert_grouped("122");
+    assert_int_equal(ica_faces_name(&people.faces, notes, 1, NULL), ICA_OK);
+    assert_true(!people.faces.items[0].name && !people.faces.items[1].name);
+    assert_int_equal(ica_faces_name(&people.faces, notes, 2, NULL), ICA_OK);
+    assert_string_equal(people.faces.items[0].name, "Groom");
+    assert_string_equal(people.faces.items[1].name, "Bride");
+    free(one);
+    free(both);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(test_lookalikes_in_one_photo_stay_apart_but_a_collage_joins,
+                                  clear),
+        cmocka_unit_test_teardown(test_years_between_photos_allow_more_change, clear),
+        cmocka_unit_test_teardown(test_long_bursts_of_one_person_are_joined, clear),
+        cmocka_unit_test_teardown(test_new_faces_never_merge_two_corrected_people, clear),
+        cmocka_unit_test_teardown(test_a_removed_face_draws_its_likes, clear),
+        cmocka_unit_test_teardown(test_a_face_can_leave_the_person_that_it_founded, clear),
+        cmocka_unit_test_teardown(test_an_answered_question_is_not_asked_again, clear),
+        cmocka_unit_test_teardown(test_names_without_boxes_need_a_photo_that_tells_a_couple_apart,
+                                  clear),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
