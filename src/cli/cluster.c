@@ -1,11 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The command `cluster`: find the files, run the use case over them, hand the result on. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/runs/categories.h"
+#include "application/runs/person_groups.h"
+#include "base/memory.h"
 #include "cli/cluster_output.h"
 #include "cli/cluster_run.h"
 #include "cli/commands.h"
+#include "cli/console.h"
 #include "cli/copies/copy_inspection.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
+#include "cli/listing.h"
 #include "cli/progress.h"
 #include "exports/sidecars.h"
 
@@ -17,7 +25,51 @@ struct job {
     struct ica_progress progress;
     struct ica_run *run;
     struct ica_result result;
+    bool is_by_person;
 };
+
+/* Faces decide the groups and their names, so the run itself is told to do neither. */
+static enum ica_status settle_by_person(struct ica_settings *settings, struct ica_error *err)
+{
+    struct ica_grouping_options *grouping = &settings->grouping;
+    const struct ica_clustering_options *clustering = &grouping->clustering;
+    if (strcmp(grouping->by, ICA_BY_PERSON) != 0 || *grouping->into ||
+        clustering->strategy != ICA_STRATEGY_AUTO || clustering->n_clusters > 0 ||
+        clustering->granularity != 0) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--by person cannot be used with another aspect, --into, --strategy, "
+                             "--clusters or --granularity.");
+    }
+    grouping->by[0] = 0;
+    grouping->describer = ICA_NO_DESCRIBER;
+    grouping->effort = ICA_EFFORT_QUICK;
+    grouping->themes = ICA_THEMES_OFF;
+    settings->phrases = "";
+    /* The other formats have room for one group per image, wherever they were asked for. */
+    settings->has_format_flag = true;
+    return ica_format_check(settings, "--by person", "table, json, csv, csv-excel, html", err);
+}
+
+static enum ica_status finish_by_person(struct job *job, struct ica_error *err)
+{
+    size_t n_failed = 0;
+    int32_t *one_group = ica_array_new(job->feed.n_names, sizeof *one_group);
+    enum ica_status status =
+        one_group ? ica_run_finish_groups(job->run, one_group, 1, NULL, &job->settings->grouping,
+                                          &job->result, err)
+                  : ica_error_nomem(err, "the groups");
+    free(one_group);
+    if (!status) {
+        status = ica_person_groups_find(&job->result, &job->engine, &job->feed.files,
+                                        &job->progress.monitor, &n_failed, err);
+    }
+    if (n_failed > 0) {
+        ica_progress_erase(&job->progress);
+        ica_complain("%zu of %zu images could not be searched for faces", n_failed,
+                     job->result.n_images);
+    }
+    return status;
+}
 
 static enum ica_status run(struct job *job, const struct ica_output *output, struct ica_error *err)
 {
@@ -40,7 +92,8 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
         grouping.themes = ICA_THEMES_OFF; /* the user's names count, not the vocabulary's */
     }
     if (!status) {
-        status = ica_run_finish(job->run, &grouping, &job->result, err);
+        status = job->is_by_person ? finish_by_person(job, err)
+                                   : ica_run_finish(job->run, &grouping, &job->result, err);
     }
     if (!status) {
         ica_feed_give_skipped(&job->feed, &job->result);
@@ -53,16 +106,22 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
 enum ica_status ica_command_cluster(struct ica_program *program,
                                     const struct ica_settings *settings, struct ica_error *err)
 {
-    struct job job = {.settings = settings,
+    struct ica_settings settled = *settings;
+    struct job job = {.settings = &settled,
+                      .is_by_person = strstr(settings->grouping.by, ICA_BY_PERSON) != NULL,
                       .sidecars.readers = {program->sidecar, program->takeout}};
     struct ica_output output = {0};
     ica_interrupt_watch();
-    enum ica_status status = ica_output_prepare(&output, program->reports, settings, err);
+    enum ica_status status = job.is_by_person ? settle_by_person(&settled, err) : ICA_OK;
+    status = status ? status : ica_output_prepare(&output, program->reports, settings, err);
     if (!status) {
         status = ica_feed_find(&job.feed, settings, settings->paths, settings->n_paths, err);
     }
     if (!status) {
         status = program->open_engine(program, settings, &job.engine, err);
+    }
+    if (!status && job.is_by_person) {
+        status = ica_person_groups_prepare(&job.engine, false, NULL, err);
     }
     if (!status) {
         status = run(&job, &output, err);
@@ -81,7 +140,7 @@ enum ica_status ica_command_cluster(struct ica_program *program,
             ica_output_warn(&output, &job.result, job.feed.found.n_repeated);
         }
     }
-    if (!status) {
+    if (!status && !job.is_by_person) {
         program->hint(program, settings);
     }
     ica_result_clear(&job.result);

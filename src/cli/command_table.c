@@ -24,6 +24,8 @@ const struct ica_command_info ica_commands[ICA_COMMAND_COUNT] = {
                  "  image-cluster-ai cluster -r photos/ --link-to sorted/\n"
                  "  # Sort photos into trips and occasions\n"
                  "  image-cluster-ai cluster -r photos/ --strategy events --copy-to events/\n"
+                 "  # Make a folder for each person; needs `models pull faces`\n"
+                 "  image-cluster-ai cluster -r photos/ --by person --link-to people/\n"
                  "  # Write an HTML gallery, and JSON for a script\n"
                  "  image-cluster-ai cluster shop/ --gallery groups.html -f json > groups.json\n",
      .options = {{.name = "recursive"}, {.name = "exclude"},

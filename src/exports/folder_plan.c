@@ -332,10 +332,13 @@ static enum ica_status add_all(struct ica_folder_plan *plan, const struct ica_ev
 {
     const struct ica_result *result = plan->sources.result;
     const struct ica_clustering *clustering = &result->clustering;
+    size_t n_files = plan->videos.n;
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        n_files += clustering->clusters[c].n_members; /* groups of people overlap */
+    }
     plan->folders =
         ica_scratch_array(&plan->memory, clustering->n_clusters + 1, sizeof *plan->folders);
-    plan->files =
-        ica_scratch_array(&plan->memory, result->n_images + plan->videos.n, sizeof *plan->files);
+    plan->files = ica_scratch_array(&plan->memory, n_files, sizeof *plan->files);
     if (plan->memory.failed) {
         return ica_error_nomem(err, "the list of files");
     }

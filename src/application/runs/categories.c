@@ -238,6 +238,12 @@ static enum ica_status read_levels(struct reader *reader, const struct ica_engin
 {
     const struct ica_grouping_options *options = reader->options;
     const struct ica_clustering_options *clustering = &options->clustering;
+    if (strstr(options->by, ICA_BY_PERSON)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "To group by person, run `image-cluster-ai cluster --by person`, or "
+                             "turn on faces for a collection: with `--faces on`, set_faces(True) "
+                             "in Python, or PATCH /v1/collections/{id}/people.");
+    }
     if (clustering->strategy != ICA_STRATEGY_AUTO || clustering->n_clusters > 0 ||
         clustering->granularity != 0) {
         return ica_error_set(err, ICA_EINVALID,

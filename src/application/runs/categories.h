@@ -8,6 +8,10 @@
 
 #define ICA_MAX_CATEGORY_LEVELS 2
 
+/* The one value of `by` that is no aspect. Its groups overlap (person_groups.h), which runs and
+ * groupings cannot hold, so the functions below refuse it. */
+#define ICA_BY_PERSON "person"
+
 /* Starts all zero. The second level is nested in the first. A level with nothing but "Other photos"
  * is the aspect `subject`, whose categories depend on the images. */
 struct ica_category_levels {

@@ -5,8 +5,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "application/runs/categories.h"
 #include "base/memory.h"
-#include "domain/description/words/name_tree.h"
 #include "ports/describer.h"
 
 #define INTO(member) .offset = offsetof(struct ica_grouping_options, member)
@@ -40,6 +40,12 @@ static const struct ica_choice efforts[] = {
 
 static const struct ica_choice themes[] = {
     {"auto", ICA_THEMES_AUTO}, {"on", ICA_THEMES_ON}, {"off", ICA_THEMES_OFF}, {0}};
+
+/* The names of ica_aspects, and one more. */
+static const struct ica_choice criteria[] = {
+    {.name = "subject"}, {.name = "colour"},      {.name = "setting"},     {.name = "activity"},
+    {.name = "style"},   {.name = "time-of-day"}, {.name = ICA_BY_PERSON}, {0},
+};
 
 static const struct ica_choice cluster_names[] = {{"number", false}, {"text", true}, {0}};
 
@@ -76,7 +82,7 @@ static const struct ica_option options[] = {
      .details = "With `off`, names have no say in which groups the strategy `auto` finds."},
     {.name = "by", .type = ICA_OPTION_LIST, INTO(by), .max = ICA_MAX_OPTION_NAME - 1,
      .group = "Model and descriptions", .argument = "ASPECT",
-     .fallback = "subject", .choices = ica_aspects,
+     .fallback = "subject", .choices = criteria,
      .help = "what to group by; `subject,colour` nests one aspect in another"},
     {.name = "into", .type = ICA_OPTION_LIST, INTO(into), .max = ICA_MAX_OPTION_LIST - 1,
      .group = "Model and descriptions", .argument = "NAMES",

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/runs/categories.h"
 #include "base/memory.h"
 #include "http/replies/json_reply.h"
 #include "http/uploads/option_fields.h"
@@ -21,6 +22,9 @@ static json_t *choices(const struct ica_option *option)
 {
     json_t *list = json_array();
     for (const struct ica_choice *choice = option->choices; choice->name; choice++) {
+        if (strcmp(choice->name, ICA_BY_PERSON) == 0) {
+            continue; /* requests with it are refused, so clients must not offer it */
+        }
         list = ica_http_json_append(list, json_string(choice->name));
     }
     return list;

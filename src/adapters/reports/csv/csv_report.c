@@ -108,16 +108,16 @@ static enum ica_status end_line(const struct ica_quality *quality, const int64_t
     return status ? status : ica_buffer_append_text(out, "\r\n", err);
 }
 
-static enum ica_status append_image(const struct ica_result *result, size_t i,
+static enum ica_status append_image(const struct ica_result *result, size_t i, size_t c,
                                     struct ica_buffer *out, struct ica_error *err)
 {
     const struct ica_membership *membership = &result->clustering.memberships[i];
     enum ica_status status = ica_csv_append_field(out, result->images[i].id, err);
     if (!status) {
-        status = ica_buffer_printf(out, err, ",%d,", (int)membership->cluster);
+        status = ica_buffer_printf(out, err, ",%zu,", c);
     }
     if (!status) {
-        status = ica_csv_append_field(out, result->descriptions[membership->cluster].text, err);
+        status = ica_csv_append_field(out, result->descriptions[c].text, err);
     }
     if (!status) {
         status = append_facts(membership, &result->images[i].info, out, err);
@@ -131,8 +131,8 @@ static enum ica_status append_image(const struct ica_result *result, size_t i,
     const struct ica_result_image *image = &result->images[i];
     status = status ? status : append_path_bytes(image->id, image->path_bytes, out, err);
     status = status ? status : append_place(&image->info.facts, result->language, out, err);
-    const int64_t *group_id = result->group_ids ? &result->group_ids[membership->cluster] : NULL;
-    const char *theme = result->descriptions[membership->cluster].theme;
+    const int64_t *group_id = result->group_ids ? &result->group_ids[c] : NULL;
+    const char *theme = result->descriptions[c].theme;
     return status ? status : end_line(&image->quality, group_id, theme, out, err);
 }
 
@@ -166,10 +166,20 @@ static enum ica_status write_csv(const struct ica_result *result,
                                  struct ica_error *err)
 {
     (void)options;
+    const struct ica_clustering *clustering = &result->clustering;
     enum ica_status status =
         ica_buffer_printf(out, err, "%s%s,theme\r\n", header, result->group_ids ? ",group_id" : "");
     for (size_t i = 0; i < result->n_images && !status; i++) {
-        status = append_image(result, i, out, err);
+        status = append_image(result, i, (size_t)clustering->memberships[i].cluster, out, err);
+    }
+    /* Groups of people overlap: an image gets another row for each further person. */
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        for (size_t m = 0; m < clustering->clusters[c].n_members && !status; m++) {
+            size_t i = clustering->clusters[c].members[m];
+            if ((size_t)clustering->memberships[i].cluster != c) {
+                status = append_image(result, i, c, out, err);
+            }
+        }
     }
     for (size_t e = 0; e < result->n_errors && !status; e++) {
         status = append_error(&result->errors[e], result, out, err);

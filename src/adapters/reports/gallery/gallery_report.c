@@ -182,7 +182,9 @@ static void unclustered(struct page *page, const char *theme)
                   *theme ? "<section class=\"wide\">" : "<section class=\"wide\" id=\"none\">");
     ica_page_html(&page->base, "<div class=\"title\"><h2>Ungrouped</h2><p>");
     count(page, n_alone, " image", " images");
-    ica_page_html(&page->base, " unlike the others</p></div><div class=\"all\">\n");
+    ica_page_html(&page->base, strcmp(clustering->strategy, "person") == 0 ? " without these people"
+                                                                           : " unlike the others");
+    ica_page_html(&page->base, "</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
         size_t n = size_within(page, c, theme);
         for (size_t m = 0; m < n && !page->base.status; m++) {
