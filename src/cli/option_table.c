@@ -64,6 +64,13 @@ static const struct ica_choice sidecar_namings[] = {
     {0},
 };
 
+static const struct ica_choice faces_switches[] = {
+    {"keep", ICA_FACES_KEEP},
+    {"on", ICA_FACES_ON},
+    {"off", ICA_FACES_OFF},
+    {0},
+};
+
 static const struct ica_choice sandbox_uses[] = {
     {"auto", ICA_SANDBOX_AUTO},
     {"on", ICA_SANDBOX_ON},
@@ -215,6 +222,11 @@ const struct ica_option ica_options[] = {
     {.name = "name", .type = ICA_OPTION_TEXT, INTO(name),
      .commands = COLLECTIONS, .group = "Collections", .argument = "NAME",
      .help = "name of the new collection or grouping"},
+    {.name = "faces", .type = ICA_OPTION_CHOICE, INTO(faces),
+     .commands = COLLECTIONS, .group = "Collections", .argument = "STATE",
+     .fallback = "keep", .choices = faces_switches,
+     .help = "`on` finds the people in the photos from now on, and downloads the face models if "
+             "needed; `off` deletes all faces and people"},
     {.name = "grouping", .type = ICA_OPTION_TEXT, INTO(grouping_name),
      .commands = COLLECTIONS, .group = "Collections", .argument = "NAME",
      .help = "name or number of the grouping to use; by default, the first"},

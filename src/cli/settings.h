@@ -52,6 +52,8 @@ enum ica_sidecar_names {
     ICA_SIDECAR_NAMES_LIGHTROOM
 };
 
+enum ica_faces_switch { ICA_FACES_KEEP, ICA_FACES_ON, ICA_FACES_OFF };
+
 /* Strings are never NULL, and "" when unset; they are borrowed from the arguments, the environment
  * and `config_text`. An int choice holds a value of the enum named beside it. Only the settings of
  * `command` are meaningful. */
@@ -106,6 +108,7 @@ struct ica_settings {
     bool rest;             /* duplicates: print only the redundant copies */
     const char *move_rest; /* folder to move redundant copies to; "": do not move */
     enum ica_sidecar_names sidecar_names;
+    enum ica_faces_switch faces;
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
     const char *move_to;     /* the folder that set-aside photos are moved to; "": they stay */
     const char *move_back;   /* folder to restore moved photos from; "": none */

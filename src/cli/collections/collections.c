@@ -4,7 +4,9 @@
 
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/collections_people.h"
 #include "cli/commands.h"
+#include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 
@@ -40,6 +42,7 @@ static const struct verb verbs[] = {
     {"clean-up", ica_collections_clean_up_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS, 2, 2,
      "a collection and a search text or one of its images"},
+    {"people", ica_collections_people_verb, LOCAL, 1, SIZE_MAX, "a collection"},
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
     {"labels", ica_collections_labels_verb, MODELS | LOCAL, 1, 1, "a collection"},
@@ -119,6 +122,11 @@ enum ica_status ica_command_collections(struct ica_program *program,
         status =
             ica_format_check(settings, verb->name,
                              verb->needs & NO_LIST ? ICA_TABLE_ONLY : ICA_LISTING_FORMATS, err);
+    }
+    /* No error, because the environment and the config file apply to all subcommands. */
+    if (settings->faces != ICA_FACES_KEEP && !settings->quiet &&
+        verb->run != ica_collections_add_verb && verb->run != ica_collections_update_verb) {
+        ica_complain("--faces is ignored: it is for `collections add` and `collections update`");
     }
     ica_interrupt_watch();
     if (!status && !(verb->needs & CLOSED)) {

@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "domain/collection/decision.h"
 #include "domain/dataset/dataset.h"
@@ -373,6 +374,17 @@ enum ica_status ica_collections_set_place_verb(const struct ica_collection_comma
 
 /* ---- Undo ------------------------------------------------------------------------------------ */
 
+/* Whether a decision about people was undone or redone between the two snapshots. */
+static bool has_changed_people(const struct ica_decisions *before, const struct ica_decisions *now)
+{
+    for (size_t d = 0; d < ica_size_min(before->n, now->n); d++) {
+        if (before->items[d].is_undone != now->items[d].is_undone) {
+            return ica_decision_is_about_people(now->items[d].kind);
+        }
+    }
+    return false;
+}
+
 static enum ica_status undo_or_redo(const struct ica_collection_command *command, bool redoes,
                                     struct ica_error *err)
 {
@@ -389,8 +401,14 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     if (!status) {
         status = ica_collection_load(command, id, &now, err);
     }
+    bool is_about_people = !status && has_changed_people(snapshot->decisions, now->decisions);
+    if (is_about_people && !command->settings->quiet) {
+        ica_complain("a correction of people was %s", redoes ? "redone" : "undone");
+    }
     if (!status) {
-        status = ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
+        status = is_about_people && !*command->settings->server
+                     ? ica_collection_print_people(command, now, err)
+                     : ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     ica_snapshot_release(snapshot);

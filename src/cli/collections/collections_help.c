@@ -21,7 +21,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Group by trip and occasion, with names in Portuguese\n"
                  "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
      .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
-                 {.name = "exclude"},
+                 {.name = "exclude"}, {.name = "faces"},
                  {.name = "by"}, {.name = "into"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
@@ -36,7 +36,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Confirm that most of the files were deleted on purpose\n"
                  "  image-cluster-ai collections update family --forget-missing\n",
      .options = {{.name = "forget-missing"}, {.name = "exclude"}, {.name = "server"},
-                 {.name = "quiet"}}},
+                 {.name = "faces"}, {.name = "quiet"}}},
 
     {.name = "relocate", .summary = "point a collection at its moved folder",
      .usage = {"[OPTION]... COLLECTION DIR"},
@@ -70,6 +70,28 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "language", .help = "language of the query, if it is ambiguous"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},
+
+    {.name = "people", .summary = "list, export and correct the people in the photos",
+     .usage = {"[OPTION]... COLLECTION [ACTION]"},
+     .text = "Lists the people of a collection whose faces are on; `-` marks hidden ones.\n"
+             "PERSON is a number or a name, and IMAGE a path within the collection's folder.\n"
+             "`collections undo` takes a correction back. ACTION is one of:\n"
+             "\n"
+             "  images PERSON           list the person's photos\n"
+             "  name PERSON NAME        name the person; \"\" removes the name\n"
+             "  merge PERSON OTHER      OTHER is the same person\n"
+             "  remove PERSON IMAGE...  these photos do not show the person\n"
+             "  hide PERSON             leave the person out of the page and of exports\n"
+             "  unhide PERSON           show the person again\n"
+             "  cover PERSON IMAGE      choose the photo that stands for the person\n",
+     .examples = "  image-cluster-ai collections update family --faces on\n"
+                 "  image-cluster-ai collections people family\n"
+                 "  image-cluster-ai collections people family name 3 Ana\n"
+                 "  image-cluster-ai collections people family --copy-to people/\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "copy-to", .help = "copy the photos into DIR (new or empty), one "
+                                             "folder per person"},
+                 {.name = "link-to"}}},
 
     {.name = "duplicates", .summary = "list near-duplicates and which copy to keep",
      .usage = {"[OPTION]... COLLECTION"},
@@ -302,7 +324,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "sidecars", .summary = "export the groups as XMP keywords",
      .usage = {"[OPTION]... COLLECTION DIR"},
      .text = "Writes the groups as keywords into XMP sidecar files under DIR, for photo\n"
-             "managers to import.\n",
+             "managers to import. Named people who are not hidden become face regions.\n",
      .examples = "  image-cluster-ai collections sidecars family xmp/ --sidecar-names lightroom\n",
      .options = {{.name = "sidecar-names"}, {.name = "grouping"}}},
 

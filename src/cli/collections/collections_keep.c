@@ -7,6 +7,7 @@
 #include "application/jobs/maintenance.h"
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
@@ -201,10 +202,11 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
+    enum ica_status status = ica_collection_prepare_faces(command, err);
     for (size_t i = 0; i < command->n_arguments && !status; i++) {
         char id[ICA_COLLECTION_ID_SIZE];
         status = ica_collection_find(command, command->arguments[i], id, err);
+        status = status ? status : ica_collection_switch_faces(command, id, err);
         if (!status) {
             status = refresh_and_print(command, id, 0, err);
         }
@@ -293,9 +295,11 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     ica_grouping_settings_write(&settings->grouping, settings->embeddings, options);
     struct wanted_name wanted = {name, found};
     enum ica_status status = client->ops->list(client, refuse_taken_name, &wanted, err);
+    status = status ? status : ica_collection_prepare_faces(command, err);
     if (!status) {
         status = client->ops->create(client, name, command->arguments[0], options, id, err);
     }
+    status = status ? status : ica_collection_switch_faces(command, id, err);
     status = status ? status : refresh_and_print(command, id, 0, err);
     if (!status && found && !*settings->server && !settings->quiet) {
         report_skipped(settings, found);

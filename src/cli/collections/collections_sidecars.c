@@ -3,6 +3,7 @@
  * is only read. Users copy the result over their own sidecars, so a file is written only if it
  * preserves all metadata of the photo and its sidecars. */
 #include <assert.h>
+#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +14,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "domain/places/photo_place.h"
@@ -178,6 +180,10 @@ struct exporter {
     struct ica_companions companions;
     struct ica_target_folder target;
     struct ica_taken_names stems; /* stems whose IMG.xmp an earlier image has claimed */
+    struct ica_people people;
+    bool has_faces_on;
+    struct ica_named_face faces[ICA_MAX_ANNOTATIONS]; /* of the current image */
+    size_t n_faces;
     size_t n_written;
     size_t n_failed;
     enum ica_status first_failure;
@@ -282,6 +288,9 @@ static enum ica_status compose(const struct exporter *exporter,
         .n_sources = ICA_ARRAY_LEN(more),
         .location = has_location ? &location : NULL,
         .corrected = corrections.has_any ? &corrections.info : NULL,
+        .faces = exporter->has_faces_on ? exporter->faces : NULL,
+        .n_faces = exporter->n_faces,
+        .info = &image->info,
     };
     const char *slash = strrchr(image->path, '/');
     if (!status || status == ICA_ENOTFOUND) {
@@ -319,8 +328,8 @@ static enum ica_status write_sidecar(struct exporter *exporter,
     return status;
 }
 
-/* For a photo without a group or correction, only an earlier export is refreshed. A failure does
- * not stop the other photos. */
+/* For a photo without a group, face or correction, only an earlier export is refreshed. A failure
+ * does not stop the other photos. */
 static void export_image(struct exporter *exporter, const struct ica_collection_image *image,
                          const char *group)
 {
@@ -333,7 +342,7 @@ static void export_image(struct exporter *exporter, const struct ica_collection_
     enum ica_status status = choose_naming(exporter, image->path, &sources, &naming, &error);
     status =
         status ? status : choose_target(exporter, image->path, &sources, naming, &target, &error);
-    if (*group || corrections_of(exporter, image).has_any ||
+    if (*group || exporter->n_faces > 0 || corrections_of(exporter, image).has_any ||
         (target && access(target, F_OK) == 0)) {
         status = status ? status : read;
         status = status ? status
@@ -388,6 +397,47 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
     return names;
 }
 
+/* A server's people are not exported. Its user is told so if there may be any. */
+static enum ica_status load_people(struct exporter *exporter, struct ica_error *err)
+{
+    const struct ica_collection_command *command = exporter->command;
+    const char *id = exporter->snapshot->collection.id;
+    if (!command->tools.fetch) {
+        return ica_collection_read_people(command, id, &exporter->has_faces_on, &exporter->people,
+                                          err);
+    }
+    char path[128];
+    struct ica_buffer text;
+    ica_buffer_init(&text, ICA_MAX_SIDECAR_BYTES);
+    (void)snprintf(path, sizeof path, "/v1/collections/%s/people", id);
+    json_t *answer = command->tools.fetch(command->program, path, &text, NULL)
+                         ? NULL
+                         : json_loadb(ica_buffer_text(&text), text.size, 0, NULL);
+    if (json_is_true(json_object_get(answer, "enabled"))) {
+        ica_complain("people are not written with --server: run this on the server's machine");
+    }
+    json_decref(answer);
+    ica_buffer_clear(&text);
+    return ICA_OK;
+}
+
+/* The named people in image `i`. Like its group, they are withheld if it is hidden or set aside. */
+static void choose_faces(struct exporter *exporter, size_t i)
+{
+    const struct ica_faces *all = &exporter->people.faces;
+    const struct ica_face_range range =
+        ica_faces_of_image(all, exporter->snapshot->images->numbers[i]);
+    exporter->n_faces = 0;
+    for (size_t f = range.first; f < range.end && exporter->n_faces < ICA_MAX_ANNOTATIONS; f++) {
+        const struct ica_person *person = ica_people_of_face(&exporter->people, f);
+        if (person && person->name && !person->is_hidden &&
+            !exporter->snapshot->marks[i].is_aside) {
+            exporter->faces[exporter->n_faces++] =
+                (struct ica_named_face){{person->name, strlen(person->name)}, all->items[f].box};
+        }
+    }
+}
+
 /* Raw files come first, so that they get the name IMG.xmp. */
 static enum ica_status export_all(struct exporter *exporter, const char *const groups[],
                                   struct ica_error *err)
@@ -397,6 +447,7 @@ static enum ica_status export_all(struct exporter *exporter, const char *const g
         for (size_t i = 0; i < snapshot->images->n && !ica_interrupted(); i++) {
             const struct ica_collection_image *image = &snapshot->images->items[i];
             if ((image->info.format && strcmp(image->info.format, "raw") == 0) == wants_raw) {
+                choose_faces(exporter, i);
                 export_image(exporter, image, groups[i] ? groups[i] : "");
             }
         }
@@ -440,7 +491,9 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     }
     status = status ? status : ica_path_check_outside_library(exporter.target.path, err);
     status = status ? status : find_companions(&exporter, &scratch, err);
+    status = status ? status : load_people(&exporter, err);
     status = status ? status : export_all(&exporter, groups, err);
+    ica_people_clear(&exporter.people);
     ica_taken_names_clear(&exporter.stems);
     ica_target_folder_clear(&exporter.target);
     ica_companions_clear(&exporter.companions);

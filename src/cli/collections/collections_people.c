@@ -1,0 +1,409 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns faces on and off, and lists, exports and corrects the people of a collection. */
+#include "cli/collections/collections_people.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/analysis/analysis.h"
+#include "application/collections/analysis/collection_people.h"
+#include "application/runs/person_groups.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "cli/console.h"
+#include "cli/folders.h"
+#include "cli/interrupt.h"
+#include "cli/listing.h"
+#include "exports/collection_files.h"
+
+#define MAX_TABLE_BYTES ((size_t)256 << 20)
+#define NAME_COLUMNS    28
+#define FACES_ARE_OFF                                                                              \
+    "Faces are off. Turn them on with `image-cluster-ai collections update %s --faces on`."
+
+/* ---- On and off ---- */
+
+enum ica_status ica_collection_read_people(const struct ica_collection_command *command,
+                                           const char *id, bool *is_on, struct ica_people *out,
+                                           struct ica_error *err)
+{
+    struct ica_collection_queries *queries = NULL;
+    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
+    enum ica_status status = ica_collections_query(command->tools.collections, id, &queries, err);
+    status = status ? status : queries->ops->analysis_state(queries, ICA_FACES, &state, err);
+    status = status || !out ? status : ica_collection_people_load(queries, false, out, err);
+    ica_collection_queries_close(queries);
+    *is_on = state != ICA_ANALYSIS_OFF;
+    return status;
+}
+
+enum ica_status ica_collection_prepare_faces(const struct ica_collection_command *command,
+                                             struct ica_error *err)
+{
+    enum ica_faces_switch wanted = command->settings->faces;
+    enum ica_status status =
+        wanted == ICA_FACES_KEEP ? ICA_OK : ica_collection_require_local(command, "--faces", err);
+    return status || wanted != ICA_FACES_ON
+               ? status
+               : ica_person_groups_prepare(
+                     ica_collections_config(command->tools.collections)->engine, true,
+                     &ica_interrupt_monitor, err);
+}
+
+enum ica_status ica_collection_switch_faces(const struct ica_collection_command *command,
+                                            const char *id, struct ica_error *err)
+{
+    if (command->settings->faces == ICA_FACES_KEEP) {
+        return ICA_OK;
+    }
+    bool is_wanted = command->settings->faces == ICA_FACES_ON;
+    bool is_on = false;
+    enum ica_status status = ica_collection_read_people(command, id, &is_on, NULL, err);
+    if (status || is_on == is_wanted) { /* people who are shared stay so */
+        return status;
+    }
+    return ica_analysis_switch(command->tools.collections, id, ICA_FACES,
+                               is_wanted ? ICA_ANALYSIS_PRIVATE : ICA_ANALYSIS_OFF, false, NULL,
+                               err);
+}
+
+/* ---- Lists ---- */
+
+struct view {
+    const struct ica_collection_command *command;
+    const struct ica_snapshot *snapshot;
+    struct ica_people people;
+    bool is_on;
+};
+
+/* "" if the face's image is newer than the snapshot. */
+static const char *path_of(const struct view *view, size_t face)
+{
+    const struct ica_snapshot_images *images = view->snapshot->images;
+    size_t i = ica_number_find(images->numbers, images->n,
+                               ica_annotation_image(view->people.faces.items[face].id));
+    return i == SIZE_MAX ? "" : images->items[i].path;
+}
+
+/* Hidden people are listed with a mark, like hidden groups, so that they can be shown again. */
+static bool is_listed(const struct ica_person *person)
+{
+    return person->is_hidden || !person->is_stranger;
+}
+
+static enum ica_status append_path(struct ica_buffer *out, const char *path, struct ica_error *err)
+{
+    enum ica_status status = ica_console_append(out, path, ICA_MAX_COLLECTION_PATH, err);
+    return status ? status : ica_buffer_append_text(out, "\n", err);
+}
+
+static enum ica_status append_person(struct ica_buffer *out, const struct view *view,
+                                     const struct ica_person *person, struct ica_error *err)
+{
+    const char *name = person->name ? person->name : "(no name yet)";
+    int padding = (int)(NAME_COLUMNS - ica_size_min(ica_text_columns(name), NAME_COLUMNS));
+    enum ica_status status = ica_buffer_printf(out, err, "%10lld %s %7zu  ", (long long)person->id,
+                                               person->is_hidden ? "-" : " ", person->n_images);
+    status = status ? status : ica_console_append(out, name, NAME_COLUMNS, err);
+    status = status ? status : ica_buffer_printf(out, err, "%*s  ", padding, "");
+    return status ? status : append_path(out, path_of(view, person->cover), err);
+}
+
+static enum ica_status print_table(const struct view *view, struct ica_error *err)
+{
+    struct ica_buffer text;
+    ica_buffer_init(&text, MAX_TABLE_BYTES);
+    enum ica_status status =
+        view->is_on
+            ? ica_buffer_printf(&text, err, "    person    images  %-*s  cover\n", NAME_COLUMNS,
+                                "name")
+            : ica_buffer_printf(&text, err, FACES_ARE_OFF "\n", view->snapshot->collection.id);
+    for (size_t p = 0; p < view->people.n && !status; p++) {
+        const struct ica_person *person = &view->people.items[p];
+        status = is_listed(person) ? append_person(&text, view, person, err) : ICA_OK;
+    }
+    status = status ? status : ica_console_print(&text, err);
+    ica_buffer_clear(&text);
+    return status;
+}
+
+static enum ica_status print_rows(const struct view *view, struct ica_error *err)
+{
+    json_t *rows = json_array();
+    for (size_t p = 0; p < view->people.n; p++) {
+        const struct ica_person *person = &view->people.items[p];
+        if (is_listed(person)) {
+            ica_listing_add(&rows,
+                            json_pack("{s:I, s:o, s:I, s:b, s:o}", "id", (json_int_t)person->id,
+                                      "name", ica_listing_text(person->name), "images",
+                                      (json_int_t)person->n_images, "hidden", person->is_hidden,
+                                      "cover", ica_listing_text(path_of(view, person->cover))));
+        }
+    }
+    return ica_listing_print(view->command->settings,
+                             json_pack("{s:b, s:o}", "enabled", view->is_on, "people", rows),
+                             "people", "id,name,images,hidden,cover", err);
+}
+
+enum ica_status ica_collection_print_people(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err)
+{
+    struct view view = {.command = command, .snapshot = snapshot};
+    enum ica_status status = ica_collection_read_people(command, snapshot->collection.id,
+                                                        &view.is_on, &view.people, err);
+    if (!status) {
+        status = ica_listing_is_wanted(command->settings) ? print_rows(&view, err)
+                                                          : print_table(&view, err);
+    }
+    ica_people_clear(&view.people);
+    return status;
+}
+
+static enum ica_status print_images(const struct view *view, const struct ica_person *person,
+                                    struct ica_error *err)
+{
+    const struct ica_settings *settings = view->command->settings;
+    enum ica_status status = ICA_OK;
+    json_t *rows = json_array();
+    struct ica_buffer text;
+    ica_buffer_init(&text, MAX_TABLE_BYTES);
+    const char *previous = NULL; /* a collage can show someone twice */
+    for (size_t m = 0; m < person->n_faces && !status; m++) {
+        const char *path = path_of(view, person->faces[m]);
+        if (*path && path != previous) {
+            ica_listing_add(&rows, json_pack("{s:o}", "path", ica_listing_text(path)));
+            status = append_path(&text, path, err);
+        }
+        previous = path;
+    }
+    if (!status) {
+        status = ica_listing_is_wanted(settings)
+                     ? ica_listing_print_rows(settings, json_incref(rows), "images", "path", err)
+                     : ica_console_print(&text, err);
+    }
+    json_decref(rows);
+    ica_buffer_clear(&text);
+    return status;
+}
+
+/* ---- A folder per person ---- */
+
+static enum ica_status regroup(struct ica_collection_result *outline,
+                               const struct ica_people *people, struct ica_error *err)
+{
+    struct ica_clustering *clustering = &outline->result.clustering;
+    int64_t *numbers = ica_array_new(outline->result.n_images, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "the people");
+    }
+    for (size_t row = 0; row < outline->result.n_images; row++) {
+        numbers[row] = outline->images[row]->number;
+    }
+    enum ica_status status = ica_person_groups_apply(&outline->result, people, numbers, err);
+    free(numbers);
+    /* The rest of the library was not asked for. */
+    if (clustering->n_clusters > 0 &&
+        clustering->clusters[clustering->n_clusters - 1].unclustered) {
+        free(clustering->clusters[--clustering->n_clusters].members);
+    }
+    return status;
+}
+
+static enum ica_status fill_folders(const struct view *view, struct ica_error *err)
+{
+    const struct ica_collection_command *command = view->command;
+    const struct ica_result_options visible = {.monitor = &ica_interrupt_monitor};
+    struct ica_collection_files files = {0};
+    struct ica_folder_plan plan = {0};
+    struct ica_progress progress;
+    ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);
+    const struct ica_folders folders = ica_folders_wanted(command->settings, &progress);
+    enum ica_status status = ica_collection_check_copies(command, view->snapshot, err);
+    status = status ? status : ica_folders_prepare(folders.path, true, err);
+    status = status ? status
+                    : ica_collection_files_find(&files, command->tools.collections, view->snapshot,
+                                                &visible, err);
+    status = status ? status : regroup(&files.outline, &view->people, err);
+    status =
+        status ? status : ica_folder_plan_make(&plan, &files.sources, &ica_interrupt_monitor, err);
+    status = status ? status : ica_folders_fill(&folders, &plan, err);
+    ica_progress_erase(&progress);
+    ica_folder_plan_clear(&plan);
+    ica_collection_files_clear(&files);
+    return status ? status : ica_collection_print_people(command, view->snapshot, err);
+}
+
+/* ---- Corrections ---- */
+
+#define FIRST_OPERAND 3 /* after the collection, the action and the person */
+
+static const struct action {
+    const char *name;
+    enum ica_decision_kind kind; /* unset: it only lists */
+    const char *text;
+    size_t min_operands;
+    size_t max_operands;
+    const char *takes;
+} actions[] = {
+    {"images", ICA_DECISION_UNSET, "", 0, 0, "a person"},
+    {"name", ICA_DECISION_PERSON_NAME, "", 1, 1, "a person and a name"},
+    {"merge", ICA_DECISION_PERSON_MERGE, "", 1, 1, "two people"},
+    {"remove", ICA_DECISION_PERSON_REMOVE, "", 1, SIZE_MAX, "a person and images"},
+    {"hide", ICA_DECISION_PERSON_HIDE, "yes", 0, 0, "a person"},
+    {"unhide", ICA_DECISION_PERSON_HIDE, "", 0, 0, "a person"},
+    {"cover", ICA_DECISION_PERSON_COVER, "", 1, 1, "a person and an image"},
+};
+
+/* Find a person by id or by unique name. */
+static enum ica_status find_person(const struct ica_people *people, const char *name, int64_t *id,
+                                   struct ica_error *err)
+{
+    uint64_t number = 0;
+    size_t n = 0;
+    if (ica_text_parse_uint(name, 1, INT64_MAX, &number) &&
+        ica_people_find(people, (int64_t)number)) {
+        *id = (int64_t)number;
+        return ICA_OK;
+    }
+    for (size_t p = 0; p < people->n; p++) {
+        if (people->items[p].name && strcmp(people->items[p].name, name) == 0) {
+            *id = people->items[p].id;
+            n++;
+        }
+    }
+    return n == 1 ? ICA_OK
+                  : ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
+                                  "Person \"%.100s\" %s. Use a number from `image-cluster-ai "
+                                  "collections people`.",
+                                  name, n ? "is ambiguous" : "not found");
+}
+
+/* Append the person's faces in the image at `path`. */
+static enum ica_status add_faces(const struct view *view, int64_t person, const char *path,
+                                 struct ica_number_list *out, struct ica_error *err)
+{
+    const struct ica_faces *faces = &view->people.faces;
+    size_t image = ica_collection_find_image(view->snapshot, path);
+    const struct ica_face_range range =
+        image == SIZE_MAX ? (struct ica_face_range){0}
+                          : ica_faces_of_image(faces, view->snapshot->images->numbers[image]);
+    size_t n_before = out->n;
+    enum ica_status status = ICA_OK;
+    for (size_t i = range.first; i < range.end && !status; i++) {
+        const struct ica_person *owner = ica_people_of_face(&view->people, i);
+        status = owner && owner->id == person ? ica_number_list_add(out, faces->items[i].id, err)
+                                              : ICA_OK;
+    }
+    return status || out->n > n_before
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND,
+                               "Image %.200s not found among this person's. Use its path relative "
+                               "to the collection's folder.",
+                               path);
+}
+
+/* A single face is not listed, so the user needs its number to say who it is instead. */
+static void report_removed(const struct view *view, const struct ica_number_list *faces)
+{
+    for (size_t i = 0; i < faces->n && !view->command->settings->quiet; i++) {
+        int64_t person = ICA_DETACHED_CLUSTER + faces->items[i];
+        ica_complain("the face in %s is now person %lld, whom you can name or merge",
+                     path_of(view, ica_faces_find(&view->people.faces, faces->items[i])),
+                     (long long)person);
+    }
+}
+
+static enum ica_status correct(const struct view *view, const struct action *action, int64_t person,
+                               struct ica_error *err)
+{
+    const struct ica_collection_command *command = view->command;
+    struct ica_collection_client *client = command->tools.client;
+    struct ica_number_list faces = {0};
+    int64_t other = 0;
+    struct ica_edit edit = {
+        .kind = action->kind, .group = person, .groups = &other, .text = action->text};
+    enum ica_status status = ICA_OK;
+    for (size_t i = FIRST_OPERAND; i < command->n_arguments && !status; i++) {
+        if (edit.kind == ICA_DECISION_PERSON_NAME) {
+            edit.text = command->arguments[i];
+        } else if (edit.kind == ICA_DECISION_PERSON_MERGE) {
+            edit.n_groups = 1;
+            status = find_person(&view->people, command->arguments[i], &other, err);
+        } else {
+            status = add_faces(view, person, command->arguments[i], &faces, err);
+        }
+    }
+    edit.images = faces.items;
+    edit.n_images = faces.n;
+    status = status ? status
+                    : client->ops->edit(client, view->snapshot->collection.id,
+                                        view->snapshot->collection.revision, &edit, err);
+    if (!status && edit.kind == ICA_DECISION_PERSON_REMOVE) {
+        report_removed(view, &faces);
+    }
+    free(faces.items);
+    return status ? status : ica_collection_print_people(command, view->snapshot, err);
+}
+
+static enum ica_status act(const struct view *view, struct ica_error *err)
+{
+    char *const *arguments = view->command->arguments;
+    size_t n = view->command->n_arguments;
+    const struct action *action = NULL;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(actions); i++) {
+        action = strcmp(actions[i].name, arguments[1]) == 0 ? &actions[i] : action;
+    }
+    if (!action) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Unknown action \"%.40s\". `image-cluster-ai collections people --help` lists them.",
+            arguments[1]);
+    }
+    if (n < FIRST_OPERAND + action->min_operands || n - FIRST_OPERAND > action->max_operands) {
+        return ica_error_set(err, ICA_EINVALID, "The action %s takes %s.", action->name,
+                             action->takes);
+    }
+    int64_t person = 0;
+    enum ica_status status = find_person(&view->people, arguments[2], &person, err);
+    if (status) {
+        return status;
+    }
+    return action->kind ? correct(view, action, person, err)
+                        : print_images(view, ica_people_find(&view->people, person), err);
+}
+
+enum ica_status ica_collections_people_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    bool copies = *ica_folders_wanted(command->settings, NULL).path != 0;
+    bool acts = command->n_arguments > 1;
+    if (*command->settings->move_to) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--move-to cannot sort by person, as a photo can show several. Use "
+                             "--copy-to or --link-to.");
+    }
+    if (copies && acts) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--copy-to and --link-to export all people, and take no action.");
+    }
+    struct ica_snapshot *snapshot;
+    size_t grouping;
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
+    if (status) {
+        return status;
+    }
+    struct view view = {.command = command, .snapshot = snapshot};
+    const char *id = snapshot->collection.id;
+    if (copies || acts) {
+        status = ica_collection_read_people(command, id, &view.is_on, &view.people, err);
+        status =
+            status || view.is_on ? status : ica_error_set(err, ICA_EINVALID, FACES_ARE_OFF, id);
+        status = status ? status : (acts ? act : fill_folders)(&view, err);
+    } else {
+        status = ica_collection_print_people(command, snapshot, err);
+    }
+    ica_people_clear(&view.people);
+    ica_snapshot_release(snapshot);
+    return status;
+}
