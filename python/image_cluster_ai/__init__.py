@@ -18,13 +18,14 @@ if TYPE_CHECKING:
     from .engine import Engine, cluster, embed
     from .errors import Error, InvalidInputError, UnknownWordsWarning
     from .estimators import HDBSCAN, AutoCluster
+    from .people import Person
     from .result import Group, Place, Quality, Result, Theme
     from .searching import Hit, Hits, SearchFilter, search
     from .vectors import neighbours
 
 __all__ = [
     "HDBSCAN", "AutoCluster", "Burst", "Collection", "Engine", "Error", "Group", "Hit", "Hits", "InvalidInputError", "Mislabelled",
-    "Outlier", "Place", "Quality", "Records", "Result", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
+    "Outlier", "Person", "Place", "Quality", "Records", "Result", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
     "cluster", "embed", "neighbours", "open_collection", "search",
 ]
 
@@ -35,6 +36,7 @@ _MODULES = {
     "Engine": "engine", "cluster": "engine", "embed": "engine",
     "Error": "errors", "InvalidInputError": "errors", "UnknownWordsWarning": "errors",
     "HDBSCAN": "estimators", "AutoCluster": "estimators",
+    "Person": "people",
     "Group": "result", "Place": "result", "Quality": "result", "Result": "result", "Theme": "result",
     "Hit": "searching", "Hits": "searching", "SearchFilter": "searching", "search": "searching",
     "neighbours": "vectors",

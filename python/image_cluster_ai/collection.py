@@ -14,6 +14,7 @@ from .bursts import Burst, bursts_of
 from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
 from .errors import NOT_FOUND, Error
 from .options import Option, as_texts
+from .people import Person, people_of
 from .result import Group, Place, Quality, Theme, groups_of, places_of, quality_of
 from .searching import Hits, hits_of
 
@@ -148,6 +149,37 @@ class Collection(Curation):
 
     def _write_folders(self, folder: Path, link: bool, options: Mapping[str, Option]) -> None:
         self._run("export", **{"link_to" if link else "copy_to": folder}, **options)
+
+    def set_faces(self, on: bool) -> None:
+        """Find the people in the photos, downloading the face models if needed; or delete all faces and people."""
+        # The option that the collection was opened with must not switch them back at the next update.
+        self._options = [option for option in self._options if not option.startswith("--faces=")]
+        self._run("update", faces="on" if on else "off")
+
+    def people(self, hidden: bool = False) -> Records[Person]:
+        """Named people first, then those in more photos. Other methods take a person's id or name."""
+        return people_of(json.loads(self._run("people", format="json"))["people"], hidden)
+
+    def person_images(self, person: int | str) -> list[str]:
+        return sorted(image["path"] for image in json.loads(self._run("people", "images", person, format="json"))["images"])
+
+    def name_person(self, person: int | str, name: str) -> None:
+        """An empty name removes the name."""
+        self._run("people", "name", person, name)
+
+    def merge_people(self, person: int | str, other: int | str) -> None:
+        self._run("people", "merge", person, other)
+
+    def remove_from_person(self, person: int | str, *images: str) -> None:
+        """Say that these images do not show the person."""
+        if images:
+            self._run("people", "remove", person, *images)
+
+    def hide_person(self, person: int | str, hidden: bool = True) -> None:
+        self._run("people", "hide" if hidden else "unhide", person)
+
+    def set_person_cover(self, person: int | str, image: str) -> None:
+        self._run("people", "cover", person, image)
 
     def undo(self) -> None:
         self._run("undo")

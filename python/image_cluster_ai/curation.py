@@ -7,11 +7,14 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
-from typing import Any, Literal, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from .datasets.storage import require_pyarrow
 from .errors import InvalidInputError
 from .options import Option
+
+if TYPE_CHECKING:
+    from _typeshed import DataclassInstance
 
 Rows: TypeAlias = Literal["kept", "changes", "leaks"]
 Format: TypeAlias = Literal["folders", "links", "csv", "parquet", "json", "coco", "fiftyone"]
@@ -51,7 +54,7 @@ class Sample:
     target: str | None
 
 
-_Row = TypeVar("_Row", bound=Mislabelled | Outlier | Sample)
+_Row = TypeVar("_Row", bound="DataclassInstance")
 
 
 class Records(list[_Row]):

@@ -3,6 +3,7 @@
 
 import copy
 import re
+import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -13,6 +14,7 @@ from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Ro
 from .errors import NOT_FOUND, ChangedError, Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
+from .people import Person, people_of
 from .result import Group, Place, Quality, Theme, places_of, quality_of
 from .searching import Hits, hits_of
 from .transport import Transport
@@ -20,6 +22,7 @@ from .transport import Transport
 _PAGE = 1000
 _MAX_LABEL_ERRORS = 10_000
 _RETRIES = 4
+_POLL_S = 1
 _ALL = 1_000_000
 _CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
 
@@ -163,7 +166,7 @@ class Collection(Curation):
         return progress
 
     def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> Any:
-        if body and path == "/decisions":
+        if body and path == "/decisions" and "person" not in body:  # People belong to no grouping.
             body = {**body, "grouping": self._grouping}
         for _ in range(_RETRIES):  # The job that an earlier edit started may write at the same moment.
             with suppress(ChangedError):
@@ -262,6 +265,60 @@ class Collection(Curation):
                 raise Error(f"The server named a file outside the folder: {sample['target']}")
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(self._client.download(f"{self._path}/images/{sample['image']}/original"))
+
+    def _person(self, person: int | str) -> int:
+        if isinstance(person, int) and person > 0:  # To the server's filters, 0 means anyone.
+            return person
+        found = [known.id for known in self.people(hidden=True) if known.name == person]
+        if len(found) > 1:
+            raise InvalidInputError(f'Person "{person}" is ambiguous. Use an id from people().')
+        if not found:
+            raise make_error(f'Person "{person}" not found.', NOT_FOUND)
+        return found[0]
+
+    def _faces(self, person: int | str, images: tuple[str, ...]) -> list[int]:
+        numbers = set(self._distinct_numbers(images))
+        faces = [face for face in self._read("/faces", person=self._person(person))["faces"] if face["image"] in numbers]
+        if numbers != {face["image"] for face in faces}:
+            raise make_error(f'Person "{person}" is not in all of these images.', NOT_FOUND)
+        return [face["id"] for face in faces]
+
+    def _correct_person(self, action: str, person: int | str, **members: object) -> None:
+        self._change("/decisions", {"kind": f"person-{action}", "person": self._person(person), **members})
+
+    def set_faces(self, on: bool) -> None:
+        """Find the people in the photos, downloading the face models if needed; or delete all faces and people."""
+        state = self._client.read("PATCH", f"{self._path}/people", body={"enabled": on})
+        while state["working"]:  # Faces are found in the background, so there is no job to wait for.
+            time.sleep(_POLL_S)
+            state = self._read("/people")
+
+    def people(self, hidden: bool = False) -> Records[Person]:
+        """Named people first, then those in more photos. Other methods take a person's id or name."""
+        return people_of(self._read("/people", hidden="true")["people"], hidden)
+
+    def person_images(self, person: int | str) -> list[str]:
+        if images := sorted(image["name"] for image in self._list("images", person=self._person(person))):
+            return images
+        raise make_error(f'Person "{person}" not found.', NOT_FOUND)
+
+    def name_person(self, person: int | str, name: str) -> None:
+        """An empty name removes the name."""
+        self._correct_person("name", person, text=name)
+
+    def merge_people(self, person: int | str, other: int | str) -> None:
+        self._correct_person("merge", person, other=self._person(other))
+
+    def remove_from_person(self, person: int | str, *images: str) -> None:
+        """Say that these images do not show the person."""
+        if images:
+            self._correct_person("remove", person, faces=self._faces(person, images))
+
+    def hide_person(self, person: int | str, hidden: bool = True) -> None:
+        self._correct_person("hide", person, on=hidden)
+
+    def set_person_cover(self, person: int | str, image: str) -> None:
+        self._correct_person("cover", person, faces=self._faces(person, (image,)))
 
     def undo(self) -> None:
         self._change("/undo")
