@@ -67,7 +67,7 @@ class People(CollectionTest):
         self.assertLess(self.server.send_json("POST", self.url + path, etag=self.server.etag(self.url)).status, 300)
 
     def search(self, words):
-        return self.names_of("/search?" + urllib.parse.urlencode({"text": words}))
+        return self.names_of("/search?" + urllib.parse.urlencode({"text": words, "weaker": "true"}))
 
     def name_both(self):
         self.switch(enabled=True)
@@ -80,8 +80,9 @@ class People(CollectionTest):
         self.open()
         self.assertEqual((self.people(), self.get("")["people"]), ([], False))
         self.name_both()
-        self.assertEqual([self.search(words) for words in ("Eileen and Grace", "grace", "Eileen without Grace", "without Grace")],
-                         ["both-1", "b-1 both-1", "a-1 a-2", "a-1 a-2"])
+        wanted = {"Eileen and Grace": "both-1", "photos of grace": "b-1 both-1", "Eileen -Grace": "a-1 a-2", "sem Grace": "a-1 a-2",
+                  "Grace or eileen collins": "a-1 a-2 b-1 both-1", "without Grace and Eileen": "", "Eileen and Grace, a person": "both-1"}
+        self.assertEqual({words: self.search(words) for words in wanted}, wanted)
         self.decide("merge", 0, other=self.listed[1]["id"])
         self.add("b-2")
         self.post("/update")

@@ -112,6 +112,10 @@ static enum ica_status select_rows(const struct ica_text_search *search,
         selection->verdicts[row] =
             !source->admitted || source->admitted[row] ? ICA_FILTER_PASSES : ICA_FILTER_FAILS;
     }
+    if (!search->text) {
+        list_by_date(ica_search_catalogue_photos(source->catalogue), selection, out);
+        return ICA_OK;
+    }
     struct ica_filter_context context;
     struct ica_filter_phrases phrases;
     enum ica_status status = find_filter_phrases(search, &context, &phrases, err);

@@ -49,7 +49,7 @@ struct ica_search_source {
 struct ica_text_search {
     struct ica_search_source *source;
     const struct ica_engine *engine;
-    const char *text;
+    const char *text;           /* NULL: list the admitted rows by date */
     enum ica_language language; /* used if the text's language is ambiguous */
     enum ica_search_reach reach;
     size_t limit;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the pairs of people that a user should be asked about. */
+#include <math.h>
 #include <string.h>
 
 #include "base/memory.h"
@@ -7,7 +8,7 @@
 #include "domain/vectors/dot.h"
 
 #define MAX_ASKED_ABOUT 200  /* the first people of the list */
-#define MIN_COSINE      0.33 /* between two people's mean faces */
+#define MIN_COSINE      0.28 /* mean cosine between a person's typical face and the other's faces */
 
 static void mark_owner(const struct ica_people *people, size_t face, size_t counts[], size_t amount)
 {
@@ -76,10 +77,9 @@ static void find_means(const struct ica_people *people, float *means)
         for (size_t m = 0; m < people->items[p].n_faces; m++) {
             const float *face = people->faces.vectors + people->items[p].faces[m] * dim;
             for (size_t k = 0; k < dim; k++) {
-                mean[k] += face[k];
+                mean[k] += face[k] / (float)people->items[p].n_faces;
             }
         }
-        (void)ica_unit_length(mean, dim, mean);
     }
 }
 
@@ -99,6 +99,7 @@ enum ica_status ica_merge_questions_find(const struct ica_people *people,
     find_means(people, means);
     for (size_t p = 0; p < ica_size_min(people->n, MAX_ASKED_ABOUT); p++) {
         const struct ica_person *person = &people->items[p];
+        (void)ica_unit_length(means + p * dim, dim, means + p * dim);
         count_objections(people, person, objections);
         for (size_t q = p + 1; q < people->n && !person->is_hidden && !person->is_stranger; q++) {
             const struct ica_person *other = &people->items[q];
@@ -110,7 +111,8 @@ enum ica_status ica_merge_questions_find(const struct ica_people *people,
             if (likeness > 0 && !other->is_hidden && 10 * objections[q] <= n_joining) {
                 insert(out, n,
                        (struct ica_merge_question){person, other,
-                                                   likeness * likeness * (double)n_joining});
+                                                   likeness * likeness * sqrt((double)n_joining) *
+                                                       log1p((double)person->n_faces)});
             }
         }
     }

@@ -57,4 +57,13 @@ enum ica_status ica_merge_questions_find(const struct ica_people *people,
                                          struct ica_merge_question out[ICA_MAX_MERGE_QUESTIONS],
                                          size_t *n, struct ica_error *err) ICA_MUST_CHECK;
 
+/* ---- Names in a search text (person_query.c) ---- */
+
+/* Apply the people that `text` names, as in "Ana and Rui at the beach without Leo", to the `n`
+ * ascending `images`: clear `is_admitted` for those that fail. `*rest` gets the other words, to be
+ * freed, or NULL if the text names nobody. ICA_ENOMEM. */
+enum ica_status ica_people_filter(const struct ica_people *people, const char *text,
+                                  const int64_t images[], bool is_admitted[], size_t n, char **rest,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -217,7 +217,7 @@ export class KeptCollection extends KeptContents {
     return this.#enqueue(async () => {
       try {
         const then = await act(this.revision);
-        await this.#read();
+        await this.#read(this.grouping.id, this.state.boxes);
         typeof then === "function" && then();
         this.dispatchEvent(new CollectionEvent(kind));
         if (REGROUPING.includes(kind)) {
@@ -248,8 +248,8 @@ export class KeptCollection extends KeptContents {
     this.dispatchEvent(new CustomEvent("trouble", { detail: error }));
   }
 
-  async #read(grouping = this.grouping.id) {
-    const { records, ...state } = await readState(this.id, grouping, { showsHidden: this.showsHidden });
+  async #read(grouping = this.grouping.id, boxes = new Map()) {
+    const { records, ...state } = await readState(this.id, grouping, { showsHidden: this.showsHidden, boxes });
     const [before, criterion] = [this.grouping.id, criterionOf(this.grouping.settings)];
     this.images.learn([...records, ...await api.imagesByNumber(this.id, this.#outdatedBy(state))]);
     this.state = state;

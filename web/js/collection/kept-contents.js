@@ -149,7 +149,7 @@ export class KeptContents extends EventTarget {
 
   /** The boxes of the faces on a cover. @param {string} id */
   boxesOf(id) {
-    return this.#state.faces.filter(({ image }) => String(image) === id).map(({ box }) => box);
+    return this.#state.boxes.get(Number(id));
   }
 
   /** @param {string} id */

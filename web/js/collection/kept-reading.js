@@ -6,7 +6,7 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 
 /**
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
- *   loose: string[], asideCount: number, hidden: Set<string>, faces: api.Face[],
+ *   loose: string[], asideCount: number, hidden: Set<string>, boxes: Map<number, number[][]>,
  *   problems: {file: string, reason: string}[],
  *   decisions: api.MadeDecision[], role: api.Role}} State
  */
@@ -14,13 +14,25 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
 const MAX_ATTEMPTS = 5; // attempts to read one revision during concurrent changes
 
 /**
+ * The records of the covers that `boxes` lacks, which gets the boxes of their faces.
+ * @type {(collection: api.Collection, covers: number[], boxes: State["boxes"], how: api.How) => Promise<api.Image[]>}
+ */
+async function readCovers({ id, people }, covers, boxes, how) {
+  const unknown = covers.filter((cover) => !boxes.has(cover));
+  const [records, faces] = await Promise.all([api.imagesByNumber(id, unknown, {}, how), people ? api.facesIn(id, unknown, how) : []]);
+  unknown.forEach((cover) => boxes.set(cover, []));
+  faces.forEach(({ image, box }) => boxes.get(image)?.push(box));
+  return records;
+}
+
+/**
  * Read everything that the page shows, at one revision.
  * @param {string} id
  * @param {number} [wanted] a grouping's id; falls back to the first one
- * @param {api.How & {showsHidden?: boolean}} [how]
+ * @param {api.How & {showsHidden?: boolean, boxes?: State["boxes"]}} [how] boxes: the covers that are known already
  * @returns {Promise<State & {records: api.Image[]}>}
  */
-export async function readState(id, wanted, { showsHidden = false, ...how } = {}) {
+export async function readState(id, wanted, { showsHidden = false, boxes = new Map(), ...how } = {}) {
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
     const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
@@ -37,9 +49,8 @@ export async function readState(id, wanted, { showsHidden = false, ...how } = {}
       const loose = ungrouped.filter(isShown).map(String);
       const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]
         .filter((image) => aside.has(image)).length;
-      const covers = await api.imagesByNumber(id, shown.flatMap(({ representatives }) => representatives.map(Number)), {}, how);
-      const faces = collection.people ? await api.facesIn(id, covers.map((cover) => cover.id), how) : [];
-      return { collection, grouping, groups: shown, loose, asideCount, hidden, faces, problems, decisions, role,
+      const covers = await readCovers(collection, shown.flatMap(({ representatives }) => representatives.map(Number)), boxes, how);
+      return { collection, grouping, groups: shown, loose, asideCount, hidden, boxes, problems, decisions, role,
         records: [...unread, ...covers] };
     }
   }

@@ -9,6 +9,7 @@
 #include "application/collections/search/collection_source.h"
 #include "application/models/model_set.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/vectors/dot.h"
 
 /* ---- By image ---- */
@@ -217,25 +218,51 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
     return ICA_OK;
 }
 
+/* The dates and places were found in the text without its people. Dropping one must keep them. */
+static void keep_names(struct ica_search_filters *filters, const char *text)
+{
+    for (size_t i = 0; i < filters->n; i++) {
+        struct ica_search_filter *filter = &filters->items[i];
+        char *whole = ica_text_copy_utf8(text, strlen(text));
+        char *at = whole ? strstr(whole, filter->text) : NULL;
+        if (at) {
+            const char *after = at + strlen(filter->text);
+            memmove(at, after, strlen(after) + 1);
+        }
+        free(at ? filter->text_without : whole);
+        filter->text_without = at ? whole : filter->text_without;
+    }
+}
+
 static enum ica_status search_text(struct ica_collection_source *source, struct ica_engine *engine,
                                    const struct ica_collection_query *query,
                                    struct ica_collection_hits *hits, struct ica_error *err)
 {
     struct ica_vector_store *vectors = ica_collections_config(source->collections)->store->vectors;
-    const struct ica_text_search search = {.source = &source->base,
-                                           .engine = engine,
-                                           .text = query->words,
-                                           .language = query->language,
-                                           .reach = query->reach,
-                                           .limit = query->limit,
-                                           .threshold = query->threshold};
+    struct ica_text_search search = {.source = &source->base,
+                                     .engine = engine,
+                                     .text = query->words,
+                                     .language = query->language,
+                                     .reach = query->reach,
+                                     .limit = query->limit,
+                                     .threshold = query->threshold};
     struct ica_text_results results = {0};
     enum ica_status status = engine->models && ica_text_search_require_first_pass(engine, NULL)
                                  ? vectors->ops->models(vectors, source->id, try_model, engine, err)
                                  : ICA_OK;
+    char *rest = NULL;
+    status = status
+                 ? status
+                 : ica_people_filter(&source->people, query->words, source->numbers,
+                                     source->admitted, source->base.catalogue->n_rows, &rest, err);
+    search.text = !rest ? query->words : *rest ? rest : NULL;
     status = status ? status : ica_text_search_run(&search, &results, err);
+    if (!status && rest) {
+        keep_names(&results.filters, query->words);
+    }
     status = status ? status : convert_hits(source, &results, hits, err);
     ica_text_results_clear(&results);
+    free(rest);
     return status;
 }
 

@@ -295,10 +295,10 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
     if (status) {
         return status;
     }
-    bool *admitted = among ? ica_array_new(self->shared->numbers.n, sizeof *admitted) : NULL;
+    bool *admitted = self->admitted = ica_array_new(self->shared->numbers.n, sizeof *admitted);
     self->numbers = self->shared->numbers.items;
     for (size_t row = 0; admitted && row < self->shared->numbers.n; row++) {
-        admitted[row] = ica_number_find(among, n, self->numbers[row]) != SIZE_MAX;
+        admitted[row] = !among || ica_number_find(among, n, self->numbers[row]) != SIZE_MAX;
     }
     self->base = (struct ica_search_source){.catalogue = &self->shared->catalogue,
                                             .admitted = admitted,
@@ -306,14 +306,14 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
                                             .embedding = embedding,
                                             .refine = self->refines ? refine : NULL,
                                             .match_groups = match_groups};
-    return admitted || !among ? ICA_OK : ica_error_nomem(err, "a search");
+    return admitted ? ICA_OK : ica_error_nomem(err, "a search");
 }
 
 void ica_collection_source_close(struct ica_collection_source *self)
 {
     unload(self, ICA_FIRST_PASS);
     unload(self, ICA_REFINED);
-    free((void *)self->base.admitted);
+    free(self->admitted);
     ica_shared_catalogue_release(self->shared);
     ica_people_clear(&self->people);
 }

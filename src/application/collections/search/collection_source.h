@@ -28,6 +28,7 @@ struct ica_collection_source {
     const struct ica_monitor *monitor;
     bool ignores_people;
     struct ica_people people; /* loaded on opening */
+    bool *admitted;           /* owned; `base.admitted`, which a search may narrow */
     bool refines;             /* the caller waits while the best candidates are embedded */
     /* Private: */
     struct ica_shared_catalogue *shared;

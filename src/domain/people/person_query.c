@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the names of people in a search text into a filter. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/people/people.h"
+#include "domain/search/query_words.h"
+
+/* Words that lead up to a name, in the three languages, without accents. */
+#define NEGATIONS                                                                                  \
+    "without|not|no|nor|except|but not|but without|and not|not with|sem|nem|exceto|sin|ni|excepto"
+#define ALTERNATIVES "or|ou|o"
+#define CONJUNCTIONS "and|e|y"
+#define INTRODUCTIONS                                                                              \
+    "with|of|photos of|photos with|pictures of|com|con|de|fotos de|fotos da|fotos do"
+
+/* How many words from `at` on are the person's name. Its start will do if it has a capital. */
+static size_t match_name(const struct ica_query_words *words, size_t at,
+                         const struct ica_person *person)
+{
+    const char *name = person->is_hidden ? "" : person->name;
+    struct ica_text_word part;
+    size_t end = at;
+    bool is_whole = true;
+    while (is_whole && ica_text_next_word(&name, &part)) {
+        is_whole = end < words->n && strcmp(words->items[end].text.folded, part.folded) == 0;
+        end += is_whole;
+    }
+    return end > at && ica_query_words_stand_alone(words, at, end) &&
+                   (is_whole || !islower((unsigned char)*words->items[at].text.typed))
+               ? end - at
+               : 0;
+}
+
+static size_t longest_name(const struct ica_people *people, const struct ica_query_words *words,
+                           size_t at)
+{
+    size_t longest = 0;
+    for (size_t p = 0; p < people->n && people->items[p].name; p++) {
+        size_t length = match_name(words, at, &people->items[p]);
+        longest = length > longest ? length : longest;
+    }
+    return longest;
+}
+
+struct filter {
+    const struct ica_people *people;
+    struct ica_query_words words;
+    const int64_t *images;
+    uint64_t *shown; /* per image: a bit for each term, a name or its alternatives, that it shows */
+    size_t n;
+    uint64_t term; /* the latest one's bit; 0 before the first */
+    uint64_t wanted;
+    size_t end; /* the word after the latest name */
+};
+
+static void mark_images(const struct filter *self, const struct ica_person *person)
+{
+    for (size_t m = 0; m < person->n_faces; m++) {
+        size_t i =
+            ica_number_find(self->images, self->n,
+                            ica_annotation_image(self->people->faces.items[person->faces[m]].id));
+        if (i != SIZE_MAX) {
+            self->shown[i] |= self->term;
+        }
+    }
+}
+
+/* Take the name that stands at word `at`, or follows a word there that leads up to it. */
+static bool take_name(struct filter *self, size_t at)
+{
+    const struct ica_query_words *words = &self->words;
+    size_t first =
+        at + ica_query_words_match(words, at,
+                                   NEGATIONS "|" ALTERNATIVES "|" CONJUNCTIONS "|" INTRODUCTIONS);
+    size_t length = longest_name(self->people, words, first);
+    if (length == 0) {
+        return false;
+    }
+    bool continues = self->term && self->end == at;
+    bool is_alternative = continues && ica_query_words_match(words, at, ALTERNATIVES);
+    bool is_listed = continues && (ica_query_words_match(words, at, CONJUNCTIONS) ||
+                                   words->items[first].separator == ',');
+    bool is_excluded = words->items[first].is_negated ||
+                       ica_query_words_match(words, at, NEGATIONS) ||
+                       (is_listed && !(self->wanted & self->term));
+    if (!is_alternative) {
+        self->term = UINT64_C(1) << at;
+        self->wanted |= is_excluded ? 0 : self->term;
+    }
+    for (size_t p = 0; p < self->people->n && self->people->items[p].name; p++) {
+        if (match_name(words, first, &self->people->items[p]) == length) {
+            mark_images(self, &self->people->items[p]);
+        }
+    }
+    self->end = first + length;
+    return true;
+}
+
+enum ica_status ica_people_filter(const struct ica_people *people, const char *text,
+                                  const int64_t images[], bool is_admitted[], size_t n, char **rest,
+                                  struct ica_error *err)
+{
+    struct filter self = {
+        .people = people, .images = images, .shown = ica_array_new(n, sizeof *self.shown), .n = n};
+    char *others = ica_text_copy(text);
+    bool has_memory = self.shown && others;
+    bool has_others = false;
+    ica_query_words_split(&self.words, text);
+    for (size_t at = 0; at < self.words.n && has_memory; at = self.end > at ? self.end : at + 1) {
+        if (take_name(&self, at)) {
+            const struct ica_text_word *last = &self.words.items[self.end - 1].text;
+            const char *start = self.words.items[at].text.typed;
+            memset(others + (start - text), ' ', (size_t)(last->typed - start) + last->typed_size);
+        } else {
+            has_others = true;
+        }
+    }
+    for (size_t i = 0; i < n && self.term; i++) {
+        is_admitted[i] &= self.shown[i] == self.wanted;
+    }
+    *rest = self.term ? ica_text_copy(has_others ? others : "") : NULL;
+    free(others);
+    free(self.shown);
+    return has_memory && (*rest || !self.term) ? ICA_OK : ica_error_nomem(err, "a search");
+}
