@@ -210,6 +210,8 @@ class Safety(CollectionTest):
         self.shoot("signed", 0, self.picture(grey=filled))
         self.add()
         self.assertEqual(self.moved(), set())
+        self.assertEqual(self.command("duplicates", "photos", "--rest"), "")
+        self.assertIn("2  (total)", self.command("export", "photos", "--drop-duplicates"))
         self.assertEqual(self.moved("duplicates"), {"signed.jpg"})  # its miniature does not show the word
 
     def test_scanner_versions(self):

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "application/collections/collection_result.h"
+#include "application/collections/derived/clean_up.h"
 #include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
@@ -233,6 +234,9 @@ static enum ica_status judge(const struct ica_collection_command *command,
         .monitor = &progress.monitor};
     enum ica_status status = ica_collection_result_make(&made, command->tools.collections, snapshot,
                                                         &result_options, err);
+    status = status ? status
+                    : ica_clean_up_keep_uncertain(&made, command->tools.collections, snapshot,
+                                                  result_options.monitor, err);
     ica_progress_erase(&progress);
     bool has_table = !settings->rest && !*settings->move_rest;
     for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status && !has_table;

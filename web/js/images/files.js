@@ -5,7 +5,7 @@ import { isImageName } from "./file-types.js";
 
 const TYPES = /^image\/(jpeg|png|webp|gif|tiff|bmp|x-ms-bmp|hei[cf]|avif)$/i;
 /** What systems and devices leave in folders, see src/support/files/system_folder.c; nobody wants to hear of it. */
-const LITTER = /^(\.|(thumbs\.db|desktop\.ini|__MACOSX|@eaDir|@__thumb|[#@]recycle|\$RECYCLE\.BIN|#snapshot|lost\+found)$)/i;
+const LITTER = /^(\.|(thumbs\.db|desktop\.ini|__MACOSX|@eaDir|@__thumb|[#@]recycle|\$RECYCLE\.BIN|#snapshot|lost\+found|.*\.lrdata|appdata_oc.*|files_(trashbin|versions))$)/i;
 const NO_MEDIA = /^\.no(media|image)$/; // a folder with such a file is not for showing
 
 const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);

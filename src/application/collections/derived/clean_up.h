@@ -4,6 +4,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_H
 #define ICA_APPLICATION_COLLECTIONS_DERIVED_CLEAN_UP_H
 
+#include "application/collections/collection_result.h"
 #include "application/collections/collections.h"
 
 #define ICA_NO_KEEPER SIZE_MAX
@@ -57,6 +58,14 @@ enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collectio
  * like ica_clean_up_plan(). */
 enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Keep those spare copies of `made` that clean-up would not call certain, unless a user has chosen
+ * the copy to keep. For callers that drop copies without a review. Fails like the above. */
+enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
+                                            struct ica_collections *collections,
+                                            const struct ica_snapshot *snapshot,
+                                            const struct ica_monitor *monitor,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fails with ICA_ENOMEM. */
 enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,

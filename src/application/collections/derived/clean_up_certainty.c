@@ -147,12 +147,12 @@ static void save(const struct ica_derived_result *result, struct verdict verdict
     ica_derived_result_save(result, sizeof *verdicts, verdicts, n_compared);
 }
 
-enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
-                                    struct ica_error *err)
+static enum ica_status verify(struct ica_clean_up *plan, const char *cache,
+                              const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collection *collection = &plan->snapshot->collection;
     const struct ica_derived_result result =
-        ica_derived_result_of(plan->collections, collection->id, "close-ups-2");
+        ica_derived_result_of(plan->collections, collection->id, cache);
     struct verifier verifier = {.plan = plan};
     if (ica_original_files_open(&verifier.files, plan->collections, collection, NULL)) {
         return ICA_OK; /* nothing is certain while the folder is not mounted */
@@ -178,5 +178,49 @@ enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_
     free(stored);
     free(verifier.verdicts);
     ica_original_files_close(&verifier.files);
+    return status;
+}
+
+enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    return verify(plan, "close-ups", monitor, err);
+}
+
+enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
+                                            struct ica_collections *collections,
+                                            const struct ica_snapshot *snapshot,
+                                            const struct ica_monitor *monitor,
+                                            struct ica_error *err)
+{
+    size_t n = made->result.n_images;
+    struct ica_clean_up plan = {collections,
+                                snapshot,
+                                ica_array_new(n, sizeof *plan.questions),
+                                n,
+                                ica_array_new(n, sizeof *plan.files),
+                                n};
+    if (!plan.questions || !plan.files) {
+        ica_clean_up_clear(&plan);
+        return ica_error_nomem(err, "near-duplicates");
+    }
+    for (size_t row = 0; row < n; row++) {
+        const struct ica_copy_fate *fate = &made->fates[row];
+        if (fate->verdict == ICA_COPY_SPARE && !made->result.images[fate->instead].copy.is_chosen) {
+            plan.files[row].image = (size_t)(made->images[row] - snapshot->images->items);
+            plan.files[row].keeper =
+                (size_t)(made->images[fate->instead] - snapshot->images->items);
+            plan.questions[row] = (struct ica_question){
+                .section = ICA_CLEAN_UP_DUPLICATES, .files = &plan.files[row], .n_files = 1};
+        }
+    }
+    enum ica_status status = verify(&plan, "close-ups-of-copies", monitor, err);
+    for (size_t row = 0; row < n; row++) {
+        if (plan.questions[row].n_files > 0 && !plan.files[row].is_certain) {
+            made->fates[row].verdict = ICA_COPY_UNIQUE;
+            made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
+        }
+    }
+    ica_clean_up_clear(&plan);
     return status;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/collections/collection_result.h"
+#include "application/collections/derived/clean_up.h"
 #include "application/collections/derived/folder_labels.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -126,6 +127,9 @@ static enum ica_status mark_duplicates(struct ica_dataset *dataset,
     struct ica_collection_result made = {0};
     enum ica_status status =
         ica_collection_result_make(&made, collections, snapshot, &options, err);
+    if (!status && query->drops_duplicates) {
+        status = ica_clean_up_keep_uncertain(&made, collections, snapshot, monitor, err);
+    }
     status = status ? status : mark_sets(dataset, snapshot, &made, query, err);
     ica_collection_result_clear(&made);
     if (status != ICA_ENOTFOUND) {

@@ -35,7 +35,7 @@ static struct ica_derived_result list_cache_entry(struct ica_collections *collec
                                                   const struct ica_collection *collection,
                                                   const char *paths, size_t size)
 {
-    struct ica_derived_result result = cache_entry(collections, collection, "duplicate-list-2");
+    struct ica_derived_result result = cache_entry(collections, collection, "duplicate-list");
     for (size_t at = 0; at < size; at += strlen(paths + at) + 1) {
         const struct ica_file_stamp stamp = ica_file_stamp(paths + at);
         ica_sha256_add(&result.inputs, &stamp, sizeof stamp);
