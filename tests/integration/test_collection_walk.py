@@ -129,10 +129,11 @@ class View:
     """A collection's state, as the server lists it."""
 
     def __init__(self, user):
-        self.images = {image["id"]: image for image in user.get("/images?limit=1000")["images"]}
+        self.images = {image["id"]: image for image in user.get("/images?limit=1000&hidden=true")["images"]}
         self.groups = user.get("/groups?hidden=true&members=100")["groups"]
         self.readable = {number for number, image in self.images.items() if not image["problem"]}
-        self.shown = self.readable.difference(*(group["members"] for group in self.groups if group["hidden"]))
+        self.visible = {number for number, image in self.images.items() if not image["hidden"]}
+        self.shown = self.readable & self.visible
 
     def names(self, numbers):
         return sorted(self.images[number]["name"] for number in self.shown.intersection(numbers))
@@ -151,10 +152,11 @@ class CollectionWalk(CollectionTest):
                                if image["group"] is not None])
         for group in view.groups:
             self.assertIn(group["cover"], group["members"])
+            self.assertFalse(group["hidden"] and view.visible & set(group["members"]))
         self.assertLessEqual(len({group["theme"] is None for group in view.groups}), 1)
         self.assertEqual({group: theme["description"] for theme in user.get("/themes")["themes"] for group in theme["groups"]},
-                         {group["id"]: group["theme"] for group in view.groups if group["theme"] and not group["hidden"]})
-        self.assertCountEqual([image["id"] for image in user.get("/images?theme=Theirs&limit=1000")["images"]],
+                         {group["id"]: group["theme"] for group in view.groups if group["theme"] and view.visible & set(group["members"])})
+        self.assertCountEqual([image["id"] for image in user.get("/images?theme=Theirs&limit=1000&hidden=true")["images"]],
                               [number for group in view.groups if group["theme"] == "Theirs" for number in group["members"]])
 
     def assert_insights(self, user, view):
@@ -165,9 +167,9 @@ class CollectionWalk(CollectionTest):
         self.assertCountEqual([image["id"] for image in user.get("/outliers?threshold=0&limit=100")["images"]],
                               [number for number in view.shown if view.images[number]["group"] is not None])
         found = user.get(f"/search?images={min(view.readable)}&limit=100")["images"]
-        self.assertCountEqual([image["id"] for image in found], view.readable)
+        self.assertCountEqual([image["id"] for image in found], view.shown)
         placed = {place[0] for place in user.get("/map")["places"]}  # a damaged file keeps its place
-        self.assertTrue(view.readable <= placed <= set(view.images), placed)
+        self.assertTrue(view.shown <= placed <= view.visible, placed)
         self.assertLessEqual({doubt["image"] for doubt in user.get("/labels")["doubts"]}, view.readable)
         self.assertEqual(user.get("/comparison")["moved"], [])
 

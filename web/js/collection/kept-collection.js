@@ -146,7 +146,7 @@ export class KeptCollection extends KeptContents {
   /** @param {string[]} keys @param {"pin"|"hide"} kind @param {boolean} on */
   mark(keys, kind, on) {
     return this.#decide(keys.map((key) => ({ kind, group: Number(key), on })),
-      { kind: on ? kind : `un${kind}`, title: this.cluster(keys[keys.length - 1])?.title ?? "" });
+      { kind: on ? kind : `un${kind}` });
   }
 
   /** @param {string[]} ids @param {boolean} on */

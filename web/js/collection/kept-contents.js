@@ -120,7 +120,7 @@ export class KeptContents extends EventTarget {
   }
 
   get clusters() {
-    return this.#state.groups;
+    return this.#state.groups.filter(({ hidden }) => this.showsHidden || !hidden);
   }
 
   /** Empty if the grouping has none. */

@@ -43,7 +43,8 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
       const aside = asideOf(decisions);
       const hidden = new Set(hiddenNumbers.map(String));
       const isShown = (/** @type {number} */ image) => !aside.has(image) && (showsHidden || !hidden.has(String(image)));
-      const shown = narrowGroups(groups, isShown).map(readGroup);
+      const shown = groups // A hidden group stays whole, so that it can stay open when the user hides it.
+        .flatMap((group) => narrowGroups([group], group.hidden ? (image) => !aside.has(image) : isShown)).map(readGroup);
       const problems = unread.filter(({ problem }) => problem) // the rest are not image files
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
       const loose = ungrouped.filter(isShown).map(String);

@@ -1,6 +1,7 @@
 // What the reader can take away: folders of images, tables, data, a page to look at.
 
 import { RemoteFile } from "../collection/kept-images.js";
+import { withThemes } from "../collection/themes.js";
 import { t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
 import { toCsv } from "./csv.js";
@@ -54,7 +55,7 @@ function documentOf(collection, only) {
   });
   const images = whole.images.filter(({ id }) => names.has(id))
     .map((image) => ({ ...image, cluster: numbers[image.cluster], nearest_cluster: null, duplicate_set: null }));
-  return { language: whole.language, clusters, images, errors: [] };
+  return withThemes({ language: whole.language, clusters, images, errors: [] });
 }
 
 /** @returns {Blob} */

@@ -112,8 +112,9 @@ export class ExportMenu extends HTMLElement {
   get #scope() {
     const actions = this.#actions;
     const { theme, route: { place: { group } } } = actions;
+    const isWithheld = (key) => actions.collection.cluster(key)?.hidden && !actions.collection.showsHidden;
     const keys = group === null ? theme?.groups.map(({ key }) => key) : [group];
-    return keys ? { only: keys.flatMap((key) => actions.idsOf(key)), groups: keys,
+    return keys ? { only: keys.flatMap((key) => (isWithheld(key) ? [] : actions.idsOf(key))), groups: keys,
       title: group === null ? theme.name : actions.titleOf(group) } : {};
   }
 

@@ -19,6 +19,7 @@
 struct fit {
     struct ica_vector_table *table; /* NULL until it is needed */
     const struct ica_decided_groups *groups;
+    const struct ica_collection_image *images;
     int32_t *labels; /* per row: index of its group, or ICA_NOISE */
     double *scores;  /* per row */
     struct ica_cosine_distance distance;
@@ -34,7 +35,7 @@ static void fit_clear(struct fit *fit)
     ica_cosine_distance_clear(&fit->distance);
 }
 
-/* Label the rows by the groups of their images. */
+/* Label the rows by the groups of their images. Hidden images are in none. */
 static enum ica_status label(struct fit *fit, struct ica_error *err)
 {
     const struct ica_vector_table *table = fit->table;
@@ -52,7 +53,8 @@ static enum ica_status label(struct fit *fit, struct ica_error *err)
         }
     }
     for (size_t row = 0; row < table->n; row++) {
-        fit->labels[row] = image_labels[table->images[row]];
+        size_t image = table->images[row];
+        fit->labels[row] = fit->images[image].is_hidden ? ICA_NOISE : image_labels[image];
     }
     free(image_labels);
     return ICA_OK;
@@ -143,6 +145,7 @@ static enum ica_status ensure_fit(struct finder *finder, struct ica_error *err)
         return status;
     }
     status = ica_collections_vectors(finder->collections, finder->snapshot, &fit->table, err);
+    fit->images = finder->snapshot->images->items;
     return status || fit->table->n == 0 ? status : fit_init(fit, err);
 }
 
@@ -161,10 +164,8 @@ static enum ica_status rate(struct finder *finder, struct ica_error *err)
     enum ica_status status = ensure_fit(finder, err);
     for (size_t row = 0; !status && row < fit->table->n; row++) {
         int32_t group = fit->labels[row];
-        finder->ratings[fit->table->images[row]] = (struct rating){
-            fit->scores[row], NOT_SEARCHED,
-            group != ICA_NOISE &&
-                !finder->snapshot->images->items[fit->table->images[row]].is_hidden};
+        finder->ratings[fit->table->images[row]] =
+            (struct rating){fit->scores[row], NOT_SEARCHED, group != ICA_NOISE};
     }
     return status;
 }
