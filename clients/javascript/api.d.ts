@@ -687,6 +687,7 @@ export interface components {
             /** @description Whether it applies to the current first grouping. */
             holds: boolean;
         };
+        /** @description One person, with some of their faces. */
         Person: {
             /** @description Its id. */
             id: number;

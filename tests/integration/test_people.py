@@ -10,7 +10,13 @@ import urllib.parse
 import face_models
 import server as support
 import test_access
-from collection_server import PATIENCE_S, CollectionTest, Keeper, Worker, local_store_only
+from collection_server import (
+    PATIENCE_S,
+    CollectionTest,
+    Keeper,
+    Worker,
+    local_store_only,
+)
 
 FACES = pathlib.Path(support.HERE, "..", "data", "faces")
 SOURCES = {"a": "tight.jpg", "b": "close-up.jpg", "both": "pair.jpg"}  # Collins, Hopper, and the two

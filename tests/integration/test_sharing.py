@@ -11,6 +11,7 @@ import test_access
 from collection_server import REMOTE_STORE, CollectionTest, photos
 
 HUNG_S = 30
+PEOPLE = {("GET", "/v1/collections/{id}/" + path) for path in ("people", "people/questions", "faces")}  # shared separately
 
 
 class Sharing(CollectionTest):
@@ -68,7 +69,7 @@ class Sharing(CollectionTest):
             path = pattern.replace("/v1/collections/{id}", self.shop).replace("{job}", self.job)
             if path == pattern or path.endswith("/events"):
                 continue
-            path = re.sub(r"\{\w+\}", "1", path) + ("?before=1&after=1" if path.endswith("/comparison") else "")
+            path = re.sub(r"\{\w+\}", "1", path) + {"comparison": "?before=1&after=1", "faces": "?images=1"}.get(path.split("/")[-1], "")
             for method in map(str.upper, methods):
                 body = bodies.get(path.removeprefix(self.shop), {"name": "x"}) if method in ("POST", "PATCH") else None
                 answer = (self.server.send(self.shop, photos(("blue", 1))) if (method, path) == ("POST", self.shop + "/images")
@@ -83,7 +84,8 @@ class Sharing(CollectionTest):
         before = self.server.etag(self.shop)
         for key in (self.ben, self.reader):
             for (method, path), status in self.statuses(key).items():
-                self.assertEqual(status == 403, method != "GET" and not path.endswith("/search"), (method, path, status))
+                is_change = method != "GET" and not path.endswith("/search")
+                self.assertEqual(status == 403, is_change or (method, path) in PEOPLE, (method, path, status))
             [listed] = self.server.get("/v1/collections")["collections"]
             self.assertEqual((listed["role"], listed["owner"]["name"], len(listed["shared_with"])), ("read", "anna", 1))
             self.assertEqual([job["id"] for job in self.server.get("/v1/jobs")["jobs"]], [self.job])
@@ -92,7 +94,8 @@ class Sharing(CollectionTest):
 
         self.share("ben", "write")
         self.assertEqual({route for route, status in self.statuses(self.ben).items() if status == 403},
-                         {("DELETE", "/v1/collections/{id}"), ("POST", "/v1/collections/{id}/access")})
+                         {("DELETE", "/v1/collections/{id}"), ("POST", "/v1/collections/{id}/access"),
+                          ("PATCH", "/v1/collections/{id}/people"), *PEOPLE})
         self.assertEqual([self.share(*wrong).status for wrong in (("nobody", "read"), ("anna", "none"), ("ben", "all"))], [404, 400, 422])
 
         streams = [self.listen(path, self.ben) for path in (self.shop, f"/v1/jobs/{self.job}")]

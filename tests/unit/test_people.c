@@ -4,6 +4,7 @@
 #include "domain/people/people.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -170,9 +171,40 @@ static void test_names_without_boxes_need_a_photo_that_tells_a_couple_apart(void
     free(both);
 }
 
+static void test_any_search_text_keeps_its_other_words(void **state)
+{
+    static const char *const pieces[] = {"Zoë ", "zoe", " ",  "and ",   "or ", "without ",
+                                         "-",    "\"",  ", ", "beach ", "\xff"};
+    uint32_t seed = 1;
+    size_t n_named = 0;
+    (void)state;
+    decide(ICA_DECISION_PERSON_NAME, add(1, 0, ""), 0, "Zoë");
+    assert_grouped("1");
+    assert_int_equal(ica_people_replay(&people, NULL), ICA_OK);
+    for (int round = 0; round < 2000; round++) {
+        char text[512] = "";
+        for (int i = 0, length = 0; i < round % 60; i++) {
+            seed = seed * 1664525U + 1013904223U;
+            length += snprintf(text + length, 9, "%s",
+                               pieces[(seed >> 16) % (sizeof pieces / sizeof *pieces)]);
+        }
+        bool is_admitted[] = {true, true};
+        char *rest = NULL;
+        assert_int_equal(
+            ica_people_filter(&people, text, (int64_t[]){1, 2}, is_admitted, 2, &rest, NULL),
+            ICA_OK);
+        assert_int_equal(is_admitted[0] && is_admitted[1], rest == NULL);
+        assert_true(!rest || !*rest || !strstr(rest, "beach") == !strstr(text, "beach"));
+        n_named += rest != NULL;
+        free(rest);
+    }
+    assert_true(n_named > 500);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(test_any_search_text_keeps_its_other_words, clear),
         cmocka_unit_test_teardown(test_lookalikes_in_one_photo_stay_apart_but_a_collage_joins,
                                   clear),
         cmocka_unit_test_teardown(test_years_between_photos_allow_more_change, clear),

@@ -104,8 +104,8 @@ void ica_note_lines_add_face(struct ica_note_lines *lines, struct ica_named_face
     size_t room = sizeof lines->text - lines->size;
     size_t size =
         (size_t)snprintf(lines->text + lines->size, room, "  %ld %ld %ld %ld %s\n",
-                         lroundf(box.x * BOX_UNITS), lroundf(box.y * BOX_UNITS),
-                         lroundf(box.width * BOX_UNITS), lroundf(box.height * BOX_UNITS), name);
+                         lrintf(box.x * BOX_UNITS), lrintf(box.y * BOX_UNITS),
+                         lrintf(box.width * BOX_UNITS), lrintf(box.height * BOX_UNITS), name);
     lines->size += length > 0 && size < room ? size : 0;
     lines->text[lines->size] = '\0';
 }

@@ -157,7 +157,8 @@ static float side_of(const struct ica_face *face)
 /* The detector is most confident of sharp, frontal faces. */
 static float cover_rank(const struct slot *slot, const struct ica_face *face)
 {
-    return face->id == slot->chosen_cover ? INFINITY : face->score + fminf(side_of(face), PROMINENT_SIDE) / 2;
+    return face->id == slot->chosen_cover ? INFINITY
+                                          : face->score + fminf(side_of(face), PROMINENT_SIDE) / 2;
 }
 
 static void add_face(struct slot *slot, const struct ica_face faces[], size_t i)

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns the names of people in a search text into a filter. */
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,7 +29,7 @@ static size_t match_name(const struct ica_query_words *words, size_t at,
         end += is_whole;
     }
     return end > at && ica_query_words_stand_alone(words, at, end) &&
-                   (is_whole || !islower((unsigned char)*words->items[at].text.typed))
+                   (is_whole || *words->items[at].text.typed != *words->items[at].text.folded)
                ? end - at
                : 0;
 }

@@ -38,6 +38,14 @@ static const char settings[] = "PRAGMA page_size = 16384;"
         "  collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"                \
         "  number INTEGER NOT NULL, PRIMARY KEY (collection, number)) WITHOUT ROWID;"
 #define ADD_FIRST_TAKEN_AT "ALTER TABLE groups ADD COLUMN first_taken_at TEXT NOT NULL DEFAULT '';"
+#define ANNOTATIONS                                                                                \
+    "annotations ("                                                                                \
+    "  image INTEGER NOT NULL, model INTEGER NOT NULL, cell INTEGER NOT NULL,"                     \
+    "  cluster INTEGER NOT NULL DEFAULT 0, box BLOB NOT NULL, time_ms INTEGER NOT NULL,"           \
+    "  text TEXT NOT NULL, score REAL NOT NULL, vector BLOB NOT NULL,"                             \
+    "  UNIQUE (image, model, cell),"                                                               \
+    "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+
 #define HIDDEN_IMAGES                                                                              \
     "hidden_images (collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"       \
     "  image INTEGER NOT NULL, PRIMARY KEY (collection, image)) WITHOUT ROWID;"
@@ -432,12 +440,7 @@ static const struct ica_upgrade upgrades[] = {
     /* Analysers. ICA_OUTDATED_FACTS makes the next update read the regions of named faces. */
     {.version = 15,
      .sql = "ALTER TABLE embedding_passes ADD COLUMN is_shared INTEGER NOT NULL DEFAULT 0;"
-            "CREATE TABLE annotations ("
-            "  image INTEGER NOT NULL, model INTEGER NOT NULL, cell INTEGER NOT NULL,"
-            "  cluster INTEGER NOT NULL DEFAULT 0, box BLOB NOT NULL, time_ms INTEGER NOT NULL,"
-            "  text TEXT NOT NULL, score REAL NOT NULL, vector BLOB NOT NULL,"
-            "  UNIQUE (image, model, cell),"
-            "  FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE);"
+            "CREATE TABLE " ANNOTATIONS
             "CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;"
             "UPDATE images SET facts_stamp = -1 WHERE notes IS NOT NULL;"},
 
@@ -593,8 +596,9 @@ static enum ica_status adapt_to_format_14(const struct ica_database *database,
 
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
-    static const char tables[] = "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
-                                 "CREATE TEMP TABLE " HIDDEN_IMAGES;
+    static const char tables[] =
+        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
+        "CREATE TEMP TABLE " ANNOTATIONS "CREATE TEMP TABLE " HIDDEN_IMAGES;
     static const char hidden[] =
         "INSERT OR IGNORE INTO hidden_images "
         "SELECT DISTINCT g.collection, image FROM groups g JOIN assignments a"
