@@ -28,7 +28,7 @@ struct job {
     bool is_by_person;
 };
 
-/* Faces decide the groups and their names, so the run itself is told to do neither. */
+/* Faces decide the groups and their names, so turn off the usual grouping and naming. */
 static enum ica_status settle_by_person(struct ica_settings *settings, struct ica_error *err)
 {
     struct ica_grouping_options *grouping = &settings->grouping;

@@ -93,7 +93,7 @@ struct ica_job_store_ops {
                            size_t max_waiting, struct ica_job *out, struct ica_error *err);
 
     /* Lease the longest-waiting job for `lease_ms`, skipping collections that are being worked on.
-     * A job that went back to the queue waits anew, so that it cannot block the others.
+     * A requeued job goes to the back of the queue, so that it cannot block the others.
      * Restricted to `collection` if it is not NULL. `out->id` is "" if there is no job. */
     enum ica_status (*take)(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                             const char *collection, struct ica_job *out, struct ica_error *err);

@@ -11,8 +11,9 @@
 #include "domain/image/box.h"
 #include "domain/image/resize.h"
 #include "domain/people/face_geometry.h"
+#include "domain/vectors/dot.h"
 
-#define MIN_SCORE       0.8F /* of the faces from 0.5 to this, a third are false */
+#define MIN_SCORE       0.8F /* a third of the detections scoring 0.5 to 0.8 are not faces */
 #define MIN_FACE_PIXELS 32   /* smaller faces are not recognised reliably */
 
 /* The detector is unsure of close-ups. A weak detection that covers this much of the image's width
@@ -123,16 +124,10 @@ static enum ica_status embed(struct ica_embedder *embedder, const struct ica_pix
     ica_face_align(pixels, face, &aligned);
     status = ica_embedder_embed(embedder, 1, &aligned, vector, NULL, err);
     ica_pixels_clear(&aligned);
-    double squares = 0;
-    for (size_t i = 0; i < model->dim && !status; i++) {
-        squares += (double)vector[i] * (double)vector[i];
-    }
-    if (!status && !isnormal(squares)) {
+    if (!status && (!isfinite(ica_dot(vector, vector, model->dim)) ||
+                    !ica_unit_length(vector, model->dim, vector))) {
         return ica_error_set(err, ICA_EMODEL,
                              "The model returned an invalid embedding for a face.");
-    }
-    for (size_t i = 0; i < model->dim && !status; i++) {
-        vector[i] = (float)((double)vector[i] / sqrt(squares));
     }
     return status;
 }

@@ -80,8 +80,8 @@ struct view {
 static const char *path_of(const struct view *view, size_t face)
 {
     const struct ica_snapshot_images *images = view->snapshot->images;
-    size_t i = ica_number_find(images->numbers, images->n,
-                               ica_annotation_image(view->people.faces.items[face].id));
+    size_t i = ica_snapshot_find_image(view->snapshot,
+                                       ica_annotation_image(view->people.faces.items[face].id));
     return i == SIZE_MAX ? "" : images->items[i].path;
 }
 

@@ -182,7 +182,7 @@ struct exporter {
     struct ica_taken_names stems; /* stems whose IMG.xmp an earlier image has claimed */
     struct ica_people people;
     bool has_faces_on;
-    struct ica_named_face faces[ICA_MAX_ANNOTATIONS]; /* of the current image */
+    struct ica_named_face faces[ICA_MAX_ANNOTATIONS]; /* named faces in the current image */
     size_t n_faces;
     size_t n_written;
     size_t n_failed;
@@ -397,7 +397,7 @@ static const char **name_groups(const struct ica_snapshot *snapshot, size_t grou
     return names;
 }
 
-/* A server's people are not exported. Its user is told so if there may be any. */
+/* With --server, people are not exported, so warn if the collection has faces on. */
 static enum ica_status load_people(struct exporter *exporter, struct ica_error *err)
 {
     const struct ica_collection_command *command = exporter->command;

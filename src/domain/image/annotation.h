@@ -22,7 +22,7 @@ struct ica_annotation {
     int64_t time_ms;     /* within a video; else 0 */
     const char *text;    /* valid UTF-8; NULL or "" if none */
     float score;         /* confidence, from 0 to 1 */
-    const float *vector; /* of unit length; NULL if none */
+    const float *vector; /* a unit-length embedding; NULL if none */
     size_t dim;
 };
 

@@ -9,7 +9,7 @@
 #define CELL (ICA_COLOUR_GRID_PIXELS / SIDE)
 
 /* Chosen on sprites and on the copies of bench/bench_duplicates.py. */
-#define MAX_GAP       16 /* of 255 */
+#define MAX_GAP       16 /* colour difference, in 8-bit levels */
 #define MAX_BLEND_GAP 8
 #define CLIPPING                                                                                   \
     100 /* further gap in green per unit of gain: a mean hides which pixels are clipped */

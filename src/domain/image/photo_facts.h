@@ -30,7 +30,7 @@ enum ica_photo_trait {
     ICA_TRAIT_SERIES = 8,    /* belongs with other frames, as in an exposure bracket */
     ICA_TRAIT_VIDEO = 16,    /* a Live Photo or motion photo */
     ICA_ALL_TRAITS = 31,
-    ICA_TRAIT_IN_LIBRARY = 32, /* in another program's library; found on the disk, never stored */
+    ICA_TRAIT_IN_LIBRARY = 32, /* another program's library owns the file; not stored */
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,
 };

@@ -25,7 +25,7 @@ struct election {
     int64_t *clusters; /* ascending, each once */
     size_t n_clusters;
     struct candidate {
-        size_t n_photos;           /* that mention any name without a box */
+        size_t n_photos;           /* the cluster's photos that have a name without a box */
         double fit;                /* the best Jaccard index of its photos and a name's */
         const struct vote *winner; /* NULL after a tie */
     } * candidates;                /* per cluster */

@@ -46,16 +46,6 @@ static const struct content *find(const struct contents *known,
 
 /* ---- Reading ---- */
 
-static bool has_hash(const struct ica_buffer *file, const char *sha256)
-{
-    struct ica_sha256 hash;
-    char found[ICA_SHA256_TEXT_SIZE];
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, file->data, file->size);
-    ica_sha256_text(&hash, found);
-    return strcmp(found, sha256) == 0;
-}
-
 bool ica_copy_decode(const struct ica_original_files *files,
                      const struct ica_collection_image *image, struct ica_decode_request request,
                      struct ica_decoded *out, unsigned *unseen)
@@ -63,8 +53,7 @@ bool ica_copy_decode(const struct ica_original_files *files,
     const struct ica_engine *engine = files->config->engine;
     struct ica_buffer file;
     ica_buffer_init(&file, files->config->max_file_bytes);
-    bool is_read =
-        !ica_original_files_read(files, image, &file, NULL) && has_hash(&file, image->sha256);
+    bool is_read = !ica_original_files_read_indexed(files, image, &file, NULL);
     request.bytes = file.data;
     request.size_bytes = file.size;
     request.crop = engine->embedder->model.crop;
