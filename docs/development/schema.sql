@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 15;
+PRAGMA user_version = 16;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -44,7 +44,8 @@ CREATE TABLE collections (
     n_images INTEGER NOT NULL DEFAULT 0,
     has_news INTEGER NOT NULL DEFAULT 0, -- images have changed, and no revision has announced it
     owner TEXT NOT NULL DEFAULT '', -- the id of an API key
-    n_text_revisions INTEGER NOT NULL DEFAULT 0 -- how many latest revisions conflict with no edit
+    n_text_revisions INTEGER NOT NULL DEFAULT 0, -- how many latest revisions conflict with no edit
+    has_videos INTEGER NOT NULL DEFAULT 0 -- it takes videos as well as photos
 );
 
 -- The API keys that a collection is shared with.
@@ -98,6 +99,7 @@ CREATE TABLE images (
     own_latitude REAL,
     own_longitude REAL,
     is_placed INTEGER NOT NULL DEFAULT 0, -- a user has corrected the place
+    duration_ms INTEGER NOT NULL DEFAULT 0, -- 0 for a photo
     UNIQUE (collection, number)
 );
 CREATE INDEX images_by_content ON images (sha256);
@@ -165,10 +167,20 @@ CREATE TABLE annotations (
     text TEXT NOT NULL, -- for a face, its name in the photo's metadata
     score REAL NOT NULL,
     vector BLOB NOT NULL,
+    words TEXT NOT NULL DEFAULT '', -- an image's text without case, accents and punctuation
     UNIQUE (image, model, cell),
     FOREIGN KEY (image, model) REFERENCES vectors (image, model) ON DELETE CASCADE
 );
 CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;
+
+-- The full-text index of `words`. An image's text is one annotation, so the row id is the image.
+CREATE VIRTUAL TABLE word_index USING fts5 (words, content = '', tokenize = ascii);
+CREATE TRIGGER words_added AFTER INSERT ON annotations WHEN new.words <> '' BEGIN
+    INSERT INTO word_index (rowid, words) VALUES (new.image, new.words);
+END;
+CREATE TRIGGER words_deleted AFTER DELETE ON annotations WHEN old.words <> '' BEGIN
+    INSERT INTO word_index (word_index, rowid, words) VALUES ('delete', old.image, old.words);
+END;
 
 -- The models that have embedded a collection. The revision grows with each change of an image.
 CREATE TABLE collection_models (
@@ -363,6 +375,7 @@ CREATE TABLE embedding_passes (
     not_before_ms INTEGER NOT NULL DEFAULT 0,
     logged_ms INTEGER NOT NULL DEFAULT 0, -- the time of the last progress event
     is_shared INTEGER NOT NULL DEFAULT 0, -- others than the owner see an analyser's results
+    is_selective INTEGER NOT NULL DEFAULT 0, -- an analyser skips unpromising images
     PRIMARY KEY (collection, model)
 );
 

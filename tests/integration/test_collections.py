@@ -214,7 +214,11 @@ class Collections(CollectionTest):
         marks = [f"PRAGMA {name} = {database.execute('PRAGMA ' + name).fetchone()[0]};"
                  for name in ("application_id", "user_version")]
         version = database.execute("PRAGMA user_version").fetchone()[0]
-        text = "\n".join([*marks, *database.iterdump()]) + "\n"
+        # iterdump() cannot restore a virtual table. This one is empty, and creates its own tables.
+        index = database.execute("SELECT sql || ';' FROM sqlite_master WHERE name = 'word_index'").fetchone()
+        rest = [line for line in database.iterdump()
+                if line.startswith("CREATE TRIGGER") or not re.search("word_index|writable_schema", line)]
+        text = "\n".join([*marks, *index, *rest]) + "\n"
         database.close()
         return FORMATS / f"store-{version}.sql", text
 

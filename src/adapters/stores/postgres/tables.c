@@ -430,10 +430,18 @@ static const char annotations[] =
     "CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;"
     "UPDATE images SET facts_stamp = -1 WHERE notes IS NOT NULL;";
 
+static const char videos_and_text[] =
+    "ALTER TABLE images ADD duration_ms bigint NOT NULL DEFAULT 0;"
+    "ALTER TABLE collections ADD has_videos boolean NOT NULL DEFAULT false;"
+    "ALTER TABLE embedding_passes ADD is_selective boolean NOT NULL DEFAULT false;"
+    "ALTER TABLE annotations ADD words" TEXT " NOT NULL DEFAULT '';"
+    "CREATE INDEX word_index ON annotations USING gin (to_tsvector('simple', words))"
+    "  WHERE words <> '';";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
     {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
     {1, access_keys}, {1, vector_indexes}, {2, themes},          {3, traits},
     {4, scopes},      {4, corrections},    {5, labels},          {6, hidden_images},
-    {6, annotations}, {0, NULL},
+    {6, annotations}, {7, videos_and_text}, {0, NULL},
 };

@@ -447,6 +447,19 @@ static const struct ica_upgrade upgrades[] = {
     {.version = 15,
      .sql = "CREATE TABLE " HIDDEN_IMAGES,
      .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
+
+    /* Videos, and the text in images with its full-text index: see annotation_store.c. */
+    {.version = 16,
+     .sql = "ALTER TABLE images ADD COLUMN duration_ms INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE collections ADD COLUMN has_videos INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE embedding_passes ADD COLUMN is_selective INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE annotations ADD COLUMN words TEXT NOT NULL DEFAULT '';"
+            "CREATE VIRTUAL TABLE word_index USING fts5 (words, content = '', tokenize = ascii);"
+            "CREATE TRIGGER words_added AFTER INSERT ON annotations WHEN new.words <> '' BEGIN"
+            "  INSERT INTO word_index (rowid, words) VALUES (new.image, new.words); END;"
+            "CREATE TRIGGER words_deleted AFTER DELETE ON annotations WHEN old.words <> '' BEGIN"
+            "  INSERT INTO word_index (word_index, rowid, words)"
+            "  VALUES ('delete', old.image, old.words); END;"},
 };
 
 /* Before format 8 an image had one embedding, and nothing derived was stored. */
@@ -468,7 +481,8 @@ static bool can_run(const struct ica_database *database, const char *sql)
 
 #define UNCORRECTED                                                                                \
     ", NULL AS own_taken_at, NULL AS own_date_kind, NULL AS own_utc_offset,"                       \
-    " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed FROM main.images;"
+    " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed, 0 AS duration_ms" \
+    " FROM main.images;"
 
 /* As after an upgrade, the facts are outdated: the store has not seen its photos' traits. */
 #define IMAGES_VIEW(newer_columns)                                                                 \
@@ -518,9 +532,10 @@ static enum ica_status adapt_to_format_8(const struct ica_database *database, st
 static enum ica_status adapt_to_format_9(const struct ica_database *database, struct ica_error *err)
 {
     static const char format_9_views[] =
-        "CREATE TEMP VIEW collections AS SELECT *, 0 AS n_text_revisions FROM main.collections;"
-        "CREATE TEMP VIEW embedding_passes (collection, model, is_shared)"
-        "  AS SELECT '', 0, 0 WHERE 0;"
+        "CREATE TEMP VIEW collections AS SELECT *, 0 AS n_text_revisions, 0 AS has_videos"
+        "  FROM main.collections;"
+        "CREATE TEMP VIEW embedding_passes (collection, model, is_shared, is_selective)"
+        "  AS SELECT '', 0, 0, 0 WHERE 0;"
         "CREATE TEMP VIEW embedding_queue (collection, model, attempts)"
         "  AS SELECT '', 0, 0 WHERE 0;"
         "DROP VIEW temp.group_texts;" TEXTS_VIEW ", '' AS theme"
@@ -594,25 +609,41 @@ static enum ica_status adapt_to_format_14(const struct ica_database *database,
                : adapt_to_format_11(database, err);
 }
 
-static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+static enum ica_status adapt_to_format_15(const struct ica_database *database, struct ica_error *err)
 {
     static const char tables[] =
-        "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF;"
         "CREATE TEMP TABLE " ANNOTATIONS "CREATE TEMP TABLE " HIDDEN_IMAGES;
     static const char hidden[] =
         "INSERT OR IGNORE INTO hidden_images "
         "SELECT DISTINCT g.collection, image FROM groups g JOIN assignments a"
         "  ON (a.collection, a.grouping, a.group_id) = (g.collection, g.grouping, g.id) WHERE "
         "is_hidden;";
+    if (can_run(database, "SELECT 1 FROM main.hidden_images LIMIT 0")) {
+        return ICA_OK;
+    }
     enum ica_status status = ica_database_run(database, tables, err);
     status = status ? status : adapt_to_format_14(database, err);
     if (!status && !can_run(database, "SELECT is_shared FROM embedding_passes LIMIT 0")) {
         status = ica_database_run(database,
                                   "CREATE TEMP VIEW embedding_passes AS"
-                                  " SELECT *, 0 AS is_shared FROM main.embedding_passes",
+                                  " SELECT *, 0 AS is_shared, 0 AS is_selective FROM main.embedding_passes",
                                   err);
     }
     return status ? status : ica_database_run(database, hidden, err);
+}
+
+/* The views for earlier formats have these columns already. */
+#define ADD_ZERO(table, column)                                                                    \
+    "CREATE TEMP VIEW IF NOT EXISTS " table " AS SELECT *, 0 AS " column " FROM main." table ";"
+
+static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
+{
+    static const char views[] = ADD_ZERO("images", "duration_ms")
+        ADD_ZERO("collections", "has_videos") ADD_ZERO("embedding_passes", "is_selective");
+    enum ica_status status =
+        ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
+    status = status ? status : adapt_to_format_15(database, err);
+    return status ? status : ica_database_run(database, views, err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -622,7 +653,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 15,
+    .version = 16,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };
