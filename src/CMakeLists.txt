@@ -135,6 +135,7 @@ ica_helper(decode-jxl ica_pkg_jxl decode_jxl.c tiff_out.c)
 list(JOIN ICA_HELPERS " " helpers)
 file(SHA256 ${PROJECT_SOURCE_DIR}/tools/setup/libheif.txt heif_pin)
 target_compile_definitions(ica_application PRIVATE ICA_BUILD="${PROJECT_VERSION} ${helpers} ${heif_pin}")
+ica_helper(run-tool ica_base run_tool.c)
 ica_helper(decode-image ica_codecs decode_image.c) # what it reads is no other than without it
 target_link_libraries(decode-image PRIVATE
   ica_adapter_lcms ica_adapter_local_decoder ica_adapter_sandboxed_decoder)

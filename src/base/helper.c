@@ -10,6 +10,7 @@
 #include <signal.h>
 #include <spawn.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -21,10 +22,11 @@
 #define CHUNK_BYTES    65536
 #define READ_TIMEOUT_S 120 /* seconds; a helper's own CPU time limit is far lower */
 #define MS_PER_S       1000
+#define MAX_ARGUMENTS  64
 
 /* Helpers inherit no variables, and run single-threaded because callers provide the parallelism. */
-static char *const environment[] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"RAYON_NUM_THREADS=1"},
-                                    NULL};
+static char *const environment[] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"OMP_THREAD_LIMIT=1"},
+                                    (char[]){"RAYON_NUM_THREADS=1"}, NULL};
 
 static bool find_helper(const char *name, char path[PATH_MAX])
 {
@@ -89,16 +91,28 @@ static int spawn(char *const arguments[], char *const variables[], int input, in
     return failed;
 }
 
+/* `arguments[0]` is the helper's name. */
+static enum ica_status start(const char *const arguments[], int input, int output, pid_t *pid,
+                             struct ica_error *err)
+{
+    char path[PATH_MAX];
+    char *all[MAX_ARGUMENTS + 1] = {path};
+    if (!find_helper(arguments[0], path)) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "The helper program %s is missing from this installation.",
+                             arguments[0]);
+    }
+    for (size_t i = 1; i < MAX_ARGUMENTS && arguments[i]; i++) {
+        all[i] = (char *)(uintptr_t)arguments[i];
+    }
+    int failed = spawn(all, environment, input, output, pid);
+    return failed ? ica_error_set_errno(err, failed) : ICA_OK;
+}
+
 enum ica_status ica_helper_start(const char *name, int input, int output, pid_t *pid,
                                  struct ica_error *err)
 {
-    char path[PATH_MAX];
-    if (!find_helper(name, path)) {
-        return ica_error_set(err, ICA_EUNAVAILABLE,
-                             "The helper program %s is missing from this installation.", name);
-    }
-    int failed = spawn((char *const[]){path, NULL}, environment, input, output, pid);
-    return failed ? ica_error_set_errno(err, failed) : ICA_OK;
+    return start((const char *const[]){name, NULL}, input, output, pid, err);
 }
 
 static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *output,
@@ -149,35 +163,91 @@ static enum ica_status check_exit_status(int end, const struct ica_buffer *outpu
                          "%.*s", (int)strcspn(text, "\r\n"), text);
 }
 
-enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t size,
-                               struct ica_buffer *output, struct ica_error *err)
+/* Run the helper that the call names to its end. `*end` gets its wait status. */
+static enum ica_status run(const struct ica_tool_call *call, struct ica_buffer *output, int *end,
+                           struct ica_error *err)
 {
     int pipe_fds[2] = {-1, -1};
-    int end = 0;
-    pid_t pid;
-    int file = make_memfd(input, size);
+    pid_t pid = 0;
+    int file = call->bytes ? make_memfd(call->bytes, call->size) : call->file;
     enum ica_status started = file < 0 || pipe2(pipe_fds, O_CLOEXEC)
                                   ? ica_error_set_errno(err, errno)
-                                  : ica_helper_start(name, file, pipe_fds[1], &pid, err);
-    if (file >= 0) {
+                                  : start(call->arguments, file, pipe_fds[1], &pid, err);
+    if (call->bytes && file >= 0) {
         (void)close(file);
     }
     if (pipe_fds[1] >= 0) {
         (void)close(pipe_fds[1]);
     }
-    enum ica_status status = started ? started : read_all(pipe_fds[0], READ_TIMEOUT_S, output, err);
+    enum ica_status status =
+        started ? started : read_all(pipe_fds[0], (int)call->seconds, output, err);
     if (!started) {
         if (status) {
             (void)kill(pid, SIGKILL);
         }
-        while (waitpid(pid, &end, 0) < 0 && errno == EINTR) {
+        while (waitpid(pid, end, 0) < 0 && errno == EINTR) {
         }
-        status = status ? status : check_exit_status(end, output, err);
     }
     if (pipe_fds[0] >= 0) {
         (void)close(pipe_fds[0]);
     }
     return status;
+}
+
+enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t size,
+                               struct ica_buffer *output, struct ica_error *err)
+{
+    const struct ica_tool_call call = {.arguments = (const char *const[]){name, NULL},
+                                       .bytes = input ? input : (const uint8_t *)"",
+                                       .size = size,
+                                       .seconds = READ_TIMEOUT_S};
+    int end = 0;
+    enum ica_status status = run(&call, output, &end, err);
+    return status ? status : check_exit_status(end, output, err);
+}
+
+bool ica_tool_find(const char *name, char path[PATH_MAX])
+{
+    const char *folder = getenv("PATH");
+    for (folder = folder ? folder : "/usr/local/bin:/usr/bin"; *folder;) {
+        size_t size = strcspn(folder, ":");
+        int length = snprintf(path, PATH_MAX, "%.*s/%s", (int)size, folder, name);
+        if (*folder == '/' && length < PATH_MAX && access(path, X_OK) == 0) {
+            return true;
+        }
+        folder += size + (folder[size] == ':');
+    }
+    return false;
+}
+
+enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer *output,
+                             struct ica_error *err)
+{
+    char path[PATH_MAX];
+    char seconds[16];
+    const char *name = call->arguments[0];
+    const char *arguments[MAX_ARGUMENTS + 1] = {"run-tool", seconds, path};
+    if (!ica_tool_find(name, path)) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, "The program %s is not installed.", name);
+    }
+    (void)snprintf(seconds, sizeof seconds, "%u", call->seconds);
+    for (size_t i = 1; i + 2 < MAX_ARGUMENTS && call->arguments[i]; i++) {
+        arguments[i + 2] = call->arguments[i];
+    }
+    struct ica_tool_call confined = *call;
+    confined.arguments = arguments;
+    int end = 0;
+    enum ica_status status = run(&confined, output, &end, err);
+    if (status || end == 0) {
+        return status;
+    }
+    if (WIFSIGNALED(end)) {
+        return ica_helper_explain_signal(end, err);
+    }
+    return WEXITSTATUS(end) == ICA_TOOL_NOT_STARTED
+               ? ica_error_set(err, ICA_EUNAVAILABLE, "%.300s cannot run in the sandbox.", path)
+               : ica_error_set(err, ICA_ECORRUPT, "The file is damaged, or %s cannot read it.",
+                               name);
 }
 
 enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct ica_buffer *output,

@@ -5,6 +5,7 @@
 #ifndef ICA_BASE_HELPER_H
 #define ICA_BASE_HELPER_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -34,5 +35,28 @@ enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct 
 
 /* Whether this installation has the helper. */
 bool ica_helper_exists(const char *name);
+
+/* ---- Tools: optional programs of the system, such as ffmpeg ---- */
+
+#define ICA_TOOL_NOT_STARTED 127 /* exit status, as in shells */
+
+/* Find a tool in the absolute folders of PATH. */
+bool ica_tool_find(const char *name, char path[PATH_MAX]);
+
+struct ica_tool_call {
+    const char *const *arguments; /* the tool's name first, NULL last */
+    /* Its standard input: `bytes`, or the regular `file` if they are NULL. It can seek in either by
+     * opening /dev/stdin. */
+    const uint8_t *bytes;
+    size_t size;
+    int file;
+    unsigned seconds; /* it ends after this much processor time, or this long without output */
+};
+
+/* Run a tool with the limits and in the sandbox of a helper, and append its standard output. Fails
+ * with ICA_EUNAVAILABLE if it is missing or cannot start, ICA_ETOOLARGE on timeout or if `output`
+ * is full, and ICA_ECORRUPT if it fails. */
+enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer *output,
+                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -42,11 +42,16 @@ void ica_helper_limit_memory(uint64_t bytes)
 #endif
 }
 
-struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_files files)
+void ica_helper_limit(unsigned seconds)
 {
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     limit(RLIMIT_CPU, seconds);
     ica_helper_limit_memory(ICA_DEFAULT_MAX_DECODE_BYTES);
+}
+
+struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_files files)
+{
+    ica_helper_limit(seconds);
     struct stat st;
     struct ica_helper_input input = {0};
     void *bytes = fstat(STDIN_FILENO, &st) == 0 && st.st_size > 0

@@ -19,6 +19,9 @@ struct ica_helper_input {
  * limits still apply. */
 struct ica_helper_input ica_helper_begin(unsigned seconds, enum ica_sandbox_files files);
 
+/* Only the limits of ica_helper_begin(), without its input and sandbox. */
+void ica_helper_limit(unsigned seconds);
+
 /* For a long-lived process: only limit memory to `bytes` and disable core dumps. */
 void ica_helper_limit_memory(uint64_t bytes);
 

@@ -108,8 +108,18 @@ static const struct rule reading[] = {
     ANY(mprotect),
 };
 
+/* Becoming another program, which inherits the sandbox. */
+static const struct rule starting[] = {
+    ANY(execve),     ANY(set_tid_address),
+    ANY(sysinfo),    IF(prlimit64, 0, UINT32_MAX, 0), /* only the process's own limits */
+#ifdef SYS_arch_prctl
+    ANY(arch_prctl),
+#endif
+};
+
 #define MAX_PER_RULE 6 /* instructions */
-#define MAX_PROGRAM  ((ICA_ARRAY_LEN(computing) + ICA_ARRAY_LEN(reading)) * MAX_PER_RULE + 5)
+#define N_RULES      (ICA_ARRAY_LEN(computing) + ICA_ARRAY_LEN(reading) + ICA_ARRAY_LEN(starting))
+#define MAX_PROGRAM  (N_RULES * MAX_PER_RULE + 5)
 
 #define LOAD(offset)        (struct sock_filter) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(offset))
 #define UNLESS(value, skip) (struct sock_filter) BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, value, 0, skip)
@@ -136,7 +146,7 @@ static size_t add_rule(struct sock_filter *program, size_t n, const struct rule 
     return n;
 }
 
-static bool filter_calls(enum ica_sandbox_files files)
+static bool filter_calls(enum ica_sandbox_files files, bool may_start)
 {
 #ifdef ARCHITECTURE
     struct sock_filter program[MAX_PROGRAM];
@@ -148,6 +158,9 @@ static bool filter_calls(enum ica_sandbox_files files)
     for (size_t i = 0; files == ICA_SANDBOX_SYSTEM_FILES && i < ICA_ARRAY_LEN(reading); i++) {
         n = add_rule(program, n, &reading[i]);
     }
+    for (size_t i = 0; may_start && i < ICA_ARRAY_LEN(starting); i++) {
+        n = add_rule(program, n, &starting[i]);
+    }
     for (size_t i = 0; i < ICA_ARRAY_LEN(computing); i++) {
         n = add_rule(program, n, &computing[i]);
     }
@@ -156,21 +169,22 @@ static bool filter_calls(enum ica_sandbox_files files)
     return prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter) == 0;
 #else
     (void)files;
+    (void)may_start;
     return false;
 #endif
 }
 
 /* Where packages put fonts, their settings and cache, and libraries. */
 static const char *const system_folders[] = {
-    "/usr", "/lib", "/lib64", "/etc/fonts", "/etc/ld.so.cache", "/var/cache/fontconfig"};
+    "/usr", "/lib", "/lib64", "/etc/fonts", "/etc/ld.so.cache", "/var/cache/fontconfig", NULL};
 
 #define READ_FILE   (LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_EXECUTE)
 #define READ_FOLDER (READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR)
 
-static void allow_system_files(int ruleset)
+static void allow_reading(int ruleset, const char *const paths[])
 {
-    for (size_t i = 0; i < ICA_ARRAY_LEN(system_folders); i++) {
-        int folder = open(system_folders[i], O_PATH | O_CLOEXEC);
+    for (size_t i = 0; paths && paths[i]; i++) {
+        int folder = open(paths[i], O_PATH | O_CLOEXEC);
         struct landlock_path_beneath_attr rule = {.allowed_access = READ_FOLDER,
                                                   .parent_fd = folder};
         if (folder >= 0 &&
@@ -185,7 +199,7 @@ static void allow_system_files(int ruleset)
 }
 
 /* Deny every access right of Landlock ABI 1 that is not explicitly allowed. */
-static void restrict_files(enum ica_sandbox_files files)
+static void restrict_files(enum ica_sandbox_files files, const char *const readable[])
 {
     const struct landlock_ruleset_attr all = {.handled_access_fs =
                                                   (LANDLOCK_ACCESS_FS_MAKE_SYM << 1) - 1};
@@ -194,17 +208,28 @@ static void restrict_files(enum ica_sandbox_files files)
         return; /* the kernel lacks Landlock */
     }
     if (files == ICA_SANDBOX_SYSTEM_FILES) {
-        allow_system_files(ruleset);
+        allow_reading(ruleset, system_folders);
     }
+    allow_reading(ruleset, readable);
     (void)syscall(SYS_landlock_restrict_self, ruleset, 0);
     (void)close(ruleset);
 }
 
-bool ica_sandbox_enter(enum ica_sandbox_files files)
+static bool enter(enum ica_sandbox_files files, const char *const readable[])
 {
     if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0)) {
         return false;
     }
-    restrict_files(files);
-    return filter_calls(files);
+    restrict_files(files, readable);
+    return filter_calls(files, readable != NULL);
+}
+
+bool ica_sandbox_enter(enum ica_sandbox_files files)
+{
+    return enter(files, NULL);
+}
+
+bool ica_sandbox_enter_for_tool(const char *const readable[])
+{
+    return enter(ICA_SANDBOX_SYSTEM_FILES, readable);
 }

@@ -16,4 +16,8 @@ enum ica_sandbox_files {
  * protections still apply, and the process can continue. */
 bool ica_sandbox_enter(enum ica_sandbox_files files);
 
+/* Like ICA_SANDBOX_SYSTEM_FILES, but the process may then replace itself with another program, and
+ * read the NULL-terminated `readable` files and folders. It still cannot start a second process. */
+bool ica_sandbox_enter_for_tool(const char *const readable[]);
+
 #endif
