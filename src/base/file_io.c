@@ -50,9 +50,8 @@ enum ica_status ica_error_set_errno(struct ica_error *err, int error_number)
                          strerror_r(error_number, text, sizeof text));
 }
 
-/* Open a regular file and learn its size. O_NONBLOCK: a named pipe must not make us wait. */
-static enum ica_status open_regular(const char *path, int *fd, uint64_t *size,
-                                    struct ica_error *err)
+/* O_NONBLOCK: a named pipe must not make us wait. */
+enum ica_status ica_file_open(const char *path, int *fd, uint64_t *size, struct ica_error *err)
 {
     struct stat facts;
     if (stat(path, &facts) == 0 && ica_is_locked_file(&facts)) {
@@ -108,7 +107,7 @@ enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct i
 {
     int fd;
     uint64_t size = 0;
-    enum ica_status status = open_regular(path, &fd, &size, err);
+    enum ica_status status = ica_file_open(path, &fd, &size, err);
     if (!status && size > out->max_bytes - out->size) {
         status = ica_error_set(err, ICA_ETOOLARGE,
                                "The file has %llu bytes, more than the limit of %zu.",
@@ -127,7 +126,7 @@ enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buf
 {
     int fd;
     uint64_t file_size;
-    enum ica_status status = open_regular(path, &fd, &file_size, err);
+    enum ica_status status = ica_file_open(path, &fd, &file_size, err);
     if (!status) {
         status = read_bytes(fd, size, out, err);
     }
@@ -139,7 +138,7 @@ void ica_file_prefetch(const char *path)
 {
     int fd;
     uint64_t size = 0;
-    if (open_regular(path, &fd, &size, NULL) == ICA_OK) {
+    if (ica_file_open(path, &fd, &size, NULL) == ICA_OK) {
         for (uint64_t at = 0; at < size && at < MAX_PREFETCH_BYTES; at += PREFETCH_STEP_BYTES) {
             (void)posix_fadvise(fd, (off_t)at, PREFETCH_STEP_BYTES, POSIX_FADV_WILLNEED);
         }
@@ -161,6 +160,35 @@ static enum ica_status hash_bytes(int fd, struct ica_sha256 *hash, struct ica_er
             return ica_error_set_errno(err, errno);
         }
     }
+}
+
+#define N_SAMPLES 16
+
+enum ica_status ica_file_fingerprint(int fd, uint64_t size, char text[ICA_SHA256_TEXT_SIZE],
+                                     struct ica_error *err)
+{
+    uint8_t chunk[ICA_FINGERPRINT_BYTES / N_SAMPLES];
+    bool is_sampled = size > ICA_FINGERPRINT_BYTES;
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, &size, is_sampled ? sizeof size : 0);
+    for (uint64_t i = 0; i < N_SAMPLES; i++) {
+        uint64_t at = is_sampled ? (size - sizeof chunk) * i / (N_SAMPLES - 1) : i * sizeof chunk;
+        ssize_t got = pread(fd, chunk, sizeof chunk, (off_t)at);
+        if (got < 0) {
+            return ica_error_set_errno(err, errno);
+        }
+        ica_sha256_add(&hash, chunk, (size_t)got);
+    }
+    ica_sha256_text(&hash, text);
+    return ICA_OK;
+}
+
+bool ica_files_have_same_bytes(const char *a, const char *b)
+{
+    char hashes[2][ICA_SHA256_TEXT_SIZE];
+    return !ica_file_hash(a, hashes[0], NULL) && !ica_file_hash(b, hashes[1], NULL) &&
+           strcmp(hashes[0], hashes[1]) == 0;
 }
 
 static int64_t nanoseconds(struct timespec time)
@@ -185,7 +213,7 @@ enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
     uint64_t size = 0;
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
-    enum ica_status status = open_regular(path, &fd, &size, err);
+    enum ica_status status = ica_file_open(path, &fd, &size, err);
     status = status ? status : hash_bytes(fd, &hash, err);
     ica_sha256_text(&hash, text);
     close_if_open(fd);

@@ -15,6 +15,11 @@
 /* Fill `err` from the errno value `error_number`, and return the matching status. */
 enum ica_status ica_error_set_errno(struct ica_error *err, int error_number);
 
+/* Open a regular file for reading; ICA_EINVALID for anything else. The caller closes `*fd` unless
+ * it is negative, also after a failure. */
+enum ica_status ica_file_open(const char *path, int *fd, uint64_t *size,
+                              struct ica_error *err) ICA_MUST_CHECK;
+
 /* Append the content of a regular file to `out`. Fails with ICA_ETOOLARGE, before reading, if it
  * exceeds the maximum of `out`, and with ICA_EINVALID if it is not a regular file. `out->data` is
  * not NULL afterwards, even for an empty file. */
@@ -43,6 +48,17 @@ struct ica_file_stamp ica_file_stamp(const char *path);
 /* The SHA-256 of a regular file, as ica_sha256_text() writes it. */
 enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
                               struct ica_error *err) ICA_MUST_CHECK;
+
+#define ICA_FINGERPRINT_BYTES (1 << 20)
+
+/* Recognises an open file that is too large to read. Up to ICA_FINGERPRINT_BYTES it is the SHA-256;
+ * beyond, that of the size and of evenly spread parts. It does not prove that two files are equal.
+ */
+enum ica_status ica_file_fingerprint(int fd, uint64_t size, char text[ICA_SHA256_TEXT_SIZE],
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Reads both files in full; false if either cannot be read. */
+bool ica_files_have_same_bytes(const char *a, const char *b);
 
 /* Write all bytes to an open file. */
 enum ica_status ica_file_write_all(int fd, const void *bytes, size_t size,

@@ -19,8 +19,8 @@
 #define N_LAST  2
 
 /* Options that runs accept in addition to the grouping options. */
-static const char *const run_options[] = {"recursive",     "exclude", "max-images",
-                                          "max-file-size", "pixels",  NULL};
+static const char *const run_options[] = {"recursive", "exclude", "max-images", "max-file-size",
+                                          "pixels",    "videos",  NULL};
 static const char *const engine_and_run_options[] = {"model", NULL};
 static const char *const of_engines_and_vectors[] = {"threads", NULL};
 /* Options that only make sense on the command line. */

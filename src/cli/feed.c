@@ -2,6 +2,7 @@
 /* The files that the arguments name, on their way into a run. */
 #include "cli/feed.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,6 +25,13 @@ static enum ica_status read_again(struct ica_file_source *self, size_t file, str
 {
     const struct ica_feed *feed = (const struct ica_feed *)self;
     return ica_file_read(feed->names[file], out, err);
+}
+
+static bool find_video(struct ica_file_source *self, size_t file, char path[PATH_MAX])
+{
+    const struct ica_feed *feed = (const struct ica_feed *)self;
+    return feed->settings->videos && ica_is_video_name(feed->names[file]) &&
+           snprintf(path, PATH_MAX, "%s", feed->names[file]) < PATH_MAX;
 }
 
 /* The message when the folders hold nothing to group. */
@@ -57,6 +65,7 @@ enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *
     feed->first_path = paths[0];
     feed->files = (struct ica_file_source){
         .read = read_again,
+        .find_video = find_video,
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
     };
     enum ica_status status = ica_walk(&options, paths, n_paths, &feed->found, err);
@@ -155,10 +164,13 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     struct ica_buffer content;
     bool skipped = false;
     bool known = false;
+    bool is_video = feed->settings->videos && found->is_video;
     enum ica_status status = ICA_OK;
     if (found->failure) {
         failure = *found->failure;
-    } else if (!ica_is_image_name(found->path)) {
+    } else if (feed->settings->videos && !is_video && ica_is_video_name(found->path)) {
+        return ICA_OK; /* a Live Photo's video goes wherever its photo goes */
+    } else if (!is_video && !ica_is_image_name(found->path)) {
         status = look_at(feed, engine, found, &skipped, &failure, err);
     }
     if (status || skipped) {
@@ -176,11 +188,14 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     if (status) {
         return status;
     }
+    size_t size = strlen(found->path);
+    if (is_video && !failure.status) {
+        return with_limit(ica_run_add_video(run, found->path, size, found->path, err), err);
+    }
     ica_buffer_init(&content, (size_t)feed->settings->max_file_size_bytes);
     if (!failure.status) {
         failure.status = ica_file_read(found->path, &content, &failure);
     }
-    size_t size = strlen(found->path);
     status = failure.status ? ica_run_reject(run, found->path, size, &failure, err)
                             : ica_run_add(run, found->path, size, &content, err);
     ica_buffer_clear(&content);
@@ -190,7 +205,9 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
 enum ica_status ica_feed_run(struct ica_feed *feed, const struct ica_engine *engine,
                              struct ica_run *run, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
+    enum ica_status status = feed->settings->videos && !ica_engine_reads_videos(engine)
+                                 ? ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG)
+                                 : ICA_OK;
     for (size_t i = 0; i < feed->found.n_items && !status; i++) {
         status = ica_interrupted() ? ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.")
                                    : add_file(feed, engine, run, &feed->found.items[i], err);

@@ -79,6 +79,7 @@ struct ica_settings {
 
     /* Input files */
     bool recursive;
+    bool videos;
     struct ica_path_patterns excluded;
     uint64_t max_images;
     uint64_t max_file_size_bytes;

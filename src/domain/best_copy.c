@@ -181,14 +181,14 @@ static bool has_format_for(const struct ica_result_image *a, const struct ica_re
            !is_format(b, "svg") && !is_format(b, "gif");
 }
 
-/* A larger file may be less compressed. Embedded videos and other unseen content are not compared,
- * so they are replaced only by identical files. */
+/* A larger file may be less compressed. Videos, embedded or not, and other unseen content are not
+ * compared in full, so they are replaced only by identical files. */
 static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
            !copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes &&
-           !(b->info.facts.traits & ICA_TRAIT_VIDEO) &&
-           !(b->copy.unseen & (ICA_UNSEEN_MORE | ~a->copy.unseen));
+           !(b->info.facts.traits & ICA_TRAIT_VIDEO) && !a->info.duration_ms &&
+           !b->info.duration_ms && !(b->copy.unseen & (ICA_UNSEEN_MORE | ~a->copy.unseen));
 }
 
 static bool share_folder(const char *a, const char *b)

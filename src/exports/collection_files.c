@@ -47,8 +47,8 @@ static enum ica_status add_found(struct ica_found_list *list, const char *folder
     return ICA_OK;
 }
 
-/* A collection does not keep track of videos, so its folder is listed. A folder that is gone has
- * none: its gallery can still be made. */
+/* A collection does not keep track of the videos that it skips, so its folder is listed. A folder
+ * that is gone has none: its gallery can still be made. */
 static enum ica_status find_videos(struct ica_found_list *out,
                                    const struct ica_collections_config *config, const char *path,
                                    const struct ica_monitor *monitor, struct ica_error *err)

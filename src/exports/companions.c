@@ -15,6 +15,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
+#include "domain/image/photo_name.h"
 
 /* Where the name of a file begins. */
 static const char *name_of(const char *path)
@@ -46,9 +47,7 @@ bool ica_suffix_is_of_sidecar(const char *suffix)
 
 bool ica_companion_is_video(const char *path)
 {
-    const struct ica_format *format = ica_format_by_suffix(path);
-    return strcasecmp(path + stem_of(path), ".mp") == 0 ||
-           (format && (strcmp(format->name, "mov") == 0 || strcmp(format->name, "mp4") == 0));
+    return strcasecmp(path + stem_of(path), ".mp") == 0 || ica_is_motion_name(path);
 }
 
 /* Whether a file can belong to a photo, by its name. */

@@ -55,7 +55,20 @@ enum ica_status ica_gate_read_original(const struct ica_file_gate *gate,
     return status;
 }
 
-/* ---- Videos and related files ---- */
+enum ica_status ica_gate_open_video(const struct ica_file_gate *gate,
+                                    const struct ica_collection_image *image, struct ica_video *out,
+                                    struct ica_error *err)
+{
+    struct ica_original_files files = {0};
+    enum ica_status status = ica_gate_admit(gate, image, err);
+    status =
+        status ? status : ica_original_files_open(&files, gate->collections, gate->collection, err);
+    status = status ? status : ica_original_files_open_video(&files, image, out, err);
+    ica_original_files_close(&files);
+    return status;
+}
+
+/* ---- Related files, and videos that are not indexed ---- */
 
 struct probe {
     const char *path; /* below the collection's folder */
@@ -172,15 +185,16 @@ static bool is_foreign_hard_link(const struct stat *file, const struct stat *pho
                                   (photo->st_mode & ~file->st_mode & (S_IRGRP | S_IROTH)));
 }
 
-/* A raw file beside a JPEG may be an image of its own, and hidden. */
+/* A raw file or video beside a JPEG may be an image of its own, and hidden. */
 static enum ica_status admit_path(const struct ica_file_gate *gate, const char *path,
                                   struct ica_error *err)
 {
     const struct ica_image_query named = {.filter.name = path, .limit = SIZE_MAX};
     struct probe hidden = {.path = path};
-    enum ica_status status = ica_is_image_name(path) && !gate->with_hidden
-                                 ? run_probe(gate, &named, find_hidden, &hidden, err)
-                                 : ICA_OK;
+    enum ica_status status =
+        (ica_is_image_name(path) || ica_is_video_name(path)) && !gate->with_hidden
+            ? run_probe(gate, &named, find_hidden, &hidden, err)
+            : ICA_OK;
     return hidden.is_found || ica_collection_excludes(gate->collections, gate->collection, path)
                ? refuse(err)
                : status;

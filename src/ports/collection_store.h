@@ -49,8 +49,9 @@ struct ica_batch_report {
 
 /* Changes to one collection, applied in one transaction. */
 struct ica_collection_change {
-    const char *name;   /* NULL: unchanged */
-    const char *folder; /* NULL: unchanged; ICA_EINVALID if another collection has it */
+    const char *name;       /* NULL: unchanged */
+    const char *folder;     /* NULL: unchanged; ICA_EINVALID if another collection has it */
+    const bool *has_videos; /* NULL: unchanged */
     /* A key's new role; NULL: none. A new owner replaces the old one, who keeps no role.
      * ICA_EINVALID: too many grants. */
     const struct ica_grant *grant;

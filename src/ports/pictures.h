@@ -3,6 +3,7 @@
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
+#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -21,6 +22,9 @@ struct ica_file_source {
      * Fails with ICA_ENOTFOUND, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
     enum ica_status (*read)(struct ica_file_source *self, size_t file, struct ica_buffer *out,
                             struct ica_error *err);
+
+    /* If that file is a video, which `read` is not for, write its path. NULL: none is. */
+    bool (*find_video)(struct ica_file_source *self, size_t file, char path[PATH_MAX]);
 
     size_t max_file_bytes; /* no file is larger */
 };

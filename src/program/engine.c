@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The engine of the use cases: every port with the adapter that serves it. */
 #include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/stores/description_memory/description_memory.h"
 #include "adapters/system/system_clock/system_clock.h"
@@ -56,6 +57,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
     if (!status) {
         *out = (struct ica_engine){
             .decoder = program->decoder,
+            .videos = &ica_ffmpeg_reader,
             .embedder = program->embedder,
             .models = program->models,
             .executor = program->executor,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The index of embedded images, what searches it, and what keeps a folder in it. */
 #include "adapters/codecs/jpeg/jpeg_codec.h"
+#include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/stores/sqlite/index/sqlite_index.h"
@@ -53,6 +54,7 @@ enum ica_status ica_program_open_search(struct ica_program *self,
     }
     *out = (struct ica_engine){
         .decoder = program->decoder,
+        .videos = &ica_ffmpeg_reader,
         .embedder = program->embedder,
         .models = program->models,
         .executor = program->executor,

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the files of a collection's images: originals and previews. */
 #include "application/collections/collection_images.h"
+#include "base/file_io.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <string.h>
 
 /* ---- Originals, from the folder or the blob store -------------------------------------------- */
+
+#define HAS_CHANGED "The file has changed since it was indexed. Update the collection."
 
 enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         const struct ica_collection_image *image,
@@ -17,21 +21,43 @@ enum ica_status ica_original_files_read(const struct ica_original_files *files,
                          : blobs->ops->read(blobs, image->sha256, out, err);
 }
 
+static bool find_video(const struct ica_original_files *files,
+                       const struct ica_collection_image *image, char path[PATH_MAX])
+{
+    return files->folder && image->info.duration_ms &&
+           snprintf(path, PATH_MAX, "%s/%s", files->folder->path, image->path) < PATH_MAX;
+}
+
+static enum ica_status read_source(struct ica_file_source *self, size_t file,
+                                   struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_original_files *files = (const struct ica_original_files *)self;
+    return ica_original_files_read(files, files->images[file], out, err);
+}
+
+static bool find_source_video(struct ica_file_source *self, size_t file, char path[PATH_MAX])
+{
+    const struct ica_original_files *files = (const struct ica_original_files *)self;
+    return find_video(files, files->images[file], path);
+}
+
+static struct ica_file_source source_of(const struct ica_collections_config *config)
+{
+    return (struct ica_file_source){.read = read_source,
+                                    .find_video = find_source_video,
+                                    .max_file_bytes = config->max_file_bytes};
+}
+
 enum ica_status ica_original_files_decode(const struct ica_original_files *files,
                                           const struct ica_collection_image *image,
                                           struct ica_decode_request request,
                                           struct ica_decoded *out, struct ica_error *err)
 {
     const struct ica_engine *engine = files->config->engine;
-    struct ica_buffer file;
-    ica_buffer_init(&file, files->config->max_file_bytes);
-    enum ica_status status = ica_original_files_read(files, image, &file, err);
-    request.bytes = file.data;
-    request.size_bytes = file.size;
+    struct ica_original_files one = {source_of(files->config), files->config, files->folder,
+                                     &image};
     request.crop = engine->embedder->model.crop;
-    status = status ? status : ica_decoder_decode(engine->decoder, &request, out, err);
-    ica_buffer_clear(&file);
-    return status;
+    return ica_run_file_decode(engine, &one.base, 0, request, out, err);
 }
 
 static bool has_hash(const struct ica_buffer *content, const char *sha256)
@@ -52,8 +78,7 @@ enum ica_status ica_original_files_read_indexed(const struct ica_original_files 
     /* The messages of these two errors would describe the target of a link. */
     bool is_other = status == ICA_ETOOLARGE || status == ICA_EINVALID;
     return files->folder && (is_other || (!status && !has_hash(out, image->sha256)))
-               ? ica_error_set(err, ICA_ENOTFOUND,
-                               "The file has changed since it was indexed. Update the collection.")
+               ? ica_error_set(err, ICA_ENOTFOUND, HAS_CHANGED)
                : status;
 }
 
@@ -74,11 +99,36 @@ enum ica_status ica_original_files_picture(const struct ica_original_files *file
     return status;
 }
 
-static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
-                                 struct ica_error *err)
+enum ica_status ica_original_files_open_video(const struct ica_original_files *files,
+                                              const struct ica_collection_image *image,
+                                              struct ica_video *out, struct ica_error *err)
 {
-    const struct ica_original_files *files = (const struct ica_original_files *)self;
-    return ica_original_files_read(files, files->images[file], out, err);
+    char path[PATH_MAX];
+    bool is_same = find_video(files, image, path) && !ica_video_open(out, path, NULL) &&
+                   strcmp(out->fingerprint, image->sha256) == 0;
+    out->path = out->path ? image->path : NULL;
+    return is_same ? ICA_OK : ica_error_set(err, ICA_ENOTFOUND, HAS_CHANGED);
+}
+
+enum ica_status ica_original_files_frames(const struct ica_original_files *files,
+                                          const struct ica_collection_image *image, uint32_t side,
+                                          struct ica_storyboard *out, struct ica_error *err)
+{
+    if (image->info.duration_ms) {
+        struct ica_video video = {0};
+        enum ica_status status = ica_original_files_open_video(files, image, &video, err);
+        status = status
+                     ? status
+                     : ica_video_storyboard(files->config->engine->videos, &video, side, out, err);
+        ica_video_close(&video);
+        return status;
+    }
+    struct ica_decoded decoded = {0};
+    enum ica_status status = ica_original_files_picture(files, image, side, &decoded, err);
+    out->frames[out->n++].pixels = decoded.thumbnail;
+    decoded.thumbnail = (struct ica_pixels){0};
+    ica_decoded_clear(&decoded);
+    return status;
 }
 
 enum ica_status ica_original_files_open(struct ica_original_files *files,
@@ -87,8 +137,7 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
                                         struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    *files = (struct ica_original_files){
-        .base = {.read = read_file, .max_file_bytes = config->max_file_bytes}, .config = config};
+    *files = (struct ica_original_files){.base = source_of(config), .config = config};
     return *collection->folder
                ? config->open_folder(config->context, collection->folder, &files->folder, err)
                : ICA_OK;

@@ -4,6 +4,7 @@
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_IMAGES_H
 
 #include "application/collections/collections.h"
+#include "application/videos/video_file.h"
 #include "ports/blob_store.h"
 #include "ports/pictures.h"
 
@@ -22,7 +23,7 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
                                         const struct ica_collection *collection,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the content of an image's file to `out`. ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO,
+/* Append the content of a photo's file to `out`. ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO,
  * ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         const struct ica_collection_image *image,
@@ -43,6 +44,20 @@ enum ica_status ica_original_files_read_indexed(const struct ica_original_files 
                                                 const struct ica_collection_image *image,
                                                 struct ica_buffer *out,
                                                 struct ica_error *err) ICA_MUST_CHECK;
+
+/* Open a video's file into the all-zero `out`; ICA_ENOTFOUND unless it is the one that was indexed.
+ * To be closed whatever is returned. */
+enum ica_status ica_original_files_open_video(const struct ica_original_files *files,
+                                              const struct ica_collection_image *image,
+                                              struct ica_video *out,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fill the empty `out` with the frames of a video or the one picture of a photo, of up to `side`
+ * pixels, if the file is as it was indexed. To be cleared whatever is returned. */
+enum ica_status ica_original_files_frames(const struct ica_original_files *files,
+                                          const struct ica_collection_image *image, uint32_t side,
+                                          struct ica_storyboard *out,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* Decode the indexed bytes into `out->thumbnail`, of up to `side` pixels. `out` is as above. */
 enum ica_status ica_original_files_picture(const struct ica_original_files *files,

@@ -136,7 +136,7 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
                                        struct ica_collection *out, struct ica_error *err)
 {
     struct ica_collection_store *store = self->config.store;
-    *out = (struct ica_collection){.created_s = (int64_t)time(NULL)};
+    *out = (struct ica_collection){.created_s = (int64_t)time(NULL), .has_videos = *path != 0};
     enum ica_status status = ica_collection_name_check(name, err);
     if (!status) {
         status = ica_collections_check_settings(self, settings, err);

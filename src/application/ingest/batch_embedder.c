@@ -5,6 +5,7 @@
 
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "application/ingest/image_content.h"
@@ -102,13 +103,26 @@ static enum ica_status add_content(struct embedding *embedding, struct ica_batch
     return status;
 }
 
+static enum ica_status add_video(const struct embedding *embedding,
+                                 const struct ica_folder_file *file, struct ica_error *err)
+{
+    char *path = ica_file_path(embedding->batch->folder->path, file->path);
+    enum ica_status status =
+        path ? ica_run_add_video(embedding->run, file->path, strlen(file->path), path, err)
+             : ica_error_nomem(err, "a path");
+    free(path);
+    return status;
+}
+
 static enum ica_status add_item(struct embedding *embedding, const struct ica_batch_item *item,
                                 struct ica_error *err)
 {
     const struct ica_batch *batch = embedding->batch;
     const struct ica_folder_file *file = item->file;
     struct ica_batch_result other = {.item = item, .outcome = ICA_BATCH_NO_IMAGE};
-    if (file && ica_file_is_no_image(batch->engine, batch->folder, file, &other.format)) {
+    bool is_video = batch->reads_videos && file && file->is_video && !file->failure;
+    if (file && !is_video &&
+        ica_file_is_no_image(batch->engine, batch->folder, file, &other.format)) {
         return batch->sink(batch->context, &other, err);
     }
     struct ica_batch_result *result = &embedding->in_run[embedding->n_in_run++];
@@ -116,7 +130,10 @@ static enum ica_status add_item(struct embedding *embedding, const struct ica_ba
     result->item = item;
     enum ica_status status =
         file && !file->failure ? add_cached(embedding, file, &is_added, err) : ICA_OK;
-    return status || is_added ? status : add_content(embedding, result, err);
+    if (status || is_added) {
+        return status;
+    }
+    return is_video ? add_video(embedding, file, err) : add_content(embedding, result, err);
 }
 
 static enum ica_status forward_result(void *context, const struct ica_run_finding *finding,
@@ -130,6 +147,13 @@ static enum ica_status forward_result(void *context, const struct ica_run_findin
         result.preview = finding->thumbnail;
     } else {
         result.failure = finding->failure;
+    }
+    if (!finding->features && result.item->file && result.item->file->is_video) {
+        /* A worker reads a video, so only the status tells whether its content is at fault. */
+        enum ica_status why = finding->failure->status;
+        bool is_final =
+            why == ICA_ECORRUPT || why == ICA_ETOOLARGE || ica_batch_failure_is_fatal(why);
+        result.outcome = is_final ? ICA_BATCH_FAILED : ICA_BATCH_UNREADABLE;
     }
     return embedding->batch->sink(embedding->batch->context, &result, err);
 }

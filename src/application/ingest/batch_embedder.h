@@ -51,6 +51,7 @@ struct ica_batch {
     struct ica_blob_store *blobs;    /* source of uploads */
     size_t max_upload_bytes;
     uint32_t preview_side; /* 0: neither previews nor miniatures are wanted */
+    bool reads_videos;     /* else videos count as other files */
     bool is_background;    /* yield to all other runs */
 
     const struct ica_monitor *monitor; /* may be NULL */

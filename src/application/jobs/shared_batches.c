@@ -73,6 +73,7 @@ static void put_file(struct writer *writer, const struct ica_folder_file *file)
         put_number(writer, file->mtime_ns);
         put_number(writer, file->ctime_ns);
         put_number(writer, file->named);
+        put_number(writer, file->is_video);
     }
 }
 
@@ -149,6 +150,7 @@ static const struct ica_folder_file *get_file(struct reader *reader, struct ica_
     file->mtime_ns = get_number(reader);
     file->ctime_ns = get_number(reader);
     file->named = get_number(reader) != 0;
+    file->is_video = get_number(reader) != 0;
     return file;
 }
 

@@ -163,14 +163,8 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err)
     return status;
 }
 
-enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
-                            struct ica_buffer *file, struct ica_error *err)
+static enum ica_status submit(struct ica_run *run, struct ica_run_item *item, struct ica_error *err)
 {
-    struct ica_run_item *item = NULL;
-    enum ica_status status = append(run, name, name_size, file, &item, err);
-    if (status) {
-        return status;
-    }
     if (run->options.max_waiting_bytes) {
         item->task.cost = sizeof *item + item->file.capacity;
     }
@@ -183,6 +177,26 @@ enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_s
         queued = ica_executor_submit(run->context.engine.executor, run->lane, &item->task, POLL_MS);
     }
     return ICA_OK;
+}
+
+enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
+                            struct ica_buffer *file, struct ica_error *err)
+{
+    struct ica_run_item *item = NULL;
+    enum ica_status status = append(run, name, name_size, file, &item, err);
+    return status ? status : submit(run, item, err);
+}
+
+enum ica_status ica_run_add_video(struct ica_run *run, const char *name, size_t name_size,
+                                  const char *path, struct ica_error *err)
+{
+    struct ica_run_item *item = NULL;
+    enum ica_status status = append(run, name, name_size, &(struct ica_buffer){0}, &item, err);
+    if (status) {
+        return status;
+    }
+    item->video_path = ica_text_copy(path);
+    return item->video_path ? submit(run, item, err) : ica_error_nomem(err, "a path");
 }
 
 /* Append an item that no worker needs to look at. */
@@ -515,8 +529,7 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     if (!status && options->clustering.strategy == ICA_STRATEGY_EVENTS) {
         status = ica_run_features_add_captures(features, result, err);
     }
-    ica_run_pictures_init(&pictures, engine->decoder, run->options.files, result,
-                          run->options.exact_pixels);
+    ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options->effort, &features->view, result,
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,

@@ -36,13 +36,15 @@
 #include "ports/executor.h"
 #include "ports/feature_cache.h"
 #include "ports/pictures.h"
+#include "ports/video_reader.h"
 #include "ports/vocabulary.h"
 
 /* The ports that runs work with; all borrowed, all thread-safe. */
 struct ica_engine {
     struct ica_decoder *decoder;
-    struct ica_embedder *embedder; /* the default model */
-    struct ica_model_set *models;  /* models that a run may choose; NULL: none */
+    const struct ica_video_reader *videos; /* NULL: none */
+    struct ica_embedder *embedder;         /* the default model */
+    struct ica_model_set *models;          /* models that a run may choose; NULL: none */
     struct ica_executor *executor;
     struct ica_clock *clock;
     const struct ica_encoder *encoder;
@@ -117,6 +119,11 @@ enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
 /* The engine's analyser of that name, whether or not its models are installed; else NULL. */
 struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name);
 
+static inline bool ica_engine_reads_videos(const struct ica_engine *engine)
+{
+    return engine->videos && engine->videos->is_installed();
+}
+
 /* Whether SigLIP is installed, with the weights that the vocabulary was made for. */
 bool ica_engine_has_siglip(const struct ica_engine *engine);
 
@@ -126,6 +133,11 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
                                           struct ica_grouping_options *options,
                                           struct ica_describer **describer,
                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Read a file of `files`, photo or video, and decode it like ica_decoder_decode(). */
+enum ica_status ica_run_file_decode(const struct ica_engine *engine, struct ica_file_source *files,
+                                    size_t file, struct ica_decode_request request,
+                                    struct ica_decoded *out, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Open a run. `monitor` may be NULL; it receives the stages "embedding", "clustering" and
  * "describing", in this order, from within add and finish, and may cancel there. Fails with
@@ -150,6 +162,10 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err) I
  * max_images), ICA_ECANCELLED, ICA_ENOMEM end the run; a bad image does not. */
 enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
                             struct ica_buffer *file, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like ica_run_add(), for the video at `path`, which a worker opens. */
+enum ica_status ica_run_add_video(struct ica_run *run, const char *name, size_t name_size,
+                                  const char *path, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add a file from the feature cache; `*known` says whether it was there. On a miss, the next call
  * must be ica_run_add() with its content, which fills the cache. Fails like ica_run_add(). */

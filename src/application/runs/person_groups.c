@@ -184,19 +184,13 @@ static void search_image(void *context, size_t i)
     struct search *self = context;
     struct ica_analyser *analyser = ica_engine_analyser(self->engine, ICA_FACES);
     struct ica_decoded decoded = {0};
-    struct ica_buffer file;
-    ica_buffer_init(&file, self->files->max_file_bytes);
-    enum ica_status status = ica_file_source_read(
-        self->files, self->images[self->order[self->n_done + i]].source, &file, NULL);
-    const struct ica_decode_request request = {.bytes = file.data,
-                                               .size_bytes = file.size,
-                                               .crop = self->engine->embedder->model.crop,
+    const struct ica_decode_request request = {.crop = self->engine->embedder->model.crop,
                                                .thumbnail_side = analyser->side};
+    size_t file = self->images[self->order[self->n_done + i]].source;
     self->has_failed[i] =
-        status || ica_decoder_decode(self->engine->decoder, &request, &decoded, NULL) ||
+        ica_run_file_decode(self->engine, self->files, file, request, &decoded, NULL) ||
         analyser->analyse(analyser, &decoded.thumbnail, ica_annotations_add, &self->found[i], NULL);
     ica_decoded_clear(&decoded);
-    ica_buffer_clear(&file);
 }
 
 static enum ica_status search_batch(struct search *self, size_t n, struct ica_faces *faces,

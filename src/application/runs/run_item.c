@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "application/models/embed_picture.h"
+#include "application/videos/video_file.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -82,13 +83,17 @@ static void choose_thumbnail(const struct ica_run_context *context,
 }
 
 /* A file can change and keep its size and time: cached features count only if the hash matches. */
-static void hash_file(struct ica_run_item *item)
+static void hash_file(struct ica_run_item *item, const struct ica_video *video)
 {
     char sha256[ICA_SHA256_TEXT_SIZE];
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, item->file.data, item->file.size);
-    ica_sha256_text(&hash, sha256);
+    if (video->path) {
+        memcpy(sha256, video->fingerprint, sizeof sha256);
+    } else {
+        struct ica_sha256 hash;
+        ica_sha256_init(&hash);
+        ica_sha256_add(&hash, item->file.data, item->file.size);
+        ica_sha256_text(&hash, sha256);
+    }
     if (item->features && strcmp(sha256, item->image.sha256) != 0) {
         free(item->features);
         free(item->image.notes);
@@ -100,7 +105,8 @@ static void hash_file(struct ica_run_item *item)
     memcpy(item->image.sha256, sha256, sizeof sha256);
 }
 
-static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *decoded)
+static enum ica_status decode(struct ica_run_item *item, const struct ica_video *video,
+                              struct ica_decoded *decoded)
 {
     const struct ica_engine *engine = &item->context->engine;
     struct ica_decode_request request = {
@@ -115,13 +121,14 @@ static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *dec
         .defers_blur = true,
     };
     choose_thumbnail(item->context, &request);
-    enum ica_status status = ica_decoder_decode(engine->decoder, &request, decoded, &item->error);
-    item->image.file_bytes = item->file.size;
+    enum ica_status status =
+        video->path ? ica_video_decode(engine->videos, video, &request, decoded, &item->error)
+                    : ica_decoder_decode(engine->decoder, &request, decoded, &item->error);
+    item->image.file_bytes = video->path ? video->size_bytes : item->file.size;
     ica_buffer_clear(&item->file);
     if (!status && decoded->thumbnail.samples) {
         status = engine->encoder->encode(&decoded->thumbnail, &item->image.thumbnail, &item->error);
     }
-    atomic_fetch_add(&item->context->n_decoded, 1);
     return status;
 }
 
@@ -146,9 +153,14 @@ static void remember(const struct ica_run_item *item, const struct ica_miniature
 static enum ica_status process(struct ica_run_item *item)
 {
     struct ica_decoded decoded = {0};
-    hash_file(item);
+    struct ica_video video = {0};
+    enum ica_status status =
+        item->video_path ? ica_video_open(&video, item->video_path, &item->error) : ICA_OK;
+    hash_file(item, &video);
     bool is_cached = item->features != NULL;
-    enum ica_status status = decode(item, &decoded);
+    status = status ? status : decode(item, &video, &decoded);
+    atomic_fetch_add(&item->context->n_decoded, 1);
+    ica_video_close(&video);
     if (!status && !is_cached) {
         item->image.info = decoded.info;
         item->image.quality = decoded.quality;
@@ -247,6 +259,7 @@ void ica_run_item_free(struct ica_run_item *item)
         count_bytes(item, 0);
         ica_buffer_clear(&item->file);
         ica_buffer_clear(&item->image.thumbnail);
+        free(item->video_path);
         free(item->image.id);
         free(item->image.path_bytes);
         free(item->image.notes);

@@ -31,6 +31,7 @@ struct ica_run_item {
     struct ica_run_context *context;
     struct ica_task task;   /* decode and embed */
     struct ica_buffer file; /* empty once decoded */
+    char *video_path;       /* owned; NULL for a photo. A video is not in `file`. */
     size_t n_bytes;         /* this item's share of the context's `n_bytes` */
     /* Result */
     struct ica_result_image image;

@@ -2,25 +2,49 @@
 /* The pictures port over the files of a run. */
 #include "application/runs/run_steps.h"
 
+#include "application/videos/video_file.h"
 #include "base/buffer.h"
 
 /* A decoder always makes the picture for a model; where only the other one is wanted, this. */
 static const struct ica_crop smallest = {.short_side = 1, .size = 1};
 
-static enum ica_status decode(const struct ica_run_pictures *pictures,
-                              const struct ica_buffer *file, const struct ica_picture_size *size,
-                              struct ica_pixels *out, struct ica_error *err)
+enum ica_status ica_run_file_decode(const struct ica_engine *engine, struct ica_file_source *files,
+                                    size_t file, struct ica_decode_request request,
+                                    struct ica_decoded *out, struct ica_error *err)
 {
+    char path[PATH_MAX];
+    if (files->find_video && files->find_video(files, file, path)) {
+        struct ica_video video = {0};
+        enum ica_status status = ica_video_open(&video, path, err);
+        status = status ? status : ica_video_decode(engine->videos, &video, &request, out, err);
+        ica_video_close(&video);
+        return status;
+    }
+    struct ica_buffer content;
+    ica_buffer_init(&content, files->max_file_bytes);
+    enum ica_status status = ica_file_source_read(files, file, &content, err);
+    request.bytes = content.data;
+    request.size_bytes = content.size;
+    status = status ? status : ica_decoder_decode(engine->decoder, &request, out, err);
+    ica_buffer_clear(&content);
+    return status;
+}
+
+static enum ica_status get(struct ica_pictures *self, size_t row,
+                           const struct ica_picture_size *size, struct ica_pixels *out,
+                           struct ica_error *err)
+{
+    const struct ica_run_pictures *pictures = (const struct ica_run_pictures *)self;
     bool for_model = size->crop.size > 0;
     const struct ica_decode_request request = {
-        .bytes = file->data,
-        .size_bytes = file->size,
         .crop = for_model ? size->crop : smallest,
         .exact = for_model && pictures->base.is_exact,
         .thumbnail_side = for_model ? 0 : size->max_side,
     };
     struct ica_decoded decoded = {0};
-    enum ica_status status = ica_decoder_decode(pictures->decoder, &request, &decoded, err);
+    enum ica_status status =
+        ica_run_file_decode(pictures->engine, pictures->files, pictures->result->images[row].source,
+                            request, &decoded, err);
     if (!status) {
         struct ica_pixels *wanted = for_model ? &decoded.model : &decoded.thumbnail;
         *out = *wanted;
@@ -30,29 +54,13 @@ static enum ica_status decode(const struct ica_run_pictures *pictures,
     return status;
 }
 
-static enum ica_status get(struct ica_pictures *self, size_t row,
-                           const struct ica_picture_size *size, struct ica_pixels *out,
-                           struct ica_error *err)
-{
-    const struct ica_run_pictures *pictures = (const struct ica_run_pictures *)self;
-    struct ica_buffer file;
-    ica_buffer_init(&file, pictures->files->max_file_bytes);
-    enum ica_status status =
-        ica_file_source_read(pictures->files, pictures->result->images[row].source, &file, err);
-    if (!status) {
-        status = decode(pictures, &file, size, out, err);
-    }
-    ica_buffer_clear(&file);
-    return status;
-}
-
-void ica_run_pictures_init(struct ica_run_pictures *pictures, struct ica_decoder *decoder,
+void ica_run_pictures_init(struct ica_run_pictures *pictures, const struct ica_engine *engine,
                            struct ica_file_source *files, const struct ica_result *result,
                            bool exact)
 {
     *pictures = (struct ica_run_pictures){
         .base = {.get = get, .is_exact = exact},
-        .decoder = decoder,
+        .engine = engine,
         .files = files,
         .result = result,
     };

@@ -87,13 +87,13 @@ enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct
 
 struct ica_run_pictures {
     struct ica_pictures base;
-    struct ica_decoder *decoder;
+    const struct ica_engine *engine;
     struct ica_file_source *files;
     const struct ica_result *result; /* maps rows to files */
 };
 
 /* The arguments must outlive `pictures`, which needs no cleanup. */
-void ica_run_pictures_init(struct ica_run_pictures *pictures, struct ica_decoder *decoder,
+void ica_run_pictures_init(struct ica_run_pictures *pictures, const struct ica_engine *engine,
                            struct ica_file_source *files, const struct ica_result *result,
                            bool exact);
 

@@ -5,6 +5,7 @@
 
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/maintenance.h"
+#include "application/videos/collection_videos.h"
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
@@ -199,6 +200,32 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
     return status ? status : ica_collection_print_current(command, id, wanted, err);
 }
 
+static enum ica_status include_videos(const struct ica_collection_command *command, const char *id,
+                                      struct ica_error *err)
+{
+    if (!command->settings->videos) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_collection_require_local(command, "update --videos", err);
+    return status ? status
+                  : ica_collection_videos_switch(command->tools.collections, id, true, err);
+}
+
+static void report_skipped_videos(const struct ica_collection_command *command, const char *id)
+{
+    struct ica_collections *collections = command->tools.collections;
+    size_t n = *command->settings->server || command->settings->quiet
+                   ? 0
+                   : ica_collection_videos_skipped(collections, id);
+    if (n > 0 && !ica_engine_reads_videos(ica_collections_config(collections)->engine)) {
+        ica_complain(ICA_INSTALL_FFMPEG);
+    } else if (n > 0) {
+        ica_complain(
+            "%zu %s skipped: `image-cluster-ai collections update %s --videos` includes %s", n,
+            n == 1 ? "video" : "videos", id, n == 1 ? "it" : "them");
+    }
+}
+
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
@@ -207,8 +234,10 @@ enum ica_status ica_collections_update_verb(const struct ica_collection_command 
         char id[ICA_COLLECTION_ID_SIZE];
         status = ica_collection_find(command, command->arguments[i], id, err);
         status = status ? status : ica_collection_switch_faces(command, id, err);
+        status = status ? status : include_videos(command, id, err);
+        status = status ? status : refresh_and_print(command, id, 0, err);
         if (!status) {
-            status = refresh_and_print(command, id, 0, err);
+            report_skipped_videos(command, id);
         }
     }
     return status;
@@ -260,9 +289,12 @@ enum ica_status ica_collections_relocate_verb(const struct ica_collection_comman
     return status ? status : refresh_and_print(command, id, 0, err);
 }
 
-/* A collection keeps no record of videos and other unsupported files, so they are counted here. */
-static void report_skipped(const struct ica_settings *settings, char *folder)
+/* A collection keeps no record of unsupported files, so they are counted here. */
+static void report_skipped(const struct ica_collection_command *command, char *folder)
 {
+    const struct ica_settings *settings = command->settings;
+    bool reads_videos =
+        ica_engine_reads_videos(ica_collections_config(command->tools.collections)->engine);
     const struct ica_walk_options options = {
         .recursive = true,
         .max_files = MAX_FOUND_FILES,
@@ -274,7 +306,9 @@ static void report_skipped(const struct ica_settings *settings, char *folder)
     if (!ica_walk(&options, &folder, 1, &found, NULL)) {
         for (size_t i = 0; i < found.n_items; i++) {
             const struct ica_format *format = ica_format_by_suffix(found.items[i].path);
-            ica_format_count(&counts, format && format->use != ICA_FORMAT_READ ? format : NULL);
+            bool is_read = ica_is_image_name(found.items[i].path) ||
+                           (reads_videos && ica_is_video_name(found.items[i].path));
+            ica_format_count(&counts, is_read ? NULL : format);
         }
         ica_skipped_tell(&counts);
     }
@@ -302,7 +336,8 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     status = status ? status : ica_collection_switch_faces(command, id, err);
     status = status ? status : refresh_and_print(command, id, 0, err);
     if (!status && found && !*settings->server && !settings->quiet) {
-        report_skipped(settings, found);
+        report_skipped(command, found);
+        report_skipped_videos(command, id);
     }
     free(found);
     return status;

@@ -10,6 +10,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "application/videos/video_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/scratch.h"
@@ -124,11 +125,16 @@ static enum ica_status read_local_photo(const struct ica_collection *collection,
     char found[ICA_SHA256_TEXT_SIZE];
     struct ica_sha256 hash;
     char *path = ica_file_path(collection->folder, image->path);
-    enum ica_status status = path ? ica_file_read(path, out, err) : ica_error_nomem(err, "a path");
+    enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
+    if (image->info.duration_ms) { /* its own XMP is not read, so `out` stays empty */
+        status = status ? status : ica_video_fingerprint(path, found, err);
+    } else {
+        status = status ? status : ica_file_read(path, out, err);
+        ica_sha256_init(&hash);
+        ica_sha256_add(&hash, ica_buffer_text(out), out->size);
+        ica_sha256_text(&hash, found);
+    }
     free(path);
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, ica_buffer_text(out), out->size);
-    ica_sha256_text(&hash, found);
     return status || strcmp(found, image->sha256) == 0
                ? status
                : ica_error_set(err, ICA_ECONFLICT,

@@ -100,6 +100,13 @@ static enum ica_status check_pair(const struct mover *mover, struct ica_spare_ph
                              "changed since the last update.",
                              image_of(mover, spare.keeper)->path);
     }
+    const struct ica_collection_image *kept = image_of(mover, spare.keeper);
+    if (kept->info.duration_ms && strcmp(kept->sha256, image_of(mover, spare.image)->sha256) == 0 &&
+        !ica_files_have_same_bytes(mover->paths[spare.image], mover->paths[spare.keeper])) {
+        return ica_error_set(err, ICA_ECONFLICT,
+                             "It is not identical to %.300s, which is kept in its place.",
+                             kept->path);
+    }
     return ICA_OK;
 }
 

@@ -12,9 +12,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "application/videos/video_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "cli/copies/annotations.h"
+#include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"
 #include "exports/companions.h"
@@ -28,17 +30,22 @@ static bool is_link(const char *path)
     return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
 }
 
+static bool is_as_indexed(const char *path, const char *sha256)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    bool is_video = ica_is_video_name(path) && !ica_video_fingerprint(path, found, NULL);
+    return (is_video || !ica_file_hash(path, found, NULL)) && strcmp(found, sha256) == 0;
+}
+
 void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_facts *out)
 {
     struct stat st = {0};
-    char found[ICA_SHA256_TEXT_SIZE];
     char real[PATH_MAX];
     bool is_there = stat(path, &st) == 0;
     out->device = st.st_dev;
     out->inode = st.st_ino;
     out->is_link = sha256 ? realpath(path, real) && strcmp(real, path) != 0 : is_link(path);
-    out->is_changed = sha256 && !out->is_untouched &&
-                      (!is_there || ica_file_hash(path, found, NULL) || strcmp(found, sha256) != 0);
+    out->is_changed = sha256 && !out->is_untouched && (!is_there || !is_as_indexed(path, sha256));
 }
 
 static enum ica_status hash_companions(const struct ica_photo_set *set, struct ica_copy_facts *out,
@@ -116,7 +123,9 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
             image->copy.is_annotated =
                 ica_annotation_time_ns(images[row]) || settings_time_ns(images[row]);
             image->copy.is_in_library = ica_path_check_outside_library(images[row], NULL) != ICA_OK;
-            if (!verifies) { /* a collection has stored this */
+            if (!verifies && image->info.duration_ms) { /* equal fingerprints prove nothing */
+                image->copy.is_changed = ica_file_hash(images[row], image->sha256, NULL) != ICA_OK;
+            } else if (!verifies) { /* a collection has stored this */
                 image->copy.unseen = unseen_in(images[row]);
             }
             status = hash_companions(&set, &image->copy, err);

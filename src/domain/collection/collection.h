@@ -99,6 +99,7 @@ struct ica_collection {
     int64_t groupings_revision;
     int64_t decisions_revision;
     int64_t n_text_revisions; /* how many of the latest revisions conflict with no other change */
+    bool has_videos;          /* the videos in its folder are included */
     bool has_news; /* images were added or changed, and no revision has announced it yet */
 };
 
@@ -115,7 +116,7 @@ struct ica_sent_sidecar {
 struct ica_collection_image {
     int64_t number;   /* > 0 */
     const char *path; /* raw bytes: relative to the folder, or the name of the upload */
-    char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file's contents */
+    char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file's contents; a video's fingerprint */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; for uploads, the time of arrival */
     int64_t ctime_ns; /* since the epoch; distinguishes files of equal size and mtime; 0: unknown */

@@ -201,6 +201,7 @@ const char *ica_sample_status(const struct ica_sample *sample)
         [ICA_OMIT_NONE] = "kept",     [ICA_OMIT_EXCLUDED] = "excluded",
         [ICA_OMIT_HIDDEN] = "hidden", [ICA_OMIT_UNREADABLE] = "unreadable",
         [ICA_OMIT_LEAK] = "leak",     [ICA_OMIT_DUPLICATE] = "duplicate",
+        [ICA_OMIT_VIDEO] = "video",
     };
     return !sample->omission && sample_is_relabelled(sample) ? "relabelled"
                                                              : names[sample->omission];

@@ -29,6 +29,7 @@ enum ica_omission {
     ICA_OMIT_UNREADABLE,
     ICA_OMIT_LEAK,
     ICA_OMIT_DUPLICATE,
+    ICA_OMIT_VIDEO, /* training code expects images */
 };
 
 struct ica_sample {

@@ -120,6 +120,8 @@ static const struct signature {
     MAGIC("mpeg", 0, "\0\0\x01\xb3"),
     MAGIC("wmv", 0, "\x30\x26\xb2\x75\x8e\x66\xcf\x11"),
     MAGIC("flv", 0, "FLV\x01"),
+    MAGIC("ogv", 28, "\x80theora"),
+    MAGIC("ogv", 28, "fishead"),
 };
 
 void ica_format_count(struct ica_format_counts *counts, const struct ica_format *format)

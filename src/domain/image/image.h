@@ -29,6 +29,7 @@ struct ica_image_info {
     bool incomplete;       /* known after decoding: the end of the file is missing */
     uint64_t decode_bytes; /* memory that the codec needs besides the shrunk result */
     unsigned halvings;     /* times the codec can halve the image; each saves three quarters */
+    uint32_t duration_ms;  /* 0 for a photo; at least 1 for a video */
     char taken_at[ICA_TAKEN_AT_SIZE]; /* local time, EXIF's "YYYY:MM:DD HH:MM:SS"; or "" */
     struct ica_photo_facts facts;
 };

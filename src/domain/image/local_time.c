@@ -240,3 +240,22 @@ void ica_photo_take_name_date(struct ica_image_info *info, const char *path)
         at += strspn(at, DIGITS);
     }
 }
+
+void ica_video_localise_date(struct ica_image_info *info, const char *path)
+{
+    struct ica_image_info named = {0};
+    struct tm here;
+    int64_t moment_s;
+    int64_t named_s;
+    if (info->facts.date_kind != ICA_DATE_DIGITIZED || !ica_photo_clock_s(info, &moment_s)) {
+        return;
+    }
+    ica_photo_take_name_date(&named, path);
+    if (!*named.facts.utc_offset && ica_photo_clock_s(&named, &named_s) && named_s % DAY_S != 0) {
+        info->taken_at[0] = info->facts.utc_offset[0] = '\0';
+        info->facts.date_kind = ICA_DATE_NONE;
+    } else if (localtime_r(&(time_t){(time_t)moment_s}, &here)) {
+        (void)set_date(info, moment_s, here.tm_gmtoff);
+        info->facts.date_kind = ICA_DATE_CHANGED; /* an export resets it, so Takeout's date wins */
+    }
+}

@@ -30,4 +30,8 @@ void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_in
  * IMG-20220121-WA0004, Screenshot_20240501-102231, "2023-08-31 at 3.41.14 PM". */
 void ica_photo_take_name_date(struct ica_image_info *info, const char *path);
 
+/* Most videos are dated in UTC, and photos in local time. If the name has a local time, as most
+ * Android phones write it, drop the date in its favour; else convert it to this machine's zone. */
+void ica_video_localise_date(struct ica_image_info *info, const char *path);
+
 #endif

@@ -35,6 +35,7 @@ struct ica_miniature {
     uint64_t place; /* location of the samples in `shelf` */
     uint16_t width; /* size of the finest level */
     uint16_t height;
+    uint32_t duration_ms; /* 0 unless it shows the frames of a video */
     /* Mean chroma (blue and red minus brightness) on a grid over the picture. */
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];
 };

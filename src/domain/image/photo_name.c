@@ -16,6 +16,23 @@
 #define SEPARATORS "-_ (.~"
 #define DIGITS     "0123456789"
 
+bool ica_is_motion_name(const char *path)
+{
+    const struct ica_format *format = ica_format_by_suffix(path);
+    return format && (strcmp(format->name, "mov") == 0 || strcmp(format->name, "mp4") == 0);
+}
+
+size_t ica_photo_stem_length(const char *path)
+{
+    static const char icloud[] = "_HEVC.MOV";
+    const char *dot = strrchr(ica_photo_name(path), '.');
+    size_t length = strlen(path);
+    if (length >= strlen(icloud) && strcasecmp(path + length - strlen(icloud), icloud) == 0) {
+        return length - strlen(icloud);
+    }
+    return dot ? (size_t)(dot - path) : length;
+}
+
 static bool is_apple_edit(const char *name)
 {
     return strncasecmp(name, "IMG_E", 5) == 0 && strspn(name + 5, DIGITS) > 0;

@@ -4,12 +4,20 @@
 #define ICA_DOMAIN_IMAGE_PHOTO_NAME_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 /* ---- Related photos ----
  * Infers from file names how photos are related. Folders in a path are ignored. */
 
 /* What follows the last slash. */
 const char *ica_photo_name(const char *path);
+
+/* Whether the suffix is one that the video of a Live Photo or motion photo has. */
+bool ica_is_motion_name(const char *path);
+
+/* The length of the part that a photo's path shares with its video's: without the suffix, and
+ * without the "_HEVC" of iCloud's downloads. */
+size_t ica_photo_stem_length(const char *path);
 
 /* Whether the name is one that programs give to edits: IMG_E0001.JPG, a-edited.jpg. */
 bool ica_photo_name_is_edit(const char *path);

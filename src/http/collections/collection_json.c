@@ -216,7 +216,7 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
     ica_image_date(&image->info, taken_at);
     return json_pack(
         "{s:I, s:o, s:s, s:I, s:o, s:I, s:I, s:o, s:o, s:o, s:i, s:o, s:o, s:o, s:o, "
-        "s:I, s:f, s:o, s:o, s:o, s:o, s:o, s:s*, s:b}",
+        "s:I, s:f, s:o, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*}",
         "id", (json_int_t)image->number, "name", clean_text(image->path), "sha256", image->sha256,
         "size", (json_int_t)image->size_bytes, "format", text_or_null(image->info.format), "width",
         (json_int_t)image->info.width, "height", (json_int_t)image->info.height, "taken_at",
@@ -228,7 +228,8 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
         ica_json_quality(&image->quality), "colours", colours_json(image->colours), "sidecar",
         sidecar_json(image), "problem", text_or_null(image->problem), "modified_at",
         time_json(image->mtime_ns / 1000000000), "date_precision",
-        ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden);
+        ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden, "duration",
+        ica_json_duration(&image->info));
 }
 
 json_t *ica_http_decision_json(const struct ica_decision *decision)

@@ -7,6 +7,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
 #include "application/jobs/maintenance.h"
+#include "application/videos/collection_videos.h"
 #include "http/access/caller.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -234,12 +235,21 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     status = status ? status : queries->ops->analysis_state(queries, ICA_FACES, &faces, &error);
     (void)json_object_set_new(json, "people",
                               json_boolean(faces && ica_http_sees_people(request, queries)));
+    const struct ica_collection *collection = &queries->reader.collection;
+    size_t n_skipped =
+        *collection->folder
+            ? ica_collection_videos_skipped(request->service->config.collections, collection->id)
+            : 0;
+    (void)json_object_set_new(json, "videos",
+                              json_pack("{s:b, s:b, s:I}", "enabled", (int)collection->has_videos,
+                                        "available", (int)ica_engine_reads_videos(config->engine),
+                                        "skipped", (json_int_t)n_skipped));
     status = status ? status : add_models(request, queries->reader.collection.id, json, &error);
     status = status ? status : add_background(config, queries->reader.collection.id, json, &error);
     if (status) {
         return ica_http_reply_queried(request, queries, json, status, &error);
     }
-    bool is_advancing = config->background || queries->reader.collection.has_news;
+    bool is_advancing = config->background || collection->has_news || n_skipped > 0;
     ica_collection_queries_close(queries);
     if (is_advancing) { /* counts change within a revision, so there is no 304 */
         ica_http_set_revision(request, revision);
@@ -256,7 +266,9 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
     bool has_folder = ica_http_member_text(&members, "folder", folder, sizeof folder);
-    if (!has_folder) {
+    bool wants_videos = false;
+    bool has_videos = ica_http_member_flag(&members, "videos", &wants_videos);
+    if (!has_folder && !has_videos) {
         ica_http_members_require(&members, "name");
     }
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
@@ -269,7 +281,11 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
     enum ica_status status = ica_collections_change(
         request->service->config.collections, collection.id, collection.revision,
         has_name ? name : NULL, has_folder ? folder : NULL, &error);
-    if (!status && has_folder) {
+    if (!status && has_videos) {
+        status = ica_collection_videos_switch(request->service->config.collections, collection.id,
+                                              wants_videos, &error);
+    }
+    if (!status && (has_folder || has_videos)) {
         status =
             ica_jobs_request(request->service->config.jobs, collection.id, false, &job, &error);
     }

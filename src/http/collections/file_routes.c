@@ -10,6 +10,7 @@
 #include "exports/collection_files.h"
 #include "exports/file_gate.h"
 #include "http/collections/collection_request.h"
+#include "http/replies/file_reply.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
@@ -157,22 +158,6 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
     return ica_http_reply_value(request, json_pack("{s:o}", "files", listing.files));
 }
 
-/* A video can be larger than memory, so it is sent from its file. The response closes `fd`. */
-static enum MHD_Result reply_file(struct ica_http_request *request, int fd, uint64_t size)
-{
-    struct MHD_Response *response = MHD_create_response_from_fd64(size, fd);
-    if (!response) {
-        (void)close(fd);
-        return MHD_NO;
-    }
-    request->reply_bytes = (size_t)size;
-    (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE,
-                                  "application/octet-stream");
-    (void)MHD_add_response_header(response, "Content-Security-Policy", "sandbox");
-    (void)MHD_add_response_header(response, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store");
-    return ica_http_reply(request, MHD_HTTP_OK, response);
-}
-
 static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,
                                       struct ica_error *err)
 {
@@ -239,7 +224,9 @@ enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
         }
     }
     ica_snapshot_release(snapshot);
-    return listing.fd >= 0 ? reply_file(request, listing.fd, (uint64_t)listing.facts.st_size)
-           : status        ? ica_http_reply_collection_failure(request, &error)
+    return listing.fd >= 0
+               ? ica_http_reply_file(request, listing.fd, (uint64_t)listing.facts.st_size,
+                                     "application/octet-stream")
+           : status ? ica_http_reply_collection_failure(request, &error)
                     : ica_http_reply_not_found(request, "File not found in this collection.");
 }

@@ -7,6 +7,7 @@
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
 #include "application/runs/grouping_options.h"
+#include "application/videos/collection_videos.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "exports/file_gate.h"
@@ -14,6 +15,7 @@
 #include "http/collections/collection_request.h"
 #include "http/collections/image_parameters.h"
 #include "http/replies/failure.h"
+#include "http/replies/file_reply.h"
 #include "http/replies/json_reply.h"
 #include "http/request/pages.h"
 #include "http/request/parameters.h"
@@ -208,6 +210,9 @@ static bool visit_image(struct ica_http_request *request, struct ica_collection_
     return !request->problem.status;
 }
 
+static const struct ica_option language_option = {
+    .name = "language", .type = ICA_OPTION_CHOICE, .fallback = "en", .choices = ica_languages};
+
 struct one_image {
     enum ica_language language;
     json_t *json;
@@ -224,15 +229,11 @@ static enum ica_status store_json(void *context, const struct ica_collection_ima
 enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
 {
     struct ica_found_grouping grouping;
-    static const struct ica_option language = {.name = "language",
-                                               .type = ICA_OPTION_CHOICE,
-                                               .offset = offsetof(struct one_image, language),
-                                               .fallback = "en",
-                                               .choices = ica_languages};
     struct one_image one = {0};
-    struct ica_collection_queries *queries = ica_http_parameter_read(request, &language, &one)
-                                                 ? ica_http_open_grouping(request, 0, &grouping)
-                                                 : NULL;
+    struct ica_collection_queries *queries =
+        ica_http_parameter_read(request, &language_option, &one.language)
+            ? ica_http_open_grouping(request, 0, &grouping)
+            : NULL;
     bool has_answer =
         queries && visit_image(request, queries, grouping.id,
                                ica_http_path_number(request, "image"), store_json, &one);
@@ -353,8 +354,10 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
 static const char *media_type(const char *format)
 {
     static const char *const types[][2] = {
-        {"jpeg", "image/jpeg"}, {"png", "image/png"},   {"webp", "image/webp"},
-        {"gif", "image/gif"},   {"avif", "image/avif"}, {"bmp", "image/bmp"},
+        {"jpeg", "image/jpeg"}, {"png", "image/png"},        {"webp", "image/webp"},
+        {"gif", "image/gif"},   {"avif", "image/avif"},      {"bmp", "image/bmp"},
+        {"mp4", "video/mp4"},   {"mov", "video/quicktime"},  {"3gp", "video/3gpp"},
+        {"webm", "video/webm"}, {"mkv", "video/x-matroska"}, {"ogv", "video/ogg"},
     };
     for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
         if (strcmp(types[i][0], format) == 0) {
@@ -380,6 +383,14 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     const char *type = media_type(of->info.format);
     if (is_not_modified(request, of)) {
         return ica_http_reply_unchanged_size(request, of->size_bytes);
+    }
+    if (of->info.duration_ms) {
+        struct ica_video video = {0};
+        if (!ica_gate_open_video(&file.gate, of, &video, &error)) {
+            return ica_http_reply_file(request, video.fd, video.size_bytes, type);
+        }
+        ica_video_close(&video);
+        return ica_http_reply_collection_failure(request, &error);
     }
     ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
     enum ica_status status = ica_gate_read_original(&file.gate, of, &content, &error);
@@ -416,14 +427,72 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
     return reply_bytes(request, &content, "application/rdf+xml");
 }
 
+/* ---- GET /v1/collections/{id}/images/{image}/frames and /moment ---- */
+
+/* False if the request is refused. */
+static bool find_video(struct ica_http_request *request, struct image_file *file)
+{
+    struct ica_collection_queries *queries =
+        find_file(request, ica_http_path_number(request, "image"), file);
+    bool is_found = queries != NULL;
+    ica_collection_queries_close(queries);
+    if (is_found && (!file->image.info.duration_ms || file->image.problem)) {
+        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The image is not a video.");
+        return false;
+    }
+    return is_found;
+}
+
+enum MHD_Result ica_http_frames_reply(struct ica_http_request *request)
+{
+    struct image_file file;
+    struct ica_buffer jpeg;
+    struct ica_error error = {0};
+    if (!find_video(request, &file)) {
+        return ica_http_reply_problem(request);
+    }
+    if (is_not_modified(request, &file.image)) {
+        return ica_http_reply_unchanged(request);
+    }
+    ica_buffer_init(&jpeg, SIZE_MAX);
+    if (ica_collection_video_frames(file.gate.collections, &file.collection, &file.image, &jpeg,
+                                    &error)) {
+        ica_buffer_clear(&jpeg);
+        return ica_http_reply_collection_failure(request, &error);
+    }
+    return reply_bytes(request, &jpeg, "image/jpeg");
+}
+
+enum MHD_Result ica_http_moment_reply(struct ica_http_request *request)
+{
+    static const struct ica_option text = {.name = "text", .type = ICA_OPTION_TEXT};
+    const char *words = NULL;
+    enum ica_language language = ICA_LANGUAGE_EN;
+    struct image_file file;
+    struct ica_error error = {0};
+    int64_t time_ms = 0;
+    if (!ica_http_parameter_read(request, &text, &words) ||
+        !ica_http_parameter_read(request, &language_option, &language) ||
+        !find_video(request, &file)) {
+        return ica_http_reply_problem(request);
+    }
+    return ica_collection_video_moment(file.gate.collections, &file.collection, &file.image,
+                                       words ? words : "", language, &time_ms, &error)
+               ? ica_http_reply_collection_failure(request, &error)
+               : ica_http_reply_value(request, json_pack("{s:f}", "time", (double)time_ms / 1000));
+}
+
 /* ---- GET /v1/collections/{id}/faces/{face}/preview ---- */
 
 static enum ica_status find_box(void *context, const struct ica_stored_annotation *stored,
                                 struct ica_error *err)
 {
-    struct ica_face *face = context;
+    struct ica_stored_annotation *face = context;
     (void)err;
-    face->box = stored->id == face->id ? stored->annotation.box : face->box;
+    if (stored->id == face->id) {
+        face->annotation.box = stored->annotation.box;
+        face->annotation.time_ms = stored->annotation.time_ms;
+    }
     return ICA_OK;
 }
 
@@ -431,7 +500,7 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
 {
     struct image_file file;
     struct ica_error error = {0};
-    struct ica_face face = {.id = ica_http_path_number(request, "face")};
+    struct ica_stored_annotation face = {.id = ica_http_path_number(request, "face")};
     const struct ica_annotation_query query = {.analyser = ICA_FACES,
                                                .image = ica_annotation_image(face.id)};
     struct ica_collection_queries *queries = find_file(request, query.image, &file);
@@ -443,7 +512,7 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
             ? queries->ops->annotations(queries, &query, find_box, &face, &error)
             : ICA_OK;
     ica_collection_queries_close(queries);
-    if (!status && face.box.width <= 0) {
+    if (!status && face.annotation.box.width <= 0) {
         return ica_http_reply_not_found(request, "Face not found in this collection.");
     }
     if (!status && is_not_modified(request, &file.image)) {
@@ -452,7 +521,7 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
     struct ica_buffer jpeg;
     ica_buffer_init(&jpeg, SIZE_MAX);
     if (status || ica_collection_face_portrait(file.gate.collections, &file.collection, &file.image,
-                                               face.box, &jpeg, &error)) {
+                                               &face.annotation, &jpeg, &error)) {
         ica_buffer_clear(&jpeg);
         return ica_http_reply_collection_failure(request, &error);
     }

@@ -11,6 +11,7 @@
  * thumbnails that an answer has. */
 #define CONTENT_SECURITY_POLICY                                                                    \
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; "        \
+    "media-src 'self'; "                                                                           \
     "connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; "                \
     "form-action 'none'; frame-ancestors 'none'"
 

@@ -19,6 +19,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
+#include "domain/image/photo_name.h"
 #include "domain/stages.h"
 #include "support/files/folders.h"
 #include "support/files/inode_set.h"
@@ -319,6 +320,44 @@ static enum ica_status walk_given(struct walk *walk, const char *path)
     return status || again ? status : walk_folder(walk, path);
 }
 
+/* Compare paths without their suffixes. */
+static int by_stem(const void *a, const void *b)
+{
+    const char *x = *(const char *const *)a;
+    const char *y = *(const char *const *)b;
+    size_t n_x = ica_photo_stem_length(x);
+    size_t n_y = ica_photo_stem_length(y);
+    int order = strncmp(x, y, ica_size_min(n_x, n_y));
+    return order ? order : (n_x > n_y) - (n_x < n_y);
+}
+
+static enum ica_status mark_videos(struct ica_found_list *list, struct ica_error *err)
+{
+    const char **photos = ica_array_new(list->n_items, sizeof *photos);
+    size_t n = 0;
+    bool has_videos = false;
+    if (!photos) {
+        return ica_error_nomem(err, "the list of files");
+    }
+    for (size_t i = 0; i < list->n_items; i++) {
+        struct ica_found *item = &list->items[i];
+        bool is_photo = ica_is_image_name(item->path);
+        photos[n] = item->path;
+        n += is_photo;
+        item->is_video = !is_photo && ica_is_video_name(item->path);
+        has_videos |= item->is_video;
+    }
+    qsort(photos, has_videos ? n : 0, sizeof *photos, by_stem);
+    for (size_t i = 0; i < list->n_items; i++) {
+        struct ica_found *item = &list->items[i];
+        item->is_video =
+            item->is_video && !(ica_is_motion_name(item->path) &&
+                                bsearch(&item->path, photos, n, sizeof *photos, by_stem));
+    }
+    free(photos);
+    return ICA_OK;
+}
+
 enum ica_status ica_walk(const struct ica_walk_options *options, char *const paths[],
                          size_t n_paths, struct ica_found_list *list, struct ica_error *err)
 {
@@ -334,7 +373,7 @@ enum ica_status ica_walk(const struct ica_walk_options *options, char *const pat
     close_gaps(list);
     free(walk.files.slots);
     free(walk.entered.slots);
-    return status;
+    return status ? status : mark_videos(list, err);
 }
 
 void ica_found_list_clear(struct ica_found_list *list)

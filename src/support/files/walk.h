@@ -12,8 +12,9 @@
 #include "base/path_pattern.h"
 
 struct ica_found {
-    char *path; /* owned; as given, or the given folder plus the relative path */
-    bool named; /* given explicitly or named like an image, so failures are reported */
+    char *path;    /* owned; as given, or the given folder plus the relative path */
+    bool named;    /* given explicitly or named like an image, so failures are reported */
+    bool is_video; /* named like a video, and not the moving part of a photo in the list */
     struct ica_error *failure; /* owned; why it cannot be read, or NULL */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; out-of-range times are clamped */

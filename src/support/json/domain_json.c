@@ -213,3 +213,8 @@ bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING
     }
     return true;
 }
+
+json_t *ica_json_duration(const struct ica_image_info *info)
+{
+    return info->duration_ms ? json_real(info->duration_ms / 1000.0) : NULL;
+}

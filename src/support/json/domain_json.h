@@ -9,6 +9,7 @@
 #include "domain/agreement/agreement.h"
 #include "domain/collection/decision.h"
 #include "domain/collection/settings_text.h"
+#include "domain/image/image.h"
 #include "domain/places/gazetteer.h"
 #include "domain/quality/quality.h"
 #include "domain/search/search_filters.h"
@@ -55,5 +56,8 @@ json_t *ica_json_settings(const char *settings);
  * of strings, which become its lines. False for any other value, or if the text would be too
  * long. */
 bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+
+/* A video's length in seconds; NULL for a photo. */
+json_t *ica_json_duration(const struct ica_image_info *info);
 
 #endif

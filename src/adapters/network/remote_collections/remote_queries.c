@@ -2,6 +2,7 @@
 /* Reads and searches a collection on another server. */
 #include "adapters/network/remote_collections/remote_queries.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,6 +54,9 @@ static enum ica_status visit_image(void *context, const json_t *json, struct ica
         .info = {.format = "",
                  .width = (uint32_t)ica_remote_number(json, "width"),
                  .height = (uint32_t)ica_remote_number(json, "height"),
+                 .duration_ms = (uint32_t)fmin(
+                     fmax(round(1000 * json_number_value(json_object_get(json, "duration"))), 0),
+                     UINT32_MAX),
                  .orientation = ICA_ORIENTATION_UPRIGHT},
         .quality = ica_json_read_quality(json_object_get(json, "quality")),
         .tags = "",

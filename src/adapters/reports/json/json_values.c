@@ -252,6 +252,9 @@ json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail
     if (precision) {
         json = with_member(json, "date_precision", json_string(precision));
     }
+    if (image->info.duration_ms) {
+        json = with_member(json, "duration", ica_json_duration(&image->info));
+    }
     if (image->info.incomplete) {
         json = with_member(json, "note", json_string(ICA_INCOMPLETE_NOTE));
     }

@@ -31,6 +31,7 @@ static enum ica_status take_found(struct ica_folder_file *file, struct ica_found
         .mtime_ns = found->mtime_ns,
         .ctime_ns = found->ctime_ns,
         .named = found->named,
+        .is_video = found->is_video,
         .failure = found->failure,
     };
     found->failure = NULL;

@@ -269,22 +269,27 @@ static enum ica_status cut_square(const struct ica_pixels *photo, struct ica_box
 enum ica_status ica_collection_face_portrait(struct ica_collections *collections,
                                              const struct ica_collection *collection,
                                              const struct ica_collection_image *image,
-                                             struct ica_box box, struct ica_buffer *out,
-                                             struct ica_error *err)
+                                             const struct ica_annotation *face,
+                                             struct ica_buffer *out, struct ica_error *err)
 {
+    const struct ica_box box = face->box;
     float needed = PORTRAIT_SIDE / PORTRAIT_SCALE / fmaxf(fminf(box.width, box.height), 0.01F);
     struct ica_original_files files = {0};
-    struct ica_decoded decoded = {0};
+    struct ica_storyboard board = {0};
     struct ica_pixels portrait = {0};
     enum ica_status status = ica_original_files_open(&files, collections, collection, err);
     status = status ? status
-                    : ica_original_files_picture(&files, image,
-                                                 (uint32_t)fminf(needed, ICA_MAX_THUMBNAIL_SIDE),
-                                                 &decoded, err);
-    status = status ? status : cut_square(&decoded.thumbnail, box, &portrait, err);
+                    : ica_original_files_frames(&files, image,
+                                                (uint32_t)fminf(needed, ICA_MAX_THUMBNAIL_SIDE),
+                                                &board, err);
+    size_t frame = 0;
+    while (frame + 1 < board.n && board.frames[frame].time_ms < face->time_ms) {
+        frame++;
+    }
+    status = status ? status : cut_square(&board.frames[frame].pixels, box, &portrait, err);
     status = status ? status : files.config->engine->encoder->encode(&portrait, out, err);
     ica_pixels_clear(&portrait);
-    ica_decoded_clear(&decoded);
+    ica_storyboard_clear(&board);
     ica_original_files_close(&files);
     return status;
 }

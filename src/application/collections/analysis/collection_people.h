@@ -30,7 +30,8 @@ enum ica_status ica_collection_people_edit(struct ica_collections *collections, 
 enum ica_status ica_collection_face_portrait(struct ica_collections *collections,
                                              const struct ica_collection *collection,
                                              const struct ica_collection_image *image,
-                                             struct ica_box box, struct ica_buffer *out,
+                                             const struct ica_annotation *face,
+                                             struct ica_buffer *out,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

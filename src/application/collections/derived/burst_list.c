@@ -26,7 +26,8 @@ static void list_candidates(struct candidates *out, const struct ica_snapshot *s
         const struct ica_collection_image *image = &snapshot->images->items[i];
         size_t row = ica_vector_matrix_find(matrix, image->number);
         int64_t clock_s = 0;
-        if (!is_hidden[i] && row != SIZE_MAX && ica_frame_clock(&image->info, &clock_s)) {
+        if (!is_hidden[i] && row != SIZE_MAX && !image->info.duration_ms &&
+            ica_frame_clock(&image->info, &clock_s)) {
             out->numbers[out->n] = image->number;
             out->frames[out->n++] =
                 (struct ica_frame){.image = image->number,

@@ -5,12 +5,15 @@
  * apart, so both files are decoded again at a larger size. Verdicts are cached by file hashes. */
 #include "application/collections/derived/clean_up.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/collection_images.h"
 #include "application/collections/derived/copy_content.h"
 #include "application/collections/derived/derived_result.h"
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/clustering/cancellation.h"
@@ -62,20 +65,45 @@ static bool decode(const struct verifier *verifier, size_t image, struct ica_dec
            !out->info.incomplete;
 }
 
+/* A video's fingerprint may outlast a change of its bytes; the time of the change does not. */
+static void write_key(const struct ica_collection_image *image, char *key, size_t size)
+{
+    char text[ICA_SHA256_TEXT_SIZE];
+    (void)snprintf(text, sizeof text, "%015" PRIx64,
+                   (uint64_t)(image->ctime_ns + image->number) % (UINT64_C(1) << 60));
+    memcpy(key, image->info.duration_ms ? text : image->sha256, size);
+}
+
+static bool have_same_bytes(const struct verifier *verifier, const struct ica_question_file *file)
+{
+    const char *folder = verifier->plan->snapshot->collection.folder;
+    char *removed = ica_file_path(folder, image_at(verifier, file->image)->path);
+    char *kept = ica_file_path(folder, image_at(verifier, file->keeper)->path);
+    bool is_same = removed && kept && ica_files_have_same_bytes(removed, kept);
+    free(removed);
+    free(kept);
+    return is_same;
+}
+
 static bool is_same_up_close(const struct verifier *verifier, const struct ica_question_file *file,
                              struct decoded_keeper *keeper)
 {
     struct verdict *out = &verifier->verdicts[file - verifier->plan->files];
     struct verdict verdict = {0};
     size_t half = sizeof verdict.pair / 2;
-    memcpy(verdict.pair, image_at(verifier, file->image)->sha256, half);
-    memcpy(verdict.pair + half, image_at(verifier, file->keeper)->sha256, half);
+    write_key(image_at(verifier, file->image), verdict.pair, half);
+    write_key(image_at(verifier, file->keeper), verdict.pair + half, half);
     const struct verdict *known = verifier->n_stored
                                       ? bsearch(&verdict, verifier->stored, verifier->n_stored,
                                                 sizeof verdict, compare_verdicts)
                                       : NULL;
     if (known) {
         *out = *known;
+        return out->is_same;
+    }
+    if (image_at(verifier, file->image)->info.duration_ms) {
+        verdict.is_same = have_same_bytes(verifier, file);
+        *out = verdict;
         return out->is_same;
     }
     unsigned unseen;
@@ -101,6 +129,10 @@ static bool is_certain(const struct verifier *verifier, const struct ica_questio
     }
     const struct ica_collection_image *removed = image_at(verifier, file->image);
     const struct ica_collection_image *kept = image_at(verifier, file->keeper);
+    if (removed->info.duration_ms) {
+        return strcmp(removed->sha256, kept->sha256) == 0 &&
+               is_same_up_close(verifier, file, keeper);
+    }
     if (question->section == ICA_CLEAN_UP_DUPLICATES) {
         /* A smaller copy is an export; one of the same size could be another page or screenshot. */
         bool is_smaller = (uint64_t)removed->info.width * removed->info.height <

@@ -53,7 +53,8 @@ bool ica_copy_decode(const struct ica_original_files *files,
     const struct ica_engine *engine = files->config->engine;
     struct ica_buffer file;
     ica_buffer_init(&file, files->config->max_file_bytes);
-    bool is_read = !ica_original_files_read_indexed(files, image, &file, NULL);
+    bool is_read =
+        !image->info.duration_ms && !ica_original_files_read_indexed(files, image, &file, NULL);
     request.bytes = file.data;
     request.size_bytes = file.size;
     request.crop = engine->embedder->model.crop;

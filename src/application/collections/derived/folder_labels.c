@@ -20,6 +20,8 @@ static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_sn
         }
         if (images->items[i].problem) {
             out->samples[i].omission = ICA_OMIT_UNREADABLE;
+        } else if (images->items[i].info.duration_ms) {
+            out->samples[i].omission = ICA_OMIT_VIDEO;
         } else if (snapshot->marks[i].is_aside) {
             out->samples[i].omission = ICA_OMIT_EXCLUDED;
         }

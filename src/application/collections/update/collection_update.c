@@ -16,6 +16,7 @@
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "application/jobs/shared_batches.h"
+#include "application/videos/collection_videos.h"
 #include "base/deadline.h"
 #include "base/memory.h"
 
@@ -62,6 +63,11 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
         if (!status) {
             status = ica_image_folder_list(update->folder, update->monitor, &update->files, err);
         }
+        if (!status) {
+            ica_collection_videos_select(update->collections, collection, &update->files);
+        }
+        update->work.keeps_kinds =
+            collection->has_videos && !ica_engine_reads_videos(config->engine);
     }
     if (!status) {
         status = ica_snapshot_images_load(&update->images, config->store, collection->id,

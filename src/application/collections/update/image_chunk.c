@@ -233,7 +233,8 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
 
 static bool can_skip_embedding(const struct ica_image_task *task)
 {
-    return task->is_same && (ica_image_is_given_up(task->known) || task->known->is_embedded);
+    return task->is_same && !task->changes_kind &&
+           (ica_image_is_given_up(task->known) || task->known->is_embedded);
 }
 
 /* Reread the file's own metadata, which is not stored if a sidecar overrode it. False if the file
@@ -301,6 +302,7 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
         .blobs = config->blobs,
         .max_upload_bytes = config->max_file_bytes,
         .preview_side = ICA_PREVIEW_SIDE,
+        .reads_videos = ica_engine_reads_videos(chunk->engine),
         .monitor = intake->monitor,
         .done = intake->done,
         .total = intake->total,

@@ -17,12 +17,14 @@ struct ica_image_task {
     const struct ica_collection_image *known; /* NULL: the file is new */
     const struct ica_folder_file *file;       /* NULL for an upload */
     bool is_same;                             /* the file has the bytes of `known` */
+    bool changes_kind;                        /* a skipped video is now included, or the reverse */
     struct ica_photo_files beside;
     int64_t facts_stamp; /* the image's new hash of file name date and sidecars */
 };
 
-/* Starts all zero. Borrows from images and files. */
+/* Starts all zero, apart from its input. Borrows from images and files. */
 struct ica_image_work {
+    bool keeps_kinds; /* input: videos are wanted but cannot be read, so each stays as it is */
     struct ica_image_task *tasks; /* owned */
     size_t n_tasks;
     /* Owned: images that have no file at their path, also those that were gone before. */
@@ -31,7 +33,7 @@ struct ica_image_work {
     size_t n_there; /* known images whose files are there */
 };
 
-/* Whether users see this image, unlike sidecars, videos and missing files. */
+/* Whether users see this image, unlike sidecars, skipped videos and missing files. */
 static inline bool ica_image_counts(const struct ica_collection_image *image)
 {
     return !image->is_gone && (!image->problem || *image->problem);

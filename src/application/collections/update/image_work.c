@@ -43,11 +43,18 @@ struct comparison {
 static void add_task(struct ica_image_work *work, const struct ica_image_task *task)
 {
     const struct ica_collection_image *image = task->known;
-    if (!task->is_same || !is_done(image) || image->is_gone ||
+    if (!task->is_same || task->changes_kind || !is_done(image) || image->is_gone ||
         (task->file && image->ctime_ns != task->file->ctime_ns) ||
         (!image->problem && image->facts_stamp != task->facts_stamp)) {
         work->tasks[work->n_tasks++] = *task;
     }
+}
+
+static bool changes_kind(const struct ica_collection_image *image,
+                         const struct ica_folder_file *file)
+{
+    bool was_skipped = image->problem && !*image->problem;
+    return file->is_video ? was_skipped : image->info.duration_ms > 0 && !was_skipped;
 }
 
 /* `image` is the one known at the file's path, or NULL. */
@@ -60,6 +67,7 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
         .is_same = image && !file->failure && image->size_bytes == file->size_bytes &&
                    image->mtime_ns == file->mtime_ns &&
                    (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0),
+        .changes_kind = image && !comparison->work->keeps_kinds && changes_kind(image, file),
         .beside = ica_fact_files_of(&comparison->fact_files, file->path),
     };
     task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");

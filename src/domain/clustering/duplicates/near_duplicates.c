@@ -29,7 +29,8 @@
 #include "domain/image/same_picture.h"
 #include "domain/vectors/dot.h"
 
-#define SAME_VECTOR 0.001 /* distance of copies where there are no pictures to compare */
+#define SAME_VECTOR      0.001 /* distance of copies where there are no pictures to compare */
+#define SAME_DURATION_MS 200   /* encoders pad the sound */
 
 struct finder {
     const struct ica_cosine_distance *rows;
@@ -46,6 +47,10 @@ struct finder {
 bool ica_near_duplicates_confirm(const struct ica_miniature *a, const struct ica_miniature *b,
                                  double distance)
 {
+    if (!a->duration_ms != !b->duration_ms ||
+        llabs((int64_t)a->duration_ms - b->duration_ms) > SAME_DURATION_MS) {
+        return false;
+    }
     return (a->samples || a->shelf) && (b->samples || b->shelf) ? ica_same_picture(a, b)
                                                                 : distance <= SAME_VECTOR;
 }

@@ -21,6 +21,7 @@ static bool read_collection(struct ica_statement *row, struct ica_collection *ou
     out->n_images = (size_t)ica_column_int64(row, 10);
     out->has_news = ica_column_int(row, 11) != 0;
     out->n_text_revisions = ica_column_int64(row, 13);
+    out->has_videos = ica_column_int(row, 14) != 0;
     const char *owner = ica_column_string(row, 12);
     (void)snprintf(out->owner, sizeof out->owner, "%s", owner ? owner : "");
     return ica_column_is_null(row, 2) || ica_column_text(row, 2, out->folder, sizeof out->folder);
@@ -46,8 +47,8 @@ static enum ica_status visit_collection(void *context, struct ica_statement *row
 
 #define SELECT_COLLECTIONS                                                                         \
     "SELECT id, name, folder, created, next_image, next_group, revision, images_revision,"         \
-    "  groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions"        \
-    " FROM collections"
+    "  groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions,"       \
+    "  has_videos FROM collections"
 
 enum ica_status ica_collection_list(const struct ica_database *database, const char *id,
                                     ica_visit_collection *visit, void *context,

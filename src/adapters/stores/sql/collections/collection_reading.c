@@ -97,6 +97,7 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
                 .width = (uint32_t)ica_column_int64(row, 8),
                 .height = (uint32_t)ica_column_int64(row, 9),
                 .orientation = (unsigned)ica_column_int(row, 10),
+                .duration_ms = (uint32_t)ica_column_int64(row, 32),
             },
         .sharpness = ica_column_double(row, 12),
         .tags = ica_row_text(row, 13),
@@ -188,7 +189,7 @@ static bool copy_column(struct ica_statement *row, int column, void *out, size_t
 }
 
 /* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
- * sharpness. */
+ * sharpness and duration. */
 static enum ica_status visit_features(void *context, struct ica_statement *row,
                                       struct ica_error *err)
 {
@@ -204,6 +205,7 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
                 .place = (uint64_t)ica_column_int64(row, 1),
                 .width = (uint16_t)ica_column_int(row, 5),
                 .height = (uint16_t)ica_column_int(row, 6),
+                .duration_ms = (uint32_t)ica_column_int64(row, 9),
             },
     };
     bool good =
@@ -216,7 +218,7 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
     return good ? visit->visit(visit->context, ica_column_int64(row, 0), &features, err) : ICA_OK;
 }
 
-#define MINIATURE_COLUMNS "m.width, m.height, m.colours, sharpness FROM images"
+#define MINIATURE_COLUMNS "m.width, m.height, m.colours, sharpness, duration_ms FROM images"
 /* clang-format off */
 #define SELECT_FEATURES(dialect)                                                                   \
     "SELECT number, images.id, vector, classes, l.colours, " MINIATURE_COLUMNS                     \

@@ -47,8 +47,8 @@ static enum ica_status insert_collection(const struct ica_database *database,
     struct ica_statement *statement = NULL;
     enum ica_status status =
         ica_database_prepare(database,
-                             "INSERT INTO collections (id, name, folder, created, owner, revision)"
-                             " VALUES (?1, ?2, ?3, ?4, ?5, 0)",
+                             "INSERT INTO collections (id, name, folder, created, owner, revision,"
+                             "  has_videos) VALUES (?1, ?2, ?3, ?4, ?5, 0, ?6)",
                              &statement, err);
     if (!status) {
         ica_bind_text(statement, 1, collection->id);
@@ -58,6 +58,7 @@ static enum ica_status insert_collection(const struct ica_database *database,
         }
         ica_bind_int(statement, 4, collection->created_s);
         ica_bind_text(statement, 5, collection->owner);
+        ica_bind_bool(statement, 6, collection->has_videos);
         status = ica_database_execute(database, statement, err);
         if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
             status = ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.",

@@ -377,6 +377,7 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         "  decisions_revision = CASE WHEN ?6 THEN ?3 ELSE decisions_revision END,"
         "  next_image = CASE WHEN next_image < ?7 THEN ?7 ELSE next_image END,"
         "  next_group = CASE WHEN next_group < ?8 THEN ?8 ELSE next_group END,"
+        "  has_videos = CASE WHEN ?11 THEN ?12 ELSE has_videos END,"
         "  has_news = (NOT ?4 AND (has_news OR ?9)),"
         "  n_text_revisions = CASE WHEN ?10 THEN n_text_revisions + 1"
         "   WHEN revision = ?3 THEN n_text_revisions ELSE 0 END"
@@ -393,6 +394,8 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         ica_binder_int(&binder, change->next_group);
         ica_binder_bool(&binder, has_images);
         ica_binder_bool(&binder, change->grouping_texts || change->keeps_groups);
+        ica_binder_bool(&binder, change->has_videos != NULL);
+        ica_binder_bool(&binder, change->has_videos && *change->has_videos);
         status = ica_database_execute(database, binder.statement, err);
     }
     ica_statement_free(binder.statement);

@@ -13,9 +13,9 @@
     "INSERT INTO images (collection, number, path, sha256, size, mtime_ns, problem, is_gone,"      \
     "  format, width, height, orientation, taken_at, date_kind, utc_offset, camera, lens,"         \
     "  latitude, longitude, rating, notes, sharpness, tags, colours, sidecar, sidecar_naming,"     \
-    "  ctime_ns, facts_stamp, quality, flags, seen_by, n_seen, traits)"                            \
+    "  ctime_ns, facts_stamp, quality, flags, seen_by, n_seen, traits, duration_ms)"               \
     " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18,"    \
-    "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28, ?29, ?30, ?31, ?32, ?33)"
+    "  ?19, ?20, ?21, ?22, ?23, ?24, ?25, ?26, ?27, ?28, ?29, ?30, ?31, ?32, ?33, ?34)"
 
 /* A corrected date or place stays: see collection_writing.c. */
 #define REPLACING_IMAGE                                                                            \
@@ -28,9 +28,9 @@
     "  latitude = CASE WHEN images.is_placed THEN images.latitude ELSE ?18 END,"                   \
     "  longitude = CASE WHEN images.is_placed THEN images.longitude ELSE ?19 END,"                 \
     "  tags = ?23, colours = ?24, sidecar = ?25, sidecar_naming = ?26, ctime_ns = ?27,"            \
-    "  facts_stamp = ?28, quality = ?29, flags = ?30, traits = ?33,"                               \
-    "  seen_by = CASE WHEN ?34 AND images.sha256 = ?4 THEN images.seen_by ELSE ?31 END,"           \
-    "  n_seen = CASE WHEN ?34 AND images.sha256 = ?4 THEN images.n_seen ELSE ?32 END"
+    "  facts_stamp = ?28, quality = ?29, flags = ?30, traits = ?33, duration_ms = ?34,"            \
+    "  seen_by = CASE WHEN ?35 AND images.sha256 = ?4 THEN images.seen_by ELSE ?31 END,"           \
+    "  n_seen = CASE WHEN ?35 AND images.sha256 = ?4 THEN images.n_seen ELSE ?32 END"
 
 enum image_statement {
     ADD_IMAGE,
@@ -138,6 +138,7 @@ static enum ica_status put_image(struct image_writer *writer, size_t i, struct i
         binder.last += 2; /* NULL, as bindings are cleared */
     }
     ica_binder_int(&binder, image->info.facts.traits);
+    ica_binder_int(&binder, image->info.duration_ms);
     ica_binder_bool(&binder, !entry->features && !image->problem); /* it stays embedded */
     return ica_database_enqueue(writer->database, binder.statement, err);
 }

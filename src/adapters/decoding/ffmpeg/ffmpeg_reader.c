@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads videos with ffprobe and ffmpeg. They parse untrusted files, so their output is checked like
+ * a file's header. */
+#include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
+
+#include <inttypes.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <jansson.h>
+
+#include "base/helper.h"
+
+#define MAX_SECONDS     20 /* per process; a frame of a 4K video takes under one */
+#define MAX_PROBE_BYTES ((size_t)1 << 20)
+#define MAX_TIME_BYTES  256 /* the text before a frame's pixels */
+#define MAX_MS          2e9 /* 23 days */
+#define TIME_KEY        "pts_time:"
+#define TIME_END        "\nchosen=1\n"
+
+/* The video is the standard input. Playlists and other formats that name further files are not
+ * among the allowed ones. */
+#define INPUT                                                                                      \
+    "-threads", "1", "-protocol_whitelist", "file", "-format_whitelist",                           \
+        "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,ogg", "-i", "/dev/stdin"
+
+/* Without this, HDR frames are washed out. */
+#define TONE_MAPPING                                                                               \
+    ",zscale=t=linear:npl=100,format=gbrpf32le,zscale=p=bt709,tonemap=hable:desat=0,"              \
+    "zscale=t=iec61966-2-1"
+
+static bool is_installed(void)
+{
+    char path[PATH_MAX];
+    return ica_tool_find("ffmpeg", path) && ica_tool_find("ffprobe", path);
+}
+
+static enum ica_status run(const char *const arguments[], int file, struct ica_buffer *output,
+                           struct ica_error *err)
+{
+    const struct ica_tool_call call = {
+        .arguments = arguments, .file = file, .seconds = MAX_SECONDS};
+    return ica_tool_run(&call, output, err);
+}
+
+/* ---- Metadata ---- */
+
+/* The first of two members that exists, or "". */
+static const char *text_of(const json_t *object, const char *key, const char *other_key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+    text = text || !other_key ? text : json_string_value(json_object_get(object, other_key));
+    return text ? text : "";
+}
+
+static void read_tags(const json_t *tags, struct ica_image_info *info)
+{
+    const char *created = text_of(tags, "creation_time", NULL);
+    const char *taken = text_of(tags, "com.apple.quicktime.creationdate", NULL);
+    if (strcmp(created, "1990") > 0) { /* an earlier time comes from a clock that was never set */
+        ica_photo_take_date(info, ICA_DATE_DIGITIZED, created, strlen(created), NULL, 0);
+    }
+    ica_photo_take_date(info, ICA_DATE_TAKEN, taken, strlen(taken), NULL, 0);
+
+    const char *make = text_of(tags, "com.apple.quicktime.make", "com.android.manufacturer");
+    const char *model = text_of(tags, "com.apple.quicktime.model", "com.android.model");
+    ica_photo_take_camera(&info->facts, make, strlen(make), model, strlen(model));
+
+    /* ISO 6709: "+38.7223-009.1393+012.000/" */
+    char *end = NULL;
+    double latitude =
+        strtod(text_of(tags, "com.apple.quicktime.location.ISO6709", "location"), &end);
+    if (*end == '+' || *end == '-') {
+        ica_photo_take_place(&info->facts, latitude, strtod(end, NULL));
+    }
+}
+
+/* The size as players show it: with square pixels, and upright. False if there is none. */
+static bool read_size(const json_t *stream, struct ica_image_info *info)
+{
+    double width = json_number_value(json_object_get(stream, "width"));
+    double height = json_number_value(json_object_get(stream, "height"));
+    char *end = NULL;
+    double across = strtod(text_of(stream, "sample_aspect_ratio", NULL), &end);
+    double down = *end == ':' ? strtod(end + 1, NULL) : 0;
+    width = across > 0 && down > 0 ? round(width * across / down) : width;
+    if (!(width >= 1 && width <= ICA_MAX_SIDE && height >= 1 && height <= ICA_MAX_SIDE)) {
+        return false;
+    }
+    const json_t *side_data = json_object_get(stream, "side_data_list");
+    bool is_turned = false;
+    for (size_t i = 0; i < json_array_size(side_data); i++) {
+        const json_t *degrees = json_object_get(json_array_get(side_data, i), "rotation");
+        is_turned |= json_integer_value(degrees) % 180 != 0;
+    }
+    info->width = (uint32_t)(is_turned ? height : width);
+    info->height = (uint32_t)(is_turned ? width : height);
+    info->orientation = ICA_ORIENTATION_UPRIGHT;
+    return true;
+}
+
+static enum ica_status read_facts(const json_t *json, struct ica_video_facts *out,
+                                  struct ica_error *err)
+{
+    const json_t *stream = json_array_get(json_object_get(json, "streams"), 0);
+    const json_t *format = json_object_get(json, "format");
+    if (!read_size(stream, &out->info)) {
+        return ica_error_set(err, ICA_ECORRUPT, "The video has no picture.");
+    }
+    const char *transfer = text_of(stream, "color_transfer", NULL);
+    double duration_ms = 1000 * strtod(text_of(format, "duration", NULL), NULL);
+    out->is_hdr = strcmp(transfer, "smpte2084") == 0 || strcmp(transfer, "arib-std-b67") == 0;
+    out->info.duration_ms = (uint32_t)fmin(fmax(round(duration_ms), 1), MAX_MS);
+    read_tags(json_object_get(format, "tags"), &out->info);
+    return ICA_OK;
+}
+
+static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_error *err)
+{
+    static const char *const arguments[] = {"ffprobe",      "-of",           "json",
+                                            "-show_format", "-show_streams", "-select_streams",
+                                            "V:0",          INPUT,           NULL};
+    struct ica_buffer output;
+    ica_buffer_init(&output, MAX_PROBE_BYTES);
+    enum ica_status status = run(arguments, file, &output, err);
+    json_t *json = status ? NULL : json_loadb(ica_buffer_text(&output), output.size, 0, NULL);
+    status = status ? status : read_facts(json, out, err);
+    json_decref(json);
+    ica_buffer_clear(&output);
+    return status;
+}
+
+/* ---- Frames ---- */
+
+/* The output is the frame's time as text, relative to the requested one, and then its pixels. */
+static enum ica_status read_frame(const struct ica_buffer *output, int64_t requested_ms,
+                                  struct ica_video_frame *out, struct ica_error *err)
+{
+    size_t size = out->pixels.height * ica_pixels_row_bytes(&out->pixels);
+    const char *text = ica_buffer_text(output);
+    const char *time = strstr(text, TIME_KEY);
+    const char *end = strstr(text, TIME_END);
+    if (!time || !end || (size_t)(end - text) + strlen(TIME_END) + size != output->size) {
+        return ica_error_set(err, ICA_ECORRUPT, "The video is damaged or truncated.");
+    }
+    double time_ms = (double)requested_ms + 1000 * strtod(time + strlen(TIME_KEY), NULL);
+    out->time_ms = (int64_t)fmin(fmax(ceil(time_ms), 0), MAX_MS);
+    memcpy(out->pixels.samples, output->data + output->size - size, size);
+    return ICA_OK;
+}
+
+static enum ica_status decode(int file, struct ica_frame_request request, uint64_t n_frames,
+                              bool maps_tones, struct ica_video_frame *out, struct ica_error *err)
+{
+    char time[32];
+    char filters[512];
+    (void)snprintf(time, sizeof time, "%" PRId64 "ms", request.time_ms);
+    /* After the seek, the frames before the requested time have negative times. */
+    (void)snprintf(filters, sizeof filters,
+                   "select='gte(t,0)+gte(n,%" PRIu64 ")',trim=end_frame=1,"
+                   "metadata=add:key=chosen:value=1,metadata=print:key=chosen:file=-:direct=1,"
+                   "scale=%u:%u%s",
+                   n_frames, out->pixels.width, out->pixels.height,
+                   maps_tones ? ",format=yuv444p16le" TONE_MAPPING : "");
+    /* clang-format off */
+    const char *const arguments[] = {
+        "ffmpeg", "-nostdin", "-filter_threads", "1", "-noaccurate_seek", "-ss", time, INPUT,
+        "-map", "0:V:0", "-vf", filters, "-frames:v", "1", "-vsync", "passthrough", "-threads", "1",
+        "-pix_fmt", "rgb24", "-f", "rawvideo", "-", NULL};
+    /* clang-format on */
+    struct ica_buffer output;
+    ica_buffer_init(&output,
+                    MAX_TIME_BYTES + out->pixels.height * ica_pixels_row_bytes(&out->pixels));
+    enum ica_status status = run(arguments, file, &output, err);
+    status = status ? status : read_frame(&output, request.time_ms, out, err);
+    ica_buffer_clear(&output);
+    return status;
+}
+
+static enum ica_status frame(int file, const struct ica_video_facts *facts,
+                             struct ica_frame_request request, struct ica_video_frame *out,
+                             struct ica_error *err)
+{
+    double width = facts->info.width;
+    double height = facts->info.height;
+    double scale = fmin(1, request.side / fmax(width, height));
+    uint64_t n_frames = request.max_pixels / ((uint64_t)facts->info.width * facts->info.height);
+    enum ica_status status =
+        ica_pixels_init(&out->pixels, (uint32_t)fmax(1, round(width * scale)),
+                        (uint32_t)fmax(1, round(height * scale)), ICA_PIXELS_RGB, err);
+    status = status ? status : decode(file, request, n_frames, facts->is_hdr, out, err);
+    if (status == ICA_ECORRUPT && facts->is_hdr) { /* not every ffmpeg has the filter zscale */
+        status = decode(file, request, n_frames, false, out, err);
+    }
+    if (status) {
+        ica_pixels_clear(&out->pixels);
+    }
+    return status;
+}
+
+const struct ica_video_reader ica_ffmpeg_reader = {
+    .is_installed = is_installed, .probe = probe, .frame = frame};

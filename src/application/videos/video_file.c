@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opens a video, takes its frames, and makes of them what a decoder makes of a photo. */
+#include "application/videos/video_file.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "base/file_io.h"
+#include "domain/image/format.h"
+#include "domain/image/local_time.h"
+#include "domain/image/multi_crop.h"
+
+/* Pixels decoded beyond a key frame: 2 frames of 1080p, or 22 of 360p. Cameras write a key frame
+ * every second or so, but an edited video may have only one, and that one black. */
+#define USUAL_PIXELS    5000000
+#define FALLBACK_PIXELS 200000000
+
+_Static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
+
+enum ica_status ica_video_open(struct ica_video *video, const char *path, struct ica_error *err)
+{
+    uint8_t head[ICA_VIDEO_SNIFF_BYTES];
+    enum ica_status status = ica_file_open(path, &video->fd, &video->size_bytes, err);
+    video->path = video->fd >= 0 ? path : NULL;
+    ssize_t size = status ? 0 : pread(video->fd, head, sizeof head, 0);
+    if (!status && (size <= 0 || !ica_is_video_content(head, (size_t)size))) {
+        return ica_error_set(err, ICA_ECORRUPT, "The file is not in a recognised video format.");
+    }
+    return status ? status
+                  : ica_file_fingerprint(video->fd, video->size_bytes, video->fingerprint, err);
+}
+
+void ica_video_close(struct ica_video *video)
+{
+    if (video->path) {
+        (void)close(video->fd);
+    }
+    *video = (struct ica_video){0};
+}
+
+enum ica_status ica_video_fingerprint(const char *path, char text[ICA_SHA256_TEXT_SIZE],
+                                      struct ica_error *err)
+{
+    struct ica_video video = {0};
+    enum ica_status status = ica_video_open(&video, path, err);
+    memcpy(text, video.fingerprint, sizeof video.fingerprint);
+    ica_video_close(&video);
+    return status;
+}
+
+static enum ica_status probe(const struct ica_video_reader *reader, const struct ica_video *video,
+                             struct ica_video_facts *out, struct ica_error *err)
+{
+    return reader && reader->is_installed()
+               ? reader->probe(video->fd, out, err)
+               : ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
+}
+
+/* A missing frame is no error: the readable part of a truncated video is used. */
+static enum ica_status add_frame(const struct ica_video_reader *reader, int file,
+                                 const struct ica_video_facts *facts,
+                                 struct ica_frame_request request, struct ica_storyboard *out,
+                                 struct ica_error *err)
+{
+    struct ica_video_frame frame = {0};
+    struct ica_error failure = {0};
+    enum ica_status status = reader->frame(file, facts, request, &frame, &failure);
+    if (!status) {
+        ica_storyboard_add(out, &frame);
+    }
+    return status && status != ICA_ECORRUPT ? ica_error_set(err, status, "%s", failure.text)
+                                            : ICA_OK;
+}
+
+static enum ica_status take_frames(const struct ica_video_reader *reader, int file,
+                                   const struct ica_video_facts *facts, uint32_t side,
+                                   struct ica_storyboard *out, struct ica_error *err)
+{
+    int64_t times_ms[ICA_MAX_VIDEO_FRAMES];
+    size_t n = ica_storyboard_plan(facts->info.duration_ms, times_ms);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        const struct ica_frame_request request = {times_ms[i], USUAL_PIXELS, side};
+        status = add_frame(reader, file, facts, request, out, err);
+    }
+    if (!status && (out->n == 0 || ica_frame_is_blank(&out->frames[0].pixels))) {
+        const struct ica_frame_request request = {out->n ? facts->info.duration_ms / 2 : 0,
+                                                  FALLBACK_PIXELS, side};
+        status = add_frame(reader, file, facts, request, out, err);
+    }
+    return status || out->n > 0
+               ? status
+               : ica_error_set(err, ICA_ECORRUPT, "The video is damaged: no frame can be decoded.");
+}
+
+enum ica_status ica_video_storyboard(const struct ica_video_reader *reader,
+                                     const struct ica_video *video, uint32_t side,
+                                     struct ica_storyboard *out, struct ica_error *err)
+{
+    struct ica_video_facts facts = {0};
+    enum ica_status status = probe(reader, video, &facts, err);
+    return status ? status : take_frames(reader, video->fd, &facts, side, out, err);
+}
+
+enum ica_status ica_video_model_input(const struct ica_storyboard *board, struct ica_crop crop,
+                                      struct ica_pixels *out, struct ica_error *err)
+{
+    struct ica_storyboard squares = {.n = board->n};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < board->n && !status; i++) {
+        struct ica_pixels *square = &squares.frames[i].pixels;
+        status =
+            ica_resize_crop(&board->frames[i].pixels, ICA_ORIENTATION_UPRIGHT, crop, square, err);
+        status = status || crop.rule != ICA_RESIZE_PAD ? status : ica_resize_pad(square, crop, err);
+    }
+    status = status ? status : ica_storyboard_stack(&squares, out, err);
+    ica_storyboard_clear(&squares);
+    return status;
+}
+
+static enum ica_status make_miniature(const struct ica_storyboard *board, uint32_t n_pixels,
+                                      struct ica_decoded *out, struct ica_error *err)
+{
+    struct ica_pixels stack = {0};
+    struct ica_pixels small = {0};
+    enum ica_status status = ica_storyboard_stack(board, &stack, err);
+    status = status
+                 ? status
+                 : ica_resize_fit(&stack, ica_miniature_side(stack.width, stack.height, n_pixels),
+                                  &small, err);
+    status = status ? status : ica_miniature_make(&out->miniature, &small, err);
+    out->miniature.duration_ms = out->info.duration_ms;
+    ica_pixels_clear(&small);
+    ica_pixels_clear(&stack);
+    return status;
+}
+
+enum ica_status ica_video_decode(const struct ica_video_reader *reader,
+                                 const struct ica_video *video,
+                                 const struct ica_decode_request *request, struct ica_decoded *out,
+                                 struct ica_error *err)
+{
+    struct ica_video_facts facts = {0};
+    enum ica_status status = probe(reader, video, &facts, err);
+    const struct ica_format *format = ica_format_by_suffix(video->path);
+    out->info = facts.info;
+    out->info.format = format ? format->name : "";
+    out->info.foreign = true;
+    out->quality.is_measured = request->assesses_quality;
+    ica_video_localise_date(&out->info, video->path);
+    if (status || request->metadata_only) {
+        return status;
+    }
+    struct ica_storyboard board = {0};
+    uint32_t side = ica_video_side_for(request->crop);
+    side = side > request->thumbnail_side ? side : request->thumbnail_side;
+    status = take_frames(reader, video->fd, &facts, side, &board, err);
+    status = status ? status : ica_video_model_input(&board, request->crop, &out->model, err);
+    if (!status && request->thumbnail_side) {
+        status = ica_resize_fit(ica_storyboard_cover(&board), request->thumbnail_side,
+                                &out->thumbnail, err);
+    }
+    if (!status && request->miniature_pixels) {
+        status = make_miniature(&board, request->miniature_pixels, out, err);
+    }
+    ica_storyboard_clear(&board);
+    return status;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Port: video reader. Reads the metadata and single frames of an open video file. Thread-safe. */
+#ifndef ICA_PORTS_VIDEO_READER_H
+#define ICA_PORTS_VIDEO_READER_H
+
+#include "domain/image/image.h"
+#include "domain/video/storyboard.h"
+
+#define ICA_INSTALL_FFMPEG "Videos need ffmpeg: install it with `sudo apt install ffmpeg`."
+
+struct ica_video_facts {
+    struct ica_image_info info; /* the size as it is shown; no format */
+    bool is_hdr;
+};
+
+struct ica_frame_request {
+    int64_t time_ms;
+    /* Decoding starts at the key frame before that time. It stops early, with an earlier frame,
+     * after this many pixels. */
+    uint64_t max_pixels;
+    uint32_t side; /* the frame's longer side is at most this */
+};
+
+/* Both fail with ICA_EUNAVAILABLE, ICA_ECORRUPT, ICA_ETOOLARGE (it takes too long), ICA_ENOMEM. */
+struct ica_video_reader {
+    bool (*is_installed)(void);
+
+    /* Fill the all-zero `out`. */
+    enum ica_status (*probe)(int file, struct ica_video_facts *out, struct ica_error *err);
+
+    /* Fill the all-zero `out`. ICA_ECORRUPT also if the video has no frame from that time on. */
+    enum ica_status (*frame)(int file, const struct ica_video_facts *facts,
+                             struct ica_frame_request request, struct ica_video_frame *out,
+                             struct ica_error *err);
+};
+
+#endif
