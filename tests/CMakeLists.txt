@@ -9,6 +9,7 @@ foreach(command cluster search)
   file(WRITE ${CMAKE_BINARY_DIR}/cache/image-cluster-ai/hint-${command} "")
 endforeach()
 set(ICA_TEST_ENVIRONMENT
+  ICA_DEFAULT_TEXT=off # Tesseract would read the images of every collection
   ICA_NO_CACHE=1 # each test looks for itself
   XDG_CACHE_HOME=${CMAKE_BINARY_DIR}/cache # not that of who runs the tests
   XDG_DATA_HOME=${CMAKE_BINARY_DIR}/user-data # nor their models: SigLIP would change the names
@@ -233,7 +234,7 @@ endif()
 # And with PostgreSQL and S3 as the store (remote_store.py).
 if(NOT ICA_SANITIZE)
   foreach(name collections collection_commands collection_files collection_identity collection_images collection_lists
-          collection_walk clean_up duplicates sharing timeline dates privacy people)
+          collection_walk clean_up duplicates sharing timeline dates privacy people image_text)
     ica_integration_test(remote_store/${name} test_${name}.py)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_REMOTE_STORE=1)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY LABELS extended)

@@ -2,6 +2,7 @@
 /* The options that only the command line has; those of grouping are shared with the HTTP API
  * (application/runs/grouping_options.h). Whoever adds one writes a member of struct ica_settings
  * and a row here; parsing, environment, config file and help follow. */
+#include "application/collections/analysis/analysis.h"
 #include "cli/option.h"
 
 #include "application/search/image_search.h"
@@ -63,6 +64,9 @@ static const struct ica_choice sidecar_namings[] = {
     {"lightroom", ICA_SIDECAR_NAMES_LIGHTROOM},
     {0},
 };
+
+static const struct ica_choice text_modes[] = {ICA_TEXT_MODES, {0}};
+static const struct ica_choice text_switches[] = {{"keep", ICA_TEXT_KEEP}, ICA_TEXT_MODES, {0}};
 
 static const struct ica_choice faces_switches[] = {
     {"keep", ICA_FACES_KEEP},
@@ -227,6 +231,15 @@ const struct ica_option ica_options[] = {
      .fallback = "keep", .choices = faces_switches,
      .help = "`on` finds the people in the photos from now on, and downloads the face models if "
              "needed; `off` deletes all faces and people"},
+    {.name = "text", .type = ICA_OPTION_CHOICE, INTO(text_mode),
+     .commands = COLLECTIONS, .group = "Collections", .argument = "MODE",
+     .fallback = "keep", .choices = text_switches,
+     .help = "`auto` reads the text in screenshots and documents from now on, with Tesseract; "
+             "`all` in every image; `off` deletes it"},
+    {.name = "default-text", .type = ICA_OPTION_CHOICE, INTO(default_text),
+     .commands = SERVE, .group = "Collections", .argument = "MODE",
+     .fallback = "auto", .choices = text_modes,
+     .help = "which images of new collections have their text read, if Tesseract is installed"},
     {.name = "grouping", .type = ICA_OPTION_TEXT, INTO(grouping_name),
      .commands = COLLECTIONS, .group = "Collections", .argument = "NAME",
      .help = "name or number of the grouping to use; by default, the first"},

@@ -54,6 +54,8 @@ enum ica_sidecar_names {
 
 enum ica_faces_switch { ICA_FACES_KEEP, ICA_FACES_ON, ICA_FACES_OFF };
 
+#define ICA_TEXT_KEEP (-1)
+
 /* Strings are never NULL, and "" when unset; they are borrowed from the arguments, the environment
  * and `config_text`. An int choice holds a value of the enum named beside it. Only the settings of
  * `command` are meaningful. */
@@ -109,6 +111,8 @@ struct ica_settings {
     const char *move_rest; /* folder to move redundant copies to; "": do not move */
     enum ica_sidecar_names sidecar_names;
     enum ica_faces_switch faces;
+    int text_mode;           /* enum ica_analysis_state, or ICA_TEXT_KEEP */
+    int default_text;        /* enum ica_analysis_state */
     const char *accept;      /* the sections whose clean-up suggestions are taken; "": none */
     const char *move_to;     /* the folder that set-aside photos are moved to; "": they stay */
     const char *move_back;   /* folder to restore moved photos from; "": none */

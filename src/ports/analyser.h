@@ -4,11 +4,13 @@
 #define ICA_PORTS_ANALYSER_H
 
 #include "base/parallel.h"
+#include "domain/collection/collection.h"
 #include "domain/image/annotation.h"
 #include "domain/image/pixels.h"
 
 #define ICA_FACES           "faces"
-#define ICA_MAX_ANNOTATIONS 256 /* per image and analyser */
+#define ICA_TEXT_ANALYSER   "text" /* gives one annotation: the lines, each ended by a line feed */
+#define ICA_MAX_ANNOTATIONS 256    /* per image and analyser */
 
 typedef enum ica_status ica_visit_annotation(void *context, const struct ica_annotation *annotation,
                                              struct ica_error *err);
@@ -18,13 +20,16 @@ struct ica_analyser {
     const char *version; /* stored with its annotations */
     uint32_t side;       /* it needs no more pixels than this along the longer side */
 
+    /* Whether the image is worth the time, if the analysis is selective. NULL if it never is. */
+    bool (*is_promising)(const struct ica_collection_image *image);
+
     /* Load what it needs, unless that is done. With `downloads`, missing models are installed
      * first. ICA_EUNAVAILABLE (the message says what to install), ICA_EMODEL, ICA_ENOMEM. */
     enum ica_status (*prepare)(struct ica_analyser *self, bool downloads,
                                const struct ica_monitor *monitor, struct ica_error *err);
 
     /* Visit the annotations of upright sRGB `pixels`, after `prepare` has succeeded. Fails with
-     * ICA_EMODEL, ICA_ENOMEM, or like `visit`. */
+     * ICA_EMODEL, ICA_ENOMEM, like ica_tool_run(), or like `visit`. */
     enum ica_status (*analyse)(struct ica_analyser *self, const struct ica_pixels *pixels,
                                ica_visit_annotation *visit, void *context, struct ica_error *err);
 

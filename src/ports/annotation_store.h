@@ -25,6 +25,7 @@ enum ica_analysis_state {
     ICA_ANALYSIS_OFF,
     ICA_ANALYSIS_PRIVATE, /* on, and only the collection's owner sees the results */
     ICA_ANALYSIS_SHARED,
+    ICA_ANALYSIS_SELECTIVE, /* shared, and only promising images are analysed */
 };
 
 struct ica_analysed_image {
@@ -55,7 +56,8 @@ struct ica_annotation_store;
 
 /* All fail like the collection store. */
 struct ica_annotation_store_ops {
-    /* Turning an analyser off erases its annotations, and the decisions about them. */
+    /* Turning an analyser off erases its annotations, and the decisions about them. When it
+     * stops being selective, the images without annotations wait for it again. */
     enum ica_status (*set_state)(struct ica_annotation_store *self, struct ica_analysis analysis,
                                  enum ica_analysis_state state, struct ica_error *err);
 

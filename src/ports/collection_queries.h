@@ -89,6 +89,7 @@ struct ica_dated_image {
     double longitude;
 };
 
+typedef enum ica_status ica_visit_number(void *context, int64_t number, struct ica_error *err);
 typedef enum ica_status ica_visit_dated_image(void *context, const struct ica_dated_image *image,
                                               struct ica_error *err);
 typedef enum ica_status ica_visit_assigned_image(void *context,
@@ -158,6 +159,11 @@ struct ica_collection_queries_ops {
                                    const struct ica_annotation_query *query,
                                    ica_visit_stored_annotation *visit, void *context,
                                    struct ica_error *err);
+
+    /* Visit the images, hidden ones too, whose text has the words of `phrase` in a row. The phrase
+     * is a result of ica_text_fold(), and not empty. */
+    enum ica_status (*find_phrase)(struct ica_collection_queries *self, const char *phrase,
+                                   ica_visit_number *visit, void *context, struct ica_error *err);
 
     /* Append the JPEG to `out`, and nothing if there is none. */
     enum ica_status (*preview)(struct ica_collection_queries *self, int64_t image,

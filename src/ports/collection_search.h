@@ -31,6 +31,7 @@ struct ica_collection_query {
 struct ica_collection_hits {
     struct ica_vector_hit *items; /* owned; best first, equal scores by number; or by date */
     enum ica_match *matches;      /* owned; per item; NULL in a search by image */
+    char **lines; /* owned; like `matches`: the matching line of an image's text, or NULL */
     size_t n;
     bool has_more; /* a higher limit gives more results */
     bool has_weaker;
@@ -45,6 +46,10 @@ static inline void ica_collection_hits_clear(struct ica_collection_hits *hits)
     for (size_t i = 0; i < hits->n_unknown_words; i++) {
         free(hits->unknown_words[i]);
     }
+    for (size_t i = 0; hits->lines && i < hits->n; i++) {
+        free(hits->lines[i]);
+    }
+    free(hits->lines);
     free(hits->unknown_words);
     ica_search_filters_clear(&hits->filters);
     free(hits->items);

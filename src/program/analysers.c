@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "adapters/analysers/tesseract/tesseract_analyser.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/analysers/face_finder.h"
 #include "application/models/pull_model.h"
@@ -150,5 +151,5 @@ enum ica_status ica_program_open_analysers(struct program *program,
     (void)pthread_mutex_init(&self->loading, NULL);
     (void)pthread_mutex_init(&self->pulling, NULL);
     program->analysers[0] = &self->base;
-    return ICA_OK;
+    return ica_tesseract_analyser_open(&program->analysers[1], err);
 }

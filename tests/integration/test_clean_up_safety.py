@@ -162,6 +162,8 @@ class Safety(CollectionTest):
         for newer in columns[columns.index("traits"):]:
             database.execute(f"ALTER TABLE images DROP COLUMN {newer}")
         database.executescript("DROP TABLE hidden_images; DROP TABLE annotations; ALTER TABLE embedding_passes DROP COLUMN is_shared")
+        database.executescript("DROP TABLE word_index; ALTER TABLE embedding_passes DROP COLUMN is_selective;"
+                               "ALTER TABLE collections DROP COLUMN has_videos")
         for newer in ("label", "is_broad"):
             database.execute(f"ALTER TABLE group_texts DROP COLUMN {newer}")
         database.executescript("ALTER TABLE decisions RENAME COLUMN scope TO is_by_event; PRAGMA user_version = 11")

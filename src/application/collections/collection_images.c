@@ -64,10 +64,12 @@ enum ica_status ica_original_files_picture(const struct ica_original_files *file
     struct ica_buffer file;
     ica_buffer_init(&file, files->config->max_file_bytes);
     enum ica_status status = ica_original_files_read_indexed(files, image, &file, err);
-    const struct ica_decode_request request = {.bytes = file.data,
-                                               .size_bytes = file.size,
-                                               .crop = files->config->engine->embedder->model.crop,
-                                               .thumbnail_side = side};
+    const struct ica_decode_request request = {
+        .bytes = file.data,
+        .size_bytes = file.size,
+        .crop = files->config->engine->embedder->model.crop,
+        .thumbnail_side = side < ICA_MAX_THUMBNAIL_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
+        .thumbnail_is_cut = side > ICA_MAX_THUMBNAIL_SIDE};
     status =
         status ? status : ica_decoder_decode(files->config->engine->decoder, &request, out, err);
     ica_buffer_clear(&file);

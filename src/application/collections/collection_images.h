@@ -44,7 +44,8 @@ enum ica_status ica_original_files_read_indexed(const struct ica_original_files 
                                                 struct ica_buffer *out,
                                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Decode the indexed bytes into `out->thumbnail`, of up to `side` pixels. `out` is as above. */
+/* Decode the indexed bytes into `out->thumbnail`, of up to `side` pixels. `out` is as above.
+ * With a `side` beyond ICA_MAX_THUMBNAIL_SIDE, elongated images get ica_cut_thumbnail_side(). */
 enum ica_status ica_original_files_picture(const struct ica_original_files *files,
                                            const struct ica_collection_image *image, uint32_t side,
                                            struct ica_decoded *out,

@@ -191,3 +191,27 @@ enum ica_status ica_lookup_visible_part(const struct ica_hidden_images *hidden,
     free(all.items);
     return status;
 }
+
+static enum ica_status append_text(void *context, const struct ica_stored_annotation *stored,
+                                   struct ica_error *err)
+{
+    return ica_buffer_append_text(context, stored->annotation.text, err);
+}
+
+enum ica_status ica_lookup_text(struct ica_collection_queries *queries, int64_t image,
+                                struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_annotation_query query = {.analyser = ICA_TEXT_ANALYSER, .image = image};
+    return queries->ops->annotations(queries, &query, append_text, out, err);
+}
+
+static enum ica_status append_number(void *context, int64_t number, struct ica_error *err)
+{
+    return ica_number_list_add(context, number, err);
+}
+
+enum ica_status ica_lookup_phrase(struct ica_collection_queries *queries, const char *phrase,
+                                  struct ica_number_list *out, struct ica_error *err)
+{
+    return queries->ops->find_phrase(queries, phrase, append_number, out, err);
+}

@@ -49,6 +49,15 @@ enum ica_status ica_lookup_images(struct ica_collection_queries *queries,
                                   const struct ica_image_query *query, struct ica_number_list *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* Append the text in an image, if it has any: lines, each ended by a line feed. */
+enum ica_status ica_lookup_text(struct ica_collection_queries *queries, int64_t image,
+                                struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append the numbers of the images whose text has the folded `phrase`, in any order. */
+enum ica_status ica_lookup_phrase(struct ica_collection_queries *queries, const char *phrase,
+                                  struct ica_number_list *out,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 /* The hidden images, with their places in one grouping. Starts all zero. */
 struct ica_hidden_images {
     struct ica_collection_queries *queries;

@@ -7,6 +7,7 @@
 
 #include "application/collections/analysis/analysis.h"
 #include "application/collections/analysis/collection_people.h"
+#include "application/collections/naming/brand_names.h"
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/second_embedding.h"
 #include "base/deadline.h"
@@ -32,6 +33,7 @@ struct task {
     struct ica_analyser *analyser;
     struct ica_model model;
     const struct ica_monitor *monitor;
+    double *resume_s;
 };
 
 static enum ica_status run_batch(const struct task *task, const struct ica_queue_batch *batch,
@@ -80,6 +82,17 @@ static enum ica_status group_faces(const struct task *task, bool is_analysing,
     return status;
 }
 
+/* Brands are looked for once all the text is known, because other groups must lack them. */
+static enum ica_status name_brands(const struct task *task, const char *id, struct ica_error *err)
+{
+    struct ica_collections *collections = task->pass->collections;
+    struct ica_embedding_queue *queue = ica_collections_config(collections)->store->queue;
+    struct ica_queue_progress progress;
+    enum ica_status status = queue->ops->progress(queue, &task->model, id, &progress, err);
+    return status || progress.done < progress.total ? status
+                                                    : ica_brand_names_add(collections, id, err);
+}
+
 /* A folder that cannot be opened holds up its own collection only. */
 static void back_off(const struct task *task, const struct ica_queue_batch *batch,
                      const struct ica_error *error)
@@ -89,7 +102,7 @@ static void back_off(const struct task *task, const struct ica_queue_batch *batc
     if (batch->n == 0 || error->status == ICA_EMODEL ||
         (task->analyser && error->status == ICA_EUNAVAILABLE) ||
         queue->ops->pause(queue, &task->model, batch->collection, PAUSE_S * 1000, NULL)) {
-        pass->resume_s[task->analyser != NULL] = ica_now_s() + PAUSE_S;
+        *task->resume_s = ica_now_s() + PAUSE_S;
     }
     /* Analysers are asked for work also where none is on; job runners report a failing store. */
     if (!pass->has_warned && (!task->analyser || batch->n > 0 || error->status == ICA_ECORRUPT)) {
@@ -105,7 +118,7 @@ static bool work_on(const struct task *task)
     struct ica_background_pass *pass = task->pass;
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_embedding_queue *queue = config->store->queue;
-    if (ica_now_s() < pass->resume_s[task->analyser != NULL]) {
+    if (ica_now_s() < *task->resume_s) {
         return false;
     }
     struct ica_error error = {0};
@@ -117,7 +130,10 @@ static bool work_on(const struct task *task)
     status = status || batch.n == 0 ? status : run_batch(task, &batch, &error);
     if (!status && task->analyser && strcmp(task->analyser->name, ICA_FACES) == 0) {
         status = group_faces(task, batch.n > 0, &error);
+    } else if (!status && task->analyser && batch.n > 0) {
+        status = name_brands(task, batch.collection, &error);
     }
+    pass->is_urgent = batch.is_promoted;
     if (status && status != ICA_ECANCELLED) {
         back_off(task, &batch, &error);
     } else if (batch.n > 0) {
@@ -126,7 +142,20 @@ static bool work_on(const struct task *task)
     return batch.n > 0;
 }
 
-/* Analysers come first, because a user has asked for them. */
+static bool analyse(struct task task, const char *name, double *resume_s)
+{
+    task.analyser =
+        ica_engine_analyser(ica_collections_config(task.pass->collections)->engine, name);
+    if (!task.analyser) {
+        return false;
+    }
+    task.model = ica_analyser_model(task.analyser);
+    task.resume_s = resume_s;
+    return work_on(&task);
+}
+
+/* Faces come first, because a user has asked for them. Text, which is on by default and slow, takes
+ * turns with embedding, unless a search waits for that. */
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop)
 {
@@ -137,15 +166,19 @@ enum ica_background_step ica_background_pass_step(struct ica_background_pass *pa
     if (!executor->ops->is_idle(executor)) {
         return ICA_BACKGROUND_YIELDED;
     }
-    for (struct ica_analyser *const *one = config->engine->analysers; one && *one; one++) {
-        if (work_on(&(struct task){pass, *one, ica_analyser_model(*one), &monitor})) {
-            return ICA_BACKGROUND_WORKED;
-        }
+    struct task task = {.pass = pass, .monitor = &monitor, .resume_s = &pass->resume_s[1]};
+    if (analyse(task, ICA_FACES, &pass->resume_s[0])) {
+        return ICA_BACKGROUND_WORKED;
     }
-    return config->background &&
-                   work_on(&(struct task){pass, NULL, config->background->model, &monitor})
-               ? ICA_BACKGROUND_WORKED
-               : ICA_BACKGROUND_NOTHING;
+    bool has_worked = false;
+    if (config->background) {
+        task.model = config->background->model;
+        has_worked = work_on(&task);
+    }
+    if (!(has_worked && pass->is_urgent) && !atomic_load(stop)) {
+        has_worked |= analyse(task, ICA_TEXT_ANALYSER, &pass->resume_s[2]);
+    }
+    return has_worked ? ICA_BACKGROUND_WORKED : ICA_BACKGROUND_NOTHING;
 }
 
 #define PAUSE_MS 5000

@@ -17,7 +17,8 @@
 struct ica_background_pass {
     struct ica_collections *collections; /* borrowed */
     unsigned lease_ms;
-    double resume_s[2]; /* when embedding and analysing resume after a failure; initially 0 */
+    double resume_s[3]; /* when faces, embedding and text resume after a failure; initially 0 */
+    bool is_urgent;     /* a search waits for the batch that was embedded last */
     double grouped_s;   /* when faces were last grouped; initially 0 */
     bool has_warned;    /* a failure was logged since the last success */
 };

@@ -37,10 +37,12 @@ struct ica_label_query {
     bool is_for_filters;
 };
 
-/* Bits of the terms that match labels from users (given) and generated labels (inferred). */
+/* Bits of the terms that match labels from users (given), generated labels (inferred) and the text
+ * in an image (written). */
 struct ica_label_match {
     uint32_t given;
     uint32_t inferred;
+    uint32_t written;
 };
 
 void ica_search_catalogue_init(struct ica_search_catalogue *self);

@@ -302,7 +302,8 @@ static enum ica_status init_direct(struct builder *builder, enum ica_language la
         status = ica_search_query_words(&encoded, encoder_of(engine, engine->embedder), text, err);
     }
     query->first_pass = encoded.vector;
-    return status;
+    /* The terms are still needed to search the text in images. */
+    return status || translates || !engine->vocabulary ? status : parse(builder, language, err);
 }
 
 enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica_engine *engine,
@@ -325,6 +326,7 @@ enum ica_status ica_text_query_init(struct ica_text_query *out, const struct ica
     if (!out->scoring || !out->scoring->text) {
         return ica_error_nomem(err, "a search");
     }
+    out->parsed = &out->scoring->parsed;
     out->scoring->dim = engine->embedder->model.dim;
     out->is_direct = encoder_of(engine, engine->embedder) != NULL;
     out->refiner = ica_text_search_refiner(engine);
@@ -368,9 +370,13 @@ double ica_text_query_score(const struct ica_text_query *query,
 {
     const struct ica_text_scoring *scoring = query->scoring;
     struct ica_match_evidence found = {.given_labels = candidate->given_labels,
-                                       .inferred_labels = candidate->inferred_labels};
+                                       .inferred_labels = candidate->inferred_labels,
+                                       .written = candidate->written};
     if (query->is_direct) {
-        return cosine(query->first_pass, candidate->embedding, scoring->dim);
+        /* Cosines are small, so text that is more likely a coincidence would outrank them all. */
+        double written = ica_match_written_score(query->parsed, candidate->written);
+        return written > 0.5 ? written
+                             : cosine(query->first_pass, candidate->embedding, scoring->dim);
     }
     if (candidate->refined && scoring->refiner_fits) {
         ica_query_evidence_weigh(&scoring->evidence, ICA_SPACE_SIGLIP, candidate->refined, &found);

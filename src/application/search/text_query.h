@@ -11,7 +11,7 @@
 #include <stdint.h>
 
 #include "application/runs/cluster_images.h"
-#include "domain/description/words/language.h"
+#include "domain/search/parsed_query.h"
 
 struct ica_text_scoring;
 
@@ -20,7 +20,8 @@ struct ica_text_query {
     char *english;        /* what the text encoder is given */
     char **unknown_words; /* as typed, valid UTF-8; they match labels only, unless they are typos */
     size_t n_unknown_words;
-    uint32_t wanted_terms; /* one bit per term */
+    const struct ica_parsed_query *parsed; /* has no terms without a vocabulary */
+    uint32_t wanted_terms;                 /* one bit per term */
     uint32_t excluded_terms;
 
     /* Unit vector in the space of the engine's model. NULL if that model cannot be searched for
@@ -44,6 +45,7 @@ struct ica_text_candidate {
     /* Results of ica_text_query_match_label(), combined with `|`: */
     uint32_t given_labels;    /* users' labels: path, keywords, names of groups */
     uint32_t inferred_labels; /* generated labels: names of groups, themes, events */
+    uint32_t written;         /* the terms whose phrases are in the text in the image */
 };
 
 /* The model that re-ranks the results of the engine's model: SigLIP 2 or else SigLIP, if it is

@@ -11,6 +11,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/top_k.h"
+#include "domain/search/query_evidence.h"
 
 #define MIN_CANDIDATES 256
 #define MIN_REFINED    50 /* among 1,000 photos, the top 50 include the target of most captions */
@@ -73,8 +74,12 @@ static enum ica_status scan(struct ranking *self, struct ica_error *err)
     struct ica_search_source *source = self->search->source;
     enum ica_status status =
         query->is_direct ? ICA_OK : ica_source_match_labels(source, &terms, self->labels, err);
+    if (!status && source->match_text) {
+        status = source->match_text(source, query->parsed, self->labels, err);
+    }
     for (size_t row = 0; row < self->n_rows; row++) {
-        self->is_wanted[row] &= !(self->labels[row].given & query->excluded_terms);
+        const struct ica_label_match labels = self->labels[row];
+        self->is_wanted[row] &= !((labels.given | labels.written) & query->excluded_terms);
         self->cosines[ICA_FIRST_PASS][row] = self->cosines[ICA_REFINED][row] = NAN;
     }
     if (!status && query->refiner) {
@@ -107,6 +112,7 @@ static double priority(const struct ranking *self, enum shortlist list, size_t r
         return query->first_pass || only_excludes || can_refine ? first : NAN;
     }
     uint32_t any = (labels.given | labels.inferred) & query->wanted_terms;
+    any |= ica_match_is_written(query->parsed, labels.written) ? labels.written : 0;
     if (!any) {
         return NAN;
     }
@@ -120,7 +126,8 @@ static enum ica_status score(const struct ranking *self, struct candidate *candi
     struct ica_search_source *source = self->search->source;
     const struct ica_label_match labels = self->labels[candidate->row];
     struct ica_text_candidate image = {.given_labels = labels.given,
-                                       .inferred_labels = labels.inferred};
+                                       .inferred_labels = labels.inferred,
+                                       .written = labels.written};
     enum ica_status status =
         source->embedding(source, ICA_FIRST_PASS, candidate->row, &image.embedding, err);
     if (!status && estimates) {
@@ -259,7 +266,8 @@ static enum ica_status rank(struct ranking *self, enum ica_match match, bool ref
     for (size_t i = 0; i < self->n_candidates; i++) {
         const struct candidate *one = &self->candidates[i];
         self->out->hits[self->out->n_hits++] = (struct ica_text_hit){
-            one->row, one->score, one->score >= least ? match : ICA_MATCH_WEAK};
+            one->row, one->score, one->score >= least ? match : ICA_MATCH_WEAK,
+            ica_match_is_written(self->query->parsed, self->labels[one->row].written)};
     }
     return status;
 }

@@ -89,7 +89,8 @@ static void list_by_date(const struct ica_searched_photos *photos,
         for (size_t i = 0; i < photos->n; i++) {
             size_t row = (size_t)photos->items[i].id;
             if (selection->verdicts[row] == verdict) {
-                out->hits[out->n_hits++] = (struct ica_text_hit){row, 1, ICA_MATCH_CONFIDENT};
+                out->hits[out->n_hits++] =
+                    (struct ica_text_hit){row, 1, ICA_MATCH_CONFIDENT, false};
             }
         }
     }

@@ -43,6 +43,11 @@ struct ica_search_source {
     enum ica_status (*match_groups)(struct ica_search_source *self,
                                     const struct ica_label_query *query,
                                     struct ica_label_match matches[], struct ica_error *err);
+
+    /* Add the terms whose phrases are in the text in each image. NULL if no text is known. */
+    enum ica_status (*match_text)(struct ica_search_source *self,
+                                  const struct ica_parsed_query *query,
+                                  struct ica_label_match matches[], struct ica_error *err);
 };
 
 /* All borrowed. */
@@ -60,6 +65,7 @@ struct ica_text_hit {
     size_t row;
     double score;
     enum ica_match match;
+    bool is_written; /* the text in the image adds to its score */
 };
 
 /* Starts all zero; all is owned. */

@@ -65,8 +65,14 @@ static enum ica_status append_hits(struct ica_buffer *out, const struct ica_snap
                 ica_buffer_append_text(out, ica_search_heading(*match, i ? match - 1 : NULL), err);
         }
         if (!status && found != SIZE_MAX) { /* else it was added meanwhile */
-            status = append_line(out, hits->items[i].score, snapshot->images->items[found].path, "",
-                                 err);
+            char line[256] = "";
+            if (hits->lines && hits->lines[i]) {
+                (void)snprintf(line, sizeof line, "  \"%.*s\"",
+                               (int)ica_text_cut(hits->lines[i], sizeof line - sizeof "  \"\""),
+                               hits->lines[i]);
+            }
+            status = append_line(out, hits->items[i].score, snapshot->images->items[found].path,
+                                 line, err);
         }
     }
     return status;
@@ -85,8 +91,9 @@ static json_t *hits_json(const struct ica_snapshot *snapshot,
             char *name = ica_text_copy_exact(path, strlen(path));
             (void)json_array_append_new(
                 results,
-                json_pack("{s:s, s:f, s:s*}", "image_id", name, "score", hits->items[i].score,
-                          "match", hits->matches ? ica_match_names[hits->matches[i]] : NULL));
+                json_pack("{s:s, s:f, s:s*, s:s*}", "image_id", name, "score", hits->items[i].score,
+                          "match", hits->matches ? ica_match_names[hits->matches[i]] : NULL, "line",
+                          hits->lines ? hits->lines[i] : NULL));
             free(name);
         }
     }

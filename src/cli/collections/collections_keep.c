@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/analysis/analysis.h"
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/maintenance.h"
 #include "base/memory.h"
@@ -192,6 +193,32 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
 }
 
 /* Bring a collection up to date and print its groups. */
+/* Check that --faces and --text can be obeyed before anything changes. */
+static enum ica_status prepare_analysers(const struct ica_collection_command *command,
+                                         struct ica_error *err)
+{
+    int mode = command->settings->text_mode;
+    enum ica_status status =
+        mode == ICA_TEXT_KEEP ? ICA_OK : ica_collection_require_local(command, "--text", err);
+    if (!status && mode > ICA_ANALYSIS_OFF) {
+        struct ica_analyser *analyser = ica_engine_analyser(
+            ica_collections_config(command->tools.collections)->engine, ICA_TEXT_ANALYSER);
+        status = analyser ? analyser->prepare(analyser, false, NULL, err) : ICA_OK;
+    }
+    return status ? status : ica_collection_prepare_faces(command, err);
+}
+
+static enum ica_status switch_analysers(const struct ica_collection_command *command,
+                                        const char *id, struct ica_error *err)
+{
+    int mode = command->settings->text_mode;
+    enum ica_status status = ica_collection_switch_faces(command, id, err);
+    return status || mode == ICA_TEXT_KEEP
+               ? status
+               : ica_analysis_switch(command->tools.collections, id, ICA_TEXT_ANALYSER,
+                                     (enum ica_analysis_state)mode, false, NULL, err);
+}
+
 static enum ica_status refresh_and_print(const struct ica_collection_command *command,
                                          const char *id, int64_t wanted, struct ica_error *err)
 {
@@ -202,11 +229,11 @@ static enum ica_status refresh_and_print(const struct ica_collection_command *co
 enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    enum ica_status status = ica_collection_prepare_faces(command, err);
+    enum ica_status status = prepare_analysers(command, err);
     for (size_t i = 0; i < command->n_arguments && !status; i++) {
         char id[ICA_COLLECTION_ID_SIZE];
         status = ica_collection_find(command, command->arguments[i], id, err);
-        status = status ? status : ica_collection_switch_faces(command, id, err);
+        status = status ? status : switch_analysers(command, id, err);
         if (!status) {
             status = refresh_and_print(command, id, 0, err);
         }
@@ -295,11 +322,11 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     ica_grouping_settings_write(&settings->grouping, settings->embeddings, options);
     struct wanted_name wanted = {name, found};
     enum ica_status status = client->ops->list(client, refuse_taken_name, &wanted, err);
-    status = status ? status : ica_collection_prepare_faces(command, err);
+    status = status ? status : prepare_analysers(command, err);
     if (!status) {
         status = client->ops->create(client, name, command->arguments[0], options, id, err);
     }
-    status = status ? status : ica_collection_switch_faces(command, id, err);
+    status = status ? status : switch_analysers(command, id, err);
     status = status ? status : refresh_and_print(command, id, 0, err);
     if (!status && found && !*settings->server && !settings->quiet) {
         report_skipped(settings, found);

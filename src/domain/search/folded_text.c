@@ -122,6 +122,37 @@ size_t ica_text_fold(const char *text, char *out, size_t size)
     return length;
 }
 
+static bool line_has(const char *line, const char *end, const char *folded)
+{
+    struct ica_text_word word;
+    while (ica_text_next_word(&line, &word) && word.typed < end) {
+        if (strcmp(word.folded, folded) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *ica_text_best_line(const char *text, const char *query, size_t *size)
+{
+    const char *best = text;
+    size_t most = 0;
+    for (const char *end = NULL; *text; text = end + (*end == '\n')) {
+        end = text + strcspn(text, "\n");
+        struct ica_text_word word;
+        size_t n_letters = 0;
+        for (const char *rest = query; ica_text_next_word(&rest, &word);) {
+            n_letters += line_has(text, end, word.folded) ? strlen(word.folded) : 0;
+        }
+        if (n_letters > most) {
+            most = n_letters;
+            best = text;
+        }
+    }
+    *size = strcspn(best, "\n");
+    return best;
+}
+
 void ica_text_fold_case(const char *text, char *out, size_t size)
 {
     size_t length = 0;

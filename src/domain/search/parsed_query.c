@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/search/folded_text.h"
+#include "domain/search/query_words.h"
 
 /* ---- Parsing ---- */
 
@@ -16,9 +16,9 @@
 struct words {
     const struct ica_term_index *index;
     enum ica_language preferred;
-    const char *text;
     size_t n;
     struct ica_text_word items[ICA_MAX_QUERY_WORDS];
+    const struct ica_query_word *marks; /* per item, its quotes and minus sign */
 };
 
 /* What some consecutive words mean. */
@@ -116,7 +116,7 @@ static struct match match_longest(const struct words *words, size_t first,
     struct match match = {0};
     size_t n = 1; /* "dog -food" is not dog food */
     while (n < ica_size_min(MAX_PHRASE_WORDS, words->n - first) &&
-           !ica_text_word_is_negated(words->text, &words->items[first + n])) {
+           (!words->marks[first + n].is_negated || words->marks[first + n].continues_quotation)) {
         n++;
     }
     for (; n > 0 && !match.n_words; n--) {
@@ -185,15 +185,34 @@ static struct match match_typo(const struct words *words, size_t first, enum ica
 
 /* ---- Terms ---- */
 
-static struct ica_query_term term_from_words(const struct ica_text_word words[], size_t n)
+static void write_phrase(const struct words *words, size_t first, size_t end,
+                         char out[ICA_MAX_QUERY_PHRASE])
 {
+    while (first > 0 && words->marks[first].continues_quotation) {
+        first--;
+    }
+    while (end < words->n && words->marks[end].continues_quotation) {
+        end++;
+    }
+    for (size_t i = first, used = 0;
+         i < end && used + 1 + strlen(words->items[i].folded) < ICA_MAX_QUERY_PHRASE; i++) {
+        used += (size_t)snprintf(out + used, ICA_MAX_QUERY_PHRASE - used, "%s%s", used ? " " : "",
+                                 words->items[i].folded);
+    }
+}
+
+static struct ica_query_term term_from_words(const struct words *all, size_t first, size_t n)
+{
+    const struct ica_text_word *words = all->items + first;
     struct ica_query_term term = {
         .typed = words[0].typed,
         .typed_size = (size_t)(words[n - 1].typed - words[0].typed) + words[n - 1].typed_size,
+        .is_quoted = all->marks[first].is_quoted,
         .entry = ICA_NO_TERM,
         .setting = ICA_NO_TERM,
     };
     (void)join(words, n, 0, NULL, term.folded);
+    write_phrase(all, first, first + n, term.phrase);
     return term;
 }
 
@@ -210,6 +229,10 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
         bool is_unknown = match.n_words == 0;
         match = is_unknown ? match_typo(words, i, out->language) : match;
         n = match.n_words ? match.n_words : 1;
+        if (match.n_words && match.function != ICA_TERM_NAME && words->marks[i].is_quoted) {
+            is_adjacent = false;
+            continue;
+        }
         if (match.n_words && match.function != ICA_TERM_NAME) {
             /* An exclusion ends at the next stop word: "no people on the beach". */
             excludes = match.function == ICA_TERM_NEGATION ||
@@ -218,7 +241,7 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
             is_adjacent = false;
             continue;
         }
-        struct ica_query_term term = term_from_words(words->items + i, n);
+        struct ica_query_term term = term_from_words(words, i, n);
         if (match.n_words) {
             term.is_modifier = match.name == ICA_NO_TERM;
             term.entry = term.is_modifier ? match.modifier : match.name;
@@ -227,7 +250,7 @@ static void split(struct ica_parsed_query *out, const struct words *words, uint3
         }
         /* A setting also ends an exclusion, since it brings its own preposition. */
         excludes &= !(is_adjacent && term.is_modifier && n > 1);
-        term.is_excluded = excludes || ica_text_word_is_negated(words->text, &words->items[i]);
+        term.is_excluded = excludes || words->marks[i].is_negated;
         term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;
         term.is_adjacent = is_adjacent;
         modifiers[out->n_terms] = match.n_words ? match.modifier : ICA_NO_TERM;
@@ -260,10 +283,12 @@ static void prefer_modifiers_beside_names(struct ica_parsed_query *query,
 void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *index,
                      const char *text, enum ica_language preferred)
 {
-    struct words words = {.index = index, .preferred = preferred, .text = text};
+    struct ica_query_words marked;
+    struct words words = {.index = index, .preferred = preferred, .marks = marked.items};
     uint32_t modifiers[ICA_MAX_QUERY_WORDS] = {0};
-    while (words.n < ICA_MAX_QUERY_WORDS && ica_text_next_word(&text, &words.items[words.n])) {
-        words.n++;
+    ica_query_words_split(&marked, text);
+    for (; words.n < marked.n; words.n++) {
+        words.items[words.n] = marked.items[words.n].text;
     }
     *out = (struct ica_parsed_query){.language = choose_language(&words)};
     split(out, &words, modifiers);
@@ -273,7 +298,7 @@ void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *
     }
     out->has_only_stop_words = true;
     for (; out->n_terms < words.n; out->n_terms++) { /* they may still be a file's name */
-        out->terms[out->n_terms] = term_from_words(&words.items[out->n_terms], 1);
+        out->terms[out->n_terms] = term_from_words(&words, out->n_terms, 1);
     }
 }
 

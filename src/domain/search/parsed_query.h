@@ -16,10 +16,15 @@
 /* Further words are ignored, so that each term has a bit in a uint32_t. */
 #define ICA_MAX_QUERY_WORDS 32
 
+#define ICA_MAX_QUERY_PHRASE 256 /* bytes with the final 0; further words are ignored */
+
 struct ica_query_term {
     const char *typed; /* points into the text */
     size_t typed_size;
     char folded[ICA_MAX_TERM_BYTES];
+    /* What the text in an image must have: the term, or the whole quotation that it is in. */
+    char phrase[ICA_MAX_QUERY_PHRASE];
+    bool is_quoted;
     uint32_t entry;   /* ICA_NO_TERM: an unknown word */
     uint32_t setting; /* the term read as a setting ("on the beach"), or ICA_NO_TERM */
     bool is_modifier;
@@ -40,7 +45,7 @@ struct ica_parsed_query {
 /* The longest phrases win; plurals and diminutives are reduced. The language is the one that
  * explains most words; among equals `preferred`, then English, Portuguese, Spanish. Stop words give
  * no terms, unless the text has nothing else. An unknown word in lower case that is one edit from
- * exactly one known word is corrected. */
+ * exactly one known word is corrected. In a quotation, "no" and "or" are mere stop words. */
 void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *index,
                      const char *text, enum ica_language preferred);
 

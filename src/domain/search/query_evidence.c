@@ -28,6 +28,11 @@
 #define GIVEN_LABEL    0.6
 #define INFERRED_LABEL 0.15
 
+/* The chance that a word is in an image's text by coincidence. A word of the vocabulary mostly asks
+ * for what images show, so a page that mentions a dog ranks below photos of dogs. */
+#define VISUAL_COINCIDENCE  0.75
+#define LITERAL_COINCIDENCE 0.4
+
 /* Chosen for a precision of about 0.85 on short queries with SigLIP. */
 #define CUTOFF        0.15
 #define SHARE_OF_BEST 0.4
@@ -50,6 +55,34 @@ static bool has(uint32_t mask, size_t term)
 static int count(uint32_t mask)
 {
     return __builtin_popcount(mask);
+}
+
+/* The wanted terms that are likely meant as words: quoted ones, and those outside the vocabulary.
+ */
+static uint32_t literal_terms(const struct ica_parsed_query *query)
+{
+    uint32_t terms = 0;
+    for (size_t i = 0; i < query->n_terms; i++) {
+        const struct ica_query_term *term = &query->terms[i];
+        terms |= (uint32_t)(term->is_quoted || term->is_corrected || term->entry == ICA_NO_TERM)
+                 << i;
+    }
+    return terms & ica_query_terms(query, false);
+}
+
+double ica_match_written_score(const struct ica_parsed_query *query, uint32_t written)
+{
+    uint32_t wanted = ica_query_terms(query, false);
+    uint32_t literal = literal_terms(query);
+    return wanted & ~written ? 0
+                             : 1 - pow(LITERAL_COINCIDENCE, count(literal)) *
+                                       pow(VISUAL_COINCIDENCE, count(wanted & ~literal));
+}
+
+bool ica_match_is_written(const struct ica_parsed_query *query, uint32_t written)
+{
+    return written &&
+           (written & literal_terms(query) || ica_match_written_score(query, written) > 0);
 }
 
 static double term_odds(const struct ica_match_evidence *evidence, size_t i)
@@ -144,6 +177,7 @@ static double score(const struct ica_parsed_query *query, const struct ica_match
         double least = wanted & ~labels ? INFERRED_LABEL : GIVEN_LABEL;
         chance = fmax(chance, least + chance / 10); /* keeps the order of such images */
     }
+    chance += (1 - chance) * ica_match_written_score(query, evidence->written);
     return chance * allowed;
 }
 
@@ -156,11 +190,13 @@ double ica_match_score(const struct ica_parsed_query *query,
     for (size_t i = 0; i < query->n_terms; i++) {
         typos |= (uint32_t)(query->terms[i].is_corrected && !query->terms[i].is_excluded) << i;
     }
-    if (!typos || !evidence->has_sentence) {
-        return score(query, evidence);
-    }
+    /* In "Lidl receipt", the text has one word and the image shows the other. */
     struct ica_match_evidence typed = *evidence;
-    struct ica_match_evidence corrected = *evidence;
+    typed.given_labels |= evidence->written & literal_terms(query);
+    if (!typos || !evidence->has_sentence) {
+        return score(query, &typed);
+    }
+    struct ica_match_evidence corrected = typed;
     typed.seen &= ~typos;
     corrected.has_sentence = false;
     return fmax(score(query, &typed), score(query, &corrected));

@@ -18,12 +18,20 @@ struct ica_match_evidence {
     bool may_be_nonsense; /* the encoder knows only English, and the vocabulary none of the words */
     uint32_t given_labels;    /* terms in labels that people gave */
     uint32_t inferred_labels; /* terms in labels that the program gave */
+    uint32_t written;         /* terms whose phrases are in the text in the image */
 };
 
 /* 0 to 1. The more terms hold, the higher; one of alternatives is enough, and excluded ones must
  * not hold. An image whose given labels have every term matches whatever it shows. */
 double ica_match_score(const struct ica_parsed_query *query,
                        const struct ica_match_evidence *evidence);
+
+/* How likely an image is to be meant because its text has the `written` terms: 0 unless these are
+ * all the wanted ones. */
+double ica_match_written_score(const struct ica_parsed_query *query, uint32_t written);
+
+/* Whether the `written` terms add to an image's score. */
+bool ica_match_is_written(const struct ica_parsed_query *query, uint32_t written);
 
 /* The lowest score of a confident match, in a search whose best score is `best`. */
 double ica_match_cutoff(double best);

@@ -56,7 +56,9 @@ void ica_query_words_split(struct ica_query_words *out, const char *text)
         gap.size = (size_t)(word->text.typed - gap.bytes);
         is_quoted ^= count_quotes(gap) % 2 == 1;
         word->is_quoted = is_quoted;
-        word->is_negated = ica_text_word_is_negated(whole, &word->text);
+        word->continues_quotation = is_quoted && count_quotes(gap) == 0;
+        word->is_negated = word->continues_quotation ? word[-1].is_negated
+                                                     : ica_text_word_is_negated(whole, &word->text);
         word->separator = separator_of(gap);
         word->is_joined = out->n > 0 && !has_space(gap) && word->separator != ',';
     }

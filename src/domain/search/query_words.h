@@ -13,7 +13,8 @@ struct ica_query_word {
     char separator;
     bool is_joined; /* no space or comma precedes it: "2024" in "IMG_2024" */
     bool is_quoted;
-    bool is_negated; /* by a minus sign */
+    bool continues_quotation; /* the word before is in the same quotation */
+    bool is_negated;          /* by a minus sign, before it or before its quotation */
 };
 
 struct ica_query_words {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/analysis/analysis.h"
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
 #include "application/jobs/maintenance.h"
@@ -162,6 +163,13 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     }
     enum ica_status status = ica_collections_create(config->collections, name, folder, settings,
                                                     request->caller.key, &collection, &error);
+    /* Without Tesseract, text stays off. Turning it on changes the revision. */
+    if (!status && config->default_text &&
+        !ica_analysis_switch(config->collections, collection.id, ICA_TEXT_ANALYSER,
+                             config->default_text, false, NULL, NULL)) {
+        collection.revision++;
+        collection.n_text_revisions++;
+    }
     if (!status && *folder) {
         status = ica_jobs_request(config->jobs, collection.id, false, &job, &error);
     }

@@ -6,6 +6,7 @@
 #include "application/collections/derived/outliers.h"
 #include "application/collections/search/collection_search.h"
 #include "base/memory.h"
+#include "exports/file_gate.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/collections/image_parameters.h"
@@ -39,6 +40,8 @@ static json_t *with_score(json_t *json, double score)
 struct image_lookup {
     json_t *by_number;
     enum ica_language language;
+    struct ica_file_gate gate;
+    const struct ica_collection_hits *hits;
 };
 
 static enum ica_status add_to_lookup(void *context, const struct ica_collection_image *image,
@@ -47,10 +50,16 @@ static enum ica_status add_to_lookup(void *context, const struct ica_collection_
     const struct image_lookup *lookup = context;
     char key[NUMBER_SIZE];
     (void)snprintf(key, sizeof key, "%lld", (long long)image->number);
-    return json_object_set_new(lookup->by_number, key,
-                               ica_http_image_json(image, assignment, lookup->language))
-               ? ica_error_nomem(err, "the answer")
-               : ICA_OK;
+    const struct ica_collection_hits *hits = lookup->hits;
+    json_t *json = ica_http_image_json(image, assignment, lookup->language);
+    for (size_t i = 0; hits->lines && i < hits->n; i++) {
+        if (hits->items[i].image == image->number && hits->lines[i] &&
+            !ica_gate_admit(&lookup->gate, image, NULL)) {
+            (void)json_object_set_new(json, "line", json_string(hits->lines[i]));
+        }
+    }
+    return json_object_set_new(lookup->by_number, key, json) ? ica_error_nomem(err, "the answer")
+                                                             : ICA_OK;
 }
 
 struct search_parameters {
@@ -106,7 +115,10 @@ static enum MHD_Result reply_images(struct ica_http_request *request,
     }
     const struct ica_image_query query = {
         .grouping = grouping.id, .filter = {.numbers = numbers, .n_numbers = n}, .limit = n};
-    struct image_lookup lookup = {json_object(), wanted->shared.language};
+    /* The search has left out hidden images unless they were asked for. */
+    const struct ica_file_gate gate = {request->service->config.collections,
+                                       &queries->reader.collection, true};
+    struct image_lookup lookup = {json_object(), wanted->shared.language, gate, hits};
     enum ica_status status =
         numbers ? queries->ops->images(queries, &query, add_to_lookup, &lookup, &error)
                 : ica_error_nomem(&error, "the answer");

@@ -134,6 +134,11 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_map_reply(struct ica_http_request *request);
 
+/* text_routes.c */
+enum MHD_Result ica_http_text_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_text_switch_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_image_text_reply(struct ica_http_request *request);
+
 /* people_routes.c */
 enum MHD_Result ica_http_people_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_people_switch_reply(struct ica_http_request *request);

@@ -108,7 +108,7 @@ static void check_siglip(const struct program *program, struct ica_checkup *chec
     }
 }
 
-/* Most users never ask for faces, so missing models are nothing to warn of. */
+/* Most users never ask for faces or text, so what they lack is nothing to warn of. */
 static void check_analysers(struct program *program, const struct ica_settings *settings,
                             struct ica_checkup *checkup)
 {
@@ -122,7 +122,10 @@ static void check_analysers(struct program *program, const struct ica_settings *
         ica_checkup_add(checkup, (*each)->name,
                         status && !is_missing ? ICA_CHECK_PROBLEM : ICA_CHECK_OK, "%s%s",
                         is_missing ? "Optional. " : "",
-                        status ? err.text : "the models are installed and load");
+                        status ? err.text
+                        : strcmp((*each)->name, ICA_FACES) == 0
+                            ? "the models are installed and load"
+                            : "Tesseract is installed and reads the text in images");
     }
 }
 

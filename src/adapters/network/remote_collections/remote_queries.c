@@ -348,15 +348,19 @@ static bool read_hits(const json_t *answer, bool is_by_text, struct ica_collecti
     hits->unknown_words = ica_array_new(json_array_size(unknown), sizeof *hits->unknown_words);
     hits->matches =
         is_by_text ? ica_array_new(json_array_size(images), sizeof *hits->matches) : NULL;
+    hits->lines = is_by_text ? ica_array_new(json_array_size(images), sizeof *hits->lines) : NULL;
     hits->has_more = json_is_true(json_object_get(answer, "has_more"));
     hits->has_weaker = json_is_true(json_object_get(answer, "has_weaker"));
-    bool is_read = hits->items && hits->unknown_words && (hits->matches || !is_by_text);
+    bool is_read =
+        hits->items && hits->unknown_words && ((hits->matches && hits->lines) || !is_by_text);
     for (; is_read && hits->n < json_array_size(images); hits->n++) {
         const json_t *image = json_array_get(images, hits->n);
         hits->items[hits->n] = (struct ica_vector_hit){
             ica_remote_number(image, "id"), json_number_value(json_object_get(image, "score"))};
         if (is_by_text) {
+            const char *line = json_string_value(json_object_get(image, "line"));
             hits->matches[hits->n] = read_match(image);
+            hits->lines[hits->n] = line ? ica_text_copy(line) : NULL;
         }
     }
     for (size_t i = 0; is_read && i < json_array_size(unknown); i++) {

@@ -439,9 +439,23 @@ static const char videos_and_text[] =
     "  WHERE words <> '';";
 
 const struct ica_postgres_migration ica_postgres_migrations[] = {
-    {1, images},      {1, embeddings},     {1, groupings},       {1, assignments},
-    {1, jobs},        {1, events},         {1, embedding_queue}, {1, server_state},
-    {1, access_keys}, {1, vector_indexes}, {2, themes},          {3, traits},
-    {4, scopes},      {4, corrections},    {5, labels},          {6, hidden_images},
-    {6, annotations}, {7, videos_and_text}, {0, NULL},
+    {1, images},
+    {1, embeddings},
+    {1, groupings},
+    {1, assignments},
+    {1, jobs},
+    {1, events},
+    {1, embedding_queue},
+    {1, server_state},
+    {1, access_keys},
+    {1, vector_indexes},
+    {2, themes},
+    {3, traits},
+    {4, scopes},
+    {4, corrections},
+    {5, labels},
+    {6, hidden_images},
+    {6, annotations},
+    {7, videos_and_text},
+    {0, NULL},
 };

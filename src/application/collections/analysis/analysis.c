@@ -3,9 +3,12 @@
 #include "application/collections/analysis/analysis.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
+#include "application/collections/naming/brand_names.h"
+#include "base/log.h"
 #include "base/memory.h"
 
 enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
@@ -19,12 +22,16 @@ enum ica_status ica_analysis_switch(struct ica_collections *collections, const c
         return ica_error_set(err, ICA_EUNAVAILABLE, "This program cannot analyse %s.", name);
     }
     enum ica_status status = state ? analyser->prepare(analyser, downloads, monitor, err) : ICA_OK;
+    if (!status && !state && strcmp(name, ICA_TEXT_ANALYSER) == 0) {
+        status = ica_brand_names_remove(collections, id, err);
+    }
     return status ? status
                   : store->ops->set_state(store, (struct ica_analysis){id, analyser}, state, err);
 }
 
 struct batch {
     struct ica_analyser *analyser;
+    enum ica_analysis_state state;
     struct ica_original_files files;
     struct ica_snapshot *snapshot;
     struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
@@ -36,10 +43,13 @@ static void analyse_image(void *context, size_t i)
     const struct ica_collection_image *image = &batch->snapshot->images->items[i];
     struct ica_analysed_image *result = &batch->results[i];
     struct ica_decoded decoded = {0};
+    bool is_skipped =
+        batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image);
     bool is_done =
-        !ica_original_files_picture(&batch->files, image, batch->analyser->side, &decoded, NULL) &&
-        !batch->analyser->analyse(batch->analyser, &decoded.thumbnail, ica_annotations_add,
-                                  &result->annotations, NULL);
+        is_skipped ||
+        (!ica_original_files_picture(&batch->files, image, batch->analyser->side, &decoded, NULL) &&
+         !batch->analyser->analyse(batch->analyser, &decoded.thumbnail, ica_annotations_add,
+                                   &result->annotations, NULL));
     result->number = image->number;
     result->sha256 = is_done ? image->sha256 : "";
     ica_decoded_clear(&decoded);
@@ -55,6 +65,8 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
     struct batch batch = {.analyser = analyser};
     enum ica_status status = analyser->prepare(analyser, false, NULL, err);
     status = status ? status : ica_collections_query(collections, id, &queries, err);
+    status =
+        status ? status : queries->ops->analysis_state(queries, analyser->name, &batch.state, err);
     status = status ? status : ica_snapshot_load_images(&batch.snapshot, queries, images, n, err);
     ica_collection_queries_close(queries);
     status = status ? status
@@ -109,7 +121,16 @@ enum ica_status ica_analyses_complete(struct ica_collections *collections, const
     struct ica_analyser *const *analyser = ica_collections_config(collections)->engine->analysers;
     enum ica_status status = ICA_OK;
     for (; analyser && *analyser && !status; analyser++) {
-        status = complete(collections, id, *analyser, monitor, err);
+        struct ica_error failure = {0};
+        status = complete(collections, id, *analyser, monitor, &failure);
+        /* A server may have turned text on by default, on a machine that has Tesseract. */
+        if (status == ICA_EUNAVAILABLE && strcmp((*analyser)->name, ICA_TEXT_ANALYSER) == 0) {
+            ica_log(ICA_LOG_WARNING, "collections", "%s", failure.text);
+            status = ICA_OK;
+        } else if (status) {
+            return ica_error_set(err, status, "%s", failure.text);
+        }
     }
+    status = status ? status : ica_brand_names_add(collections, id, err);
     return status ? status : ica_collection_people_update(collections, id, monitor, err);
 }

@@ -6,6 +6,12 @@
 #include "application/collections/collections.h"
 #include "application/collections/lookups.h"
 
+/* What users call the states of the text analyser: rows for a table of `struct ica_choice`. */
+/* clang-format off */
+#define ICA_TEXT_MODES                                                                             \
+    {"off", ICA_ANALYSIS_OFF}, {"auto", ICA_ANALYSIS_SELECTIVE}, {"all", ICA_ANALYSIS_SHARED}
+/* clang-format on */
+
 /* Turn the analyser `name` on or off. Turning it on prepares it, which downloads its models if
  * `downloads`. Fails like its `prepare`, and like the store. */
 enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "application/collections/lookups.h"
+#include "application/collections/naming/brand_names.h"
 #include "application/collections/naming/naming_batch.h"
 #include "base/memory.h"
 #include "domain/stages.h"
@@ -154,7 +155,9 @@ static enum ica_status run(struct pass *pass, struct ica_error *err)
         status = name_grouping(pass, groupings.items[i], err);
     }
     free(groupings.items);
-    return status;
+    /* An edit should not wait for this, so its groups get their brands at the next update. */
+    return status || pass->before.n > 0 ? status
+                                        : ica_brand_names_add(pass->collections, pass->id, err);
 }
 
 enum ica_status ica_group_names_refresh(struct ica_collections *collections, const char *id,

@@ -204,6 +204,8 @@ static struct ica_surveyed_group survey_group(const struct surveyor *surveyor, i
         (void)snprintf(description->text, sizeof description->text, "%.*s",
                        (int)ica_text_cut(text->text, sizeof description->text - 1), text->text);
         description->score = text->score;
+        description->is_broad = text->is_broad;
+        memcpy(description->label, text->label, sizeof description->label);
     }
     return group;
 }

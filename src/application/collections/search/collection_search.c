@@ -10,6 +10,7 @@
 #include "application/models/model_set.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/search/folded_text.h"
 #include "domain/vectors/dot.h"
 
 /* ---- By image ---- */
@@ -197,6 +198,7 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
     *hits = (struct ica_collection_hits){
         .items = ica_array_new(results->n_hits, sizeof *hits->items),
         .matches = ica_array_new(results->n_hits, sizeof *hits->matches),
+        .lines = ica_array_new(results->n_hits, sizeof *hits->lines),
         .has_more = results->has_more,
         .has_weaker = results->has_weaker,
         .filters = results->filters,
@@ -207,7 +209,7 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
     results->filters = (struct ica_search_filters){0};
     results->query.unknown_words = NULL;
     results->query.n_unknown_words = 0;
-    if (!hits->items || !hits->matches) {
+    if (!hits->items || !hits->matches || !hits->lines) {
         return ica_error_nomem(err, "a search");
     }
     for (; hits->n < results->n_hits; hits->n++) {
@@ -216,6 +218,39 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
         hits->matches[hits->n] = hit->match;
     }
     return ICA_OK;
+}
+
+static enum ica_status find_line(struct ica_collection_queries *queries, int64_t image,
+                                 const char *words, char **out, struct ica_error *err)
+{
+    struct ica_buffer text;
+    size_t size = 0;
+    ica_buffer_init(&text, SIZE_MAX);
+    enum ica_status status = ica_lookup_text(queries, image, &text, err);
+    const char *line = ica_text_best_line(ica_buffer_text(&text), words, &size);
+    *out = size > 0 ? ica_text_copy_exact(line, size) : NULL;
+    ica_buffer_clear(&text);
+    return status || *out || size == 0 ? status : ica_error_nomem(err, "a search");
+}
+
+/* Give the hits that matched by their text a line of it. */
+static enum ica_status add_lines(const struct ica_collection_source *source,
+                                 const struct ica_text_results *results, const char *words,
+                                 struct ica_collection_hits *hits, struct ica_error *err)
+{
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(source->collections, source->id, &queries, err);
+    for (size_t i = 0; i < hits->n && !status; i++) {
+        if (results->hits[i].is_written) {
+            status = find_line(queries, hits->items[i].image, words, &hits->lines[i], err);
+        }
+    }
+    ica_collection_queries_close(queries);
+    /* Words need not be in the vocabulary if the best hit has them in writing. */
+    while (hits->n > 0 && hits->lines[0] && hits->n_unknown_words > 0) {
+        free(hits->unknown_words[--hits->n_unknown_words]);
+    }
+    return status;
 }
 
 /* The dates and places were found in the text without its people. Dropping one must keep them. */
@@ -261,6 +296,9 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
         keep_names(&results.filters, query->words);
     }
     status = status ? status : convert_hits(source, &results, hits, err);
+    if (!status && source->base.match_text) {
+        status = add_lines(source, &results, query->words, hits, err);
+    }
     ica_text_results_clear(&results);
     free(rest);
     return status;

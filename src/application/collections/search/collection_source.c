@@ -174,6 +174,30 @@ static enum ica_status match_groups(struct ica_search_source *base,
     return status;
 }
 
+/* ---- The text in images ---- */
+
+static enum ica_status match_phrases(struct ica_search_source *base,
+                                     const struct ica_parsed_query *query,
+                                     struct ica_label_match matches[], struct ica_error *err)
+{
+    const struct ica_collection_source *self = (const struct ica_collection_source *)base;
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(self->collections, self->id, &queries, err);
+    for (size_t term = 0; term < query->n_terms && !status; term++) {
+        struct ica_number_list images = {0};
+        status = ica_lookup_phrase(queries, query->terms[term].phrase, &images, err);
+        for (size_t i = 0; i < images.n; i++) {
+            size_t row = row_of(self, images.items[i]);
+            if (row != SIZE_MAX) {
+                matches[row].written |= UINT32_C(1) << term;
+            }
+        }
+        free(images.items);
+    }
+    ica_collection_queries_close(queries);
+    return status;
+}
+
 /* ---- Embeddings ---- */
 
 static enum ica_status load(struct ica_collection_source *self, enum ica_search_pass pass,
@@ -291,6 +315,8 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
     if (!status && !self->ignores_people) {
         status = ica_collection_people_load(queries, false, &self->people, err);
     }
+    enum ica_analysis_state text = ICA_ANALYSIS_OFF;
+    status = status ? status : queries->ops->analysis_state(queries, ICA_TEXT_ANALYSER, &text, err);
     ica_collection_queries_close(queries);
     if (status) {
         return status;
@@ -305,7 +331,8 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
                                             .scan = scan,
                                             .embedding = embedding,
                                             .refine = self->refines ? refine : NULL,
-                                            .match_groups = match_groups};
+                                            .match_groups = match_groups,
+                                            .match_text = text ? match_phrases : NULL};
     return admitted ? ICA_OK : ica_error_nomem(err, "a search");
 }
 

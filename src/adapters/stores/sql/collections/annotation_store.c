@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Stores annotations. An analyser is on while it has a row in `embedding_passes`. An analysed image
  * has an empty row in `vectors`, which owns its annotations, so the triggers of the embedding queue
- * serve analysers unchanged. In all statements, ?1 is the collection and ?2 the analyser's name. */
+ * serve analysers unchanged. In all statements, ?1 is the collection and ?2 the analyser's name.
+ * The text of an image is also stored folded, as `words`, so that the full-text indexes of both
+ * databases ignore case and accents exactly as the rest of the search does. */
 #include "adapters/stores/sql/collections/store_parts.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "base/memory.h"
+#include "domain/search/folded_text.h"
 
 #define MAX_DIM     2048
 #define OF_ANALYSER " model IN " ICA_SQL_ANALYSER("?2")
@@ -40,10 +44,12 @@ enum ica_status ica_sql_analysis_state(const struct ica_database *database, cons
 {
     struct ica_statement *statement = NULL;
     bool is_on = false;
-    enum ica_status status = prepare(database, "SELECT is_shared FROM embedding_passes" OF_PASS, id,
-                                     analyser, &statement, err);
+    enum ica_status status =
+        prepare(database, "SELECT is_shared, is_selective FROM embedding_passes" OF_PASS, id,
+                analyser, &statement, err);
     status = status ? status : ica_database_step(database, statement, &is_on, err);
     *out = !is_on                         ? ICA_ANALYSIS_OFF
+           : ica_column_int(statement, 1) ? ICA_ANALYSIS_SELECTIVE
            : ica_column_int(statement, 0) ? ICA_ANALYSIS_SHARED
                                           : ICA_ANALYSIS_PRIVATE;
     ica_statement_free(statement);
@@ -106,6 +112,30 @@ enum ica_status ica_sql_annotations(const struct ica_database *database, const c
     return status;
 }
 
+/* Folded words have no quotes, so they cannot be taken for the syntax of FTS5. */
+enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
+                                    const char *phrase, ica_visit_number *visit, void *context,
+                                    struct ica_error *err)
+{
+    const char *sql = ica_database_choose(
+        database,
+        "SELECT number FROM word_index CROSS JOIN images ON images.id = word_index.rowid"
+        " WHERE word_index MATCH '\"' || ?3 || '\"' AND collection = ?1",
+        "SELECT number FROM annotations JOIN images ON images.id = image WHERE collection = ?1"
+        " AND words <> '' AND to_tsvector('simple', words) @@ phraseto_tsquery('simple', ?3)");
+    struct ica_statement *statement = NULL;
+    enum ica_status status = prepare(database, sql, id, ICA_TEXT_ANALYSER, &statement, err);
+    if (!status) {
+        ica_bind_text(statement, 3, phrase);
+    }
+    for (bool has_row = true; has_row && !status;) {
+        status = ica_database_step(database, statement, &has_row, err);
+        status = status || !has_row ? status : visit(context, ica_column_int64(statement, 0), err);
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
 static enum ica_status find_ungrouped(struct ica_annotation_store *self,
                                       const struct ica_analyser *analyser,
                                       char id[ICA_COLLECTION_ID_SIZE], struct ica_error *err)
@@ -156,6 +186,18 @@ static enum ica_status run(const struct ica_database *database, const struct wri
     "UPDATE collections SET revision = revision + 1,"                                              \
     " n_text_revisions = n_text_revisions + 1 WHERE id = ?1"
 
+_Static_assert(ICA_ANALYSIS_SHARED == 2 && ICA_ANALYSIS_SELECTIVE == 3, "write_state() has these");
+
+static enum ica_status run_all(const struct ica_database *database, const struct write *write,
+                               const char *const *sql, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (; *sql && !status; sql++) {
+        status = run(database, write, *sql, write->state, write->analysis.analyser->version, err);
+    }
+    return status;
+}
+
 static enum ica_status write_state(const struct ica_database *database, void *context,
                                    struct ica_error *err)
 {
@@ -163,9 +205,11 @@ static enum ica_status write_state(const struct ica_database *database, void *co
         (NEXT_REVISION),
         ("INSERT INTO models (name, version, weights_sha256) VALUES (?2, ?4, '')"
          " ON CONFLICT DO NOTHING"),
-        ("INSERT INTO embedding_passes (collection, model, is_shared) SELECT ?1, id, ?3 <> 0"
+        ("INSERT INTO embedding_passes (collection, model, is_shared, is_selective)"
+         " SELECT ?1, id, ?3 >= 2, ?3 = 3"
          " FROM models WHERE name = ?2 AND version = ?4 AND weights_sha256 = ''"
-         " ON CONFLICT (collection, model) DO UPDATE SET is_shared = excluded.is_shared"),
+         " ON CONFLICT (collection, model) DO UPDATE"
+         " SET is_shared = excluded.is_shared, is_selective = excluded.is_selective"),
         NULL};
     static const char *const off[] = {
         "UPDATE collections SET revision = revision + 1, n_text_revisions = 0 WHERE id = ?1",
@@ -176,13 +220,25 @@ static enum ica_status write_state(const struct ica_database *database, void *co
         ("DELETE FROM decisions WHERE collection = ?1 AND kind LIKE 'person-%'"
          " AND ?2 = '" ICA_FACES "'"),
         NULL};
+    /* The new pass that follows enqueues the images that were skipped. */
+    static const char *const forget_skipped[] = {
+        (NEXT_REVISION), ("DELETE FROM embedding_passes" OF_PASS),
+        ("DELETE FROM embedding_queue" OF_PASS),
+        ("DELETE FROM vectors WHERE image IN (SELECT id FROM images WHERE collection = ?1)"
+         " AND NOT EXISTS (SELECT 1 FROM annotations a"
+         "  WHERE a.image = vectors.image AND a.model = vectors.model) AND" OF_ANALYSER),
+        NULL};
     const struct write *write = context;
-    enum ica_status status = ICA_OK;
-    for (const char *const *sql = write->state ? on : off; *sql && !status; sql++) {
-        status = run(database, write, *sql, write->state == ICA_ANALYSIS_SHARED,
-                     write->analysis.analyser->version, err);
+    enum ica_analysis_state before = ICA_ANALYSIS_OFF;
+    enum ica_status status = ica_sql_analysis_state(database, write->analysis.collection,
+                                                    write->analysis.analyser->name, &before, err);
+    if (!status && before == ICA_ANALYSIS_SELECTIVE && write->state == ICA_ANALYSIS_SHARED) {
+        status = run_all(database, write, forget_skipped, err);
     }
-    return status;
+    status = status ? status : run_all(database, write, write->state ? on : off, err);
+    return status || write->state || ica_database_dialect(database) != ICA_SQL_SQLITE
+               ? status
+               : ica_database_run(database, ICA_SQLITE_PURGE_WORDS, err);
 }
 
 static enum ica_status set_state(struct ica_annotation_store *self, struct ica_analysis analysis,
@@ -202,12 +258,25 @@ static enum ica_status set_state(struct ica_annotation_store *self, struct ica_a
     return ica_pool_give_back(pool_of(self), database, status);
 }
 
+/* The column `words`, to be freed: empty unless the analyser reads text. NULL if memory is short.
+ */
+static char *fold_words(const struct ica_analyser *analyser, const char *text)
+{
+    /* Folding puts a space between letters and digits. */
+    size_t size = strcmp(analyser->name, ICA_TEXT_ANALYSER) == 0 ? 2 * strlen(text) + 1 : 1;
+    char *words = malloc(size);
+    if (words) {
+        (void)ica_text_fold(text, words, size);
+    }
+    return words;
+}
+
 static enum ica_status write_images(const struct ica_database *database, void *context,
                                     struct ica_error *err)
 {
     static const char add[] =
-        "INSERT INTO annotations (image, model, cell, box, time_ms, text, score, vector)"
-        " SELECT image, model, ?4, ?5, ?6, ?7, ?8, ?9 FROM vectors WHERE" OF_IMAGE;
+        "INSERT INTO annotations (image, model, cell, box, time_ms, text, score, vector, words)"
+        " SELECT image, model, ?4, ?5, ?6, ?7, ?8, ?9, ?10 FROM vectors WHERE" OF_IMAGE;
 #define MARK(empty)                                                                                \
     "INSERT INTO vectors (image, model, n_numbers, vector) SELECT image, model, 0, " empty         \
     " FROM embedding_queue WHERE (SELECT sha256 FROM images WHERE id = image) = ?4 AND" OF_IMAGE
@@ -227,6 +296,7 @@ static enum ica_status write_images(const struct ica_database *database, void *c
         size_t n = !status && ica_database_changes(database) > 0 ? image->annotations.n : 0;
         for (size_t k = 0; k < n && !status; k++) {
             const struct ica_annotation *one = &image->annotations.items[k].annotation;
+            char *words = fold_words(write->analysis.analyser, one->text);
             struct ica_binder binder = {statement, 2};
             ica_binder_int(&binder, image->number);
             ica_binder_int(&binder, (int64_t)image->annotations.items[k].cell);
@@ -235,7 +305,10 @@ static enum ica_status write_images(const struct ica_database *database, void *c
             ica_binder_text(&binder, one->text);
             ica_binder_double(&binder, (double)one->score);
             ica_binder_blob(&binder, one->vector, one->dim * sizeof *one->vector);
-            status = ica_database_enqueue(database, statement, err);
+            ica_binder_text(&binder, words);
+            status = words ? ica_database_enqueue(database, statement, err)
+                           : ica_error_nomem(err, "the text of an image");
+            free(words);
         }
     }
     ica_statement_free(statement);

@@ -20,6 +20,9 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
 #define ICA_SQL_ANALYSER(name)                                                                     \
     "(SELECT id FROM models WHERE name = " name " AND weights_sha256 = '')"
 
+/* SQLite's full-text index keeps deleted words until it is merged. */
+#define ICA_SQLITE_PURGE_WORDS "INSERT INTO word_index (word_index) VALUES ('optimize')"
+
 /* Joins `images` with their assignments `a` in grouping ?2. */
 #define ICA_SQL_WITH_ASSIGNMENT(dialect)                                                           \
     ICA_SQL_LEFT_JOIN(dialect, "assignments", "a",                                                 \

@@ -218,6 +218,12 @@ static enum ica_status annotations(struct ica_collection_queries *self,
     return ica_sql_annotations(database_of(self), id_of(self), query, visit, context, err);
 }
 
+static enum ica_status find_phrase(struct ica_collection_queries *self, const char *phrase,
+                                   ica_visit_number *visit, void *context, struct ica_error *err)
+{
+    return ica_sql_find_phrase(database_of(self), id_of(self), phrase, visit, context, err);
+}
+
 /* ---- Groupings and groups -------------------------------------------------------------------- */
 
 static enum ica_status all_groupings(struct ica_collection_reader *self, ica_visit_grouping *visit,
@@ -524,6 +530,7 @@ static const struct ica_collection_queries_ops ops = {
     .hidden = hidden,
     .history = history,
     .analysis_state = analysis_state,
+    .find_phrase = find_phrase,
     .annotations = annotations,
     .preview = preview,
 };

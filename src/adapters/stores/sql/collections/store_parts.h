@@ -72,13 +72,16 @@ struct ica_sql_annotation_store {
 void ica_sql_annotation_store_init(struct ica_sql_annotation_store *store,
                                    struct ica_sql_pool *pool);
 
-/* The two queries of ports/collection_queries.h, for the collection `id`. */
+/* The three queries of ports/collection_queries.h, for the collection `id`. */
 enum ica_status ica_sql_analysis_state(const struct ica_database *database, const char *id,
                                        const char *analyser, enum ica_analysis_state *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_sql_annotations(const struct ica_database *database, const char *id,
                                     const struct ica_annotation_query *query,
                                     ica_visit_stored_annotation *visit, void *context,
+                                    struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
+                                    const char *phrase, ica_visit_number *visit, void *context,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -2,6 +2,7 @@
 /* Deletes a collection from SQLite, in small batches if the disk is full. */
 #include "adapters/stores/sqlite/collections/collection_removal.h"
 
+#include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/collection_store.h"
 #include "adapters/stores/sqlite/reserve.h"
 #include "support/sql/rows.h"
@@ -76,6 +77,8 @@ enum ica_status ica_sqlite_collection_remove(const struct ica_database *database
         status = status ? status : ica_collection_delete(database, id, err);
     }
     if (!status) {
+        /* The collection is gone even if the disk has no room for this. */
+        (void)sqlite3_exec(database->handle, ICA_SQLITE_PURGE_WORDS, NULL, NULL, NULL);
         shrink(database);
     }
     if (is_full) {

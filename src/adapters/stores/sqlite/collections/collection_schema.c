@@ -481,7 +481,7 @@ static bool can_run(const struct ica_database *database, const char *sql)
 
 #define UNCORRECTED                                                                                \
     ", NULL AS own_taken_at, NULL AS own_date_kind, NULL AS own_utc_offset,"                       \
-    " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed, 0 AS duration_ms" \
+    " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed, 0 AS duration_ms"               \
     " FROM main.images;"
 
 /* As after an upgrade, the facts are outdated: the store has not seen its photos' traits. */
@@ -609,7 +609,8 @@ static enum ica_status adapt_to_format_14(const struct ica_database *database,
                : adapt_to_format_11(database, err);
 }
 
-static enum ica_status adapt_to_format_15(const struct ica_database *database, struct ica_error *err)
+static enum ica_status adapt_to_format_15(const struct ica_database *database,
+                                          struct ica_error *err)
 {
     static const char tables[] =
         "CREATE TEMP TABLE " ANNOTATIONS "CREATE TEMP TABLE " HIDDEN_IMAGES;
@@ -624,10 +625,11 @@ static enum ica_status adapt_to_format_15(const struct ica_database *database, s
     enum ica_status status = ica_database_run(database, tables, err);
     status = status ? status : adapt_to_format_14(database, err);
     if (!status && !can_run(database, "SELECT is_shared FROM embedding_passes LIMIT 0")) {
-        status = ica_database_run(database,
-                                  "CREATE TEMP VIEW embedding_passes AS"
-                                  " SELECT *, 0 AS is_shared, 0 AS is_selective FROM main.embedding_passes",
-                                  err);
+        status = ica_database_run(
+            database,
+            "CREATE TEMP VIEW embedding_passes AS"
+            " SELECT *, 0 AS is_shared, 0 AS is_selective FROM main.embedding_passes",
+            err);
     }
     return status ? status : ica_database_run(database, hidden, err);
 }

@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the text of an image with a sandboxed Tesseract process. It gets decoded pixels, so it
+ * never parses a user's file. */
+#include "adapters/analysers/tesseract/tesseract_analyser.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/helper.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/search/folded_text.h"
+
+#define SIDE            10240 /* for long screenshots; most images get ICA_MAX_THUMBNAIL_SIDE */
+#define SECONDS         120
+#define MAX_LANGUAGES   6 /* each one adds to the time */
+#define MAX_TABLE_BYTES ((size_t)16 << 20)
+#define MAX_TEXT_BYTES  ((size_t)64 << 10)
+#define MIN_CONFIDENCE  60 /* of 100 */
+
+struct tesseract {
+    struct ica_analyser base;
+    pthread_mutex_t mutex; /* guards `languages` until they are known */
+    char languages[256];   /* "eng+por" */
+};
+
+/* ---- Which images to read ---- */
+
+/* The tags say what an image shows. They miss screenshots that show mostly pictures, but these are
+ * rarely JPEGs, or else are named so. */
+static bool is_promising(const struct ica_collection_image *image)
+{
+    static const char *const tags[] = {"document", "screenshot", "page",  "receipt", "handwriting",
+                                       "menu",     "sign",       "chart", "book",    "envelope"};
+    static const char *const names[] = {"screen", "captura", "scan"};
+    const char *slash = strrchr(image->path, '/');
+    bool is_found = image->info.format && strcmp(image->info.format, "png") == 0;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(tags); i++) {
+        is_found |= strstr(image->tags, tags[i]) != NULL;
+    }
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
+        is_found |= strcasestr(slash ? slash : image->path, names[i]) != NULL;
+    }
+    return is_found;
+}
+
+/* ---- Languages ---- */
+
+static enum ica_status run(const char *const arguments[], const struct ica_buffer *input,
+                           struct ica_buffer *output, struct ica_error *err)
+{
+    const struct ica_tool_call call = {.arguments = arguments,
+                                       .bytes = (const uint8_t *)ica_buffer_text(input),
+                                       .size = input->size,
+                                       .seconds = SECONDS};
+    return ica_tool_run(&call, output, err);
+}
+
+/* `list` has a heading, then a name per line. The program's own languages come first. The entries
+ * for orientation, equations and whole scripts are no languages. */
+static void choose_languages(const char *list, char *out, size_t size)
+{
+    size_t n = 0;
+    for (int wants_own = 1; wants_own >= 0; wants_own--) {
+        for (const char *at = strchr(list, '\n'); at; at = strchr(at + 1, '\n')) {
+            char name[24];
+            size_t length = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz_");
+            (void)snprintf(name, sizeof name, "%.*s", (int)length, at + 1);
+            bool is_language = length >= 3 && at[1 + length] == '\n' && !strstr("osd equ", name);
+            if (is_language && n < MAX_LANGUAGES && !!strstr("eng por spa", name) == wants_own) {
+                size_t used = strlen(out);
+                (void)snprintf(out + used, size - used, "%s%s", n++ ? "+" : "", name);
+            }
+        }
+    }
+}
+
+static enum ica_status prepare(struct ica_analyser *base, bool downloads,
+                               const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct tesseract *self = (struct tesseract *)base;
+    char path[PATH_MAX];
+    struct ica_buffer list;
+    (void)downloads;
+    (void)monitor;
+    ica_buffer_init(&list, MAX_TEXT_BYTES);
+    enum ica_status status = ICA_OK;
+    (void)pthread_mutex_lock(&self->mutex);
+    if (!*self->languages && ica_tool_find("tesseract", path)) {
+        status = run((const char *const[]){"tesseract", "--list-langs", NULL},
+                     &(struct ica_buffer){0}, &list, err);
+        choose_languages(ica_buffer_text(&list), self->languages, sizeof self->languages);
+    }
+    bool is_ready = *self->languages;
+    (void)pthread_mutex_unlock(&self->mutex);
+    ica_buffer_clear(&list);
+    if (status) {
+        return ica_error_prefix(err, ICA_EUNAVAILABLE, "Tesseract does not work. ");
+    }
+    return is_ready
+               ? ICA_OK
+               : ica_error_set(err, ICA_EUNAVAILABLE,
+                               "Reading text in images needs Tesseract: install tesseract-ocr, "
+                               "tesseract-ocr-por and tesseract-ocr-spa.");
+}
+
+/* ---- Reading ---- */
+
+static bool has_word(const char *text)
+{
+    struct ica_text_word word;
+    return ica_text_next_word(&text, &word) && word.typed_size > 1;
+}
+
+/* Tesseract's table has a row for each page, block, paragraph, line and word. Its columns are the
+ * level, which is 5 for a word, nine numbers, the confidence and the word. Icons and textures are
+ * read as text too, so a line is kept only if one of its words is certain. `out` has room for all
+ * of `table`. */
+static void collect_lines(char *table, char *out)
+{
+    char *line = out;
+    char *end = out;
+    bool is_certain = false;
+    for (bool has_rows = true; has_rows;) {
+        char *row = strsep(&table, "\n");
+        char *word = row && *row == '5' ? strrchr(row, '\t') : NULL;
+        has_rows = row != NULL;
+        if (word) {
+            *word++ = '\0';
+            const char *confidence = strrchr(row, '\t');
+            is_certain |=
+                confidence && strtol(confidence, NULL, 10) >= MIN_CONFIDENCE && has_word(word);
+            end = stpcpy(stpcpy(end, word), " ");
+        } else if (is_certain) {
+            end[-1] = '\n';
+            line = end;
+            is_certain = false;
+        } else {
+            end = line;
+        }
+    }
+    *end = '\0';
+}
+
+/* Mode 6 takes the image for one block, so that an item of a receipt stays beside its price. Method
+ * 2 is the adaptive threshold of Sauvola, for shadows on paper and for the coloured bars of apps.
+ */
+static enum ica_status analyse(struct ica_analyser *base, const struct ica_pixels *pixels,
+                               ica_visit_annotation *visit, void *context, struct ica_error *err)
+{
+    const char *const arguments[] = {"tesseract",
+                                     "stdin",
+                                     "stdout",
+                                     "-l",
+                                     ((struct tesseract *)base)->languages,
+                                     "--psm",
+                                     "6",
+                                     "-c",
+                                     "thresholding_method=2",
+                                     "-c",
+                                     "tessedit_create_tsv=1",
+                                     NULL};
+    struct ica_buffer picture;
+    struct ica_buffer output;
+    ica_buffer_init(&picture, SIZE_MAX);
+    ica_buffer_init(&output, MAX_TABLE_BYTES);
+    enum ica_status status =
+        ica_buffer_printf(&picture, err, "P6 %u %u 255\n", pixels->width, pixels->height);
+    status = status ? status
+                    : ica_buffer_append(&picture, pixels->samples,
+                                        pixels->height * ica_pixels_row_bytes(pixels), err);
+    status = status ? status : run(arguments, &picture, &output, err);
+    char *table = ica_text_copy_exact(ica_buffer_text(&output), output.size);
+    char *text = table ? malloc(strlen(table) + 1) : NULL;
+    if (!status && text) {
+        collect_lines(table, text);
+        text[ica_text_cut(text, MAX_TEXT_BYTES)] = '\0';
+        status = visit(context, &(struct ica_annotation){.text = text, .score = 1}, err);
+    } else if (!status) {
+        status = ica_error_nomem(err, "the text of an image");
+    }
+    free(text);
+    free(table);
+    ica_buffer_clear(&output);
+    ica_buffer_clear(&picture);
+    return status;
+}
+
+static void destroy(struct ica_analyser *base)
+{
+    (void)pthread_mutex_destroy(&((struct tesseract *)base)->mutex);
+    free(base);
+}
+
+enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out, struct ica_error *err)
+{
+    struct tesseract *self = malloc(sizeof *self);
+    if (!self) {
+        return ica_error_nomem(err, "the text analyser");
+    }
+    *self = (struct tesseract){.base = {.name = ICA_TEXT_ANALYSER,
+                                        .version = "1",
+                                        .side = SIDE,
+                                        .is_promising = is_promising,
+                                        .prepare = prepare,
+                                        .analyse = analyse,
+                                        .destroy = destroy}};
+    (void)pthread_mutex_init(&self->mutex, NULL);
+    *out = &self->base;
+    return ICA_OK;
+}

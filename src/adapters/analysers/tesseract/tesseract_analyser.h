@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The analyser that reads the text in images, with the system's `tesseract`. */
+#ifndef ICA_ADAPTERS_ANALYSERS_TESSERACT_TESSERACT_ANALYSER_H
+#define ICA_ADAPTERS_ANALYSERS_TESSERACT_TESSERACT_ANALYSER_H
+
+#include "ports/analyser.h"
+
+/* Succeeds also without Tesseract, which `prepare` looks for. ICA_ENOMEM. */
+enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
