@@ -205,7 +205,7 @@ elseif(ICA_SANITIZE)
     http v1 load urls access # requests and uploads
     outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
     cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres blobs labels group_by dates privacy people)
+    smolvlm workers postgres blobs labels group_by dates privacy people videos)
 else()
   file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
   list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
@@ -307,7 +307,7 @@ endforeach()
 # become free one at a time, and it would wait until they are all done.
 set(slow_tests integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
-  browser/progress integration/collection_faults style/c unit/clustering unit/growth contract/auto_reference fuzz/decoder)
+  browser/progress integration/videos integration/collection_faults style/c unit/clustering unit/growth contract/auto_reference fuzz/decoder)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)

@@ -49,7 +49,7 @@ class Sample:
     split: str | None
     label: str | None
     original_label: str | None
-    status: Literal["kept", "relabelled", "excluded", "hidden", "unreadable", "leak", "duplicate"]
+    status: Literal["kept", "relabelled", "excluded", "hidden", "unreadable", "leak", "duplicate", "video"]
     duplicate_set: int | None
     target: str | None
 

@@ -19,6 +19,7 @@ struct ica_analyser {
     const char *name;
     const char *version; /* stored with its annotations */
     uint32_t side;       /* it needs no more pixels than this along the longer side */
+    bool skips_videos;   /* else it gets each of their frames */
 
     /* Whether the image is worth the time, if the analysis is selective. NULL if it never is. */
     bool (*is_promising)(const struct ica_collection_image *image);

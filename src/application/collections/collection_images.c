@@ -82,10 +82,11 @@ enum ica_status ica_original_files_read_indexed(const struct ica_original_files 
                : status;
 }
 
-enum ica_status ica_original_files_picture(const struct ica_original_files *files,
-                                           const struct ica_collection_image *image, uint32_t side,
-                                           struct ica_decoded *out, struct ica_error *err)
+static enum ica_status read_picture(const struct ica_original_files *files,
+                                    const struct ica_collection_image *image, uint32_t side,
+                                    struct ica_pixels *out, struct ica_error *err)
 {
+    struct ica_decoded decoded = {0};
     struct ica_buffer file;
     ica_buffer_init(&file, files->config->max_file_bytes);
     enum ica_status status = ica_original_files_read_indexed(files, image, &file, err);
@@ -95,8 +96,11 @@ enum ica_status ica_original_files_picture(const struct ica_original_files *file
         .crop = files->config->engine->embedder->model.crop,
         .thumbnail_side = side < ICA_MAX_THUMBNAIL_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
         .thumbnail_is_cut = side > ICA_MAX_THUMBNAIL_SIDE};
-    status =
-        status ? status : ica_decoder_decode(files->config->engine->decoder, &request, out, err);
+    status = status ? status
+                    : ica_decoder_decode(files->config->engine->decoder, &request, &decoded, err);
+    *out = decoded.thumbnail;
+    decoded.thumbnail = (struct ica_pixels){0};
+    ica_decoded_clear(&decoded);
     ica_buffer_clear(&file);
     return status;
 }
@@ -116,20 +120,14 @@ enum ica_status ica_original_files_frames(const struct ica_original_files *files
                                           const struct ica_collection_image *image, uint32_t side,
                                           struct ica_storyboard *out, struct ica_error *err)
 {
-    if (image->info.duration_ms) {
-        struct ica_video video = {0};
-        enum ica_status status = ica_original_files_open_video(files, image, &video, err);
-        status = status
-                     ? status
-                     : ica_video_storyboard(files->config->engine->videos, &video, side, out, err);
-        ica_video_close(&video);
-        return status;
+    if (!image->info.duration_ms) {
+        return read_picture(files, image, side, &out->frames[out->n++].pixels, err);
     }
-    struct ica_decoded decoded = {0};
-    enum ica_status status = ica_original_files_picture(files, image, side, &decoded, err);
-    out->frames[out->n++].pixels = decoded.thumbnail;
-    decoded.thumbnail = (struct ica_pixels){0};
-    ica_decoded_clear(&decoded);
+    struct ica_video video = {0};
+    enum ica_status status = ica_original_files_open_video(files, image, &video, err);
+    status = status ? status
+                    : ica_video_storyboard(files->config->engine->videos, &video, side, out, err);
+    ica_video_close(&video);
     return status;
 }
 

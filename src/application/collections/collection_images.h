@@ -53,18 +53,12 @@ enum ica_status ica_original_files_open_video(const struct ica_original_files *f
                                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill the empty `out` with the frames of a video or the one picture of a photo, of up to `side`
- * pixels, if the file is as it was indexed. To be cleared whatever is returned. */
+ * pixels, if the file is as it was indexed. With a `side` beyond ICA_MAX_THUMBNAIL_SIDE, elongated
+ * photos get ica_cut_thumbnail_side(). To be cleared whatever is returned. */
 enum ica_status ica_original_files_frames(const struct ica_original_files *files,
                                           const struct ica_collection_image *image, uint32_t side,
                                           struct ica_storyboard *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
-
-/* Decode the indexed bytes into `out->thumbnail`, of up to `side` pixels. `out` is as above.
- * With a `side` beyond ICA_MAX_THUMBNAIL_SIDE, elongated images get ica_cut_thumbnail_side(). */
-enum ica_status ica_original_files_picture(const struct ica_original_files *files,
-                                           const struct ica_collection_image *image, uint32_t side,
-                                           struct ica_decoded *out,
-                                           struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts an all-zero struct. */
 void ica_original_files_close(struct ica_original_files *files);

@@ -203,6 +203,7 @@ enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out, struct ic
     *self = (struct tesseract){.base = {.name = ICA_TEXT_ANALYSER,
                                         .version = "1",
                                         .side = SIDE,
+                                        .skips_videos = true,
                                         .is_promising = is_promising,
                                         .prepare = prepare,
                                         .analyse = analyse,

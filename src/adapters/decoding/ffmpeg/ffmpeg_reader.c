@@ -13,7 +13,7 @@
 
 #include "base/helper.h"
 
-#define MAX_SECONDS     20 /* per process; a frame of a 4K video takes under one */
+#define MAX_SECONDS     30 /* per process; a frame of a 4K video takes under one */
 #define MAX_PROBE_BYTES ((size_t)1 << 20)
 #define MAX_TIME_BYTES  256 /* the text before a frame's pixels */
 #define MAX_MS          2e9 /* 23 days */

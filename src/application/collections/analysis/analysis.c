@@ -10,6 +10,9 @@
 #include "application/collections/naming/brand_names.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "domain/vectors/dot.h"
+
+#define SAME_THING_COSINE 0.4 /* about where two faces are grouped */
 
 enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
                                     const char *name, enum ica_analysis_state state, bool downloads,
@@ -37,22 +40,70 @@ struct batch {
     struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
 };
 
+struct findings {
+    struct ica_annotations all;
+    int64_t time_ms; /* the current frame's */
+};
+
+static enum ica_status add_at_time(void *context, const struct ica_annotation *annotation,
+                                   struct ica_error *err)
+{
+    struct findings *found = context;
+    struct ica_annotation timed = *annotation;
+    timed.time_ms = found->time_ms;
+    return found->all.n < ICA_MAX_ANNOTATIONS ? ica_annotations_add(&found->all, &timed, err)
+                                              : ICA_OK;
+}
+
+/* Whether another frame shows the same thing better. Two faces of one image count as two people,
+ * so a video must list each only once. */
+static bool is_repeat(const struct ica_annotations *all, const struct ica_annotation *one)
+{
+    for (size_t i = 0; i < all->n && one->dim > 0; i++) {
+        const struct ica_annotation *other = &all->items[i].annotation;
+        bool is_better =
+            other->score != one->score ? other->score > one->score : other->time_ms < one->time_ms;
+        if (other->time_ms != one->time_ms && is_better &&
+            ica_dot(other->vector, one->vector, one->dim) >= SAME_THING_COSINE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum ica_status analyse_frames(const struct batch *batch,
+                                      const struct ica_collection_image *image,
+                                      struct ica_annotations *out)
+{
+    struct ica_analyser *analyser = batch->analyser;
+    struct ica_storyboard board = {0};
+    struct findings found = {0};
+    enum ica_status status =
+        ica_original_files_frames(&batch->files, image, analyser->side, &board, NULL);
+    for (size_t i = 0; i < board.n && !status; i++) {
+        found.time_ms = board.frames[i].time_ms;
+        status = analyser->analyse(analyser, &board.frames[i].pixels, add_at_time, &found, NULL);
+    }
+    for (size_t i = 0; i < found.all.n && !status; i++) {
+        const struct ica_annotation *one = &found.all.items[i].annotation;
+        status = is_repeat(&found.all, one) ? ICA_OK : ica_annotations_add(out, one, NULL);
+    }
+    ica_annotations_clear(&found.all);
+    ica_storyboard_clear(&board);
+    return status;
+}
+
 static void analyse_image(void *context, size_t i)
 {
     struct batch *batch = context;
     const struct ica_collection_image *image = &batch->snapshot->images->items[i];
     struct ica_analysed_image *result = &batch->results[i];
-    struct ica_decoded decoded = {0};
     bool is_skipped =
-        batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image);
-    bool is_done =
-        is_skipped ||
-        (!ica_original_files_picture(&batch->files, image, batch->analyser->side, &decoded, NULL) &&
-         !batch->analyser->analyse(batch->analyser, &decoded.thumbnail, ica_annotations_add,
-                                   &result->annotations, NULL));
+        (image->info.duration_ms && batch->analyser->skips_videos) ||
+        (batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image));
+    bool is_done = is_skipped || !analyse_frames(batch, image, &result->annotations);
     result->number = image->number;
     result->sha256 = is_done ? image->sha256 : "";
-    ica_decoded_clear(&decoded);
 }
 
 enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,

@@ -1,0 +1,237 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Videos in runs and collections, with the system's ffmpeg. The clips are made from samples/."""
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import time
+from unittest import mock
+
+import face_models
+import server as support
+from collection_server import PATIENCE_S, CollectionTest, Keeper
+
+SAMPLES = pathlib.Path(support.SAMPLES)
+FACES = pathlib.Path(support.HERE, "..", "data", "faces")
+ONE_KEY_FRAME = ("-g", "1000", "-sc_threshold", "0")
+
+
+def ffmpeg(*arguments, stdin=None):
+    return subprocess.run(["ffmpeg", "-v", "error", "-y", *map(str, arguments)], input=stdin, check=True,
+                          stdout=subprocess.PIPE).stdout
+
+
+def film(path, scenes, *options, seconds=2, size="320:240"):
+    """A clip that shows each scene, a sample's name, a photo's path or "black", for `seconds`."""
+    inputs, filters = [], ""
+    for i, scene in enumerate(scenes):
+        photo = scene if isinstance(scene, pathlib.Path) else SAMPLES / f"{scene}.jpg"
+        source = ("-f", "lavfi", "-i", "color=black:r=5") if scene == "black" else ("-loop", 1, "-r", 5, "-i", photo)
+        inputs += ["-t", seconds, *source]
+        filters += (f"[{i}]scale={size}:force_original_aspect_ratio=decrease,pad={size}:-1:-1,setsar=1,"
+                    f"format=yuv420p[v{i}];")
+    filters += "".join(f"[v{i}]" for i in range(len(scenes))) + f"concat=n={len(scenes)}"
+    ffmpeg(*inputs, "-filter_complex", filters, "-g", 5, *options, path)
+    return path
+
+
+def mean_colour(jpeg, part="null"):
+    return tuple(ffmpeg("-i", "-", "-vf", f"{part},scale=1:1:flags=area", "-pix_fmt", "rgb24", "-f", "rawvideo", "-",
+                        stdin=jpeg))
+
+
+class Videos(CollectionTest):
+    def setUp(self):
+        super().setUp()
+        self.running = contextlib.ExitStack()
+        self.addCleanup(self.running.close)
+
+    def open(self, server=None):
+        self.server = self.running.enter_context(server or self.serve())
+        self.url = self.server.create("Roll", folder=str(self.photos))
+        return self.images()
+
+    def images(self):
+        self.server.wait()
+        return {image["name"]: image for image in self.server.get(self.url + "/images")["images"]}
+
+    def update(self):
+        self.server.send_json("POST", self.url + "/update", {})
+        return self.images()
+
+    def fetch(self, image, part, **headers):
+        return self.server.request("GET", f"{self.url}/images/{image['id']}/{part}", None, headers)
+
+    def cluster(self, *flags, **variables):
+        return subprocess.run([support.PROGRAM, "cluster", self.photos, "-f", "json", *support.SMALL_MODEL, *flags],
+                              capture_output=True, text=True, check=False, env={**os.environ, **variables})
+
+    def test_cluster_takes_videos_only_with_the_flag(self):
+        film(self.photos / "clip.mp4", ["mug-1"])
+        film(self.photos / "IMG_1.MOV", ["clock-1"])
+        film(self.photos / "IMG_2_HEVC.MOV", ["clock-2"])
+        for n in 1, 2:
+            shutil.copy(SAMPLES / f"clock-{n}.jpg", self.photos / f"IMG_{n}.JPG")
+
+        def durations(*flags):
+            images = json.loads(self.cluster(*flags).stdout)["images"]
+            return {os.path.basename(image["id"]): image.get("duration") for image in images}
+        photos = {"IMG_1.JPG": None, "IMG_2.JPG": None}
+        self.assertEqual(durations(), photos)
+        self.assertEqual(durations("--videos", "--copy-to", self.folder / "out"), {**photos, "clip.mp4": 2})
+        self.assertEqual(sorted(path.name for path in (self.folder / "out").glob("*/*")),
+                         sorted(os.listdir(self.photos)))
+        missing = self.cluster("--videos", PATH="/nowhere")
+        self.assertNotEqual(missing.returncode, 0)
+        self.assertIn("apt install ffmpeg", missing.stderr)
+
+    def test_containers_dates_and_places(self):
+        utc = ("-metadata", "creation_time=2024-05-01T10:20:30Z")
+        film(self.photos / "apple.mov", ["mug-1"], *utc, "-movflags", "use_metadata_tags",
+             "-metadata", "com.apple.quicktime.creationdate=2024-05-01T11:20:30+0100",
+             "-metadata", "com.apple.quicktime.location.ISO6709=+38.7223-009.1393+012.000/")
+        film(self.photos / "android.mp4", ["mug-2"], *utc, "-metadata", "location=-34.6037-058.3816/")
+        film(self.photos / "VID_20240501_072011.mp4", ["mug-3"], *utc)
+        others = ["a.avi", "b.mkv", "c.mts", "d.wmv", "e.flv", "f.ogv", "g.mpg", "-i 'odd' %d.webm"]
+        for name in others:
+            film(self.photos / name, ["clock-1"], "-r", 25, seconds=1)
+        with mock.patch.dict(os.environ, TZ="JST-9"):
+            images = self.open()
+        self.assertEqual({name: image["problem"] for name, image in images.items() if image["problem"]}, {})
+        self.assertEqual({name: image["taken_at"] for name, image in images.items()},
+                         {"apple.mov": "2024-05-01T11:20:30", "android.mp4": "2024-05-01T19:20:30",
+                          "VID_20240501_072011.mp4": "2024-05-01T07:20:11", **dict.fromkeys(others)})
+        self.assertEqual([images[name]["place"]["country_code"] for name in ("apple.mov", "android.mp4")], ["PT", "AR"])
+
+    def test_the_cover_is_upright_in_colour_and_not_the_black_opening(self):
+        plain = film(self.photos / "plain.mp4", ["balloon-1"])
+        film(self.photos / "late.mp4", ["black", "balloon-1", "balloon-1"], *ONE_KEY_FRAME, size="1280:960")
+        turned = bytearray(plain.read_bytes())
+        matrix = turned.index(b"tkhd") + 44  # a quarter turn clockwise, as phones write it
+        turned[matrix:matrix + 20] = bytes.fromhex("00000000 00010000 00000000 ffff0000 00000000")
+        (self.photos / "turned.mp4").write_bytes(turned)
+        ffmpeg("-i", plain, "-vf", "zscale=tin=bt709:min=bt709:pin=bt709:t=smpte2084:m=bt2020nc:p=bt2020:npl=200",
+               "-color_trc", "smpte2084", "-color_primaries", "bt2020", "-colorspace", "bt2020nc", self.photos / "hdr.mp4")
+        images = self.open()
+        covers = {name: self.fetch(image, "preview").body for name, image in images.items()}
+
+        def gap(a, b):
+            return max(abs(x - y) for x, y in zip(a, b, strict=True))
+        colour = mean_colour(covers["plain.mp4"])
+        self.assertLess(gap(mean_colour(covers["late.mp4"]), colour), 5)
+        unmapped = ffmpeg("-i", self.photos / "hdr.mp4", "-frames:v", 1, "-f", "mjpeg", "-")
+        self.assertLess(gap(mean_colour(covers["hdr.mp4"]), colour), gap(mean_colour(unmapped), colour))
+        self.assertEqual((images["turned.mp4"]["width"], images["turned.mp4"]["height"]), (240, 320))
+        self.assertLess(gap(mean_colour(covers["turned.mp4"], "crop=iw/3:ih:2*iw/3:0"),
+                            mean_colour(covers["plain.mp4"], "crop=iw:ih/3:0:0")), 5)
+
+    def test_ranges_and_the_gate(self):
+        clip = film(self.photos / "clip.mp4", ["mug-1", "clock-1"])
+        content = clip.read_bytes()
+        video = self.open()["clip.mp4"]
+        whole = self.fetch(video, "original")
+        self.assertEqual((whole.body, whole.headers["Content-Type"]), (content, "video/mp4"))
+        part = self.fetch(video, "original", Range="bytes=10-19", **{"If-Range": whole.headers["ETag"]})
+        self.assertEqual((part.status, part.body, part.headers["Content-Range"]),
+                         (206, content[10:20], f"bytes 10-19/{len(content)}"))
+        self.assertEqual(self.fetch(video, "original", Range="bytes=10-19", **{"If-Range": '"other"'}).body, content)
+        self.assertEqual(self.fetch(video, "original", Range=f"bytes={len(content)}-").status, 416)
+        self.assertEqual(self.fetch(video, "frames").body[:2], b"\xff\xd8")
+
+        parts = ("original", "frames", "preview")
+        self.assertEqual(self.server.decide(self.url, kind="hide", group=video["group"]).status, 200)
+        self.assertEqual([self.fetch(video, part).status for part in (*parts, "moment?text=mug")], [404] * 4)
+        self.assertEqual([self.fetch(video, part + "?hidden=true").status for part in parts], [200] * 3)
+        clip.unlink()
+        clip.symlink_to(film(self.folder / "private.mp4", ["candle-1"]))
+        self.assertEqual([self.fetch(video, part + "?hidden=true").status for part in parts], [404, 404, 200])
+
+    def test_videos_can_be_left_out_and_need_ffmpeg(self):
+        film(self.photos / "clip.mp4", ["mug-1"])
+        shutil.copy(SAMPLES / "mug-2.jpg", self.photos)
+        added = self.run_command("add", self.photos, variables={"PATH": "/nowhere"})
+        self.assertEqual(added.returncode, 0, added.stderr)
+        self.assertIn("apt install ffmpeg", added.stderr)
+        self.assertNotIn("clip.mp4", self.command("show", "photos"))
+        self.command("update", "photos")
+        self.command("update", "photos", variables={"PATH": "/nowhere"})  # keeps what it cannot read
+
+        self.server = self.running.enter_context(self.serve())
+        self.url = "/v1/collections/" + self.server.get("/v1/collections")["collections"][0]["id"]
+        number = self.images()["clip.mp4"]["id"]
+        self.assertEqual(self.server.send_json("PATCH", self.url, {"videos": False}, "*").status, 200)
+        self.assertEqual(list(self.images()), ["mug-2.jpg"])
+        self.assertEqual(self.server.get(self.url)["videos"], {"enabled": False, "available": True, "skipped": 1})
+        self.assertIn("--videos", self.run_command("update", "photos").stderr)
+        self.command("update", "photos", "--videos")
+        (self.photos / "clip.mp4").rename(self.photos / "renamed.mp4")
+        self.assertEqual(self.update()["renamed.mp4"]["id"], number)
+        self.assertEqual(self.server.get(self.url)["videos"]["skipped"], 0)
+
+    def test_a_bad_video_affects_no_other(self):
+        good = film(self.photos / "good.mp4", ["mug-1", "clock-1"] * 2, "-movflags", "faststart").read_bytes()
+        unindexed = film(self.folder / "whole.mp4", ["mug-2"]).read_bytes()
+        self.write([("half.mp4", good[:len(good) // 2]), ("no-index.mp4", unindexed[:len(unindexed) // 2]),
+                    ("empty.mov", b""), ("stalls.mp4", good + b"\0"),
+                    ("playlist.mp4", f"ffconcat version 1.0\nfile {self.folder}/whole.mp4\n".encode())])
+        ffmpeg("-f", "lavfi", "-i", "sine=d=1", self.photos / "sound.mp4")
+        tools = self.folder / "bin"
+        tools.mkdir()
+        (tools / "ffmpeg").write_text(f'#!/bin/sh\n[ /dev/stdin -ef "{self.photos}/stalls.mp4" ] && exec /bin/sleep 600\n'
+                                      f'exec {shutil.which("ffmpeg")} "$@"\n')
+        (tools / "ffmpeg").chmod(0o755)
+        result = json.loads(self.cluster("--videos", PATH=f"{tools}:{os.environ['PATH']}").stdout)
+        self.assertEqual(sorted(os.path.basename(image["id"]) for image in result["images"]), ["good.mp4", "half.mp4"])
+        reasons = {os.path.basename(error["file"]): error["reason"] for error in result["errors"]}
+        for name, words in {"no-index.mp4": "damaged", "empty.mov": "video format", "playlist.mp4": "video format",
+                            "sound.mp4": "no picture", "stalls.mp4": "too long"}.items():
+            self.assertIn(words, reasons[name])
+
+    def test_copies_agree_throughout_and_are_certain_only_by_their_bytes(self):
+        scenes = ["black", "mug-1", "clock-1", "candle-1"]
+        padding = (4 << 20).to_bytes(4, "big") + b"free" + bytes((4 << 20) - 8)
+        content = film(self.folder / "original.mp4", scenes).read_bytes() + padding
+        differs = bytearray(content)
+        differs[-100_000] = 1  # between the parts that the fingerprint reads
+        self.write([("a.mp4", content), ("a copy.mp4", content), ("a edited.mp4", differs)])
+        film(self.photos / "smaller.mp4", scenes, size="256:192")
+        film(self.photos / "longer.mp4", scenes, seconds=3)
+        film(self.photos / "other ending.mp4", [*scenes[:3], "balloon-1"])
+        self.command("add", self.photos)
+
+        def paths(verb, *options):
+            return {row["path"] for row in json.loads(self.command(verb, "photos", *options, "-f", "json"))["images"]}
+        self.assertEqual(paths("duplicates"), {"a.mp4", "a copy.mp4", "a edited.mp4", "smaller.mp4"})
+        self.assertEqual(paths("duplicates", "--rest"), {"a copy.mp4"})
+        self.command("clean-up", "photos", "--accept", "all")
+        self.command("clean-up", "photos", "--move-to", self.folder / "out")
+        self.assertEqual([path.name for path in (self.folder / "out").rglob("*.mp4")], ["a copy.mp4"])
+
+    def test_search_finds_the_video_and_its_moment(self):
+        film(self.photos / "clip.mp4", ["mug-1", "mug-1", "mushroom-1", "clock-1"])
+        film(self.photos / "other.mp4", ["balloon-1"])
+        video = self.open(Keeper("--collections", str(self.store)))["clip.mp4"]
+        self.assertEqual(self.server.get(self.url + "/search?text=mug")["images"][0]["name"], "clip.mp4")
+        self.assertEqual([self.fetch(video, f"moment?text={text}").json["time"] for text in ("mushroom", "clock")], [5, 7])
+
+    def test_each_person_in_a_video_counts_once(self):
+        models = face_models.install(self.folder / "models")
+        film(self.photos / "clip.mp4", [FACES / name for name in ("tight.jpg", "close-up.jpg")] * 2, size="640:640")
+        for name in "tight.jpg", "close-up.jpg", "pair.jpg":
+            shutil.copy(FACES / name, self.photos)
+        video = self.open(Keeper("--collections", str(self.store), *models))["clip.mp4"]
+        self.server.send_json("PATCH", self.url + "/people", {"enabled": True})
+        end = time.monotonic() + PATIENCE_S
+        while (state := self.server.get(self.url + "/people"))["working"]:
+            self.assertLess(time.monotonic(), end)
+            time.sleep(0.05)
+        faces = self.server.get(f"{self.url}/faces?images={video['id']}")["faces"]
+        self.assertEqual(sorted(face["person"] for face in faces), sorted(person["id"] for person in state["people"]))
+        portraits = [self.server.request("GET", f"{self.url}/faces/{face['id']}/preview").body for face in faces]
+        self.assertEqual(len(set(portraits)), 2)
+
+
+if __name__ == "__main__":
+    support.main()
