@@ -45,7 +45,7 @@ def main() -> None:
                     for name, store in stores.items()}
         alone = {name: cost(command) for name, command in commands.items()}
         for codec, flags in CODECS.items():
-            subprocess.run([*FFMPEG, "-i", options.clip, "-t", "2", "-vf", "scale=1920:1080,noise=alls=6:allf=t,fps=30",
+            subprocess.run([*FFMPEG, "-i", options.clip, "-t", "2", "-vf", "fps=30,scale=1920:1080,noise=alls=6:allf=t",
                             "-g", "30", *flags.split(), seed], check=True)
             whole_s, whole_mb = cost([*FFMPEG, "-threads", "1", "-i", seed, "-f", "null", "-"])
             print(f"{codec}: ffmpeg decodes two seconds in {whole_s:.2f} s, with {whole_mb:.0f} MB")
