@@ -45,10 +45,14 @@ LABEL org.opencontainers.image.title="Image Cluster AI" \
       org.opencontainers.image.version="0.3.0" \
       org.opencontainers.image.licenses="Apache-2.0"
 
+# FFmpeg (480 MB, GPL) and Tesseract (80 MB) are left out. For videos and the text in images, build with
+#   --build-arg EXTRA_PACKAGES="ffmpeg tesseract-ocr tesseract-ocr-por tesseract-ocr-spa"
+ARG EXTRA_PACKAGES=""
+
 # Debian keeps one version of these per release, with its security fixes: that one is wanted.
-# hadolint ignore=DL3008
+# hadolint ignore=DL3008,SC2086
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends \
+    && apt-get install -y --no-install-recommends $EXTRA_PACKAGES \
         ca-certificates libcairo2 libcurl4 libexpat1 libglib2.0-0 libgnutls30 libjansson4 \
         libjpeg62-turbo libjxl0.7 liblcms2-2 libmicrohttpd12 libnettle8 libopenjp2-7 libpq5 libraw20 \
         librsvg2-2 libspng0 libsqlite3-0 libtiff6 libutf8proc2 libwebp7 libwebpdemux2 \

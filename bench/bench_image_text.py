@@ -121,7 +121,7 @@ def measure(args: argparse.Namespace, work: pathlib.Path) -> None:
             assert server.stdout
             collection = Collection(next(word for line in server.stdout for word in line.split() if word.startswith("http://")), images)
             collection.call("/text", "PATCH", mode="off")
-            wait_for(lambda: {"done": collection.call("")["n_images"]}, total)
+            wait_for(lambda: {"done": collection.call("")["images"]}, total)
             if args.store:
                 wait_for(lambda: collection.call("")["background"], total)
             report_captions(collection, captions, "off")

@@ -30,7 +30,9 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${ICA_DEPS_DIR}/openvino/lib ${ica_heif}/lib)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS procps) # kill, which reloads the service
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS ca-certificates) # for captioning servers with https
+# For captioning servers with https, for videos, and for the text in images.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS
+  "ca-certificates, ffmpeg, tesseract-ocr, tesseract-ocr-eng, tesseract-ocr-por, tesseract-ocr-spa")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 foreach(control conffiles postinst prerm postrm)
   list(APPEND CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${ica_deploy}/debian/${control})

@@ -150,6 +150,11 @@ class Collection(Curation):
     def _write_folders(self, folder: Path, link: bool, options: Mapping[str, Option]) -> None:
         self._run("export", **{"link_to" if link else "copy_to": folder}, **options)
 
+    def set_text(self, mode: str) -> None:
+        """Read the text in screenshots and documents ("auto") or in "all" images, with Tesseract; or delete it ("off")."""
+        self._options = [option for option in self._options if not option.startswith("--text=")]
+        self._run("update", text=mode)
+
     def set_faces(self, on: bool) -> None:
         """Find the people in the photos, downloading the face models if needed; or delete all faces and people."""
         # The option that the collection was opened with must not switch them back at the next update.

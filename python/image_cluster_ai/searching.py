@@ -19,6 +19,7 @@ class Hit:
     image: str
     score: float  # 0 to 1 for a text; otherwise a cosine, -1 to 1
     match: str = "confident"  # with `weaker=True` also "unfiltered" or "weak"
+    line: str | None = None  # in a collection, the matching line of the text in the image
 
 
 @dataclass(frozen=True)
@@ -42,7 +43,8 @@ def hits_of(answer: dict[str, Any]) -> Hits:
     """The results of a search's JSON document. Warns the caller's caller of words that were not understood."""
     if answer.get("unknown_words"):
         warnings.warn(UnknownWordsWarning(answer["unknown_words"]), stacklevel=3)
-    hits = Hits(Hit(found["image_id"], found["score"], found.get("match", "confident")) for found in answer["results"])
+    hits = Hits(Hit(found["image_id"], found["score"], found.get("match", "confident"), found.get("line"))
+                for found in answer["results"])
     hits.filters = tuple(SearchFilter(one["kind"], one["text"], one["label"], one["images"], one["text_without"])
                          for one in answer.get("filters", ()))
     return hits

@@ -286,6 +286,13 @@ class Collection(Curation):
     def _correct_person(self, action: str, person: int | str, **members: object) -> None:
         self._change("/decisions", {"kind": f"person-{action}", "person": self._person(person), **members})
 
+    def set_text(self, mode: str) -> None:
+        """Read the text in screenshots and documents ("auto") or in "all" images, with Tesseract; or delete it ("off")."""
+        state = self._client.read("PATCH", f"{self._path}/text", body={"mode": mode})
+        while state["done"] < state["total"]:
+            time.sleep(_POLL_S)
+            state = self._read("/text")
+
     def set_faces(self, on: bool) -> None:
         """Find the people in the photos, downloading the face models if needed; or delete all faces and people."""
         state = self._client.read("PATCH", f"{self._path}/people", body={"enabled": on})
