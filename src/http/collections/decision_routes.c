@@ -206,7 +206,8 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     }
     enum ica_status status =
         may ? ica_collections_edit(request->service->config.collections, collection.id,
-                                   collection.revision, &body.edit, &group, &error)
+                                   ica_http_matches_any(request) ? 0 : collection.revision,
+                                   &body.edit, &group, &error)
             : ICA_OK;
     if (regroups && !status) {
         name_changed_groups(&request->service->config, collection.id, &before);

@@ -13,6 +13,8 @@
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
 
+#define MAX_RETRIES 8 /* of a change with "If-Match: *" that another one overtook */
+
 static const char no_grouping[] = "Grouping not found in this collection.";
 
 /* Unless `status` is an error, queue a job to compute the grouping and reply with its location. */
@@ -168,8 +170,17 @@ static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t 
         return ica_http_reply_problem(request);
     }
     const struct ica_adopted_groups groups = {.settings = settings, .reason = reason};
-    enum ica_status status =
-        adopt(request->service->config.collections, snapshot, grouping, list, groups, &error);
+    struct ica_collections *collections = request->service->config.collections;
+    enum ica_status status = adopt(collections, snapshot, grouping, list, groups, &error);
+    for (int i = 0; i < MAX_RETRIES && status == ICA_ECONFLICT && ica_http_matches_any(request);
+         i++) {
+        ica_snapshot_release(snapshot);
+        snapshot = ica_http_find_snapshot(request);
+        if (!snapshot) {
+            return ica_http_reply_problem(request);
+        }
+        status = adopt(collections, snapshot, grouping, list, groups, &error);
+    }
     enum MHD_Result answer = reply(request, snapshot->collection.id, grouping, status, &error);
     ica_snapshot_release(snapshot);
     return answer;

@@ -65,6 +65,12 @@ enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request)
     return ica_http_reply_unchanged_size(request, MHD_SIZE_UNKNOWN);
 }
 
+bool ica_http_matches_any(struct ica_http_request *request)
+{
+    const char *seen = ica_http_header(request, MHD_HTTP_HEADER_IF_MATCH);
+    return seen && strcmp(seen, "*") == 0;
+}
+
 void ica_http_refuse_precondition(struct ica_http_request *request)
 {
     ica_http_refuse(request, MHD_HTTP_PRECONDITION_FAILED, 0,

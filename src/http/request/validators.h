@@ -31,6 +31,9 @@ enum MHD_Result ica_http_reply_unchanged(struct ica_http_request *request);
 bool ica_http_check_if_match(struct ica_http_request *request, uint64_t revision, uint64_t n_older,
                              bool is_required);
 
+/* Whether the request has "If-Match: *", so that a concurrent change is no conflict. */
+bool ica_http_matches_any(struct ica_http_request *request);
+
 /* Refuse with 412 because of a concurrent change. */
 void ica_http_refuse_precondition(struct ica_http_request *request);
 
