@@ -102,5 +102,13 @@ pageTest("only the reader's own edits become decisions", url, ONE_WIDTH, async (
   const [first, second] = await client.groups();
   await client.rename(first.key, "Mine");
   await client.merge([first.key, second.key]);
+  let renames = 0; // Like background work, each raises the revision just before the page's own change.
+  await page.route(/\/(groupings\/\d+|decisions)$/, async (route) => {
+    if (route.request().method() !== "GET") {
+      await fetch(/.*\/collections\/\w+/.exec(route.request().url())[0], { method: "PATCH",
+        headers: { "if-match": "*", "content-type": "application/json" }, body: JSON.stringify({ name: `Name ${renames++}` }) });
+    }
+    await route.continue();
+  });
   assert.deepEqual(await saveAndCompare(client, { reason: "is worded differently" }), ["gather", "name"]);
 });

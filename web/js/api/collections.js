@@ -53,6 +53,9 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {(done: number, total: number) => void} OnProgress
  */
 
+/** In place of a revision, for a change that holds whatever else has changed. */
+export const ANY_REVISION = "*";
+
 /** In characters of any script: the server allows 199 bytes. */
 export const MAX_NAME_LENGTH = 49;
 

@@ -117,7 +117,8 @@ async function decideAll(id, shown, numbers) {
   const { steps, alone } = planDecisions(shown, numbers, groups);
   let revision = first;
   const decide = async (/** @type {api.Decision} */ decision) => {
-    const made = await api.decide(id, revision, decision);
+    // Nobody else edits the new collection, so only the sorting of categories can outdate the plan.
+    const made = await api.decide(id, shown.byCategory ? revision : api.ANY_REVISION, decision);
     ({ revision } = made);
     return made.group;
   };
@@ -151,8 +152,8 @@ async function storeGroups(id, shown, numbers, settings) {
     images: [...new Set([cover, ...ids])].flatMap((image) => numbers.get(image) ?? []),
   })).filter(({ images }) => images.length > 0);
   const reason = shown.levelIndex === shown.chosenLevelIndex ? shown.reason : !shown.rearranged && reasonOf(shown).text;
-  const { groupings: [grouping], revision } = await api.collection(id);
-  await api.changeGrouping(id, revision, grouping.id, { settings, groups, reason: reason || undefined });
+  const { groupings: [grouping] } = await api.collection(id);
+  await api.changeGrouping(id, api.ANY_REVISION, grouping.id, { settings, groups, reason: reason || undefined });
 }
 
 /**
