@@ -6,6 +6,7 @@ import { closeSync, ftruncateSync, openSync, writeFileSync, writeSync } from "no
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { RemoteFile } from "../../web/js/collection/kept-images.js";
 import { crc32 } from "../../web/js/export/crc32.js";
 import { centralHeader, endOfDirectory, localHeader, zipParts } from "../../web/js/export/zip.js";
 import { below, randomFrom } from "./support/answers.mjs";
@@ -150,4 +151,17 @@ test("progress, cancelling, and files that are gone", async () => {
   const bytes = await archive(withGone, { onUnreadable: ({ name }) => unreadable.push(name) });
   assert.deepEqual(unreadable, ["gone"]);
   assert.deepEqual(bytes, await archive([files[1], files[2]]));
+});
+
+test("a large file on the server comes in pieces, and is left out if it has changed", async (context) => {
+  const piece = new Uint8Array(2 ** 20).fill(7);
+  const pieces = Array(65).fill(piece);
+  const size = pieces.length * piece.length;
+  context.mock.method(globalThis, "fetch", async () => ({ ok: true, body: ReadableStream.from(pieces) }));
+  const files = [size + 1, size].map((listedSize) => ({ name: "a.mp4", blob: new RemoteFile("a", listedSize), date: new Date() }));
+  const leftOut = [];
+  const [header, ...rest] = await Array.fromAsync(zipParts(files, { onUnreadable: (one) => leftOut.push(one) }));
+  assert.deepEqual(leftOut, [files[0]]);
+  assert.equal(Buffer.from(header).readUInt32LE(14), crc32(Buffer.concat(pieces)));
+  assert.equal(rest.filter((part) => part === piece).length, pieces.length);
 });

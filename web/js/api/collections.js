@@ -20,7 +20,8 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {{id: number, name: string|null, settings: Record<string, string>, reason: string|null,
  *   due: boolean, groups: number}} Grouping
  * @typedef {{model: string, done: number, total: number, failed: number}} BackgroundPass
- * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, people: boolean, revision: Revision}} Collection
+ * @typedef {Summary & {groupings: Grouping[], background: BackgroundPass|null, people: boolean,
+ *   videos: {enabled: boolean, available: boolean, skipped: number}, revision: Revision}} Collection
  * @typedef {{id: number, name: string|null, named_by_user: boolean, description: string|null,
  *   images: number, flagged: number, cover: number, hidden: boolean, pinned: boolean, score: number|null,
  *   broad?: boolean,
@@ -31,7 +32,7 @@ import { ApiError, info, problem } from "./client.js";
  *   town_id?: number|null, region_id?: number|null, country_id?: number|null}} Place unnamed on the open sea
  * @typedef {{id: number, name: string, size: number, format: string|null, width: number,
  *   height: number, taken_at: string|null, modified_at: string, camera: string|null, place: Place|null,
- *   date_precision?: "month"|"year", tags: string[],
+ *   date_precision?: "month"|"year", duration?: number|null, tags: string[],
  *   colours: string[], keywords: string[], group: number|null, sharpness: number,
  *   sha256: string, rating: number, quality: Quality|null,
  *   sidecar: string|null, problem: string|null}} Image
@@ -75,7 +76,7 @@ const BATCH_FILES = 1000;
 export const pathOf = (id, ...parts) => ["v1/collections", encodeURIComponent(id), ...parts].join("/");
 
 /** @type {(path: string, values?: object) => string} */
-function withQuery(path, values = {}) {
+export function withQuery(path, values = {}) {
   const given = Object.entries(values)
     .filter(([, value]) => value !== undefined && value !== null && value !== "")
     .map(([name, value]) => [name, String(value)]);
@@ -155,6 +156,15 @@ export const renameCollection = (id, revision, name) =>
  */
 export const relocateCollection = (id, revision, folder) =>
   ask(pathOf(id), { method: "PATCH", revision, body: { folder } });
+
+/** Queues an update that adds the folder's videos. @type {(id: string) => Promise<Collection>} */
+export const includeVideos = (id) => ask(pathOf(id), { method: "PATCH", revision: ANY_REVISION, body: { videos: true } });
+
+/**
+ * Which images have their text read, and the progress. With `mode`, that is set first.
+ * @type {(id: string, mode?: string) => Promise<{mode: string, available: boolean, done: number, total: number}>}
+ */
+export const textReading = (id, mode) => ask(pathOf(id, "text"), mode ? { method: "PATCH", body: { mode } } : {});
 
 /**
  * Delete a collection, but never the files of its folder.
@@ -280,7 +290,7 @@ export async function allImages(id, filters, how) {
 
 /**
  * Unknown numbers are skipped.
- * @type {(id: string, numbers: number[], filters?: {grouping?: number}, how?: How) => Promise<Image[]>}
+ * @type {(id: string, numbers: number[], filters?: {grouping?: number, hidden?: boolean}, how?: How) => Promise<Image[]>}
  */
 export async function imagesByNumber(id, numbers, filters, how) {
   const found = [];
@@ -432,7 +442,7 @@ export async function waitForJob(first, { onProgress = () => {}, signal } = {}) 
  *   flag?: string, copies?: string}} Filters as the image list and searches take them
  * @typedef {Filters & {language?: string, grouping?: number, facets?: boolean, limit?: number, offset?: number,
  *   threshold?: number, filter?: string}} SearchOptions
- * @typedef {Image & {score?: number, match?: "confident"|"unfiltered"|"weak"}} Hit
+ * @typedef {Image & {score?: number, match?: "confident"|"unfiltered"|"weak", line?: string}} Hit
  * @typedef {{images: (Hit & {score: number})[], unknown_words: string[], pending: number, has_more: boolean,
  *   has_weaker: boolean, facets?: Facets, filters?: SearchFilter[], content?: string, matching?: number}} Hits
  */

@@ -111,6 +111,10 @@ export class KeptContents extends EventTarget {
     return this.#state.collection.background ?? null;
   }
 
+  get videos() {
+    return this.#state.collection.videos;
+  }
+
   get reason() {
     return this.grouping?.reason ?? "";
   }
@@ -239,7 +243,7 @@ export class KeptContents extends EventTarget {
     const record = this.images.get(id).record;
     return !this.#groupKeys.has(id) ? null : { id: record?.name ?? id, format: record?.format,
       taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
-      camera: record?.camera, place: record?.place, quality: record?.quality,
+      duration: record?.duration ?? undefined, camera: record?.camera, place: record?.place, quality: record?.quality,
       nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
   }
 
@@ -272,7 +276,7 @@ export class KeptContents extends EventTarget {
   /** Load missing image details. @param {string[]} ids */
   async loadImages(ids) {
     const unknown = ids.filter((id) => !this.images.get(id).record);
-    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number)));
+    this.images.learn(await api.imagesByNumber(this.id, unknown.map(Number), { hidden: this.showsHidden }));
   }
 
   /**

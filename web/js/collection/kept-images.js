@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The images of a saved collection, with the interface of images/image-store.js.
 
-import { originalUrl, previewUrl } from "../api/collections.js";
+import { ask, pathOf, withQuery } from "../api/collections.js";
+import { language } from "../i18n.js";
+
+const MAX_BLOB_BYTES = 64 * 2 ** 20;
 
 /** A file on the server, fetched on demand. */
 export class RemoteFile {
@@ -12,41 +15,92 @@ export class RemoteFile {
     this.lastModified = Date.parse(date ?? ""); // NaN if unknown
   }
 
+  /** Whether it should be read with `pieces`, since `load` may hold it all in memory. */
+  get isLarge() {
+    return this.size > MAX_BLOB_BYTES;
+  }
+
   /** @returns {Promise<Blob>} */
   async load() {
+    return (await this.#fetch()).blob();
+  }
+
+  /** Each call downloads the file again. @returns {AsyncGenerator<Uint8Array>} */
+  async* pieces() {
+    const reader = /** @type {ReadableStream<Uint8Array>} */ ((await this.#fetch()).body).getReader();
+    let size = 0;
+    try {
+      for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+        size += piece.value.length;
+        yield piece.value;
+      }
+    } finally {
+      await reader.cancel();
+    }
+    if (size !== this.size) {
+      throw new Error("The file has changed.");
+    }
+  }
+
+  async #fetch() {
     const response = await fetch(this.url);
     if (!response.ok) {
       throw new Error(`HTTP ${response.status}`);
     }
-    return response.blob();
+    return response;
   }
 }
 
-/** An image on the server. Its `record` is loaded later. */
-export class KeptImage {
+/** An image on the server. Its `record` is loaded later; a video then sends "picture". */
+export class KeptImage extends EventTarget {
   state = "ready";
   ground = "";
   #images;
 
   /** @param {KeptImages} images @param {string} id */
   constructor(images, id) {
+    super();
     this.#images = images;
     this.id = id;
     /** @type {import("../api/collections.js").Image|null} */
     this.record = null;
   }
 
-  /** The server sends a hidden image only on request. @param {typeof previewUrl} urlOf */
-  #url(urlOf) {
-    return urlOf(this.#images.collection, Number(this.id)) + (this.#images.hidden.has(this.id) ? "?hidden=true" : "");
+  /** The server sends a hidden image only on request. @param {string} part @param {object} [query] */
+  #url(part, query) {
+    const { collection, hidden } = this.#images;
+    return withQuery(pathOf(collection, "images", this.id, part), { ...query, hidden: hidden.has(this.id) || null });
   }
 
   get thumbnail() {
-    return this.#url(previewUrl);
+    return this.#url("preview");
   }
 
   get original() {
-    return this.#url(originalUrl);
+    return this.#url("original");
+  }
+
+  /** Of a video, in seconds; otherwise null. */
+  get duration() {
+    return this.record?.duration ?? null;
+  }
+
+  /** A few frames of a video in one picture. */
+  get frames() {
+    return this.#url("frames");
+  }
+
+  /**
+   * The second of a video that best matches the words.
+   * @param {string} text @param {import("../api/collections.js").How} how @returns {Promise<number>}
+   */
+  async momentOf(text, how) {
+    return (await ask(this.#url("moment", { text, language }), how)).time;
+  }
+
+  /** The text in the image; "" if none was read. @returns {Promise<string>} */
+  async text() {
+    return (await ask(this.#url("text"))).lines.join("\n");
   }
 
   get path() {
@@ -74,10 +128,7 @@ export class KeptImage {
     return new RemoteFile(this.thumbnail, 0).load().catch(() => null);
   }
 
-  // The server's thumbnails are always ready, so these do nothing.
-  want() {}
-  addEventListener() {}
-  removeEventListener() {}
+  want() {} // The server's thumbnails are always ready.
 }
 
 export class KeptImages {
@@ -103,7 +154,11 @@ export class KeptImages {
   /** @param {import("../api/collections.js").Image[]} records */
   learn(records) {
     for (const record of records) {
-      this.get(String(record.id)).record = record;
+      const image = this.get(String(record.id));
+      image.record = record;
+      if (image.duration !== null) {
+        image.dispatchEvent(new Event("picture"));
+      }
     }
   }
 }

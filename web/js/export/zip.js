@@ -123,12 +123,17 @@ export function endOfDirectory(count, size, offset) {
     end]);
 }
 
+async function* piecesOf(blob) {
+  for (let at = 0; at < blob.size; at += CHUNK_BYTES) {
+    yield new Uint8Array(await blob.slice(at, at + CHUNK_BYTES).arrayBuffer());
+  }
+}
+
 /** The CRC-32 of a file, read piece by piece; each wait lets the page go on. */
 async function checksum(blob, onBytes, signal) {
   let sum = 0;
-  for (let at = 0; at < blob.size; at += CHUNK_BYTES) {
+  for await (const bytes of blob.pieces?.() ?? piecesOf(blob)) {
     signal?.throwIfAborted();
-    const bytes = new Uint8Array(await blob.slice(at, at + CHUNK_BYTES).arrayBuffer());
     sum = crc32(bytes, sum);
     onBytes(bytes.length);
   }
@@ -154,7 +159,9 @@ export async function* zipParts(files, { onBytes = () => {}, onUnreadable, signa
     let { blob } = file;
     let crc;
     try {
-      blob = await (blob.load?.() ?? blob); // one on the server comes when it is its turn
+      if (blob.load && !blob.isLarge) {
+        blob = await blob.load(); // one on the server comes when it is its turn
+      }
       crc = await checksum(blob, onBytes, signal);
     } catch (error) {
       if (signal?.aborted || !onUnreadable) {
@@ -166,7 +173,10 @@ export async function* zipParts(files, { onBytes = () => {}, onUnreadable, signa
     const entry = { name: encoder.encode(name), crc, size: blob.size, offset, date };
     const header = localHeader(entry);
     yield header;
-    yield blob;
+    for await (const part of blob.pieces?.() ?? [blob]) {
+      signal?.throwIfAborted();
+      yield part;
+    }
     headers.push(centralHeader(entry));
     offset += header.length + blob.size;
   }

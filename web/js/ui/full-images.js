@@ -28,7 +28,8 @@ export class FullImages {
    */
   load(id) {
     const full = this.#hold(id);
-    if (!full.url || ["foreign", "failed"].includes(this.#images.get(id).state)) {
+    const { state, duration = null } = this.#images.get(id) ?? {};
+    if (!full.url || duration !== null || ["foreign", "failed"].includes(state)) {
       return Promise.reject(new Error("not to be shown"));
     }
     if (!full.loaded) {

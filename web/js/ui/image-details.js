@@ -1,6 +1,6 @@
 // What is known of one photo: its file, its group, and where else it might belong.
 
-import { formatNumber, formatSize, language, t } from "../i18n.js";
+import { formatLength, formatNumber, formatSize, language, t } from "../i18n.js";
 import { knownDate } from "../insight/dates.js";
 import { coordinatesOf, filterOfPlace, nameOfPlace } from "../insight/places.js";
 import { flagsWithScores } from "../insight/quality.js";
@@ -86,6 +86,24 @@ function peoplePart(collection, id) {
   return part;
 }
 
+/** Fills itself when the server has answered. */
+function textPart(image) {
+  const field = element("textarea", { className: "input", readOnly: true, rows: 7, "aria-label": t("text.inImage") });
+  const copy = button("button small", t("text.copy"), async () => {
+    field.select();
+    // Without HTTPS, as on a home network, there is no navigator.clipboard.
+    await (navigator.clipboard?.writeText(field.value) ?? document.execCommand("copy"));
+    copy.textContent = t("text.copied");
+    copy.focus();
+  });
+  const part = element("div", { className: "details-text", hidden: true }, element("h3", {}, t("text.inImage")), field, copy);
+  image.text().then((text) => {
+    field.value = text;
+    part.hidden = !text;
+  }, () => {});
+  return part;
+}
+
 /** "a.jpg (more pixels, sharper)" */
 function bestCopy({ best }) {
   const why = best?.because.map((merit) => t(`lightbox.merits.${merit}`)).join(", ");
@@ -112,6 +130,7 @@ function filePart(collection, image, known) {
   const rows = [
     [t("lightbox.file"), image?.path ?? known.id],
     width && [t("lightbox.pixels"), `${formatNumber(width)} × ${formatNumber(height)}`],
+    [t("videos.length"), formatLength(image?.duration)],
     image && [t("lightbox.size"), formatSize(image.file.size)],
     [t("lightbox.format"), known.format?.toUpperCase()],
     date && [t(dateWord), date],
@@ -129,16 +148,19 @@ function filePart(collection, image, known) {
 /**
  * @param {import("./actions.js").Actions} actions
  * @param {string} id
+ * @param {boolean} isOpen whether the details are in sight
  * @returns {Node[]}
  */
-export function imageDetails(actions, id) {
+export function imageDetails(actions, id, isOpen) {
   const known = actions.factsOf(id);
+  const image = actions.images.get(id);
   return [
     element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known),
       button("button small edits", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),
+    isOpen && image?.text && textPart(image),
     actions.collection.hasPeople && peoplePart(actions.collection, id),
     nearestPart(actions, id, known),
     element("div", {}, element("h3", {}, t("lightbox.about")),
-      filePart(actions.collection, actions.images.get(id), known)),
+      filePart(actions.collection, image, known)),
   ].filter(Boolean);
 }

@@ -1,4 +1,4 @@
-// <dialog class="lightbox">: one photo in full, its neighbours an arrow or a swipe away.
+// <dialog class="lightbox">: one photo in full or one video, its neighbours an arrow or a swipe away.
 
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -7,6 +7,7 @@ import { icon } from "./icons.js";
 import { imageDetails } from "./image-details.js";
 import { say } from "./live.js";
 import { ALONE } from "./route.js";
+import { videoPlayer } from "./video-player.js";
 import { Zoom } from "./zoom.js";
 
 const STEP = 1.5; // of the zoom buttons and keys
@@ -38,10 +39,16 @@ export class LightBox {
   #similar = element("a", { className: "icon-button", ...named("find.moreLikeThis") }, icon("alike"));
   #download = element("a", { className: "icon-button", ...named("lightbox.download") }, icon("download"));
   #zoom;
+  #words;
+  #showing = new AbortController(); // ends when the image is left
 
-  /** @param {import("./actions.js").Actions} actions */
-  constructor(actions) {
+  /**
+   * @param {import("./actions.js").Actions} actions
+   * @param {string} [words] of a search: videos start at the moment that matches them
+   */
+  constructor(actions, words = "") {
     this.#actions = actions;
+    this.#words = words;
     this.#full = new FullImages(actions.images);
     const close = () => actions.route.up();
     const stage = element("div", { className: "lb-stage" }, this.#photo, this.#previous,
@@ -116,6 +123,7 @@ export class LightBox {
   close() {
     if (this.node.open) {
       clearTimeout(this.#timer);
+      this.#showing.abort();
       this.node.close();
       this.#photo.removeAttribute("src");
       this.#full.keep([]);
@@ -130,11 +138,14 @@ export class LightBox {
     }
   }
 
-  #draw() {
-    const { images } = this.#actions;
+  async #draw() {
+    const { images, collection } = this.#actions;
     const id = this.#id;
     const image = images.get(id);
     const known = this.#actions.factsOf(id);
+    this.#showing.abort();
+    const { signal } = this.#showing = new AbortController();
+    this.#photo.hidden = this.#in.disabled = false;
     this.#photo.alt = image?.path ?? id;
     this.#photo.style.background = image?.ground ?? "";
     this.#photo.classList.remove("fresh");
@@ -150,17 +161,38 @@ export class LightBox {
     const near = [this.#ids[index + 1], this.#ids[index - 1]]
       .filter((other) => other !== undefined);
     this.#full.keep([id, ...near]);
-    this.#full.load(id).then((full) => {
-      if (this.#id === id && this.node.open) {
-        this.#photo.src = full.src;
-      }
-    }, () => this.#tellForeign(id, known)).then(() => {
-      for (const other of near) {
-        if (this.#id === id) {
-          this.#full.load(other).catch(() => {});
+    await collection.loadImages?.([id, ...near]).catch(() => {}); // Only the details say which are videos.
+    if (signal.aborted) {
+      return;
+    }
+    if (typeof image?.duration === "number") {
+      this.#play(image, signal);
+    } else {
+      await this.#full.load(id).then((full) => {
+        if (!signal.aborted) {
+          this.#photo.src = full.src;
         }
-      }
-    });
+      }, () => this.#tellForeign(id, known));
+    }
+    for (const other of signal.aborted ? [] : near) {
+      this.#full.load(other).catch(() => {});
+    }
+  }
+
+  #play(image, signal) {
+    this.#photo.hidden = this.#in.disabled = true;
+    this.#photo.after(videoPlayer(image, { words: this.#words, signal, onUnplayable: () => this.#showFrames(image) }));
+  }
+
+  #showFrames(image) {
+    this.#showing.abort();
+    const { signal } = this.#showing = new AbortController();
+    this.#photo.hidden = this.#in.disabled = false;
+    this.#photo.addEventListener("load", () => this.#zoom.fit(this.#photo.naturalWidth, this.#photo.naturalHeight), { signal });
+    this.#photo.src = image.frames;
+    this.#note.replaceChildren(t("videos.unplayable"), " ", element("a",
+      { className: "button small", href: image.original, download: this.#download.download }, t("lightbox.download")));
+    this.#note.hidden = false;
   }
 
   #tellForeign(id, { format }) {
@@ -187,7 +219,7 @@ export class LightBox {
 
   #writeDetails() {
     const id = this.#id;
-    this.#panel.replaceChildren(...imageDetails(this.#actions, id));
+    this.#panel.replaceChildren(...imageDetails(this.#actions, id, this.#details));
     clearTimeout(this.#timer);
     if (this.#details && !this.#actions.collection.byEvent) {
       this.#timer = setTimeout(async () => {
@@ -206,10 +238,12 @@ export class LightBox {
   }
 
   #onKey(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("input")) {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("input, textarea, video")) {
       return;
     }
+    const video = this.node.querySelector("video");
     const act = {
+      " ": video && (() => (video.paused ? video.play().catch(() => {}) : video.pause())),
       ArrowLeft: () => this.#arrow(-1, 0), ArrowRight: () => this.#arrow(1, 0),
       ArrowUp: () => this.#arrow(0, -1), ArrowDown: () => this.#arrow(0, 1),
       Home: () => this.#step(-this.#ids.indexOf(this.#id)),

@@ -9,8 +9,9 @@ import { LightBox } from "./light-box.js";
  * @param {import("./collection/collection-view.js").CollectionView} view
  * @param {import("../api/collections.js").Image} image
  * @param {import("../api/collections.js").Image[]} [images] the images to browse
+ * @param {string} [words] the search that found them
  */
-export function showPicture({ whole: collection }, image, images = [image]) {
+export function showPicture({ whole: collection }, image, images = [image], words = "") {
   const life = new AbortController();
   const { signal } = life;
   const ids = images.map(({ id }) => String(id));
@@ -20,7 +21,7 @@ export function showPicture({ whole: collection }, image, images = [image]) {
     replace: (/** @type {{image: string}} */ place) => viewer.show(place.image, ids),
   } });
   /** @type {LightBox} */
-  const viewer = new LightBox(actions);
+  const viewer = new LightBox(actions, words);
   collection.images.learn(images);
   collection.addEventListener("change", () => viewer.update(ids), { signal });
   history.pushState(history.state, "");

@@ -1,5 +1,6 @@
 // The picture of a chosen image; a tile with format and name where there is none.
 
+import { formatLength } from "../i18n.js";
 import { element } from "./element.js";
 
 const shortName = (path) => path.slice(path.lastIndexOf("/") + 1);
@@ -32,9 +33,10 @@ class Picture extends HTMLElement {
   }
 
   #draw(fresh) {
-    const { thumbnail, state, path } = this.image ?? {};
+    const { thumbnail, state, path, duration } = this.image ?? {};
+    this.dataset.length = formatLength(duration);
     if (thumbnail) {
-      if (this.firstChild?.src !== thumbnail) {
+      if (this.firstChild?.getAttribute("src") !== thumbnail) {
         this.#show(thumbnail, fresh);
       }
     } else if (!this.image || state === "foreign" || state === "failed") {

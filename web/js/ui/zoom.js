@@ -50,7 +50,7 @@ export class Zoom {
   }
 
   get #most() {
-    return Math.max(4, MAX_OVER_ORIGINAL * this.#natural.width / this.#box.width);
+    return this.#node.hidden ? 1 : Math.max(4, MAX_OVER_ORIGINAL * this.#natural.width / this.#box.width);
   }
 
   /** Say how large the picture is, in its own pixels; it is shown whole. */
@@ -125,7 +125,7 @@ export class Zoom {
     if (event.button !== 0 || event.target.closest("button")) {
       return;
     }
-    this.#stage.setPointerCapture(event.pointerId);
+    event.target.setPointerCapture(event.pointerId); // not the stage: a video needs its clicks
     this.#pointers.set(event.pointerId, { x: event.clientX, y: event.clientY });
     const swipes = this.#pointers.size === 1 && this.#scale === 1 && event.pointerType !== "mouse";
     this.#start = swipes ? { x: event.clientX, y: event.clientY } : null;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The shots of one clean-up item side by side, with their differences.
 
-import { formatSize, language, plural, t } from "../../i18n.js";
+import { formatLength, formatSize, language, plural, t } from "../../i18n.js";
 import { compareCopies } from "../../insight/copies.js";
 import { nameOfFlag } from "../../insight/quality.js";
 import { element } from "../element.js";
@@ -71,9 +71,9 @@ function factsOf({ section }, shot, compared) {
 export function shotCards(item, shots, { stay, pictureOf, onToggle }) {
   const compared = item.section === "duplicates" ? compareCopies(shots.map(([image]) => image)) : [];
   return shots.map((shot, index) => {
-    const [{ id, name }] = shot;
+    const [{ id, name, duration }] = shot;
     const img = pictureOf(shot[0]);
-    const stage = element("div", { className: "copy-stage" }, img);
+    const stage = element("div", { className: "copy-stage", "data-length": formatLength(duration) }, img);
     const title = element("span", { className: "copy-name" }, name);
     const note = noteOn(item, shot, shots);
     const node = element("li", { className: `copy ${stay.has(id) ? "stays" : ""}`, "data-image": id }, stage,

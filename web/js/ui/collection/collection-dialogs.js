@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Dialogs for a collection's folder, options, sharing and deletion.
+// Dialogs for a collection's folder, options, text reading, sharing and deletion.
 
 import { info } from "../../api/client.js";
 import * as api from "../../api/collections.js";
@@ -67,6 +67,19 @@ export function askOptions(collection) {
   return askSettings({ title: t("kept.options"), hint: t("kept.optionsWhy"), submit: t("kept.group") }, settings,
     (chosen) => collection.regroup({ ...chosen, ...pick(settings, ["granularity", "embeddings"]),
       ...(chosen.strategy === "auto" && pick(settings, ["by", "into"])) }));
+}
+
+/** Choose which images have their text read. @param {KeptCollection} collection */
+export async function askTextReading({ id }) {
+  const { mode, available, done, total } = await api.textReading(id);
+  const problem = problemLine();
+  const status = element("p", { className: "hint" }, !available ? t("text.install") : total > 0 && t("text.progress", { done, total }));
+  const choices = ["off", "auto", "all"].map((value) => element("label", { className: "check" },
+    element("input", { type: "radio", name: "text-mode", checked: value === mode, disabled: !available && value !== "off",
+      onchange: () => problem.attempt(() => api.textReading(id, value).then(() => status.remove())) }),
+    t(`text.modes.${value}`)));
+  openSheet(t("text.title"), [element("p", { className: "hint" }, t("text.why")), ...choices, status, problem.node],
+    { className: "text-reading" });
 }
 
 /**

@@ -9,7 +9,7 @@ import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
-import { askForget, askNewFolder, askOptions, askSharing } from "./collection-dialogs.js";
+import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -54,6 +54,7 @@ const ADDED_GROUPS = 12; // groups listed after an upload
 const SCROLL = "scroll"; // the scroll position
 const GROUPING = "grouping"; // the last grouping shown
 const THEMES = "themes"; // the last grouping of the tab Themes
+const NO_VIDEOS = "no-videos"; // the offer to include videos was declined
 
 /** @param {KeptCollection} collection */
 function showGroups(collection) {
@@ -308,7 +309,7 @@ export class CollectionPage extends HTMLElement {
 
   /** @param {KeptCollection} collection */
   #menuItems(collection) {
-    const { folder, role, grouping } = collection;
+    const { folder, role, grouping, videos } = collection;
     const canFolder = folder === null && !this.querySelector(".choose-folder")?.hasAttribute("hidden");
     /** @type {(words: string, act: () => void) => HTMLElement} */
     const item = (words, act) => menuItem(t(words), act);
@@ -316,6 +317,8 @@ export class CollectionPage extends HTMLElement {
       ...(role === "owner" ? [item("share.menu", () => this.#try(askSharing))] : []),
       item("kept.rename", () => this.#rename()),
       item("kept.options", () => this.#try(askOptions)),
+      item("text.title", () => this.#try(askTextReading)),
+      ...(folder !== null && videos.available && !videos.enabled ? [item("videos.include", () => this.#includeVideos())] : []),
       ...(grouping.settings.embeddings ? [item("kept.regroupDefault", () => groupByDefaultModel(collection))] : []),
       ...(canFolder ? [item("kept.addFolder", () => this.#choose("folder"))] : []),
       ...(folder !== null && role === "owner" ? [item("kept.relocate", () => this.#relocate())] : []),
@@ -355,6 +358,20 @@ export class CollectionPage extends HTMLElement {
     } else {
       this.#notices.remove("empty");
     }
+    this.#offerVideos();
+  }
+
+  #offerVideos() {
+    const collection = this.#collection;
+    if (!collection?.videos.skipped || collection.role === "read" || collection.isBusy || kept(NO_VIDEOS, collection.id, false)) {
+      this.#notices.remove("videos");
+      return;
+    }
+    const { skipped, available } = collection.videos;
+    this.#notices.show("videos", () => ({ tone: "info",
+      text: `${plural("videos.skipped", skipped)} ${available ? "" : t("videos.install")}`,
+      actions: [...(available ? [{ label: t("videos.include"), run: () => this.#includeVideos() }] : []),
+        { label: t("videos.decline"), run: () => keep(NO_VIDEOS, collection.id, true) }] }));
   }
 
   /**
@@ -426,6 +443,13 @@ export class CollectionPage extends HTMLElement {
       const before = collection.imageIds;
       await collection.follow(await api.updateCollection(collection.id));
       this.#reportAdded(collection, before);
+    });
+  }
+
+  #includeVideos() {
+    return this.#try(async (collection) => {
+      await api.includeVideos(collection.id);
+      await collection.check();
     });
   }
 

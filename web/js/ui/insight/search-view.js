@@ -2,7 +2,7 @@
 // <ic-search>: searches a collection by text, similarity and metadata.
 
 import { models } from "../../api/models.js";
-import { language, plural, t } from "../../i18n.js";
+import { formatLength, language, plural, t } from "../../i18n.js";
 import { acceptedTypes } from "../../images/file-types.js";
 import { filesOfInput } from "../../images/files.js";
 import { isRunning, isSameOrder, Refinement } from "../../insight/refinement.js";
@@ -28,7 +28,7 @@ import { VirtualGrid } from "../virtual-grid.js";
  * @typedef {{found: number, total: number, images: Image[], next: string|null,
  *   facets?: import("../../api/collections.js").Facets, unknownWords?: string[], pending?: number,
  *   understood?: import("../../api/collections.js").SearchFilter[], matching?: number, isByDate?: boolean,
- *   hasMore?: boolean, hasWeaker?: boolean}} Page
+ *   content?: string, hasMore?: boolean, hasWeaker?: boolean}} Page
  * @typedef {{name: string, images: number[]}|{name: string, file: File, picture: string}} Example images
  *   of the collection, or a file and its preview URL
  */
@@ -209,7 +209,8 @@ export class SearchView extends CollectionView {
     this.#grid.configure({ role: "list", label: t("find.results"), gap: 4,
       minColumn: (/** @type {number} */ width) => (width < 480 ? 104 : 168),
       rowHeight: (/** @type {number} */ width) => width,
-      key: ({ id }) => String(id), render: (image) => this.#cell(image), headings: headingsOf,
+      key: ({ id }) => String(id), version: ({ line }) => line ?? "", render: (image) => this.#cell(image),
+      headings: headingsOf,
       mark: (cell, { id }) => {
         const selected = this.selection.has(String(id));
         cell.classList.toggle("selected", selected);
@@ -406,10 +407,10 @@ export class SearchView extends CollectionView {
       ? await this.client.searchByFile(id, example.file, query, { signal })
       : await this.client.search(id,
         { ...query, ...(example ? { images: example.images } : { text: this.#words, weaker }) }, { signal });
-    const { images, facets, pending, matching = 0 } = answer;
-    const isByDate = answer.content === "";
+    const { images, facets, pending, content, matching = 0 } = answer;
+    const isByDate = content === "";
     const found = isByDate ? matching : images.filter(({ match }) => match !== "weak").length;
-    return { found, total, images, facets, pending, matching, isByDate, next: null, understood: answer.filters,
+    return { found, total, images, facets, pending, matching, content, isByDate, next: null, understood: answer.filters,
       unknownWords: answer.unknown_words, hasMore: answer.has_more, hasWeaker: answer.has_weaker };
   }
 
@@ -500,14 +501,14 @@ export class SearchView extends CollectionView {
   }
 
   /** @param {Image} image */
-  #cell({ id, name }) {
+  #cell({ id, name, duration, line }) {
     const short = name.split("/").at(-1) ?? name;
     return element("div", { className: "photo find-cell" },
       element("a", { className: "picture", href: this.client.originalUrl(this.collection.id, id),
-        "aria-label": name, draggable: false }, this.preview(id)),
+        "aria-label": name, "data-length": formatLength(duration), draggable: false }, this.preview(id)),
       button("tick", icon("check", 18), null, { role: "checkbox",
         "aria-label": t("find.select", { name: short }) }),
-      element("span", { className: "caption", title: name }, short),
+      element("span", { className: line ? "caption find-line" : "caption", title: name }, line || short),
       button("icon-button find-like", icon("alike", 18), () => this.findLike(id),
         { "aria-label": t("find.moreLike", { name: short }), title: t("find.moreLikeThis") }));
   }
@@ -516,7 +517,7 @@ export class SearchView extends CollectionView {
   #open(id) {
     const image = this.#page.images.find((one) => one.id === id);
     if (image) {
-      showPicture(this, image, this.#page.images);
+      showPicture(this, image, this.#page.images, this.#page.content);
     }
   }
 }

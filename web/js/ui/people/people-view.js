@@ -2,7 +2,7 @@
 // <ic-people>: the switch for faces, the list of people, and one person's photos.
 
 import { ask, pathOf } from "../../api/collections.js";
-import { plural, t } from "../../i18n.js";
+import { formatLength, plural, t } from "../../i18n.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -152,12 +152,13 @@ export class PeopleView extends CollectionView {
   /** @param {Person} person */
   #drawPerson(person) {
     const faces = new Map(this.#faces.map(({ id, image }) => [String(image), id]));
-    const names = new Map(this.#images.map(({ id, name }) => [String(id), name]));
+    const images = new Map(this.#images.map((image) => [String(image.id), image]));
     const others = this.#state.people.filter((other) => other !== person && !other.hidden);
     this.#grid.configure({ role: "listbox", label: t("cluster.photos"), gap: 4, minColumn: (width) => (width < 480 ? 110 : 180),
       rowHeight: (width) => width, key: (key) => key,
-      render: (key) => element("div", { className: "photo", "aria-label": names.get(key) },
-        element("span", { className: "picture" }, this.preview(Number(key))), portrait(this, faces.get(key) ?? person.cover),
+      render: (key) => element("div", { className: "photo", "aria-label": images.get(key)?.name },
+        element("span", { className: "picture", "data-length": formatLength(images.get(key)?.duration) }, this.preview(Number(key))),
+        portrait(this, faces.get(key) ?? person.cover),
         element("span", { className: "tick", "aria-hidden": "true" }, icon("check", 18))),
       mark: (cell, key) => cell.setAttribute("aria-selected", String(cell.classList.toggle("selected", this.selection.has(key)))) });
     this.fill(element("div", { className: "view-head" },
@@ -167,9 +168,9 @@ export class PeopleView extends CollectionView {
       element("div", { className: "view-tools" },
         button("button small edits", t("edit.mergeWith"), () => askPerson(this, others, (into) => this.#correct(into, "merge", { other: person.id }))),
         button("button small edits", t(person.hidden ? "kept.unhide" : "kept.hide"), () => this.#correct(person, "hide", { on: !person.hidden })),
-        button("button small", [icon("download", 18), plural("export.part", names.size, { title: nameOf(person) })],
-          () => this.exportImages([...names.keys()], nameOf(person)), { title: t("edit.export") }))), this.#grid);
-    this.#grid.items = [...names.keys()];
+        button("button small", [icon("download", 18), plural("export.part", images.size, { title: nameOf(person) })],
+          () => this.exportImages([...images.keys()], nameOf(person)), { title: t("edit.export") }))), this.#grid);
+    this.#grid.items = [...images.keys()];
     this.#grid.refresh();
   }
 
