@@ -80,7 +80,7 @@ test("sizes and durations", async () => {
     ["0 B", "999 B", "1 kB", "1 MB", "48 MB", "2.1 GB"].map((text) => text.replace(" ", "\u00a0")));
   assert.deepEqual([0.52, 9.99, 60, 200].map(i18n.formatDuration),
     ["0.5 sec", "10 sec", "1 min", "3 min 20 sec"]);
-  assert.deepEqual([null, 0.1, 59.6, 600, 3723].map(i18n.formatLength), ["", "0:01", "1:00", "10:00", "1:02:03"]);
+  assert.deepEqual([null, 0.1, 59.6, 600, 3723].map(i18n.formatLength), ["", "0:01", "0:59", "10:00", "1:02:03"]);
 });
 
 test("the reader's first language that is spoken is taken", () => {

@@ -71,7 +71,7 @@ export function formatSize(bytes) {
 /** A video's length as players show it: "0:07", "1:02:03". "" for a photo, which has none. */
 export function formatLength(seconds) {
   return typeof seconds === "number"
-    ? new Date(1000 * Math.max(1, Math.round(seconds))).toISOString().slice(11, 19).replace(/^(00:)?0?/, "") : "";
+    ? new Date(1000 * Math.max(1, seconds)).toISOString().slice(11, 19).replace(/^(00:)?0?/, "") : "";
 }
 
 /** A span of time such as "12 s" or "3 min 20 s"; with tenths below ten seconds. */

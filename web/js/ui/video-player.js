@@ -18,8 +18,11 @@ export function videoPlayer(image, { words, signal, onUnplayable }) {
   video.addEventListener("error", onUnplayable, { signal });
   // A browser that lacks only the codec of the picture, often HEVC, plays the sound and reports no error.
   video.addEventListener("loadedmetadata", () => video.videoWidth === 0 && onUnplayable(), { signal });
-  // Dragging along the timeline is no swipe.
-  video.addEventListener("pointerdown", (event) => event.offsetY > video.clientHeight - CONTROLS_PX && event.stopPropagation());
+  video.addEventListener("pointerdown", (event) => {
+    if (event.pointerType === "mouse" || event.offsetY > video.clientHeight - CONTROLS_PX) {
+      event.stopPropagation(); // The viewer gets only swipes across the picture.
+    }
+  });
   signal.addEventListener("abort", () => {
     video.remove();
     video.removeAttribute("src");

@@ -125,7 +125,9 @@ export class Zoom {
     if (event.button !== 0 || event.target.closest("button")) {
       return;
     }
-    event.target.setPointerCapture(event.pointerId); // not the stage: a video needs its clicks
+    if (!this.#node.hidden) { // a video in its place needs its taps
+      this.#stage.setPointerCapture(event.pointerId);
+    }
     this.#pointers.set(event.pointerId, { x: event.clientX, y: event.clientY });
     const swipes = this.#pointers.size === 1 && this.#scale === 1 && event.pointerType !== "mouse";
     this.#start = swipes ? { x: event.clientX, y: event.clientY } : null;

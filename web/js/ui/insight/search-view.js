@@ -407,8 +407,8 @@ export class SearchView extends CollectionView {
       ? await this.client.searchByFile(id, example.file, query, { signal })
       : await this.client.search(id,
         { ...query, ...(example ? { images: example.images } : { text: this.#words, weaker }) }, { signal });
-    const { images, facets, pending, content, matching = 0 } = answer;
-    const isByDate = content === "";
+    const { images, facets, pending, content = this.#words, matching = 0 } = answer;
+    const isByDate = answer.content === "";
     const found = isByDate ? matching : images.filter(({ match }) => match !== "weak").length;
     return { found, total, images, facets, pending, matching, content, isByDate, next: null, understood: answer.filters,
       unknownWords: answer.unknown_words, hasMore: answer.has_more, hasWeaker: answer.has_weaker };
