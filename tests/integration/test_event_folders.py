@@ -67,7 +67,8 @@ class EventFolders(CollectionTest):
 
     def test_videos_that_are_not_copied_are_reported_as_skipped(self):
         self.assertRegex(self.cluster("--strategy", "events"), r"7 files skipped: .*MP4")
-        self.assertRegex(self.run_command("add", self.photos).stderr, r"7 files skipped: .*MP4")
+        without_ffmpeg = self.run_command("add", self.photos, variables={"PATH": "/nowhere"})
+        self.assertRegex(without_ffmpeg.stderr, r"7 files skipped: .*MP4")
 
     def test_a_date_from_a_reset_clock_counts_as_none(self):
         reset = datetime.datetime.fromisoformat("2000-01-01T00:10+00:00")

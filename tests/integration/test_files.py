@@ -88,7 +88,7 @@ class Files(api.TestCase):
                           for rule in headers["Content-Security-Policy"].split(";"))
             self.assertEqual(policy, {
                 "default-src": "'none'", "script-src": "'self'", "style-src": "'self'",
-                "img-src": "'self' blob: data:", "connect-src": "'self'", "worker-src": "'self'",
+                "img-src": "'self' blob: data:", "media-src": "'self'", "connect-src": "'self'", "worker-src": "'self'",
                 "manifest-src": "'self'", "base-uri": "'none'", "form-action": "'none'",
                 "frame-ancestors": "'none'"})
             self.assertEqual(headers["Referrer-Policy"], "no-referrer")

@@ -3,9 +3,11 @@
 #include "application/videos/video_file.h"
 
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "domain/events/calendar.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
 #include "domain/image/multi_crop.h"
@@ -135,6 +137,28 @@ static enum ica_status make_miniature(const struct ica_storyboard *board, uint32
     return status;
 }
 
+/* Most videos are dated in UTC, and photos in local time. If the name has a local time, as most
+ * Android phones write it, drop the date in its favour; else convert it to this machine's zone. */
+static void localise_date(struct ica_image_info *info, const char *path)
+{
+    struct ica_image_info named = {0};
+    struct tm here;
+    int64_t moment_s;
+    int64_t named_s;
+    if (info->facts.date_kind != ICA_DATE_DIGITIZED || !ica_photo_clock_s(info, &moment_s)) {
+        return;
+    }
+    ica_photo_take_name_date(&named, path);
+    if (!*named.facts.utc_offset && ica_photo_clock_s(&named, &named_s) &&
+        named_s % ICA_DAY_S != 0) {
+        info->taken_at[0] = info->facts.utc_offset[0] = '\0';
+        info->facts.date_kind = ICA_DATE_NONE;
+    } else if (localtime_r(&(time_t){(time_t)moment_s}, &here)) {
+        (void)ica_photo_set_local_time(info, moment_s, here.tm_gmtoff);
+        info->facts.date_kind = ICA_DATE_CHANGED; /* an export resets it, so Takeout's date wins */
+    }
+}
+
 enum ica_status ica_video_decode(const struct ica_video_reader *reader,
                                  const struct ica_video *video,
                                  const struct ica_decode_request *request, struct ica_decoded *out,
@@ -147,7 +171,7 @@ enum ica_status ica_video_decode(const struct ica_video_reader *reader,
     out->info.format = format ? format->name : "";
     out->info.foreign = true;
     out->quality.is_measured = request->assesses_quality;
-    ica_video_localise_date(&out->info, video->path);
+    localise_date(&out->info, video->path);
     if (status || request->metadata_only) {
         return status;
     }

@@ -59,7 +59,7 @@ bool ica_photo_offset_s(const struct ica_image_info *info, int32_t *out)
     return true;
 }
 
-static bool set_date(struct ica_image_info *info, int64_t moment_s, int64_t zone_s)
+bool ica_photo_set_local_time(struct ica_image_info *info, int64_t moment_s, int64_t zone_s)
 {
     time_t clock = (time_t)(moment_s + zone_s);
     unsigned minutes = (unsigned)(llabs(zone_s) / 60);
@@ -75,7 +75,7 @@ static bool set_date(struct ica_image_info *info, int64_t moment_s, int64_t zone
 
 void ica_photo_set_moment(struct ica_image_info *info, enum ica_date_kind kind, int64_t moment_s)
 {
-    if (moment_s != 0 && set_date(info, moment_s, 0)) {
+    if (moment_s != 0 && ica_photo_set_local_time(info, moment_s, 0)) {
         info->facts.date_kind = kind;
     }
 }
@@ -103,7 +103,7 @@ void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_in
 {
     int64_t moment_s;
     if (strcmp(info->facts.utc_offset, UTC) == 0 && ica_photo_clock_s(info, &moment_s)) {
-        (void)set_date(info, moment_s, zone_of(earlier, moment_s));
+        (void)ica_photo_set_local_time(info, moment_s, zone_of(earlier, moment_s));
     }
 }
 
@@ -238,24 +238,5 @@ void ica_photo_take_name_date(struct ica_image_info *info, const char *path)
             ica_photo_take_date(info, ICA_DATE_CHANGED, text, (size_t)size, NULL, 0);
         }
         at += strspn(at, DIGITS);
-    }
-}
-
-void ica_video_localise_date(struct ica_image_info *info, const char *path)
-{
-    struct ica_image_info named = {0};
-    struct tm here;
-    int64_t moment_s;
-    int64_t named_s;
-    if (info->facts.date_kind != ICA_DATE_DIGITIZED || !ica_photo_clock_s(info, &moment_s)) {
-        return;
-    }
-    ica_photo_take_name_date(&named, path);
-    if (!*named.facts.utc_offset && ica_photo_clock_s(&named, &named_s) && named_s % DAY_S != 0) {
-        info->taken_at[0] = info->facts.utc_offset[0] = '\0';
-        info->facts.date_kind = ICA_DATE_NONE;
-    } else if (localtime_r(&(time_t){(time_t)moment_s}, &here)) {
-        (void)set_date(info, moment_s, here.tm_gmtoff);
-        info->facts.date_kind = ICA_DATE_CHANGED; /* an export resets it, so Takeout's date wins */
     }
 }

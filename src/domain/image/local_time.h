@@ -20,6 +20,10 @@ bool ica_photo_offset_s(const struct ica_image_info *info, int32_t *out);
 /* Replace the date by a moment in UTC. Moments before 1900, after 2199 and 0 are ignored. */
 void ica_photo_set_moment(struct ica_image_info *info, enum ica_date_kind kind, int64_t moment_s);
 
+/* Replace the date by the local time of a moment, in a zone that is `zone_s` ahead of UTC. False
+ * outside the years 1900 to 2199. */
+bool ica_photo_set_local_time(struct ica_image_info *info, int64_t moment_s, int64_t zone_s);
+
 /* Convert a date in UTC to the time zone of an `earlier` date of the same photo. That zone is the
  * earlier date's offset or, without one, the difference of the two if it is that of a zone. */
 void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_info *earlier);
@@ -29,9 +33,5 @@ void ica_photo_keep_local(struct ica_image_info *info, const struct ica_image_in
 /* Give an image without a date the one in the last part of `path`, if there is one:
  * IMG-20220121-WA0004, Screenshot_20240501-102231, "2023-08-31 at 3.41.14 PM". */
 void ica_photo_take_name_date(struct ica_image_info *info, const char *path);
-
-/* Most videos are dated in UTC, and photos in local time. If the name has a local time, as most
- * Android phones write it, drop the date in its favour; else convert it to this machine's zone. */
-void ica_video_localise_date(struct ica_image_info *info, const char *path);
 
 #endif
