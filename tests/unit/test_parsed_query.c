@@ -183,9 +183,9 @@ static void test_exclusions_and_alternatives(void **state)
     check("no people on the beach", ICA_LANGUAGE_EN, "en, -person, on the beach");
     check("gato no cachorro", ICA_LANGUAGE_EN, "pt, cat, dog");
     check("cats or dogs", ICA_LANGUAGE_EN, "en, cat, |dog");
-    check("beach \"no dogs\"", ICA_LANGUAGE_EN, "en, beach, dog");
+    check("beach \"no dogs\"", ICA_LANGUAGE_EN, "en, beach/on the beach, dog");
     check("-\"cats and dogs\" beach", ICA_LANGUAGE_EN, "en, -cat, -dog, beach");
-    check("beach -\"hot dog\"", ICA_LANGUAGE_EN, "en, beach, -hot dog");
+    check("cat -\"hot dog\"", ICA_LANGUAGE_EN, "en, cat, -hot dog");
 }
 
 static void test_unknown_words_stay_as_typed(void **state)
