@@ -32,8 +32,7 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
     "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
     "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
     "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, "                     \
-    "facts_stamp, quality, traits, flags," ICA_SQL_IS_HIDDEN "," ICA_SQL_IS_EMBEDDED               \
-    ", duration_ms"
+    "facts_stamp, quality, traits, flags, duration_ms," ICA_SQL_IS_HIDDEN "," ICA_SQL_IS_EMBEDDED
 
 /* Strings other than `path` point into the database row. */
 struct ica_image_row {

@@ -97,7 +97,7 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
                 .width = (uint32_t)ica_column_int64(row, 8),
                 .height = (uint32_t)ica_column_int64(row, 9),
                 .orientation = (unsigned)ica_column_int(row, 10),
-                .duration_ms = (uint32_t)ica_column_int64(row, 32),
+                .duration_ms = (uint32_t)ica_column_int64(row, 30),
             },
         .sharpness = ica_column_double(row, 12),
         .tags = ica_row_text(row, 13),
@@ -107,8 +107,8 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *
         .ctime_ns = ica_column_int64(row, 25),
         .facts_stamp = ica_column_int64(row, 26),
         .quality = read_quality(row, 27),
-        .is_hidden = ica_column_int(row, 30) != 0,
-        .is_embedded = ica_column_int(row, 31) != 0,
+        .is_hidden = ica_column_int(row, 31) != 0,
+        .is_embedded = ica_column_int(row, 32) != 0,
     };
     ica_quality_keep_flags(&image.quality, (unsigned)ica_column_int(row, 29));
     read_metadata(row, &image.info.facts);
