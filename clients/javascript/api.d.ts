@@ -77,6 +77,8 @@ export interface components {
             /** @description The images, as in the image list, each with its score. */
             images: (components["schemas"]["CollectionImage"] & {
                 match?: components["schemas"]["Match"];
+                /** @description If the text in the image matches: its best line, as plain text. */
+                line?: string;
                 /** @description In a text search, the probability that the image matches. In a search by image, or if the server's model has a text encoder, the cosine similarity of the two embeddings. */
                 score: number;
             })[];
@@ -150,7 +152,7 @@ export interface components {
                  * @description Only `kept` and `relabelled` images are exported.
                  * @enum {string}
                  */
-                status: "kept" | "relabelled" | "excluded" | "hidden" | "unreadable" | "leak" | "duplicate";
+                status: "kept" | "relabelled" | "excluded" | "hidden" | "unreadable" | "leak" | "duplicate" | "video";
                 /** @description A number that it shares with its near-duplicates. */
                 duplicate_set: number | null;
                 /** @description Its unique, portable path in class folders; null if it is omitted. */
@@ -325,6 +327,15 @@ export interface components {
                 /** @description The hash of its weights. */
                 weights_sha256: string;
             }[];
+            /** @description The state of the collection's videos. */
+            videos?: {
+                /** @description Whether the folder's videos are to be included. */
+                enabled: boolean;
+                /** @description Whether this server has ffmpeg, which they need. */
+                available: boolean;
+                /** @description How many videos the last update left out. */
+                skipped: number;
+            };
             /** @description Whether faces are on, and the caller may see the people. */
             people?: boolean;
             /** @description Null without SigLIP, or with `--no-background-embedding`. */
@@ -369,6 +380,8 @@ export interface components {
             name?: string;
             /** @description The folder's new path on the server. Only for a collection that has a folder. */
             folder?: string;
+            /** @description Whether to include the folder's videos. Starts an update. */
+            videos?: boolean;
         };
         NewGrouping: {
             /** @description The name. */
@@ -450,7 +463,7 @@ export interface components {
             id: number;
             /** @description Its path in the folder, or the name that it was uploaded with. */
             name: string;
-            /** @description Hash of the file. */
+            /** @description Hash of the file; for a video over 1 MiB, of its size and parts of it. */
             sha256: string;
             /** @description File size in bytes. */
             size: number;
@@ -460,6 +473,8 @@ export interface components {
             width: number;
             /** @description Pixels as stored. */
             height: number;
+            /** @description Present only for a video: its length in seconds. */
+            duration?: number;
             /**
              * @description Present if only the month or the year is known. `taken_at` is then the start of that period.
              * @enum {string}
@@ -701,6 +716,27 @@ export interface components {
             examples: number[];
             /** @description Whether the person is hidden. */
             hidden: boolean;
+        };
+        /**
+         * @description `auto` reads the images that look like screenshots, documents or signs.
+         * @enum {string}
+         */
+        TextMode: "off" | "auto" | "all";
+        TextChange: {
+            mode: components["schemas"]["TextMode"];
+        };
+        TextState: {
+            mode: components["schemas"]["TextMode"];
+            /** @description Whether the server has Tesseract. */
+            available: boolean;
+            /** @description Images that were read, skipped or unreadable. */
+            done: number;
+            /** @description All images; 0 while the mode is `off`. */
+            total: number;
+        };
+        ImageText: {
+            /** @description Plain text, from top to bottom. Empty if the image has none or was not read. */
+            lines: string[];
         };
         People: {
             /** @description Whether faces are on. */
@@ -1215,6 +1251,8 @@ export interface components {
             width: number;
             /** @description Pixels as stored, before its orientation is applied. */
             height: number;
+            /** @description Present only for a video: its length in seconds. */
+            duration?: number;
             /**
              * @description Present if only the month or the year is known. `taken_at` is then the start of that period.
              * @enum {string}
@@ -1837,6 +1875,27 @@ export interface components {
              */
             hidden?: boolean;
         };
+        FramesQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
+        MomentQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+            /** @description The words of the search. */
+            text: string;
+            /**
+             * @description Their language, if they fit several.
+             * @enum {string}
+             */
+            language?: "en" | "es" | "pt";
+        };
         OriginalQuery: {
             /**
              * @description Include hidden images.
@@ -1895,6 +1954,13 @@ export interface components {
              * @default 0
              */
             grouping?: number;
+        };
+        ImageTextQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
         };
         PeopleQuery: {
             /**
@@ -2237,6 +2303,10 @@ export type CollectionThemes = components['schemas']['CollectionThemes'];
 export type GroupingJob = components['schemas']['GroupingJob'];
 export type Decision = components['schemas']['Decision'];
 export type Person = components['schemas']['Person'];
+export type TextMode = components['schemas']['TextMode'];
+export type TextChange = components['schemas']['TextChange'];
+export type TextState = components['schemas']['TextState'];
+export type ImageText = components['schemas']['ImageText'];
 export type People = components['schemas']['People'];
 export type PeopleChange = components['schemas']['PeopleChange'];
 export type PeopleQuestions = components['schemas']['PeopleQuestions'];
@@ -2291,11 +2361,14 @@ export type CollectionsQuery = components['schemas']['CollectionsQuery'];
 export type ImagesQuery = components['schemas']['ImagesQuery'];
 export type ImageQuery = components['schemas']['ImageQuery'];
 export type PreviewQuery = components['schemas']['PreviewQuery'];
+export type FramesQuery = components['schemas']['FramesQuery'];
+export type MomentQuery = components['schemas']['MomentQuery'];
 export type OriginalQuery = components['schemas']['OriginalQuery'];
 export type SidecarQuery = components['schemas']['SidecarQuery'];
 export type GroupsQuery = components['schemas']['GroupsQuery'];
 export type GroupQuery = components['schemas']['GroupQuery'];
 export type ThemesQuery = components['schemas']['ThemesQuery'];
+export type ImageTextQuery = components['schemas']['ImageTextQuery'];
 export type PeopleQuery = components['schemas']['PeopleQuery'];
 export type FacesQuery = components['schemas']['FacesQuery'];
 export type FacePreviewQuery = components['schemas']['FacePreviewQuery'];

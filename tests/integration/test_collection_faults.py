@@ -222,6 +222,9 @@ class Disks(FaultTest):
     def test_read_only_in_format_9(self):
         self.check_read_only_in_format(9)
 
+    def test_read_only_in_format_15(self):
+        self.check_read_only_in_format(15)
+
     def test_read_only_in_format_10(self):
         self.check_read_only_in_format(10)
 
