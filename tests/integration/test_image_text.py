@@ -8,7 +8,13 @@ import time
 import urllib.parse
 
 import server as support
-from collection_server import PATIENCE_S, CollectionTest, Keeper, local_store_only, photos
+from collection_server import (
+    PATIENCE_S,
+    CollectionTest,
+    Keeper,
+    local_store_only,
+    photos,
+)
 
 TEXTS = pathlib.Path(support.HERE, "..", "data", "text")
 BALLOON = next(content for name, content in support.samples() if name.startswith("balloon"))
