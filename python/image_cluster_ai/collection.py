@@ -152,8 +152,8 @@ class Collection(Curation):
 
     def set_text(self, mode: str) -> None:
         """Read the text in screenshots and documents ("auto") or in "all" images, with Tesseract; or delete it ("off")."""
-        self._options = [option for option in self._options if not option.startswith("--text=")]
-        self._run("update", text=mode)
+        self._options = [option for option in self._options if not option.startswith("--read-text=")]
+        self._run("update", read_text=mode)
 
     def set_faces(self, on: bool) -> None:
         """Find the people in the photos, downloading the face models if needed; or delete all faces and people."""

@@ -234,7 +234,7 @@ const struct ica_option ica_options[] = {
      .fallback = "keep", .choices = faces_switches,
      .help = "`on` finds the people in the photos from now on, and downloads the face models if "
              "needed; `off` deletes all faces and people"},
-    {.name = "text", .type = ICA_OPTION_CHOICE, INTO(text_mode),
+    {.name = "read-text", .type = ICA_OPTION_CHOICE, INTO(text_mode),
      .commands = COLLECTIONS, .group = "Collections", .argument = "MODE",
      .fallback = "keep", .choices = text_switches,
      .help = "`auto` reads the text in screenshots and documents from now on, with Tesseract; "

@@ -133,8 +133,8 @@ class ImageText(CollectionTest):
     def test_the_command_line_reads_and_erases(self):
         self.add("note")
         without = {"PATH": str(self.folder)}
-        self.assertIn("install tesseract-ocr", self.run_command("add", self.photos, "--text", "auto", variables=without).stderr)
-        self.command("add", self.photos, "--text", "auto")
+        self.assertIn("install tesseract-ocr", self.run_command("add", self.photos, "--read-text", "auto", variables=without).stderr)
+        self.command("add", self.photos, "--read-text", "auto")
         self.command("update", "photos", variables=without)
         search = [support.PROGRAM, "collections", "--collections", self.store]
         subprocess.run([*search, "update", "photos"], check=True, capture_output=True)
@@ -147,7 +147,7 @@ class ImageText(CollectionTest):
             return any(b"umbrota" in path.read_bytes() for path in self.store.glob("collections.db*"))
 
         self.assertTrue(is_stored())
-        self.command("update", "photos", "--text", "off")
+        self.command("update", "photos", "--read-text", "off")
         self.assertFalse(is_stored())
 
     @local_store_only

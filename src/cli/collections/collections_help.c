@@ -21,7 +21,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Group by trip and occasion, with names in Portuguese\n"
                  "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
      .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
-                 {.name = "exclude"}, {.name = "faces"}, {.name = "text"},
+                 {.name = "exclude"}, {.name = "faces"}, {.name = "read-text"},
                  {.name = "by"}, {.name = "into"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
@@ -36,7 +36,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Confirm that most of the files were deleted on purpose\n"
                  "  image-cluster-ai collections update family --forget-missing\n",
      .options = {{.name = "forget-missing"}, {.name = "exclude"}, {.name = "server"},
-                 {.name = "faces"}, {.name = "text"}, {.name = "quiet"}}},
+                 {.name = "faces"}, {.name = "read-text"}, {.name = "quiet"}}},
 
     {.name = "relocate", .summary = "point a collection at its moved folder",
      .usage = {"[OPTION]... COLLECTION DIR"},

@@ -194,13 +194,13 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
 }
 
 /* Bring a collection up to date and print its groups. */
-/* Check that --faces and --text can be obeyed before anything changes. */
+/* Check that --faces and --read-text can be obeyed before anything changes. */
 static enum ica_status prepare_analysers(const struct ica_collection_command *command,
                                          struct ica_error *err)
 {
     int mode = command->settings->text_mode;
     enum ica_status status =
-        mode == ICA_TEXT_KEEP ? ICA_OK : ica_collection_require_local(command, "--text", err);
+        mode == ICA_TEXT_KEEP ? ICA_OK : ica_collection_require_local(command, "--read-text", err);
     if (!status && mode > ICA_ANALYSIS_OFF) {
         struct ica_analyser *analyser = ica_engine_analyser(
             ica_collections_config(command->tools.collections)->engine, ICA_TEXT_ANALYSER);
