@@ -106,13 +106,13 @@ test("photos, progress and time left show during the first import", async (conte
   await page.finish();
 });
 
-test("the folder browser follows no link, and hides what an import skips", async (context) => {
-  copy(samples().slice(0, 2), `Imagens/${ODD_NAME}/deep`);
+test("the folder browser follows links, and hides what an import skips", async (context) => {
+  copy(samples().slice(0, 2), "other disk");
   for (const skipped of [".private", "@eaDir"]) {
     copy(samples().slice(0, 1), `Imagens/${skipped}`);
   }
-  symlinkSync(pictures, join(home.path, "Imagens", "link"));
-  symlinkSync(pictures, join(home.path, "Imagens", ODD_NAME, "link"));
+  mkdirSync(join(home.path, "Imagens", ODD_NAME));
+  symlinkSync(join(home.path, "other disk"), join(home.path, "Imagens", ODD_NAME, "deep"));
   mkdirSync(Buffer.from(join(home.path, "Imagens", "caf\xe9"), "latin1"));
   writeFileSync(join(home.path, "Imagens", ODD_NAME, "notes.txt"), "not an image");
   const config = dirname(home.file("user-dirs.dirs", '# XDG_PICTURES_DIR="/"\nXDG_PICTURES_DIR="$HOME/Imagens"\n'));

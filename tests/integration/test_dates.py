@@ -120,6 +120,31 @@ class Corrections(DatesTest):
         self.command("sidecars", "photos", out)
         self.assertEqual((out / "DCIM/0.jpg.xmp").read_text(), text)
 
+    def test_a_sidecar_has_a_full_date_and_reads_back_as_the_period(self):
+        for period, start, precision in ("1979-01", "1979-01-01", "month"), ("1980", "1980-01-01", "year"):
+            self.command("set-date", "photos", period, "scan.jpg")
+            self.command("sidecars", "photos", self.folder / period)
+            sidecar = self.folder / period / "scan.jpg.xmp"
+            self.assertIn(f'exif:DateTimeOriginal="{start}T00:00:00"', sidecar.read_text())
+            shutil.copy(sidecar, self.photos)
+            scan = next(image for image in self.cluster()["images"] if image["id"].endswith("scan.jpg"))
+            self.assertEqual((scan["taken_at"], scan["date_precision"]), (f"{start}T00:00:00", precision))
+            (self.photos / sidecar.name).unlink()
+
+    def test_a_new_place_replaces_all_old_names_and_a_small_shift_keeps_the_zone(self):
+        self.write([("DCIM/1.jpg.xmp", xmp(
+            '<c:Location>Louvre</c:Location><i:LocationShown><rdf:Bag><rdf:li i:City="Paris"/></rdf:Bag></i:LocationShown>',
+            'xmlns:c="http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/" xmlns:i="http://iptc.org/std/Iptc4xmpExt/2008-02-29/" '
+            'e:GPSLatitude="38.71" e:GPSLongitude="9.14" e:GPSLongitudeRef="W"'))])
+        self.command("update", "photos")
+        self.assertEqual(self.facts()[1][1], "Lisbon")
+        self.assertIn("Northern Ireland", self.run_command("set-place", "photos", "Newcastle, UK", "DCIM/1.jpg").stderr)
+        self.command("set-date", "photos", "+5m", "DCIM/1.jpg")
+        self.command("sidecars", "photos", self.folder / "out")
+        text = (self.folder / "out/DCIM/1.jpg.xmp").read_text()
+        self.assertNotRegex(text, "Louvre|Paris|GPSLongitudeRef")
+        self.assertIn('"2025-07-12T10:35:00+02:00"', text)
+
     def test_an_undone_correction_leaves_the_export(self):
         for step in ("set-date", "photos", "1978", "scan.jpg"), ("undo", "photos"):
             self.command(*step)

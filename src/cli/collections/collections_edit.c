@@ -303,16 +303,24 @@ static enum ica_status add_image_or_folder(const struct ica_snapshot *snapshot, 
 static void report_place(const struct ica_edit *edit)
 {
     char coordinates[ICA_COORDINATES_SIZE] = "";
-    char name[ICA_LOCATION_TEXT_SIZE] = "no named place";
+    char name[ICA_LOCATION_TEXT_SIZE + ICA_PLACE_NAME_SIZE + 2] = "no named place";
     struct ica_image_info info = {0};
     struct ica_location location;
     if (!ica_correction_resolve_place(edit->text, coordinates, NULL) &&
         ica_correction_apply(edit->kind, coordinates, &info) &&
         ica_photo_locate(&info.facts, ICA_LANGUAGE_EN, &location)) {
         ica_location_text(&location, name);
+        const char *region = location.region.name;
+        if (location.town.id && *region && !strstr(name, region)) {
+            (void)snprintf(name, sizeof name, "%s, %s, %s", location.town.name, region,
+                           location.country.name);
+        }
     }
-    ica_complain("%zu image%s placed at %s (%s)", edit->n_images, ica_plural(edit->n_images),
-                 coordinates, name);
+    ica_complain("%zu image%s placed at %s (%s)%s", edit->n_images, ica_plural(edit->n_images),
+                 coordinates, name,
+                 ica_correction_apply(edit->kind, edit->text, &info)
+                     ? ""
+                     : ". For another place of that name, add its region");
 }
 
 static void report_date(const struct ica_snapshot_images *images, const struct ica_edit *edit)

@@ -258,6 +258,7 @@ static struct corrections corrections_of(const struct exporter *exporter,
             found.has_undone = true;
         } else if (one->kind == ICA_DECISION_DATE) {
             memcpy(found.info.taken_at, image->info.taken_at, sizeof found.info.taken_at);
+            memcpy(found.info.facts.utc_offset, image->info.facts.utc_offset, ICA_UTC_OFFSET_SIZE);
         } else {
             found.info.facts = image->info.facts;
         }

@@ -13,6 +13,7 @@
 #include "domain/events/calendar.h"
 #include "domain/events/period.h"
 #include "domain/image/local_time.h"
+#include "domain/places/coordinates.h"
 #include "domain/places/photo_place.h"
 
 /* ---- The log ---- */
@@ -252,10 +253,11 @@ bool ica_decisions_mark_hidden(const struct ica_decisions *decisions, bool is_hi
 
 /* ---- Manual corrections to the dates and places of photos ---- */
 
-#define DAY_LENGTH (sizeof "1979-06-15" - 1)
-#define MAX_DIGITS 7 /* This keeps the sums of a shift far from overflowing. */
-#define MAX_YEAR   9999
-#define MAX_QUOTED 100
+#define DAY_LENGTH  (sizeof "1979-06-15" - 1)
+#define MAX_DIGITS  7 /* This keeps the sums of a shift far from overflowing. */
+#define MAX_DRIFT_S 1800
+#define MAX_YEAR    9999
+#define MAX_QUOTED  100
 
 struct shift {
     int years; /* These are calendar years, for a camera that was set to the wrong one. */
@@ -310,7 +312,9 @@ static bool set_date(const char *text, struct ica_image_info *info)
 {
     struct ica_image_info given = {0};
     size_t length = strlen(text);
-    ica_photo_take_date(&given, ICA_DATE_TAKEN, text, length, NULL, 0);
+    /* In a file, midnight on this day means no date. */
+    const char *parsed = strcmp(text, "1970-01-01") == 0 ? "1970-01-01 12:00" : text;
+    ica_photo_take_date(&given, ICA_DATE_TAKEN, parsed, strlen(parsed), NULL, 0);
     /* That parser ignores what follows the time, so it would take "02:30 pm" for the night. */
     if (!*given.taken_at || *given.facts.utc_offset || text[strspn(text, "0123456789-: T")]) {
         return false;
@@ -326,20 +330,11 @@ static bool set_date(const char *text, struct ica_image_info *info)
     return true;
 }
 
-static bool parse_degrees(const char *text, size_t length, double limit, double *out)
-{
-    char number[ICA_COORDINATES_SIZE];
-    ica_photo_text(text, length, number, sizeof number);
-    return length < sizeof number && ica_text_parse_double(number, -limit, limit, out);
-}
-
 static bool set_place(const char *text, struct ica_photo_facts *facts)
 {
-    const char *comma = strchr(text, ',');
     double latitude;
     double longitude;
-    if (!comma || !parse_degrees(text, (size_t)(comma - text), 90, &latitude) ||
-        !parse_degrees(comma + 1, strlen(comma + 1), 180, &longitude)) {
+    if (!ica_coordinates_parse(text, &latitude, &longitude)) {
         return false;
     }
     ica_photo_take_place(facts, latitude, longitude);
@@ -353,10 +348,14 @@ bool ica_correction_apply(enum ica_decision_kind kind, const char *text,
         return set_place(text, &info->facts);
     }
     struct shift shift;
-    bool is_applied = parse_shift(text, &shift) ? shift_date(shift, info) : set_date(text, info);
+    bool is_shift = parse_shift(text, &shift);
+    bool is_applied = is_shift ? shift_date(shift, info) : set_date(text, info);
     if (is_applied) {
         info->facts.date_kind = ICA_DATE_TAKEN;
-        info->facts.utc_offset[0] = '\0'; /* A wrong clock often has the wrong time zone too. */
+    }
+    /* A clock that is off by more than drift often has the wrong time zone too. */
+    if (is_applied && (!is_shift || shift.years || llabs(shift.seconds) >= MAX_DRIFT_S)) {
+        info->facts.utc_offset[0] = '\0';
     }
     return is_applied;
 }

@@ -80,6 +80,7 @@ bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t 
 
 #define PHOTOMETRIC_SENSOR 32803 /* colour filter array */
 #define PHOTOMETRIC_LINEAR 34892 /* linear raw, also undeveloped */
+#define JPEG_XL            52546
 #define OLD_JPEG           6
 #define JPEG               7
 
@@ -214,6 +215,7 @@ static void read_entry(struct walk *walk, const struct ica_tiff_entry *entry,
 static void classify_directory(struct walk *walk, const struct directory *directory, bool first)
 {
     struct ica_raw_photo *photo = walk->photo;
+    photo->has_jpeg_xl |= directory->compression == JPEG_XL;
     if (directory->photometric == PHOTOMETRIC_SENSOR ||
         directory->photometric == PHOTOMETRIC_LINEAR) {
         walk->raw = true;

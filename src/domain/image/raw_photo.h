@@ -17,8 +17,9 @@ bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t 
 /* ---- Raw files ---- */
 
 struct ica_raw_photo {
-    bool has_exif;  /* the file itself can be read with ica_exif_read() */
-    uint32_t width; /* size of the sensor data, as stored; 0 = unknown */
+    bool has_jpeg_xl; /* DNG 1.7 */
+    bool has_exif;    /* the file itself can be read with ica_exif_read() */
+    uint32_t width;   /* size of the sensor data, as stored; 0 = unknown */
     uint32_t height;
     struct {
         const uint8_t *bytes; /* within the file; NULL if there is none */

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/text.h"
 #include "domain/places/place_tables.h"
@@ -119,11 +120,76 @@ static bool find_inside(const struct ica_outline_row *outline,
     return false;
 }
 
+/* As American addresses write them. Each is followed by its state. */
+static const char state_codes[] =
+    "AL Alabama,AK Alaska,AZ Arizona,AR Arkansas,CA California,CO Colorado,CT Connecticut,"
+    "DE Delaware,DC District of Columbia,FL Florida,GA Georgia,HI Hawaii,ID Idaho,IL Illinois,"
+    "IN Indiana,IA Iowa,KS Kansas,KY Kentucky,LA Louisiana,ME Maine,MD Maryland,MA Massachusetts,"
+    "MI Michigan,MN Minnesota,MS Mississippi,MO Missouri,MT Montana,NE Nebraska,NV Nevada,"
+    "NH New Hampshire,NJ New Jersey,NM New Mexico,NY New York,NC North Carolina,ND North Dakota,"
+    "OH Ohio,OK Oklahoma,OR Oregon,PA Pennsylvania,RI Rhode Island,SC South Carolina,"
+    "SD South Dakota,TN Tennessee,TX Texas,UT Utah,VT Vermont,VA Virginia,WA Washington,"
+    "WV West Virginia,WI Wisconsin,WY Wyoming,";
+
+#define MAX_AREAS 3
+
+/* A place's name, and the regions and countries that follow it. */
+struct address {
+    struct ica_namesakes place;
+    struct ica_namesakes areas[MAX_AREAS];
+    size_t n_areas;
+};
+
+static bool find_area(const char *name, struct ica_namesakes *out)
+{
+    name += strspn(name, " ");
+    for (const char *row = state_codes; strlen(name) == 2 && *row; row = strchr(row, ',') + 1) {
+        if (strncasecmp(row, name, 2) == 0) {
+            char state[ICA_PLACE_NAME_SIZE];
+            (void)snprintf(state, sizeof state, "%.*s", (int)strcspn(row + 3, ","), row + 3);
+            return find_by_name(state, out);
+        }
+    }
+    return find_by_name(name, out);
+}
+
+/* Take areas off the end of `text`, at commas or spaces, until the rest names a place. */
+static bool read_address(char *text, struct address *out)
+{
+    while (!find_by_name(text, &out->place)) {
+        char *cut = out->n_areas < MAX_AREAS ? strpbrk(text, ", ") : NULL;
+        while (cut && !find_area(cut + 1, &out->areas[out->n_areas])) {
+            cut = strpbrk(cut + 1, ", ");
+        }
+        if (!cut) {
+            return false;
+        }
+        *cut = '\0';
+        out->n_areas++;
+    }
+    return true;
+}
+
+static bool is_in_all_areas(const struct address *address, double latitude, double longitude)
+{
+    struct ica_location location;
+    bool is_in = ica_gazetteer_locate(latitude, longitude, ICA_LANGUAGE_EN, &location);
+    for (size_t i = 0; i < address->n_areas; i++) {
+        is_in = is_in && is_in_any(&location, &address->areas[i]);
+    }
+    return is_in;
+}
+
 bool ica_town_position(const char *text, double *latitude, double *longitude)
 {
-    struct ica_place_filter filter;
-    size_t n = ica_place_filter_init(&filter, text) ? filter.place.n : 0;
-    for (size_t i = 0; i < n; i++) {
+    char copy[(MAX_AREAS + 1) * ICA_PLACE_NAME_SIZE];
+    struct address address = {0};
+    if (snprintf(copy, sizeof copy, "%s", text) >= (int)sizeof copy ||
+        !read_address(copy, &address)) {
+        return false;
+    }
+    const struct ica_place_filter filter = {.place = address.place};
+    for (size_t i = 0; i < filter.place.n; i++) {
         const struct ica_outline_row *outline = find_widest_outline(filter.place.ids[i]);
         const struct ica_town_row *town = find_town(filter.place.ids[i]);
         if (town) {
@@ -133,8 +199,9 @@ bool ica_town_position(const char *text, double *latitude, double *longitude)
         bool is_found = town ? ica_place_filter_matches(&filter, *latitude, *longitude)
                              : outline && find_inside(outline, &filter, latitude, longitude);
         /* Nobody who types "Italy" means the village in Texas. */
-        if (is_found && (filter.within.n > 0 || (town && town->size >= WELL_KNOWN_SIZE) ||
-                         ica_gazetteer_contains(filter.place.ids[0], *latitude, *longitude))) {
+        if (is_found && is_in_all_areas(&address, *latitude, *longitude) &&
+            (address.n_areas > 0 || (town && town->size >= WELL_KNOWN_SIZE) ||
+             ica_gazetteer_contains(filter.place.ids[0], *latitude, *longitude))) {
             return true;
         }
     }

@@ -32,7 +32,7 @@ static struct ica_image_count count_images(char *folder, struct budget *budget)
 {
     const struct ica_monitor monitor = {spend_step, budget};
     const struct ica_walk_options options = {
-        .recursive = true, .skips_links = true, .max_files = SIZE_MAX, .monitor = &monitor};
+        .recursive = true, .max_files = SIZE_MAX, .monitor = &monitor};
     struct ica_found_list found = {0};
     struct ica_image_count count = {.is_partial = ica_walk(&options, &folder, 1, &found, NULL)};
     for (size_t i = 0; i < found.n_items; i++) {
@@ -59,7 +59,7 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
         const char *name = entries.names[i];
         char path[PATH_MAX];
         struct stat info;
-        if (*name == '.' || !join(path, folder, name) || lstat(path, &info)) {
+        if (*name == '.' || !join(path, folder, name) || stat(path, &info)) {
             continue;
         }
         total->n += S_ISREG(info.st_mode) && ica_is_image_name(name);

@@ -17,9 +17,8 @@ struct ica_image_count {
 typedef enum ica_status ica_subfolder_visit(void *context, const char *name,
                                             struct ica_image_count count, struct ica_error *err);
 
-/* Visit the subfolders of `folder` that an import would enter, and count all its images. Symbolic
- * links are neither listed nor followed. Counting takes about a second at most. Fails if `folder`
- * cannot be read, or with what `visit` returns. */
+/* Visit the subfolders of `folder` that an import would enter, and count all its images. Counting
+ * takes about a second at most. Fails if `folder` cannot be read, or with what `visit` returns. */
 enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *visit, void *context,
                                     struct ica_image_count *total,
                                     struct ica_error *err) ICA_MUST_CHECK;

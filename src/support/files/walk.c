@@ -251,9 +251,6 @@ static enum ica_status walk_entry(struct walk *walk, const char *path, const cha
     }
     int failure = lstat(path, &facts) ? errno : 0;
     bool linked = !failure && S_ISLNK(facts.st_mode);
-    if (linked && walk->options->skips_links) {
-        return ICA_OK;
-    }
     if (linked && stat(path, &facts)) {
         failure = errno;
     }

@@ -37,7 +37,6 @@ struct ica_found_list {
 struct ica_walk_options {
     bool recursive;
     bool once;        /* a file with several names, or links to it, is listed by one of them */
-    bool skips_links; /* symbolic links inside folders are left out */
     size_t max_files; /* limit on the list, including non-images */
     const struct ica_path_patterns *excluded; /* may be NULL */
     const char *target; /* output folder, which is not entered; NULL or "": none */

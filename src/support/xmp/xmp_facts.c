@@ -12,6 +12,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/box.h"
+#include "domain/image/exif.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
 #include "support/xmp/xmp_people.h"
@@ -23,6 +24,9 @@ struct findings {
     char model[ICA_CAMERA_SIZE];
     double latitude;
     double longitude;
+    bool is_south;
+    bool is_west;
+    struct ica_image_info created; /* photoshop:DateCreated alone */
     char title[ICA_MAX_NOTE_BYTES];
     struct ica_note_lines lines;
     struct ica_note_lines own_keywords; /* keywords that this program added */
@@ -67,12 +71,19 @@ static const struct trait_rule {
     {GOOGLE_CAMERA "MotionPhoto", ICA_TRAIT_VIDEO},
 };
 
-/* "48,12.5N" or "48,12,30N" as degrees; NAN for anything else. */
+/* "48,12.5N" or "48,12,30N" as degrees; NAN for anything else. Some programs write plain decimal
+ * degrees instead, signed or with the side in a property of its own. */
 static double read_degrees(const char *text, size_t size, const char *sides)
 {
     double degrees = 0;
     double unit = 1;
     size_t at = 0;
+    char plain[32];
+    ica_photo_text(text, size, plain, sizeof plain);
+    if (size < sizeof plain && ica_text_parse_double(plain, -180, 180, &degrees)) {
+        return degrees;
+    }
+    degrees = 0;
     while (at < size && unit <= 3600) {
         char number[32] = "";
         double value;
@@ -127,8 +138,11 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
 {
     struct findings *found = context;
     switch (property) {
-    case ICA_XMP_DATE_TIME_ORIGINAL:
     case ICA_XMP_DATE_CREATED:
+        read_date(&found->created, ICA_DATE_TAKEN, text, size);
+        read_date(&found->info, ICA_DATE_TAKEN, text, size);
+        break;
+    case ICA_XMP_DATE_TIME_ORIGINAL:
         read_date(&found->info, ICA_DATE_TAKEN, text, size);
         break;
     case ICA_XMP_DATE_TIME_DIGITIZED:
@@ -140,6 +154,12 @@ static void on_text(void *context, enum ica_xmp_property property, const char *t
         break;
     case ICA_XMP_LONGITUDE:
         found->longitude = read_degrees(text, size, "EW");
+        break;
+    case ICA_XMP_LATITUDE_SIDE:
+        found->is_south = size > 0 && toupper((unsigned char)*text) == 'S';
+        break;
+    case ICA_XMP_LONGITUDE_SIDE:
+        found->is_west = size > 0 && toupper((unsigned char)*text) == 'W';
         break;
     case ICA_XMP_MAKE:
         ica_photo_text(text, size, found->make, sizeof found->make);
@@ -237,6 +257,19 @@ static bool is_described(const struct findings *found)
     return *found->title || strcmp(found->lines.text, found->own_keywords.text) != 0;
 }
 
+/* Whether `date` is the start of the period `partial`, as written for programs that need a full
+ * date. It may already have been taken for a placeholder. */
+static bool stands_for(const char *date, const char *partial)
+{
+    struct ica_image_info both[2] = {0};
+    char starts[2][ICA_TAKEN_AT_SIZE];
+    memcpy(both[0].taken_at, date, ICA_TAKEN_AT_SIZE);
+    memcpy(both[1].taken_at, partial, ICA_TAKEN_AT_SIZE);
+    ica_image_date(&both[0], starts[0]);
+    ica_image_date(&both[1], starts[1]);
+    return ica_date_precision(partial) && strcmp(starts[0], starts[1]) == 0;
+}
+
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes)
 {
     struct findings found = {.latitude = NAN, .longitude = NAN};
@@ -247,7 +280,11 @@ void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *inf
     }
     ica_photo_take_camera(&found.info.facts, found.make, strlen(found.make), found.model,
                           strlen(found.model));
-    ica_photo_take_place(&found.info.facts, found.latitude, found.longitude);
+    ica_photo_take_place(&found.info.facts, found.is_south ? -fabs(found.latitude) : found.latitude,
+                         found.is_west ? -fabs(found.longitude) : found.longitude);
+    if (stands_for(found.info.taken_at, found.created.taken_at)) {
+        memcpy(found.info.taken_at, found.created.taken_at, sizeof found.info.taken_at);
+    }
     found.info.facts.traits |= is_described(&found) ? ICA_TRAIT_DESCRIBED : 0U;
     ica_photo_complete(info, &found.info);
     char *more = ica_notes_new(found.title, found.lines.text);

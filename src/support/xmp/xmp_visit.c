@@ -34,6 +34,8 @@ static const struct {
     [ICA_XMP_CREATE_DATE] = {"http://ns.adobe.com/xap/1.0/", "xmp:CreateDate"},
     [ICA_XMP_LATITUDE] = {EXIF, "exif:GPSLatitude"},
     [ICA_XMP_LONGITUDE] = {EXIF, "exif:GPSLongitude"},
+    [ICA_XMP_LATITUDE_SIDE] = {EXIF, "exif:GPSLatitudeRef"},
+    [ICA_XMP_LONGITUDE_SIDE] = {EXIF, "exif:GPSLongitudeRef"},
     [ICA_XMP_MAKE] = {TIFF, "tiff:Make"},
     [ICA_XMP_MODEL] = {TIFF, "tiff:Model"},
     [ICA_XMP_LENS] = {"http://ns.adobe.com/exif/1.0/aux/", "aux:Lens"},

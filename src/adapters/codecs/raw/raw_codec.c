@@ -75,6 +75,10 @@ static enum ica_status unwrap(const uint8_t *bytes, size_t size, struct ica_imag
     } else if (photo.preview.bytes) {
         use_preview(&photo, info, inner);
         status = ICA_OK;
+    } else if (photo.has_jpeg_xl) {
+        status = ica_error_set(err, status,
+                               "This DNG is compressed with JPEG XL, which is not supported in raw "
+                               "photos. Export it as a JPEG, or as a DNG of version 1.4.");
     }
     return status;
 }

@@ -72,17 +72,23 @@ static enum ica_status add_place_names(struct ica_xmp_properties *properties,
 
 /* ---- Corrected dates and positions ----------------------------------------------------------- */
 
-#define EXIF          "http://ns.adobe.com/exif/1.0/"
-#define SAME_PLACE_KM 0.001
+#define EXIF           "http://ns.adobe.com/exif/1.0/"
+#define IPTC_EXTENSION "http://iptc.org/std/Iptc4xmpExt/2008-02-29/"
+#define SAME_PLACE_KM  0.001
 
 static const char *const date_keys[] = {EXIF " DateTimeOriginal", PHOTOSHOP " DateCreated", NULL};
 static const char *const place_keys[] = {
     EXIF " GPSLatitude",
     EXIF " GPSLongitude",
+    EXIF " GPSLatitudeRef",
+    EXIF " GPSLongitudeRef",
     PHOTOSHOP " City",
     PHOTOSHOP " State",
     PHOTOSHOP " Country",
-    "http://iptc.org/std/Iptc4xmpCore/1.0/xmlns/ CountryCode",
+    IPTC_CORE " CountryCode",
+    IPTC_CORE " Location",
+    IPTC_EXTENSION " LocationCreated",
+    IPTC_EXTENSION " LocationShown",
     NULL,
 };
 
@@ -96,20 +102,22 @@ static enum ica_status add_keys(struct ica_text_set *set, const char *const keys
     return status;
 }
 
+/* immich ignores a date without a time, so only DateCreated says how much of it is known. */
 static enum ica_status add_date(struct ica_xmp_properties *properties,
                                 const struct ica_image_info *info, struct ica_error *err)
 {
     char date[ICA_TAKEN_AT_SIZE];
     ica_image_date(info, date);
-    date[ica_date_length(ica_date_precision(info->taken_at))] = '\0';
+    int n_known = ica_date_length(ica_date_precision(info->taken_at));
+    const char *offset = info->facts.utc_offset;
     enum ica_status status = ica_xmp_begin_description(properties, &properties->copied, err);
     return status ? status
                   : ica_buffer_printf(&properties->copied, err,
                                       "\n    xmlns:exif=\"" EXIF "\""
                                       "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
-                                      "\n    exif:DateTimeOriginal=\"%s\""
-                                      "\n    photoshop:DateCreated=\"%s\"/>\n ",
-                                      date, date);
+                                      "\n    exif:DateTimeOriginal=\"%s%s\""
+                                      "\n    photoshop:DateCreated=\"%.*s%s\"/>\n ",
+                                      date, offset, n_known, date, offset);
 }
 
 static enum ica_status add_position(struct ica_xmp_properties *properties,

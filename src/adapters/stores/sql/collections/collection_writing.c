@@ -30,7 +30,8 @@ static const char restore_place[] =
             " AND is_placed";
 static const char correct_date[] =
     "UPDATE images SET own_taken_at = taken_at, own_date_kind = date_kind,"
-    " own_utc_offset = utc_offset, taken_at = ?3, date_kind = ?4, utc_offset = ''" OF_IMAGE;
+    " own_utc_offset = utc_offset, taken_at = ?3, date_kind = ?4,"
+    " utc_offset = CASE WHEN ?5 THEN utc_offset ELSE '' END" OF_IMAGE;
 static const char correct_place[] =
     "UPDATE images SET own_latitude = latitude, own_longitude = longitude, is_placed = true,"
     " latitude = ?3, longitude = ?4" OF_IMAGE;
@@ -67,7 +68,7 @@ static enum ica_status read_date(void *context, struct ica_statement *row, struc
 static bool bind_corrected(const struct replay *replay, size_t i, struct ica_statement *statement)
 {
     const struct ica_decision *changed = replay->changed;
-    struct ica_image_info info = {0};
+    struct ica_image_info info = {.facts.utc_offset = "+00:00"}; /* shows whether a zone survives */
     bool is_corrected = false;
     memcpy(info.taken_at, replay->dates[i], sizeof info.taken_at);
     for (size_t d = 0; d < replay->corrections.n; d++) {
@@ -81,6 +82,7 @@ static bool bind_corrected(const struct replay *replay, size_t i, struct ica_sta
         memcpy(replay->dates[i], info.taken_at, sizeof info.taken_at);
         ica_bind_text(statement, 3, replay->dates[i]);
         ica_bind_int(statement, 4, info.facts.date_kind);
+        ica_bind_bool(statement, 5, *info.facts.utc_offset != 0);
     } else {
         ica_bind_double(statement, 3, info.facts.latitude);
         ica_bind_double(statement, 4, info.facts.longitude);
