@@ -2,13 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """How often two words of a receipt or a screenshot find it, and what their text costs searches by caption.
 
-    bench_image_text.py PROGRAM RECEIPTS SCREENSHOTS PHOTOS CAPTIONS [--store STORE] [--work DIR] [--seed N]
+    bench_image_text.py PROGRAM RECEIPTS SCREENSHOTS PHOTOS CAPTIONS [--store STORE] [--work DIR]
+                        [--seed N] [--n-captions N]
 
 RECEIPTS is a clone of github.com/zzzDavid/ICDAR-2019-SROIE, whose words people transcribed. SCREENSHOTS is
 one of github.com/Kqramazov/fdroid_utg, whose words Android reported. PHOTOS and CAPTIONS are as for
 bench_caption_search.py. All images form one collection. STORE holds SigLIP. --work keeps the embeddings.
 """
 import argparse
+import concurrent.futures
 import csv
 import json
 import pathlib
@@ -20,13 +22,13 @@ import tempfile
 import time
 import urllib.parse
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from measure import clean_environment
 
 N_IMAGES = 100  # of each kind
-N_QUERIES = 3  # per image
+N_QUERIES = 2  # per image
 Truth = dict[str, set[str]]
 
 
@@ -76,6 +78,10 @@ class Collection:
         query = urllib.parse.urlencode({"text": text, "weaker": "true", "limit": 10})
         return [image["name"] for image in self.call(f"/search?{query}")["images"]]
 
+    def search_all(self, texts: Iterable[str]) -> list[list[str]]:
+        with concurrent.futures.ThreadPoolExecutor(2) as threads:
+            return list(threads.map(self.search, texts))
+
 
 def wait_for(progress: Callable[[], dict[str, int]], total: int) -> None:
     while progress()["done"] < total:
@@ -83,7 +89,7 @@ def wait_for(progress: Callable[[], dict[str, int]], total: int) -> None:
 
 
 def report_captions(collection: Collection, captions: dict[str, str], title: str) -> None:
-    found = {image: collection.search(caption) for image, caption in captions.items()}
+    found = dict(zip(captions, collection.search_all(captions.values()), strict=True))
     first, ten = (sum(image in hits[:n] for image, hits in found.items()) / len(found) for n in (1, 10))
     print(f"captions, text {title}: first {first:.3f}, first ten {ten:.3f}", flush=True)
 
@@ -96,8 +102,8 @@ def report_words(collection: Collection, kinds: dict[str, Truth], chance: random
     print(f"photos with text: {len(read.difference(*kinds.values()))}")
     for kind, truth in kinds.items():
         trials = [(name, chance.sample(sorted(words), 2)) for name, words in truth.items() for _ in range(N_QUERIES)]
-        results = [(name in collection.search(" ".join(pair))[:3], sum(words.issuperset(pair) for words in everything) <= 3)
-                   for name, pair in trials]
+        results = [(name in hits[:3], sum(words.issuperset(pair) for words in everything) <= 3) for (name, pair), hits
+                   in zip(trials, collection.search_all(" ".join(pair) for _, pair in trials), strict=True)]
         telling = [is_found for is_found, is_telling in results if is_telling]
         print(f"{kind}: text in {len(read & set(truth))} of {len(truth)}; in the first three for "
               f"{sum(telling) / len(telling):.3f} of {len(telling)} pairs that at most three images have, "
@@ -113,6 +119,7 @@ def measure(args: argparse.Namespace, work: pathlib.Path) -> None:
     with args.captions.open(encoding="utf-8", newline="") as file:
         captions = {row["image"]: row["caption"] for row in reversed(list(csv.DictReader(file)))
                     if (images / row["image"]).exists()}
+    captions = dict(sorted(captions.items())[:args.n_captions])
     total = len(list(images.iterdir()))
     command = [args.program, "serve", "--port", "0", "--web-port", "0", "--collections", work / "store", "--log-level", "error",
                "--default-text", "off", "--models-dir", args.store or work / "no-models"]
@@ -138,6 +145,7 @@ def main() -> None:
     for name in ("program", "receipts", "screenshots", "photos", "captions", "--store", "--work"):
         parser.add_argument(name, type=pathlib.Path)
     parser.add_argument("--seed", type=int, default=1, help="chooses the images and the words")
+    parser.add_argument("--n-captions", type=int, default=1000)
     args = parser.parse_args()
     with tempfile.TemporaryDirectory() as temporary:
         measure(args, (args.work or pathlib.Path(temporary)).resolve())
