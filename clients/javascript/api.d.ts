@@ -722,9 +722,11 @@ export interface components {
          * @enum {string}
          */
         TextMode: "off" | "auto" | "all";
+        /** @description The images whose text is to be read. */
         TextChange: {
             mode: components["schemas"]["TextMode"];
         };
+        /** @description The mode and the progress of reading the text in images. */
         TextState: {
             mode: components["schemas"]["TextMode"];
             /** @description Whether the server has Tesseract. */
@@ -734,6 +736,7 @@ export interface components {
             /** @description All images; 0 while the mode is `off`. */
             total: number;
         };
+        /** @description The text in one image. */
         ImageText: {
             /** @description Plain text, from top to bottom. Empty if the image has none or was not read. */
             lines: string[];

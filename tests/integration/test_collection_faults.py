@@ -208,7 +208,7 @@ class Disks(FaultTest):
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
             self.assertEqual(server.get(collection + "/images?name=red")["found"], 2)
-            self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), 3)
+            self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), 3 if version < 11 else 5)  # with themes
 
     def test_read_only_in_format_6(self):
         self.check_read_only_in_format(6)
