@@ -18,6 +18,7 @@
 #define MAX_LANGUAGES   6 /* each one adds to the time */
 #define MAX_TABLE_BYTES ((size_t)16 << 20)
 #define MAX_TEXT_BYTES  ((size_t)64 << 10)
+#define DARK_LEVEL      96 /* of 255; paper in poor light is brighter */
 #define MIN_CONFIDENCE  60 /* of 100 */
 
 struct tesseract {
@@ -144,6 +145,18 @@ static void collect_lines(char *table, char *out)
     *end = '\0';
 }
 
+/* The adaptive threshold expects dark text on a light ground, and garbles apps in dark mode. */
+static void invert_if_dark(uint8_t *samples, size_t n)
+{
+    size_t n_dark = 0;
+    for (size_t i = 0; i < n; i++) {
+        n_dark += samples[i] < DARK_LEVEL;
+    }
+    for (size_t i = 0; i < n && n_dark > n / 2; i++) {
+        samples[i] = (uint8_t)(UINT8_MAX - samples[i]);
+    }
+}
+
 /* Mode 6 takes the image for one block, so that an item of a receipt stays beside its price. Method
  * 2 is the adaptive threshold of Sauvola, for shadows on paper and for the coloured bars of apps.
  */
@@ -171,6 +184,10 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_pixel
     status = status ? status
                     : ica_buffer_append(&picture, pixels->samples,
                                         pixels->height * ica_pixels_row_bytes(pixels), err);
+    if (!status) {
+        size_t n_samples = pixels->height * ica_pixels_row_bytes(pixels);
+        invert_if_dark(picture.data + picture.size - n_samples, n_samples);
+    }
     status = status ? status : run(arguments, &picture, &output, err);
     char *table = ica_text_copy_exact(ica_buffer_text(&output), output.size);
     char *text = table ? malloc(strlen(table) + 1) : NULL;
