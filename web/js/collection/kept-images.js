@@ -53,7 +53,6 @@ export class RemoteFile {
 
 /** An image on the server. Its `record` is loaded later; a video then sends "picture". */
 export class KeptImage extends EventTarget {
-  state = "ready";
   ground = "";
   #images;
 
@@ -72,8 +71,13 @@ export class KeptImage extends EventTarget {
     return withQuery(pathOf(collection, "images", this.id, part), { ...query, hidden: hidden.has(this.id) || null });
   }
 
+  get state() {
+    return this.record?.problem ? "failed" : "ready";
+  }
+
+  /** "" for an unreadable file. */
   get thumbnail() {
-    return this.#url("preview");
+    return this.state === "failed" ? "" : this.#url("preview");
   }
 
   get original() {
@@ -125,7 +129,7 @@ export class KeptImage extends EventTarget {
 
   /** Null if there is no thumbnail. @returns {Promise<Blob|null>} */
   get thumbnailBlob() {
-    return new RemoteFile(this.thumbnail, 0).load().catch(() => null);
+    return new RemoteFile(this.#url("preview"), 0).load().catch(() => null);
   }
 
   want() {} // The server's thumbnails are always ready.

@@ -187,7 +187,7 @@ export async function* galleryParts(collection, images, videos = []) {
   if (videos.length > 0) {
     yield videoSection(videos);
   }
-  if (errors.length > 0) {
+  if (errors.length > 0 && !collection.exportFiles) { // as in the program's gallery of a collection
     yield errorSection(errors);
   }
   yield bottom(collection);
