@@ -12,8 +12,8 @@
 #include "domain/image/local_time.h"
 #include "domain/image/multi_crop.h"
 
-/* Pixels decoded beyond a key frame: 2 frames of 1080p, or 22 of 360p. Cameras write a key frame
- * every second or so, but an edited video may have only one, and that one black. */
+/* Pixels decoded beyond a key frame: 22 frames of 360p, too few of HD to be worth it. Cameras write
+ * a key frame every second or so, but an edited video may have only one, and that one black. */
 #define USUAL_PIXELS    5000000
 #define FALLBACK_PIXELS 200000000
 

@@ -17,6 +17,7 @@
 #define MAX_PROBE_BYTES ((size_t)1 << 20)
 #define MAX_TIME_BYTES  256 /* the text before a frame's pixels */
 #define MAX_MS          2e9 /* 23 days */
+#define MIN_FRAMES      8   /* fewer frames beyond a key frame show nothing new */
 #define TIME_KEY        "pts_time:"
 #define TIME_END        "\nchosen=1\n"
 
@@ -166,7 +167,8 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
                    maps_tones ? ",format=yuv444p16le" TONE_MAPPING : "");
     /* clang-format off */
     const char *const arguments[] = {
-        "ffmpeg", "-nostdin", "-filter_threads", "1", "-noaccurate_seek", "-ss", time, INPUT,
+        "ffmpeg", "-nostdin", "-filter_threads", "1", "-skip_loop_filter", "all",
+        "-skip_frame", n_frames ? "default" : "nokey", "-noaccurate_seek", "-ss", time, INPUT,
         "-map", "0:V:0", "-vf", filters, "-frames:v", "1", "-vsync", "passthrough", "-threads", "1",
         "-pix_fmt", "rgb24", "-f", "rawvideo", "-", NULL};
     /* clang-format on */
@@ -187,6 +189,7 @@ static enum ica_status frame(int file, const struct ica_video_facts *facts,
     double height = facts->info.height;
     double scale = fmin(1, request.side / fmax(width, height));
     uint64_t n_frames = request.max_pixels / ((uint64_t)facts->info.width * facts->info.height);
+    n_frames = n_frames < MIN_FRAMES ? 0 : n_frames;
     enum ica_status status =
         ica_pixels_init(&out->pixels, (uint32_t)fmax(1, round(width * scale)),
                         (uint32_t)fmax(1, round(height * scale)), ICA_PIXELS_RGB, err);
