@@ -18,10 +18,11 @@ typedef enum ica_status ica_visit_listed_image(void *context, const struct ica_l
                                                struct ica_error *err);
 
 struct ica_list_reading {
-    const char *path_column; /* column headers; NULL or "": try the usual ones */
+    const char *path_column; /* a title, or a number from 1; NULL or "": detect the column */
     const char *label_column;
     ica_visit_listed_image *visit;
     void *context;
+    struct ica_error *warning; /* gets a sentence if the labels' column is a guess; may be NULL */
 };
 
 struct ica_group_list {

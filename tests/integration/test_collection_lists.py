@@ -54,6 +54,18 @@ class CollectionLists(CollectionTest):
                                    *support.SMALL_MODEL[:4]], capture_output=True, text=True, check=True).stdout
         self.assertEqual(embedded.count("\n"), 6)
 
+    def test_names_from_label_studio(self):
+        self.write([("red/my rose (1).png", photo("red", 7)), ("blu/deep sea.png", photo("blue", 8))])
+        self.command("update", "photos")
+        listed = self.write_list("a.csv", "image,choice\n/data/upload/3/1a2b3c4d-my_rose_1.png,Roses\n"
+                                 "/data/local-files/?d=blu/deep%20sea.png,Seas\nhttps://example.org/blu/blue-0.png?key=a/b,Seas\n")
+        self.assertRegex(self.command("import", "photos", listed), r"(?s) 2  Seas .* 1  Roses ")
+
+    def test_columns_without_a_header(self):
+        listed = self.write_list("a.csv", "red-0.png,train,Roses\n")
+        self.assertIn("column 2 is taken as the label", self.run_command("import", "photos", listed).stderr)
+        self.assertIn(" 1  Roses ", self.command("import", "photos", listed, "--label-column", "3", "--name", "third"))
+
     def test_descriptions_of_images_do_not_name_numbered_groups(self):
         listed = self.write_list("a.csv", "path,label,description\nred-0.png,7,in the hall\nred-1.png,7,a gift\n")
         self.assertRegex(self.command("import", "photos", listed), r" 2  7 ")

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `collections import`: takes existing groups from a label list or from the folder structure. */
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/grouping_import.h"
 #include "application/collections/snapshot.h"
 #include "base/memory.h"
+#include "base/percent_encoding.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "cli/collections/collection_verbs.h"
@@ -15,7 +17,7 @@
 /* ---- Finding images by loosely written names ------------------------------------------------- */
 
 /* A list may name an image with more or fewer folders, without the suffix, with backslashes, or in
- * another letter case or Unicode form. */
+ * another letter case or Unicode form; or by a URL, or as Label Studio renamed its upload. */
 
 #define MAX_NAMED_IMAGES 16
 
@@ -24,6 +26,7 @@ struct image_names {
     char **keys;                         /* owned: each image's normalised path */
     struct image_name *items;            /* owned; sorted */
     size_t n;
+    bool as_uploads;
 };
 
 /* Indices of the matching images. Several match if they differ only in the omitted suffix, or are
@@ -41,13 +44,28 @@ struct image_name {
     bool is_stem;
 };
 
+/* Label Studio turns the blanks of an uploaded file's name into "_", and drops its punctuation. */
+static void spell_as_upload(char *key)
+{
+    char *to = key;
+    for (; *key; key++) {
+        if (!ispunct((unsigned char)*key) || strchr("/-_.", *key)) {
+            *to++ = (char)(*key == ' ' ? '_' : *key);
+        }
+    }
+    *to = 0;
+}
+
 /* Owned; NULL when memory is short. */
-static char *make_key(const char *path)
+static char *make_key(const char *path, bool as_upload)
 {
     char *text = ica_text_copy_legacy(path, strlen(path));
     char *key = text ? ica_name_key(text) : NULL;
     for (char *slash = key; slash && (slash = strchr(slash, '\\'));) {
         *slash = '/';
+    }
+    if (key && as_upload) {
+        spell_as_upload(key);
     }
     free(text);
     return key;
@@ -87,15 +105,17 @@ static int compare_names(const void *a, const void *b)
 
 /* Fails with ICA_ENOMEM. Clear `names` even on failure. */
 static enum ica_status image_names_init(struct image_names *names,
-                                        const struct ica_snapshot *snapshot, struct ica_error *err)
+                                        const struct ica_snapshot *snapshot, bool as_uploads,
+                                        struct ica_error *err)
 {
     size_t n = snapshot->images->n;
     *names = (struct image_names){.snapshot = snapshot,
+                                  .as_uploads = as_uploads,
                                   .keys = ica_array_new(n, sizeof *names->keys),
                                   .items = ica_array_new(2 * n, sizeof *names->items)};
     bool is_whole = names->keys && names->items;
     for (size_t i = 0; i < n && is_whole; i++) {
-        const char *key = names->keys[i] = make_key(snapshot->images->items[i].path);
+        const char *key = names->keys[i] = make_key(snapshot->images->items[i].path, as_uploads);
         is_whole = key != NULL;
         if (key) {
             names->items[names->n++] = (struct image_name){key, strlen(key), i, false};
@@ -186,7 +206,7 @@ static void choose_spelling(const struct ica_snapshot *snapshot, const char *nam
 static enum ica_status image_names_find(const struct image_names *names, const char *name,
                                         struct named_images *out, struct ica_error *err)
 {
-    char *key = make_key(name);
+    char *key = make_key(name, names->as_uploads);
     *out = (struct named_images){0};
     if (!key) {
         return ica_error_nomem(err, "the name of an image");
@@ -213,6 +233,7 @@ static enum ica_status image_names_find(const struct image_names *names, const c
 struct listing {
     struct ica_grouping_import *import;
     struct image_names names;
+    struct image_names uploads; /* made when first needed */
     struct ica_taken_names labels;
     size_t n_found;
     size_t n_labelled;
@@ -253,12 +274,57 @@ static enum ica_status put_images(struct listing *listing, const struct named_im
     return status;
 }
 
+/* The path in a URL, in place. Label Studio serves local files as "/data/local-files/?d=PATH". */
+static char *path_of_url(char *url)
+{
+    char *local = strstr(url, "?d=");
+    char *path = local ? local + strlen("?d=") : url;
+    path[strcspn(path, "?")] = 0;
+    ica_percent_decode(path);
+    return path;
+}
+
+/* The file's own name in "upload/3/1a2b3c4d-mug.jpg"; NULL if it has no such prefix. */
+static const char *name_of_upload(const char *path)
+{
+    const size_t n_digits = 8;
+    const char *slash = strrchr(path, '/');
+    const char *file = slash ? slash + 1 : path;
+    bool has_prefix = strspn(file, "0123456789abcdef") == n_digits && file[n_digits] == '-';
+    return has_prefix ? file + n_digits + 1 : NULL;
+}
+
+/* The name as it is written comes first, because a file may be called "100%25.jpg". */
+static enum ica_status find_listed(struct listing *listing, const char *name,
+                                   struct named_images *out, struct ica_error *err)
+{
+    enum ica_status status = image_names_find(&listing->names, name, out, err);
+    if (status || out->n > 0) {
+        return status;
+    }
+    char *url = ica_text_copy(name);
+    if (!url) {
+        return ica_error_nomem(err, "the name of an image");
+    }
+    const char *path = path_of_url(url);
+    const char *upload = name_of_upload(path);
+    status = image_names_find(&listing->names, path, out, err);
+    if (!status && upload && out->n == 0 && !out->is_ambiguous) {
+        if (!listing->uploads.snapshot) {
+            status = image_names_init(&listing->uploads, listing->names.snapshot, true, err);
+        }
+        status = status ? status : image_names_find(&listing->uploads, upload, out, err);
+    }
+    free(url);
+    return status;
+}
+
 static enum ica_status visit(void *context, const struct ica_listed_image *image,
                              struct ica_error *err)
 {
     struct listing *listing = context;
     struct named_images found;
-    enum ica_status status = image_names_find(&listing->names, image->path, &found, err);
+    enum ica_status status = find_listed(listing, image->path, &found, err);
     if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_WARNINGS) {
         ica_complain("%s matches several images and is skipped: include its folder", image->path);
     } else if (!status && !found.is_ambiguous && found.n == 0 &&
@@ -310,14 +376,19 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
 {
     struct ica_buffer text;
     struct listing listing = {.import = import};
-    const struct ica_list_reading reading = {command->settings->path_column,
-                                             command->settings->label_column, visit, &listing};
+    struct ica_error warning = {0};
+    const struct ica_list_reading reading = {
+        command->settings->path_column, command->settings->label_column, visit, &listing, &warning};
     ica_buffer_init(&text, MAX_LIST_BYTES);
-    enum ica_status status = image_names_init(&listing.names, snapshot, err);
+    enum ica_status status = image_names_init(&listing.names, snapshot, false, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->group_list->read(&text, &reading, err);
     status = status ? status : summarize(&listing, err);
+    if (!status && *warning.text) {
+        ica_complain("%s", warning.text);
+    }
     ica_buffer_clear(&text);
+    image_names_clear(&listing.uploads);
     ica_taken_names_clear(&listing.labels);
     image_names_clear(&listing.names);
     return status ? ica_error_prefix(err, status, "%.300s: ", path) : ICA_OK;

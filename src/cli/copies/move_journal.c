@@ -3,7 +3,6 @@
  * has a header line, then one line of tab-separated, percent-encoded fields per file. */
 #include "cli/copies/move_journal.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -13,26 +12,13 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/percent_encoding.h"
 
 #define HEADER    "image-cluster-ai moves 1\n"
 #define MAX_BYTES ((size_t)1 << 30)
 #define N_FIELDS  6
 
 /* ---- Reading ---- */
-
-static void unescape(char *text)
-{
-    char *to = text;
-    for (; *text; text++) {
-        if (*text == '%' && isxdigit((unsigned char)text[1]) && isxdigit((unsigned char)text[2])) {
-            *to++ = (char)strtol((const char[]){text[1], text[2], 0}, NULL, 16);
-            text += 2;
-        } else {
-            *to++ = *text;
-        }
-    }
-    *to = 0;
-}
 
 /* False if the line is incomplete. */
 static bool parse_line(char *line, struct ica_move *out)
@@ -43,7 +29,7 @@ static bool parse_line(char *line, struct ica_move *out)
         if (!fields[i]) {
             return false;
         }
-        unescape(fields[i]);
+        ica_percent_decode(fields[i]);
     }
     *out = (struct ica_move){
         strcmp(fields[0], "related") == 0, fields[1], fields[2], fields[3], fields[4], fields[5]};

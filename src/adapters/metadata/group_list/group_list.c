@@ -3,7 +3,6 @@
  * JSON as this program, COCO and FiftyOne (classification) write it. */
 #include "adapters/metadata/group_list/group_list.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,28 +29,11 @@ static const char *const known[ICA_N_LIST_COLUMNS][32] = {
     [ICA_COLUMN_NOISE] = {"noise"},
 };
 
-static const char *skip_marks(const char *text)
-{
-    return text + strspn(text, " _-.#");
-}
-
-/* "File Name", "file_name" and "filename" are the same. */
-static bool is_same_title(const char *a, const char *b)
-{
-    for (a = skip_marks(a), b = skip_marks(b); *a && *b;
-         a = skip_marks(a + 1), b = skip_marks(b + 1)) {
-        if (tolower((unsigned char)*a) != tolower((unsigned char)*b)) {
-            return false;
-        }
-    }
-    return !*a && !*b;
-}
-
 static size_t find_title(const char *const titles[], size_t n, const char *const wanted[])
 {
     for (; *wanted; wanted++) {
         for (size_t i = 0; i < n; i++) {
-            if (is_same_title(titles[i], *wanted)) {
+            if (ica_csv_is_title(titles[i], *wanted)) {
                 return i;
             }
         }

@@ -1,198 +1,322 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads image-to-group lists from CSV, delimited by commas, semicolons, tabs or bars. A header,
- * perhaps below a few lines of other text, identifies the columns; without one, the first two are
- * used. */
+/* Reads image-to-group lists from tables. A header, perhaps below a few lines of other text,
+ * identifies the columns. Where it does not, what the columns contain decides. */
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "adapters/metadata/group_list/list_kinds.h"
 #include "base/memory.h"
+#include "base/text.h"
+#include "domain/image/format.h"
 
 #define MAX_LINES_ABOVE  32 /* lines that may precede the header */
 #define MAX_HEADER_BYTES 16384
 #define MAX_SHOWN        200 /* bytes of the header quoted in a message */
 #define NOWHERE          ICA_MAX_LIST_COLUMNS
 
-struct table {
-    char *at;
-    char delimiter;
-    const char *fields[ICA_MAX_LIST_COLUMNS]; /* the current row */
-    size_t n_fields;
-    size_t columns[ICA_N_LIST_COLUMNS];
-    bool has_open_quote;
-};
+/* ---- Fields ---- */
 
-/* ---- Rows ---- */
+/* A column has the last of these that one of its fields has. */
+enum content { EMPTY, FLAG, WHOLE_NUMBER, FRACTION, TEXT };
 
-/* The bytes of the blank that `text` begins with; 0 if there is none. */
-static size_t blank_length(const char *text, char delimiter)
+static bool is_set(const char *field)
 {
-    bool is_blank = *text == ' ' || (*text == '\t' && delimiter != '\t');
-    return is_blank ? 1 : strncmp(text, "\xC2\xA0", 2) == 0 ? 2 : 0;
+    long long number;
+    return ica_list_number(field, &number) ? number == 1 : strcasecmp(field, "true") == 0;
 }
 
-/* The next field, without its quotes and the blanks around it; `*end` gets what ended it. */
-static const char *read_field(struct table *table, char *end)
+static enum content content_of(const char *field)
 {
-    char *from = table->at;
-    for (size_t n; (n = blank_length(from, table->delimiter));) {
-        from += n;
+    long long number;
+    if (ica_list_number(field, &number)) {
+        return llabs(number) <= 1 ? FLAG : WHOLE_NUMBER;
     }
-    char *field = from;
-    char *to = field;
-    char *trimmed = field; /* end of the field without trailing blanks */
-    bool is_quoted = *from == '"';
-    size_t n_blank = 0;
-    for (from += is_quoted; *from && (is_quoted || (*from != table->delimiter && *from != '\n'));
-         from++) {
-        if (is_quoted && *from == '"' && from[1] != '"') {
-            is_quoted = false; /* the rest of the field is literal */
-            continue;
-        }
-        from += is_quoted && *from == '"';
-        n_blank = n_blank > 1 ? n_blank - 1 : blank_length(from, table->delimiter);
-        *to++ = *from;
-        trimmed = n_blank ? trimmed : to;
+    if (is_set(field) || strcasecmp(field, "false") == 0) {
+        return FLAG;
     }
-    table->has_open_quote |= is_quoted;
-    *end = *from;
-    table->at = from + (*end != 0);
-    *trimmed = 0;
-    return field;
-}
-
-/* Read a row; false at the end. */
-static bool read_row(struct table *table)
-{
-    table->n_fields = 0;
-    if (!*table->at) {
-        return false;
+    if (!field[strspn(field, "0123456789")]) {
+        return *field ? WHOLE_NUMBER : EMPTY;
     }
-    char end;
-    do {
-        const char *field = read_field(table, &end);
-        if (table->n_fields < ICA_MAX_LIST_COLUMNS) {
-            table->fields[table->n_fields++] = field;
-        }
-    } while (end == table->delimiter);
-    return true;
+    return field[strspn(field, "0123456789.,+-eE")] || !strpbrk(field, ".,") ? TEXT : FRACTION;
 }
 
 /* Text that a spreadsheet might take for a formula has an apostrophe before it: csv_report.c. */
-static const char *strip_formula_guard(const char *text)
+static const char *field_at(const struct ica_csv_reader *row, size_t column)
 {
+    const char *text = column < row->n_fields ? row->fields[column] : "";
     return *text == '\'' && text[1] && strchr("=+-@\t\r\n", text[1]) ? text + 1 : text;
 }
 
-static enum ica_status visit_rows(struct table *table, const struct ica_list_reading *reading,
-                                  struct ica_error *err)
+static char *next_line(char *text)
 {
-    enum ica_status status = ICA_OK;
-    while (!status && read_row(table)) {
-        const char *values[ICA_N_LIST_COLUMNS];
-        for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
-            size_t i = table->columns[c];
-            values[c] = i < table->n_fields ? strip_formula_guard(table->fields[i]) : "";
-        }
-        status = table->has_open_quote
-                     ? ica_error_set(err, ICA_EINVALID, "Unclosed quote in the row for \"%.80s\".",
-                                     table->fields[0])
-                     : ica_list_visit(reading, values, err);
-    }
-    return status;
+    text += strcspn(text, "\n");
+    return text + (*text != 0);
 }
 
-/* ---- The header ---- */
+/* ---- The first line of the table ---- */
 
-/* A candidate header line, split at `delimiter`. */
+enum rank { OTHER_TEXT, ROW, ROW_WITH_IMAGE, HEADER_WITHOUT_GROUP, HEADER };
+
+/* A line, split at `delimiter`. */
 struct line {
     char *start;
     char delimiter;
     size_t n_filled; /* non-empty fields */
     size_t columns[ICA_N_LIST_COLUMNS];
-    int rank; /* 3: the header; 2: a header without groups; 1: a row; 0: other text */
+    enum rank rank;
 };
 
 static struct line try_line(char *start, char delimiter, const struct ica_list_reading *reading)
 {
     char copy[MAX_HEADER_BYTES];
     size_t length = strcspn(start, "\n");
-    struct table row = {.at = copy, .delimiter = delimiter};
-    struct line line = {.start = start, .delimiter = delimiter};
+    struct ica_csv_reader row = {.at = copy, .delimiter = delimiter};
+    struct line line = {start, delimiter, .columns = {0, NOWHERE, NOWHERE, NOWHERE}, .rank = ROW};
     (void)snprintf(copy, sizeof copy, "%.*s", (int)ica_size_min(length, sizeof copy), start);
-    (void)read_row(&row);
-    for (size_t i = 0; i < row.n_fields; i++) {
+    (void)ica_csv_read_row(&row);
+    for (size_t i = row.n_fields; i-- > 0;) {
         line.n_filled += *row.fields[i] != 0;
+        if (ica_is_image_name(row.fields[i])) {
+            line.columns[ICA_COLUMN_PATH] = i;
+            line.rank = ROW_WITH_IMAGE;
+        }
     }
-    ica_list_find_columns(reading, row.fields, row.n_fields, line.columns);
-    bool has_path = line.columns[ICA_COLUMN_PATH] != NOWHERE;
-    line.rank = line.n_filled < 2                           ? 0
-                : !has_path                                 ? 1
-                : line.columns[ICA_COLUMN_GROUP] == NOWHERE ? 2
-                                                            : 3;
+    size_t titled[ICA_N_LIST_COLUMNS];
+    ica_list_find_columns(reading, row.fields, row.n_fields, titled);
+    if (line.n_filled < 2) {
+        line.rank = OTHER_TEXT;
+    } else if (line.rank == ROW && titled[ICA_COLUMN_PATH] != NOWHERE) {
+        memcpy(line.columns, titled, sizeof titled);
+        line.rank = titled[ICA_COLUMN_GROUP] == NOWHERE ? HEADER_WITHOUT_GROUP : HEADER;
+    }
     return line;
 }
 
 /* The first of the best lines near the top, with the delimiter that splits it most. */
-static struct line find_header(char *text, const char *delimiters,
-                               const struct ica_list_reading *reading)
+static struct line find_best_line(char *text, const char *delimiters,
+                                  const struct ica_list_reading *reading)
 {
     struct line best = {0};
-    for (size_t i = 0; i <= MAX_LINES_ABOVE && *text && best.rank < 3; i++) {
+    for (size_t i = 0; i <= MAX_LINES_ABOVE && *text && best.rank < HEADER; i++) {
         for (const char *delimiter = delimiters; *delimiter; delimiter++) {
             struct line line = try_line(text, *delimiter, reading);
             bool is_same = line.rank == best.rank && line.start == best.start;
             best =
                 line.rank > best.rank || (is_same && line.n_filled > best.n_filled) ? line : best;
         }
-        text += strcspn(text, "\n");
-        text += *text != 0;
+        text = next_line(text);
     }
     return best;
 }
 
-static enum ica_status check_header(const struct line *header,
-                                    const struct ica_list_reading *reading, struct ica_error *err)
+/* In "my dog.jpg golden retriever", only the blank after the image's suffix separates columns, and
+ * in "a.jpg 10 20 dog" those after numbers do too. Turn them into tabs; false if there are none. */
+static bool separate_at_blanks(char *text)
 {
-    bool is_chosen = (reading->path_column && *reading->path_column) ||
-                     (reading->label_column && *reading->label_column);
-    if (header->rank == 0) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "Expected a table with a path column and a group column, separated by "
-                             "commas, semicolons, tabs or pipes.");
+    bool has_columns = false;
+    bool is_after_path = false;
+    for (char *word = text; *word;) {
+        char *end = word + strcspn(word, " \n");
+        char ending = *end;
+        *end = 0;
+        bool ends_field =
+            is_after_path ? *word && content_of(word) != TEXT : ica_is_image_name(word);
+        *end = ends_field && ending == ' ' ? '\t' : ending;
+        has_columns |= *end == '\t';
+        is_after_path = ending == ' ' && (ends_field || (is_after_path && !*word));
+        word = end + (ending != 0);
     }
-    if (header->rank == 3 || (header->rank == 1 && !is_chosen)) {
+    return has_columns;
+}
+
+/* ---- Columns without a known title ---- */
+
+/* What each column but that of the paths contains, in the rows after any header. A few
+ * words among numbers, such as "n/a", do not make a column of text. */
+static enum ica_status survey(const struct line *line, enum content contents[NOWHERE],
+                              struct ica_error *err)
+{
+    char *copy = ica_text_copy(line->rank > ROW_WITH_IMAGE ? next_line(line->start) : line->start);
+    if (!copy) {
+        return ica_error_nomem(err, "the table");
+    }
+    struct ica_csv_reader row = {.at = copy, .delimiter = line->delimiter};
+    size_t path = line->columns[ICA_COLUMN_PATH];
+    int64_t lead_of_texts[NOWHERE] = {0};
+    while (ica_csv_read_row(&row)) {
+        for (size_t i = 0; i < row.n_fields && *field_at(&row, path); i++) {
+            enum content content = i == path ? EMPTY : content_of(row.fields[i]);
+            contents[i] = content > contents[i] ? content : contents[i];
+            lead_of_texts[i] += content == TEXT ? 1 : -(content != EMPTY);
+        }
+    }
+    for (size_t i = 0; i < NOWHERE; i++) {
+        contents[i] = contents[i] == TEXT && lead_of_texts[i] < 0 ? WHOLE_NUMBER : contents[i];
+    }
+    free(copy);
+    return ICA_OK;
+}
+
+/* How many columns have a content in this range; `*first` gets the first of them, if any. */
+static size_t count_columns(const enum content contents[NOWHERE], enum content least,
+                            enum content most, size_t *first)
+{
+    size_t n = 0;
+    for (size_t i = NOWHERE; i-- > 0;) {
+        if (contents[i] >= least && contents[i] <= most) {
+            *first = i;
+            n++;
+        }
+    }
+    return n;
+}
+
+static int shown_length(const struct line *line)
+{
+    return (int)ica_size_min(strcspn(line->start, "\n"), MAX_SHOWN);
+}
+
+/* Numbers beside a text are boxes, sizes or scores, and so are fractions beside a whole number. */
+static enum ica_status choose_label(struct line *line, const enum content contents[NOWHERE],
+                                    struct ica_error *warning, struct ica_error *err)
+{
+    size_t *label = &line->columns[ICA_COLUMN_GROUP];
+    size_t n_texts = count_columns(contents, TEXT, TEXT, label);
+    size_t n = n_texts ? n_texts : count_columns(contents, FLAG, WHOLE_NUMBER, label);
+    n = n ? n : count_columns(contents, FRACTION, FRACTION, label);
+    if (n > 1 && (n_texts == 0 || *label != line->columns[ICA_COLUMN_PATH] + 1)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "The table has no known header, and %zu columns of \"%.*s\" could be "
+                             "the label: give its number with --label-column.",
+                             n, shown_length(line), line->start);
+    }
+    if (n > 1) {
+        (void)ica_error_set(warning, ICA_EINVALID,
+                            "the table has no known header, so column %zu is taken as the label; "
+                            "--label-column chooses another",
+                            *label + 1);
+    }
+    return ICA_OK;
+}
+
+/* Apply a column that the user chose by its number. False if the choice is still not found. */
+static bool take_choice(struct line *line, enum ica_list_column column, const char *choice)
+{
+    uint64_t number;
+    if (!choice || !*choice || (line->rank > ROW_WITH_IMAGE && line->columns[column] != NOWHERE)) {
+        return true;
+    }
+    bool is_number = ica_text_parse_uint(choice, 1, NOWHERE, &number);
+    line->columns[column] = is_number ? (size_t)number - 1 : NOWHERE;
+    return is_number;
+}
+
+static enum ica_status reject_columns(const struct line *line, const char *missing,
+                                      struct ica_error *err)
+{
+    return ica_error_set(
+        err, ICA_EINVALID,
+        "None of the columns (%.*s) is recognised as the %s: specify it with --%s-column.",
+        shown_length(line), line->start, missing, missing);
+}
+
+/* Complete `line->columns`. A one-hot table gets no group column: its classes are the columns
+ * whose content is FLAG. */
+static enum ica_status find_columns(struct line *line, const struct ica_list_reading *reading,
+                                    enum content contents[NOWHERE], struct ica_error *err)
+{
+    if (!take_choice(line, ICA_COLUMN_PATH, reading->path_column)) {
+        return reject_columns(line, "path", err);
+    }
+    if (!take_choice(line, ICA_COLUMN_GROUP, reading->label_column)) {
+        return reject_columns(line, "label", err);
+    }
+    if (line->columns[ICA_COLUMN_GROUP] != NOWHERE) {
         return ICA_OK;
     }
-    return ica_error_set(err, ICA_EINVALID,
-                         "None of the columns (%.*s) is recognised as the %s: specify it with %s.",
-                         (int)ica_size_min(strcspn(header->start, "\n"), MAX_SHOWN), header->start,
-                         header->rank == 2 ? "label" : "path",
-                         header->rank == 2 ? "--label-column" : "--path-column");
+    enum ica_status status = survey(line, contents, err);
+    if (status || line->rank <= ROW_WITH_IMAGE) {
+        return status ? status : choose_label(line, contents, reading->warning, err);
+    }
+    size_t first;
+    if (count_columns(contents, FLAG, FLAG, &first) < 2 || line->n_filled == NOWHERE) {
+        return reject_columns(line, "label", err);
+    }
+    for (size_t i = 0; i < NOWHERE; i++) {
+        bool is_row_number = contents[i] == WHOLE_NUMBER && i < line->columns[ICA_COLUMN_PATH];
+        if (contents[i] > FLAG && !is_row_number) {
+            (void)reject_columns(line, "label", err);
+            return ica_error_prefix(err, ICA_EINVALID,
+                                    "Column %zu has values other than 0 and 1, so the table is not "
+                                    "one-hot. ",
+                                    i + 1);
+        }
+    }
+    (void)ica_error_set(reading->warning, ICA_EINVALID,
+                        "the table has no label column, so each column of 0 and 1 is a class");
+    return ICA_OK;
+}
+
+/* ---- Rows ---- */
+
+/* `classes` has the title of each one-hot column, and NULL for any other. */
+static enum ica_status visit_row(const struct ica_csv_reader *row, const size_t columns[],
+                                 const char *const classes[NOWHERE],
+                                 const struct ica_list_reading *reading, struct ica_error *err)
+{
+    if (row->has_open_quote) {
+        return ica_error_set(err, ICA_EINVALID, "Unclosed quote in the row for \"%.80s\".",
+                             row->fields[0]);
+    }
+    const char *values[ICA_N_LIST_COLUMNS];
+    for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
+        values[c] = field_at(row, columns[c]);
+    }
+    enum ica_status status = ICA_OK;
+    bool has_class = false;
+    for (size_t i = 0; i < row->n_fields && !status; i++) {
+        if (classes[i] && is_set(row->fields[i])) {
+            has_class = true;
+            status = ica_list_visit(
+                reading, (const char *[]){values[ICA_COLUMN_PATH], classes[i], "", ""}, err);
+        }
+    }
+    return has_class ? status : ica_list_visit(reading, values, err);
 }
 
 enum ica_status ica_group_table_read(struct ica_buffer *text,
                                      const struct ica_list_reading *reading, struct ica_error *err)
 {
     char none[] = "";
-    char delimiters[] = ",;\t|";
     char *start = text->size ? (char *)text->data : none;
-    /* some spreadsheets declare the delimiter */
-    if (strncasecmp(start, "sep=", 4) == 0 && start[4]) {
-        (void)snprintf(delimiters, sizeof delimiters, "%c", start[4]);
-        start += 4 + strcspn(start + 4, "\n");
+    const char declared[] = {ica_csv_declared_delimiter(&start), 0};
+    struct line line = find_best_line(start, *declared ? declared : ICA_CSV_DELIMITERS, reading);
+    if (line.rank <= ROW && separate_at_blanks(start)) {
+        line = find_best_line(start, "\t", reading);
     }
-    const struct line header = find_header(start, delimiters, reading);
-    enum ica_status status = check_header(&header, reading, err);
-    if (status) {
-        return status;
+    if (line.rank == OTHER_TEXT) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Expected a table with a path column and a group column, separated by "
+                             "commas, semicolons, tabs, pipes or blanks.");
     }
-    struct table table = {
-        .at = header.start, .delimiter = header.delimiter, .columns = {0, 1, NOWHERE, NOWHERE}};
-    if (header.rank == 3) {
-        memcpy(table.columns, header.columns, sizeof table.columns);
-        (void)read_row(&table);
+    enum content contents[NOWHERE] = {EMPTY};
+    const char *classes[NOWHERE] = {0};
+    enum ica_status status = find_columns(&line, reading, contents, err);
+    struct ica_csv_reader row = {.at = line.start, .delimiter = line.delimiter};
+    if (line.rank > ROW_WITH_IMAGE) {
+        (void)ica_csv_read_row(&row);
+        for (size_t i = 0; i < row.n_fields; i++) {
+            classes[i] = contents[i] == FLAG && *row.fields[i] ? row.fields[i] : NULL;
+        }
+    } else { /* earlier rows may name their images without a suffix */
+        row.at = start;
+        while (row.at < line.start && try_line(row.at, row.delimiter, reading).rank == OTHER_TEXT) {
+            row.at = next_line(row.at);
+        }
     }
-    return visit_rows(&table, reading, err);
+    while (!status && ica_csv_read_row(&row)) {
+        status = visit_row(&row, line.columns, classes, reading, err);
+    }
+    return status;
 }

@@ -6,9 +6,10 @@
 
 #include <stdbool.h>
 
+#include "base/csv_reader.h"
 #include "ports/group_list.h"
 
-#define ICA_MAX_LIST_COLUMNS 256
+#define ICA_MAX_LIST_COLUMNS ICA_MAX_CSV_FIELDS
 
 enum ica_list_column {
     ICA_COLUMN_PATH,
