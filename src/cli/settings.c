@@ -8,12 +8,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
 
 #include "base/text.h"
 #include "base/text_file.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
 #include "cli/store_location.h"
+#include "domain/dataset/class_list.h"
 #include "ports/describer.h"
 
 #define MAX_CONFIG_BYTES (64 * 1024)
@@ -259,29 +261,40 @@ static enum ica_status read_defaults(struct reading *reading, struct ica_error *
     return status;
 }
 
+/* A missing file with a usual suffix is an error, not the name of a group. */
+static bool is_names_file(const char *value)
+{
+    const char *suffix = strrchr(value, '.');
+    struct stat file;
+    return suffix && (strcasecmp(suffix, ".txt") == 0 || strcasecmp(suffix, ".csv") == 0 ||
+                      strcasecmp(suffix, ".tsv") == 0 || strcasecmp(suffix, ".names") == 0 ||
+                      (stat(value, &file) == 0 && S_ISREG(file.st_mode)));
+}
+
 /* Replace `--into names.txt` with the names in that file. */
 static enum ica_status read_names_file(struct ica_settings *settings, struct ica_error *err)
 {
     const char *path = settings->grouping.into;
-    const char *suffix = strrchr(path, '.');
-    if (!suffix || (strcasecmp(suffix, ".txt") != 0 && strcasecmp(suffix, ".csv") != 0)) {
+    if (!is_names_file(path)) {
         return ICA_OK;
     }
     struct ica_buffer file;
+    struct ica_buffer names;
     ica_buffer_init(&file, MAX_CONFIG_BYTES);
+    ica_buffer_init(&names, MAX_CONFIG_BYTES);
     enum ica_status status = ica_text_file_read(path, &file, err);
-    while (file.size > 0 && file.data[file.size - 1] == '\n') {
-        file.size--; /* a single line is split at its commas */
+    char *text = ica_text_copy_legacy(ica_buffer_text(&file), file.size);
+    if (!status) {
+        status = text ? ica_class_list_read(text, &names, err) : ica_error_nomem(err, "the names");
     }
-    char *names = ica_text_copy_legacy(ica_buffer_text(&file), file.size);
-    if (!status && (!names || !*names)) {
-        status = names ? ica_error_set(err, ICA_EINVALID, "The file is empty.")
-                       : ica_error_nomem(err, "the names");
+    if (!status && names.size == 0) {
+        status = ica_error_set(err, ICA_EINVALID, "The file is empty.");
     }
     status = status ? ica_error_prefix(err, status, "--into %.200s: ", path)
-                    : ica_option_set(ica_option_find(settings->command, "into"), names, path, true,
-                                     settings, err);
-    free(names);
+                    : ica_option_set(ica_option_find(settings->command, "into"),
+                                     ica_buffer_text(&names), path, true, settings, err);
+    free(text);
+    ica_buffer_clear(&names);
     ica_buffer_clear(&file);
     return status;
 }

@@ -61,6 +61,13 @@ class GroupBy(unittest.TestCase):
                 pathlib.Path(file.name).write_bytes(text.encode(encoding))
                 self.assertEqual(self.groups("--into", file.name), expected)
 
+    def test_other_separators_and_tables(self):
+        files = [f"{support.SAMPLES}/mug-1.jpg", f"{support.SAMPLES}/clock-1.jpg"]
+        with tempfile.NamedTemporaryFile(suffix=".labels") as file:
+            pathlib.Path(file.name).write_text("id,name\n0,mugs\n1,clocks\n", encoding="utf-8")
+            for names in ("mugs; clocks", file.name):
+                self.assertEqual(self.groups("--into", names, files=files), {"mugs": {"mug-1"}, "clocks": {"clock-1"}})
+
     def test_every_aspect_ignores_the_order_of_the_images(self):
         for aspect in ("colour", "setting", "style", "time-of-day", "subject,colour"):
             with self.subTest(aspect):

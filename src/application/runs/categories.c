@@ -9,6 +9,7 @@
 
 #include "application/models/model_set.h"
 #include "base/text.h"
+#include "domain/dataset/class_list.h"
 #include "domain/search/parsed_query.h"
 #include "domain/stages.h"
 #include "domain/themes/contents.h"
@@ -174,14 +175,20 @@ static enum ica_status add_name(struct ica_categories *categories, const char *t
     return ICA_OK;
 }
 
+/* Lines are taken literally: they come from an array, or from a file that has been read already. */
 static enum ica_status read_names(const struct reader *reader, struct ica_categories *categories,
                                   struct ica_error *err)
 {
     const char *list = reader->options->into;
-    enum ica_status status = ICA_OK;
+    struct ica_buffer lines;
+    ica_buffer_init(&lines, 2 * (size_t)ICA_MAX_OPTION_LIST);
+    enum ica_status status = strchr(list, '\n') ? ica_buffer_append_text(&lines, list, err)
+                                                : ica_class_list_read(list, &lines, err);
+    list = ica_buffer_text(&lines);
     for (size_t at = 0, n; !status && (n = ica_option_list_next(list, &at)); at += n) {
         status = add_name(categories, list + at, n, err);
     }
+    ica_buffer_clear(&lines);
     if (!status && categories->n == 1) {
         status = ica_error_set(err, ICA_EINVALID, "The option \"into\" needs at least one name.");
     }

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists of class names as people type them and as datasets ship them. */
+#include "support/cmocka_all.h"
+
+#include <string.h>
+
+#include "base/memory.h"
+#include "domain/dataset/class_list.h"
+#include "support/test_random.h"
+
+#define MAX_BYTES 4096
+#define NAMES     "mugs\nwall clocks\ncandles\n"
+
+static const char *const lists[][2] = {
+    {"mugs; wall clocks; candles", NAMES},
+    {"mugs\twall clocks\tcandles\n", NAMES},
+    {"mugs | wall clocks | candles", NAMES},
+    {"mugs, wall clocks, candles;", NAMES},
+    {"mugs, wall clocks,\ncandles\n", NAMES},
+    {"\"mugs\",\"wall clocks\",\"candles\"\n", NAMES},
+    {"['mugs', 'wall clocks', 'candles']", NAMES},
+    {"[\n  \"mugs\",\n  \"wall clocks\",\n  \"candles\"\n]\n", NAMES},
+    {"# my classes\n- mugs\n- wall clocks\n\n- candles", NAMES},
+    {"category\nmugs\nwall clocks\ncandles\n", NAMES},
+    {"mugs,0\nwall clocks,1\ncandles,2\n", NAMES},
+    {"n0144,mugs\nn0145,wall clocks\nn0146,candles\n", NAMES},
+    {"Nr;Art\n1;mugs\n2;wall clocks\n3;candles\n", NAMES},
+    {"Shop;;\n\nlabel;Class Name;note\n0;mugs;new\n1;wall clocks;\n2;candles;\n", NAMES},
+    {"0 mugs\n1 wall clocks\n2 candles\n", NAMES},
+    {"1. mugs, 2. wall clocks, 3. candles", NAMES},
+    {"mugs 0\nwall clocks 1\ncandles 2\n", NAMES},
+    {"names:\n  0: mugs\n  1: 'wall clocks'\n  2: candles\n", NAMES},
+    /* What only looks like a table, a header or numbering */
+    {"tench, Tinca tinca\ngoldfish\n", "tench, Tinca tinca\ngoldfish\n"},
+    {"0 tench, Tinca tinca\n1 goldfish\n", "tench, Tinca tinca\ngoldfish\n"},
+    {"\"cups, saucers\"; mugs", "cups, saucers\nmugs\n"},
+    {"bottle\nlabel\ncork\n", "bottle\nlabel\ncork\n"},
+    {"labels, receipts", "labels\nreceipts\n"},
+    {"1 euro\n2 euro\n", "1 euro\n2 euro\n"},
+    {"2 wheels, 4 legs", "2 wheels\n4 legs\n"},
+    {"3d\n4k\n", "3d\n4k\n"},
+};
+
+static void test_known_lists(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(lists); i++) {
+        struct ica_buffer out;
+        struct ica_error err = {0};
+        ica_buffer_init(&out, MAX_BYTES);
+        if (ica_class_list_read(lists[i][0], &out, &err)) {
+            fail_msg("%s: %s", lists[i][0], err.text);
+        }
+        assert_string_equal(ica_buffer_text(&out), lists[i][1]);
+        ica_buffer_clear(&out);
+    }
+}
+
+static void test_names_the_ambiguity(void **state)
+{
+    (void)state;
+    static const char *const bad[][2] = {
+        {"mugs, cups; clocks", "both commas and semicolons"},
+        {"mugs;canecas\nclocks;relógios\n", "several columns"},
+        {"mugs,kitchen\nclocks,hall\ncandles,hall\n", "several columns"},
+        {"mugs,n/a\nclocks,1\ncandles,2\n", "several columns"},
+        {"\"mugs\nclocks\n", "not closed"},
+        {"path: data\nnames:\n  0: mugs\n", "YAML or JSON"},
+        {"{\"0\": \"mugs\", \"1\": \"clocks\"}", "YAML or JSON"},
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(bad); i++) {
+        struct ica_buffer out;
+        struct ica_error err = {0};
+        ica_buffer_init(&out, MAX_BYTES);
+        assert_int_equal(ica_class_list_read(bad[i][0], &out, &err), ICA_EINVALID);
+        assert_non_null(strstr(err.text, bad[i][1]));
+        ica_buffer_clear(&out);
+    }
+}
+
+/* Whatever is wrong with a list, it is refused with a reason, or gives lines that are not empty. */
+static void test_damaged_lists(void **state)
+{
+    (void)state;
+    struct test_random random = {.state = 60};
+    for (size_t round = 0; round < 5000; round++) {
+        static const char marks[] = "\",;|[]:\n\t'-#01 \xFF";
+        char text[MAX_BYTES];
+        const char *list = lists[test_random_below(&random, ICA_ARRAY_LEN(lists))][0];
+        size_t size = strlen(list);
+        memcpy(text, list, size + 1);
+        for (size_t n = test_random_below(&random, 8); n > 0; n--) {
+            text[test_random_below(&random, size)] =
+                marks[test_random_below(&random, sizeof marks)];
+        }
+        struct ica_buffer out;
+        struct ica_error err = {0};
+        ica_buffer_init(&out, MAX_BYTES);
+        enum ica_status status = ica_class_list_read(text, &out, &err);
+        const char *names = ica_buffer_text(&out);
+        assert_true(status == ICA_OK || (status == ICA_EINVALID && *err.text));
+        assert_true(*names != '\n' && !strstr(names, "\n\n") && strlen(names) == out.size);
+        ica_buffer_clear(&out);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_known_lists),
+        cmocka_unit_test(test_names_the_ambiguity),
+        cmocka_unit_test(test_damaged_lists),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
