@@ -211,10 +211,11 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_snap
 
 static void mark_held_out(struct ica_collection_result *out, const struct ica_snapshot *snapshot)
 {
-    size_t offset = ica_split_offset(snapshot->images->items, snapshot->images->n);
-    for (size_t row = 0; row < out->result.n_images && offset != SIZE_MAX; row++) {
+    const struct ica_split_layout layout =
+        ica_split_layout_find(snapshot->images->items, snapshot->images->n);
+    for (size_t row = 0; row < out->result.n_images && layout.has_splits; row++) {
         out->result.images[row].copy.is_held_out =
-            ica_split_is_held_out(out->images[row]->path + offset);
+            ica_split_is_held_out(&layout, out->images[row]->path);
     }
 }
 

@@ -71,7 +71,7 @@ enum ica_status ica_grouping_import_folders(struct ica_grouping_import *self, st
     enum ica_status status = ica_dataset_make(&dataset, images->items, images->numbers, images->n,
                                               self->snapshot->decisions, err);
     for (size_t i = 0; i < dataset.n && !status; i++) {
-        char *folder = ica_sample_folder(&dataset.samples[i]);
+        char *folder = ica_sample_folder(&dataset.samples[i], dataset.samples[i].label);
         if (!folder) {
             status = ica_error_nomem(err, "a folder");
         } else if (*folder) {

@@ -50,12 +50,11 @@ static enum ica_status find_shown(struct ica_shown_images *shown,
     return ICA_OK;
 }
 
-static int32_t find_named_group(const struct ica_decided_groups *groups, const char *name,
-                                size_t length)
+static int32_t find_named_group(const struct ica_decided_groups *groups, const char *name)
 {
     for (size_t g = 0; g < groups->n_groups; g++) {
         const char *text = groups->items[g].text;
-        if (text && strlen(text) == length && strncmp(text, name, length) == 0) {
+        if (text && strcmp(text, name) == 0) {
             return (int32_t)g;
         }
     }
@@ -81,17 +80,17 @@ static enum ica_status relabel_shown(struct ica_shown_images *shown,
     for (size_t i = 0; i < shown->n && !status; i++) {
         const struct ica_sample *sample =
             &dataset.samples[ica_snapshot_find_image(snapshot, shown->numbers[i])];
-        const char *path = sample->image->path;
-        size_t length = sample->label_offset + strlen(sample->original_label);
-        if (!sample->verdict || find_named_group(groups, path, length) == ICA_NOISE) {
+        if (!sample->verdict) {
             continue;
         }
-        char *folder = ica_sample_folder(sample);
-        if (folder) {
-            shown->labels[i] = find_named_group(groups, folder, strlen(folder));
-        } else {
+        char *before = ica_sample_folder(sample, sample->original_label);
+        char *folder = ica_sample_folder(sample, sample->label);
+        if (!before || !folder) {
             status = ica_error_nomem(err, "a folder");
+        } else if (find_named_group(groups, before) != ICA_NOISE) {
+            shown->labels[i] = find_named_group(groups, folder);
         }
+        free(before);
         free(folder);
     }
     ica_dataset_clear(&dataset);

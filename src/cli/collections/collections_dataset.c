@@ -273,7 +273,7 @@ static void warn_of_leaks(const struct plan *plan)
     }
     if (!plan->dataset.has_splits &&
         (plan->query.drops_leaks || plan->query.rows == ICA_ROWS_LEAKS)) {
-        ica_complain("no splits found: leaks need top-level folders such as train, val and test");
+        ica_complain("no splits found: leaks need folders such as train, val and test");
     }
 }
 

@@ -173,7 +173,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "leaks", .summary = "list near-duplicates that cross dataset splits",
      .usage = {"[OPTION]... COLLECTION"},
      .text = "Lists the images that have a near-duplicate in another split. Splits are\n"
-             "top-level folders such as train, val and test.\n",
+             "folders such as train, val and test.\n",
      .examples = "  image-cluster-ai collections leaks dataset\n",
      .options = {{.name = "format", .help = "output format: table, json or csv"}}},
 

@@ -3,6 +3,7 @@
  * "train/cat/1.jpg", and label decisions correct the class. */
 #include "domain/dataset/dataset.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,30 +17,71 @@
 
 enum split_kind { NO_SPLIT = 0, TRAINING = 1, VALIDATION = 2, TEST = 4 };
 
-static bool is_word(const char *text, size_t length, const char *word)
+#define MAX_SPLIT_DEPTH 3 /* folders above a split, apart from those that all images share */
+#define MAX_AFFIX_BYTES 64
+
+static const struct ica_choice split_words[] = {{"train", TRAINING},
+                                                {"training", TRAINING},
+                                                {"trainset", TRAINING},
+                                                {"val", VALIDATION},
+                                                {"valid", VALIDATION},
+                                                {"validation", VALIDATION},
+                                                {"valset", VALIDATION},
+                                                {"dev", VALIDATION},
+                                                {"eval", VALIDATION},
+                                                {"test", TEST},
+                                                {"testing", TEST},
+                                                {"testset", TEST},
+                                                {0}};
+
+/* Words that say nothing about a split or a class. */
+static const struct ica_choice filler_words[] = {{"set", 1}, {"data", 1}, {0}};
+static const struct ica_choice image_words[] = {
+    {"images", 1}, {"imgs", 1}, {"img", 1}, {"JPEGImages", 1}, {0}};
+
+static int find_word(const struct ica_choice *words, const char *text, size_t length)
 {
-    return length == strlen(word) && strncasecmp(text, word, length) == 0;
+    while (words->name &&
+           (length != strlen(words->name) || strncasecmp(text, words->name, length) != 0)) {
+        words++;
+    }
+    return words->value;
 }
 
-/* The split that the first folder of `path` names: "train", "val2017", "test_set". */
-static enum split_kind split_kind_of(const char *path)
+/* The split that the first folder of `path` names: "train", "val2017", "TestSet". `affix` gets its
+ * other words, such as "seg" in "seg_train". */
+static enum split_kind split_kind_of(const char *path, char affix[MAX_AFFIX_BYTES])
 {
-    static const struct ica_choice words[] = {
-        {"train", TRAINING},   {"training", TRAINING},     {"val", VALIDATION},
-        {"valid", VALIDATION}, {"validation", VALIDATION}, {"dev", VALIDATION},
-        {"test", TEST},        {"testing", TEST},          {0}};
-    size_t length = strcspn(path, "/_- 0123456789");
-    const char *suffix = path + length + strspn(path + length, "_- 0123456789");
-    size_t rest = strcspn(suffix, "/");
-    bool may_be_split =
-        suffix[rest] == '/' && (rest == 0 || is_word(suffix, rest, "set") ||
-                                is_word(suffix, rest, "data") || is_word(suffix, rest, "images"));
-    for (const struct ica_choice *word = words; may_be_split && word->name; word++) {
-        if (is_word(path, length, word->name)) {
-            return (enum split_kind)word->value;
+    enum split_kind kind = NO_SPLIT;
+    const char *end = strchr(path, '/');
+    *affix = 0;
+    for (const char *word = path; end && word < end;) {
+        size_t length = strcspn(word, "/_-. 0123456789");
+        for (size_t i = 1; i < length; i++) {
+            bool begins_word =
+                isupper((unsigned char)word[i]) && islower((unsigned char)word[i - 1]);
+            length = begins_word ? i : length;
         }
+        if (!kind && find_word(split_words, word, length)) {
+            kind = (enum split_kind)find_word(split_words, word, length);
+        } else if (!find_word(filler_words, word, length) &&
+                   !find_word(image_words, word, length)) {
+            size_t used = strlen(affix);
+            (void)snprintf(affix + used, MAX_AFFIX_BYTES - used, "%.*s", (int)length, word);
+        }
+        word += length ? length : 1;
     }
-    return NO_SPLIT;
+    return kind;
+}
+
+/* The length of the whole folders, within `most` bytes, that both paths begin with. */
+static size_t shared_length(const char *a, const char *b, size_t most)
+{
+    size_t shared = 0;
+    for (size_t at = 0; at < most && a[at] && a[at] == b[at]; at++) {
+        shared = a[at] == '/' ? at + 1 : shared;
+    }
+    return shared;
 }
 
 /* The length of the folders that all paths begin with, such as the name of an uploaded folder.
@@ -48,12 +90,7 @@ static size_t root_length(const struct ica_collection_image images[], size_t n)
 {
     size_t root = SIZE_MAX;
     for (size_t i = 0; i < n; i++) {
-        const char *path = images[i].path;
-        size_t shared = 0;
-        for (size_t at = 0; at < root && path[at] && path[at] == images[0].path[at]; at++) {
-            shared = path[at] == '/' ? at + 1 : shared;
-        }
-        root = shared;
+        root = shared_length(images[i].path, images[0].path, root);
     }
     for (size_t i = 0; i < n; i++) {
         if (strchr(images[i].path + root, '/')) {
@@ -63,38 +100,107 @@ static size_t root_length(const struct ica_collection_image images[], size_t n)
     return 0;
 }
 
-/* Requires two kinds of split: beside "bus" and "car", "train" is a class. */
-static bool has_splits(const struct ica_collection_image images[], size_t n, size_t root)
+/* The split of an image in this layout; `*folder` gets where its name begins. */
+static enum split_kind find_split(const struct ica_split_layout *layout, const char *path,
+                                  const char **folder, char affix[MAX_AFFIX_BYTES])
 {
-    unsigned kinds = 0;
-    for (size_t i = 0; i < n; i++) {
-        kinds |= split_kind_of(images[i].path + root);
+    *folder = path + layout->root;
+    for (size_t i = 0; i < layout->depth && strchr(*folder, '/'); i++) {
+        *folder = strchr(*folder, '/') + 1;
     }
-    return (kinds & (kinds - 1)) != 0;
+    enum split_kind kind = layout->has_splits ? split_kind_of(*folder, affix) : NO_SPLIT;
+    return kind && (layout->has_affix || !*affix) ? kind : NO_SPLIT;
 }
 
-size_t ica_split_offset(const struct ica_collection_image images[], size_t n)
+/* Whether the images have this layout; sets its `split_root`. It takes two kinds of split: beside
+ * "bus", "train" is a class. Their affixes must agree, unlike those of "steam train" and "test
+ * tube". And unless they are plain top-level folders, they must hold most of the images. */
+static bool try_layout(struct ica_split_layout *layout, const struct ica_collection_image images[],
+                       size_t n)
+{
+    const char *first = NULL;
+    char first_affix[MAX_AFFIX_BYTES];
+    unsigned kinds = 0;
+    size_t n_inside = 0;
+    for (size_t i = 0; i < n; i++) {
+        const char *path = images[i].path;
+        const char *folder;
+        char affix[MAX_AFFIX_BYTES];
+        enum split_kind kind = find_split(layout, path, &folder, affix);
+        if (!kind) {
+            continue;
+        }
+        if (!first) {
+            first = path;
+            layout->split_root = (size_t)(folder - path);
+            memcpy(first_affix, affix, sizeof affix);
+        }
+        if (strcasecmp(affix, first_affix) != 0) {
+            return false;
+        }
+        layout->split_root = shared_length(path, first, layout->split_root);
+        kinds |= kind;
+        n_inside++;
+    }
+    bool is_plain = layout->depth == 0 && !layout->has_affix;
+    return (kinds & (kinds - 1)) != 0 && (is_plain || n_inside > n / 2);
+}
+
+struct ica_split_layout ica_split_layout_find(const struct ica_collection_image images[], size_t n)
 {
     size_t root = root_length(images, n);
-    return has_splits(images, n, root) ? root : SIZE_MAX;
+    for (size_t depth = 0; depth <= MAX_SPLIT_DEPTH; depth++) {
+        for (int has_affix = 0; has_affix < 2; has_affix++) {
+            struct ica_split_layout layout = {
+                .has_splits = true, .root = root, .depth = depth, .has_affix = has_affix};
+            if (try_layout(&layout, images, n)) {
+                return layout;
+            }
+        }
+    }
+    return (struct ica_split_layout){.root = root};
 }
 
-bool ica_split_is_held_out(const char *path)
+bool ica_split_is_held_out(const struct ica_split_layout *layout, const char *path)
 {
-    return split_kind_of(path) & (VALIDATION | TEST);
+    const char *folder;
+    char affix[MAX_AFFIX_BYTES];
+    return find_split(layout, path, &folder, affix) & (VALIDATION | TEST);
 }
 
-static bool read_path(struct ica_sample *sample, size_t root, bool with_splits)
+/* The folders of `path` that make up its class: all but `split` (NULL if there is none) and, in a
+ * split, folders such as "images" and the repetition that unpacking leaves in "train/train/cat".
+ * Owned; NULL when out of memory. */
+static char *read_label(const char *path, const char *split)
 {
-    const char *path = sample->image->path + root;
-    enum split_kind kind = with_splits ? split_kind_of(path) : NO_SPLIT;
-    size_t split_length = kind == NO_SPLIT ? 0 : strcspn(path, "/");
-    const char *label = path + split_length + (split_length > 0);
-    const char *end = strrchr(label, '/');
+    char *label = calloc(strlen(path) + 1, 1);
+    size_t used = 0;
+    for (const char *end; label && (end = strchr(path, '/')); path = end + 1) {
+        size_t length = (size_t)(end - path);
+        bool repeats_split = split && path == strchr(split, '/') + 1 &&
+                             strncasecmp(path, split, length + 1) == 0 && strchr(end + 1, '/');
+        if (path != split && !repeats_split && !(split && find_word(image_words, path, length))) {
+            memcpy(label + used, path, length + 1);
+            used += length + 1;
+        }
+    }
+    if (used > 0) {
+        label[used - 1] = 0;
+    }
+    return label;
+}
+
+static bool read_path(struct ica_sample *sample, const struct ica_split_layout *layout)
+{
+    const char *path = sample->image->path;
+    const char *split;
+    char affix[MAX_AFFIX_BYTES];
+    enum split_kind kind = find_split(layout, path, &split, affix);
     sample->is_training = kind == TRAINING;
-    sample->split = strndup(path, split_length);
-    sample->label = sample->original_label = strndup(label, end ? (size_t)(end - label) : 0);
-    sample->label_offset = (size_t)(label - sample->image->path);
+    sample->root_length = kind ? layout->split_root : layout->root;
+    sample->split = strndup(split, kind ? strcspn(split, "/") : 0);
+    sample->label = sample->original_label =
+        read_label(path + sample->root_length, kind ? split : NULL);
     return sample->split && sample->label;
 }
 
@@ -146,13 +252,13 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
                                  const int64_t numbers[], size_t n,
                                  const struct ica_decisions *decisions, struct ica_error *err)
 {
-    size_t root = root_length(images, n);
+    const struct ica_split_layout layout = ica_split_layout_find(images, n);
     *out = (struct ica_dataset){.samples = ica_array_new(n, sizeof *out->samples),
-                                .has_splits = has_splits(images, n, root)};
+                                .has_splits = layout.has_splits};
     bool has_memory = out->samples != NULL;
     for (; has_memory && out->n < n; out->n++) {
         out->samples[out->n].image = &images[out->n];
-        has_memory = read_path(&out->samples[out->n], root, out->has_splits);
+        has_memory = read_path(&out->samples[out->n], &layout);
     }
     for (size_t d = 0; has_memory && d < decisions->n; d++) {
         if (decisions->items[d].kind == ICA_DECISION_LABEL && !decisions->items[d].is_undone) {
@@ -207,13 +313,15 @@ const char *ica_sample_status(const struct ica_sample *sample)
                                                              : names[sample->omission];
 }
 
-char *ica_sample_folder(const struct ica_sample *sample)
+char *ica_sample_folder(const struct ica_sample *sample, const char *label)
 {
-    bool ends_with_slash = sample->label_offset > 0 && !*sample->label;
-    int length = (int)(sample->label_offset - ends_with_slash);
     char *folder = NULL;
-    return asprintf(&folder, "%.*s%s", length, sample->image->path, sample->label) < 0 ? NULL
-                                                                                       : folder;
+    int length = asprintf(&folder, "%.*s%s%s%s", (int)sample->root_length, sample->image->path,
+                          sample->split, *sample->split ? "/" : "", label);
+    if (length > 0 && !*label) {
+        folder[length - 1] = 0; /* the slash */
+    }
+    return length < 0 ? NULL : folder;
 }
 
 /* ---- The classes of a dataset: their numbers and their folders ---- */

@@ -35,8 +35,8 @@ enum ica_omission {
 struct ica_sample {
     const struct ica_collection_image *image;
     char *split;          /* owned; its folder's name, or "" */
-    char *original_label; /* owned; the folders below the split, or "" */
-    size_t label_offset;  /* where those folders begin in the image's path */
+    char *original_label; /* owned; its other folders, or "" */
+    size_t root_length;   /* bytes of the image's path before its split and class */
     const char *label;    /* after corrections; borrowed from a sample or a decision */
     enum ica_verdict verdict;
     enum ica_omission omission;
@@ -77,11 +77,19 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
                                  const struct ica_decisions *decisions,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Where the name of the split begins in the images' paths; SIZE_MAX if there are no splits. */
-size_t ica_split_offset(const struct ica_collection_image images[], size_t n);
+/* Where the images' paths name their split. */
+struct ica_split_layout {
+    bool has_splits;
+    bool has_affix;    /* the splits' names share other words, as "seg_train" and "seg_test" do */
+    size_t root;       /* bytes of the folders that all images share */
+    size_t depth;      /* folders between those and the split */
+    size_t split_root; /* bytes of the folders that all images in a split share above it */
+};
 
-/* Whether the first folder of `path` is a validation or test split. */
-bool ica_split_is_held_out(const char *path);
+struct ica_split_layout ica_split_layout_find(const struct ica_collection_image images[], size_t n);
+
+/* Whether the image at `path`, one of the layout's, is in a validation or test split. */
+bool ica_split_is_held_out(const struct ica_split_layout *layout, const char *path);
 
 /* Whether the query lists the sample. */
 bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_dataset_query *query);
@@ -89,8 +97,9 @@ bool ica_sample_is_selected(const struct ica_sample *sample, const struct ica_da
 /* "kept", "relabelled", or the reason for omitting it, such as "excluded". */
 const char *ica_sample_status(const struct ica_sample *sample);
 
-/* The folder that the image belongs in, such as "train/dog". Owned; NULL when out of memory. */
-char *ica_sample_folder(const struct ica_sample *sample);
+/* The folder that the image belongs in with this label, such as "train/dog". Owned; NULL when out
+ * of memory. */
+char *ica_sample_folder(const struct ica_sample *sample, const char *label);
 
 void ica_dataset_clear(struct ica_dataset *dataset);
 

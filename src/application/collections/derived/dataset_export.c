@@ -12,6 +12,8 @@
 #include "base/memory.h"
 #include "base/text.h"
 
+#define MAX_SPLITS_TEXT 200
+
 static enum ica_status check_split(const struct ica_dataset *dataset, const char *split,
                                    struct ica_error *err)
 {
@@ -19,11 +21,22 @@ static enum ica_status check_split(const struct ica_dataset *dataset, const char
     for (size_t i = 0; i < dataset->n && !is_known; i++) {
         is_known = strcmp(dataset->samples[i].split, split) == 0;
     }
-    return is_known
-               ? ICA_OK
-               : ica_error_set(
-                     err, ICA_ENOTFOUND,
-                     "Split not found. Splits are top-level folders such as train, val and test.");
+    if (is_known) {
+        return ICA_OK;
+    }
+    char known[MAX_SPLITS_TEXT] = "";
+    for (size_t i = 0, used = 0; i < dataset->n && used < sizeof known; i++) {
+        char item[MAX_SPLITS_TEXT];
+        (void)snprintf(item, sizeof item, ", \"%s\"", dataset->samples[i].split);
+        if (*dataset->samples[i].split && !strstr(known, item)) {
+            used += (size_t)snprintf(known + used, sizeof known - used, "%s", item);
+        }
+    }
+    return *known ? ica_error_set(err, ICA_ENOTFOUND, "Split not found. The splits are %s.",
+                                  known + strlen(", "))
+                  : ica_error_set(err, ICA_ENOTFOUND,
+                                  "Split not found. Splits are folders such as train, val and "
+                                  "test, and this collection has none.");
 }
 
 /* A member of a set of near-duplicates. */
