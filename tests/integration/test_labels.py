@@ -41,6 +41,14 @@ class Labels(CollectionTest):
         self.command("undo", "photos")
         self.assertEqual(self.column("status", "changes", "photos"), {"red/astray.png": "relabelled"})
 
+    def test_the_terminal_explains_itself(self):
+        self.add_colours()
+        self.assertRegex(self.command("labels", "photos"), r"\nmargin  image\n 0\.\d+  red/astray.png  looks like blue")
+        self.command("relabel", "photos", "blue", "red/astray.png")
+        done = self.run_command("undo", "photos")
+        self.assertEqual(done.stdout, "")
+        self.assertIn("labelling 1 image was undone", done.stderr)
+
     def test_imported_folders_follow_decisions(self):
         self.add_colours()
         self.command("import", "photos", "--name", "before")
@@ -86,6 +94,7 @@ class Labels(CollectionTest):
             server.send(server.create("sent"), [(f"upload/{name}", content) for name, content in files.items()])
             server.wait()
         self.assertEqual(len(self.column("split", "leaks", "sent")), 4)
+        self.assertRegex(self.run_command("export", "sent", "--split", "val").stderr, r'The splits are ("\w+"(, |\.)){3}')
         self.assertIn("lacks a class", self.command("export", "sent", "--drop-leaks", "--copy-to", self.folder / "out"))
         del files["Train/a/1.jpg"]
         self.assertEqual(files_in(self.folder / "out"), files)

@@ -10,6 +10,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
 #include "cli/console.h"
+#include "cli/listing.h"
 #include "domain/collection/decision.h"
 #include "domain/dataset/dataset.h"
 #include "domain/places/photo_place.h"
@@ -374,15 +375,33 @@ enum ica_status ica_collections_set_place_verb(const struct ica_collection_comma
 
 /* ---- Undo ------------------------------------------------------------------------------------ */
 
-/* Whether a decision about people was undone or redone between the two snapshots. */
-static bool has_changed_people(const struct ica_decisions *before, const struct ica_decisions *now)
+/* The decision that was undone or redone between the two snapshots, or NULL. */
+static const struct ica_decision *find_turned(const struct ica_decisions *before,
+                                              const struct ica_decisions *now)
 {
     for (size_t d = 0; d < ica_size_min(before->n, now->n); d++) {
         if (before->items[d].is_undone != now->items[d].is_undone) {
-            return ica_decision_is_about_people(now->items[d].kind);
+            return &now->items[d];
         }
     }
-    return false;
+    return NULL;
+}
+
+/* What the decision changes, if a table of groups would not show it; otherwise NULL. */
+static const char *unseen_change(const struct ica_decision *decision)
+{
+    switch (decision ? decision->kind : ICA_DECISION_UNSET) {
+    case ICA_DECISION_LABEL:
+        return "labelling";
+    case ICA_DECISION_CULL:
+        return "excluding or including";
+    case ICA_DECISION_DATE:
+        return "redating";
+    case ICA_DECISION_PLACE:
+        return "placing";
+    default:
+        return NULL;
+    }
 }
 
 static enum ica_status undo_or_redo(const struct ica_collection_command *command, bool redoes,
@@ -401,11 +420,20 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     if (!status) {
         status = ica_collection_load(command, id, &now, err);
     }
-    bool is_about_people = !status && has_changed_people(snapshot->decisions, now->decisions);
+    const struct ica_decision *turned =
+        status ? NULL : find_turned(snapshot->decisions, now->decisions);
+    bool is_about_people = turned && ica_decision_is_about_people(turned->kind);
+    const char *change = unseen_change(turned);
+    if (change && !command->settings->quiet) {
+        ica_complain("%s %zu image%s was %s", change, turned->n_images,
+                     ica_plural(turned->n_images), redoes ? "redone" : "undone");
+    }
     if (is_about_people && !command->settings->quiet) {
         ica_complain("a correction of people was %s", redoes ? "redone" : "undone");
     }
-    if (!status) {
+    /* Programs that ask for another format still get their document. */
+    bool is_all_said = change && !ica_listing_is_wanted(command->settings);
+    if (!status && !is_all_said) {
         status = is_about_people && !*command->settings->server
                      ? ica_collection_print_people(command, now, err)
                      : ica_collection_print_groups(command->settings, now, grouping, snapshot, err);

@@ -165,6 +165,12 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
 
 /* ---- labels ---------------------------------------------------------------------------------- */
 
+#define LIST_HEADING                                                                               \
+    ", most likely first.\n"                                                                       \
+    "The margin is how much nearer an image is to the other class than to its own, in cosine\n"    \
+    "distance. It is no probability: near 0, the image lies between the two.\n\n"                  \
+    "margin  image"
+
 static enum ica_status append_labels(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                      const struct ica_folder_labels *labels, size_t limit,
                                      struct ica_error *err)
@@ -180,7 +186,7 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
         "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled%s\n",
         labels->classes.n, agreement->rand_index, agreement->precision, agreement->recall,
         agreement->purity, labels->doubts.n, labels->doubts.n == 1 ? " is" : "s are",
-        labels->doubts.n ? ", most likely first:" : ".");
+        labels->doubts.n ? LIST_HEADING : ".");
     for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
         const struct ica_label_error *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
