@@ -32,7 +32,8 @@ class _Strategy(ClusterMixin, BaseEstimator):  # type: ignore[misc]
         self.labels_ = np.empty(len(rows), np.int32)
         self.probabilities_ = np.empty(len(rows))
         self.outlier_scores_ = np.empty(len(rows))
-        result = cluster_vectors(rows, False, self._options())
+        # Estimators return no near-duplicates, and the search for them can take longer than the clustering.
+        result = cluster_vectors(rows, False, {**self._options(), "duplicate_threshold": 0})
         native.library.icai_result_labels(result, pointer(self.labels_), pointer(self.probabilities_),
                                           pointer(self.outlier_scores_))
         native.library.icai_result_close(result)
