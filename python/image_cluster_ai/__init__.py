@@ -14,9 +14,17 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from .bursts import Burst
     from .collection import Collection, open_collection
-    from .curation import Mislabelled, Outlier, Records, Sample
+    from .curation import (
+        Comparison,
+        GroupMatch,
+        Issue,
+        Mislabelled,
+        Outlier,
+        Records,
+        Sample,
+    )
     from .engine import Engine, cluster, embed
-    from .errors import Error, InvalidInputError, UnknownWordsWarning
+    from .errors import Error, InvalidInputError, NewClassWarning, UnknownWordsWarning
     from .estimators import HDBSCAN, AutoCluster
     from .people import Person
     from .result import Group, Place, Quality, Result, Theme
@@ -24,17 +32,19 @@ if TYPE_CHECKING:
     from .vectors import neighbours
 
 __all__ = [
-    "HDBSCAN", "AutoCluster", "Burst", "Collection", "Engine", "Error", "Group", "Hit", "Hits", "InvalidInputError", "Mislabelled",
-    "Outlier", "Person", "Place", "Quality", "Records", "Result", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
+    "HDBSCAN", "AutoCluster", "Burst", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
+    "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Records", "Result",
+    "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
     "cluster", "embed", "neighbours", "open_collection", "search",
 ]
 
 _MODULES = {
     "Burst": "bursts",
     "Collection": "collection", "open_collection": "collection",
+    "Comparison": "curation", "GroupMatch": "curation", "Issue": "curation",
     "Mislabelled": "curation", "Outlier": "curation", "Records": "curation", "Sample": "curation",
     "Engine": "engine", "cluster": "engine", "embed": "engine",
-    "Error": "errors", "InvalidInputError": "errors", "UnknownWordsWarning": "errors",
+    "Error": "errors", "InvalidInputError": "errors", "NewClassWarning": "errors", "UnknownWordsWarning": "errors",
     "HDBSCAN": "estimators", "AutoCluster": "estimators",
     "Person": "people",
     "Group": "result", "Place": "result", "Quality": "result", "Result": "result", "Theme": "result",

@@ -11,7 +11,19 @@ from typing import Any
 
 from . import program
 from .bursts import Burst, bursts_of
-from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
+from .curation import (
+    Comparison,
+    Curation,
+    DuplicateSets,
+    GroupMatch,
+    Issue,
+    Mislabelled,
+    Outlier,
+    Paths,
+    Records,
+    Rows,
+    paths_of,
+)
 from .errors import NOT_FOUND, Error
 from .options import Option, as_texts
 from .people import Person, people_of
@@ -92,21 +104,21 @@ class Collection(Curation):
     def merge(self, *groups: int | str) -> None:
         self._run("merge", *groups)
 
-    def move(self, group: int | str, *images: str) -> None:
+    def move(self, group: int | str, *images: Paths) -> None:
         """Move images to another group."""
-        self._run("move", group, *images)
+        self._run("move", group, *paths_of(images))
 
-    def split(self, *images: str) -> None:
+    def split(self, *images: Paths) -> None:
         """Move images to a new group."""
-        self._run("split", *images)
+        self._run("split", *paths_of(images))
 
-    def set_date(self, date: str, *images: str) -> None:
+    def set_date(self, date: str, *images: Paths) -> None:
         """Set the date of images ("1978", "1979-06", "1979-06-15 14:30"), or shift it ("-2d", "+5h30m")."""
-        self._run("set-date", date, *images)
+        self._run("set-date", date, *paths_of(images))
 
-    def set_place(self, place: str, *images: str) -> None:
+    def set_place(self, place: str, *images: Paths) -> None:
         """Set where images were taken: a town ("Lagos, Portugal") or coordinates ("37.10, -8.67")."""
-        self._run("set-place", place, *images)
+        self._run("set-place", place, *paths_of(images))
 
     def rename_theme(self, theme: str, name: str) -> None:
         """Rename a theme. If `name` is another theme, the two are merged."""
@@ -132,17 +144,23 @@ class Collection(Curation):
         return Records(Outlier, ({**image, "score": image["outlier_score"], "flags": (image["quality"] or {}).get("flags", [])}
                                  for image in images))
 
-    def relabel(self, label: str, *images: str) -> None:
-        if images:
-            self._run("relabel", label, *images)
+    def issues(self) -> Records[Issue]:
+        return Records(Issue, ({**image, **image["quality"]} for image in json.loads(self._run("issues", format="json"))["images"]))
 
-    def exclude(self, *images: str) -> None:
-        if images:
-            self._run("exclude", *images)
+    def compare(self, before: int | str, after: int | str) -> Comparison:
+        found = json.loads(self._run("compare", before, after, format="json"))
+        return Comparison(found["agreement"]["rand_index"], Records(GroupMatch, found["groups"]), found["moved"])
 
-    def include(self, *images: str) -> None:
-        if images:
-            self._run("include", *images)
+    def _relabel(self, label: str, paths: list[str]) -> None:
+        self._run("relabel", label, *paths)
+
+    def exclude(self, *images: Paths) -> None:
+        if paths := paths_of(images):
+            self._run("exclude", *paths)
+
+    def include(self, *images: Paths) -> None:
+        if paths := paths_of(images):
+            self._run("include", *paths)
 
     def _dataset(self, rows: Rows, format: str, options: Mapping[str, Option]) -> bytes:
         return self._run("export" if rows == "kept" else rows, format=format, **options).encode()
@@ -175,10 +193,10 @@ class Collection(Curation):
     def merge_people(self, person: int | str, other: int | str) -> None:
         self._run("people", "merge", person, other)
 
-    def remove_from_person(self, person: int | str, *images: str) -> None:
+    def remove_from_person(self, person: int | str, *images: Paths) -> None:
         """Say that these images do not show the person."""
-        if images:
-            self._run("people", "remove", person, *images)
+        if paths := paths_of(images):
+            self._run("people", "remove", person, *paths)
 
     def hide_person(self, person: int | str, hidden: bool = True) -> None:
         self._run("people", "hide" if hidden else "unhide", person)

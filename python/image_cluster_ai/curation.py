@@ -3,6 +3,7 @@
 
 import json
 import os
+import warnings
 from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, dataclass, fields
@@ -10,16 +11,23 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from .datasets.storage import require_pyarrow
-from .errors import InvalidInputError
+from .errors import InvalidInputError, NewClassWarning
 from .options import Option
+from .result import Group, Quality
 
 if TYPE_CHECKING:
     from _typeshed import DataclassInstance
 
+Paths: TypeAlias = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
 Rows: TypeAlias = Literal["kept", "changes", "leaks"]
 Format: TypeAlias = Literal["folders", "links", "csv", "parquet", "json", "coco", "fiftyone"]
 
 _FORMAT_OF_SUFFIX: dict[str, Format] = {"": "folders", ".csv": "csv", ".parquet": "parquet", ".json": "json"}
+
+
+def paths_of(images: Iterable[Paths]) -> list[str]:
+    """The paths in arguments that are each a path or several."""
+    return [os.fspath(path) for given in images for path in ([given] if isinstance(given, (str, os.PathLike)) else given)]
 
 
 @dataclass(frozen=True)
@@ -39,6 +47,27 @@ class Outlier:
     path: str
     score: float
     flags: list[str]
+
+
+@dataclass(frozen=True)
+class Issue:
+    """An image with quality flags, such as "blurred". `scores` has a number from 0 to 1 for each possible flag."""
+
+    path: str
+    flags: list[str]
+    scores: dict[str, float]
+
+
+@dataclass(frozen=True)
+class GroupMatch:
+    """The labels of two corresponding groups, which share `images`; None where a group has no counterpart. If most of
+    `before` was merged into a group, that is `merged_into`."""
+
+    before: int | None
+    after: int | None
+    images: int
+    merged_into: int | None
+    merged_images: int
 
 
 @dataclass(frozen=True)
@@ -72,6 +101,15 @@ class Records(list[_Row]):
         return table.astype({"duplicate_set": "Int64"}) if "duplicate_set" in self.columns else table
 
 
+@dataclass(frozen=True)
+class Comparison:
+    """Two groupings: their adjusted Rand index, their corresponding groups, and the images that left their group."""
+
+    rand_index: float
+    groups: Records[GroupMatch]
+    moved: list[str]
+
+
 class DuplicateSets(list[list[str]]):
     """Sets of near-duplicates, each a list of paths."""
 
@@ -96,6 +134,22 @@ def _parquet(samples: Records[Sample]) -> bytes:
 class Curation(ABC):
     """A collection as a dataset in SPLIT/CLASS or CLASS folders. Corrections never change its files."""
 
+    _classes: frozenset[str | None] = frozenset()  # those seen so far, so that a loop over relabel() lists them once
+
+    @property
+    @abstractmethod
+    def groups(self) -> list[Group]:
+        """The current groups."""
+
+    @property
+    @abstractmethod
+    def quality(self) -> dict[str, Quality]:
+        """Quality flags and scores of each image."""
+
+    @abstractmethod
+    def _relabel(self, label: str, paths: list[str]) -> None:
+        """Record the decision."""
+
     @abstractmethod
     def _dataset(self, rows: Rows, format: str, options: Mapping[str, Option]) -> bytes:
         """The selected rows of the dataset, in one of the program's output formats."""
@@ -113,16 +167,43 @@ class Curation(ABC):
         """Blank and foreign images, then those that fit their groups least."""
 
     @abstractmethod
-    def relabel(self, label: str, *images: str) -> None:
-        """Give images a class, which may be new. Their current class confirms them."""
+    def issues(self) -> Records[Issue]:
+        """The images with a quality flag that has not been dismissed."""
 
     @abstractmethod
-    def exclude(self, *images: str) -> None:
+    def compare(self, before: int | str, after: int | str) -> Comparison:
+        """Compare two groupings, each given by its name or number."""
+
+    @abstractmethod
+    def exclude(self, *images: Paths) -> None:
         """Leave images out of every export."""
 
     @abstractmethod
-    def include(self, *images: str) -> None:
+    def include(self, *images: Paths) -> None:
         """Bring back excluded images."""
+
+    def relabel(self, label: str, *images: Paths) -> None:
+        """Give images a class. Their current class confirms them; a new one gives a NewClassWarning."""
+        if not (paths := paths_of(images)):
+            return
+        if label not in self._classes:
+            self._classes = frozenset(name for sample in self.samples() for name in (sample.label, sample.original_label))
+        self._relabel(label, paths)
+        if label not in self._classes:
+            warnings.warn(f'"{label}" is a new class; undo() takes it back.', NewClassWarning, stacklevel=2)
+
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row per readable image: its group's `label` (-1 for none), `description` and `theme`, and its
+        quality `flags` and scores. samples() has the classes and splits."""
+        import pandas as pd
+
+        rows: dict[str, dict[str, Any]] = {
+            image: {"image": image, "label": -1, "description": "", "theme": None, "flags": quality.flags, **quality.scores}
+            for image, quality in self.quality.items()}
+        for group in self.groups:
+            for image in group.images:
+                rows.setdefault(image, {"image": image}).update(label=group.label, description=group.description, theme=group.theme)
+        return pd.DataFrame(list(rows.values()))
 
     def _samples(self, rows: Rows, **options: Option) -> Records[Sample]:
         return Records(Sample, json.loads(self._dataset(rows, "json", options))["images"])

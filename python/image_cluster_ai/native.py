@@ -18,7 +18,7 @@ from ctypes import (
     c_void_p,
 )
 
-from .errors import make_error
+from .errors import program_error
 from .home import HOME
 
 STEP = ctypes.CFUNCTYPE(c_int, c_void_p, c_char_p, c_size_t, c_size_t)
@@ -97,7 +97,7 @@ def call(name: str, *arguments: object) -> str:
     code = getattr(library, name)(*arguments, ctypes.byref(failure))
     sentence = str(failure.text, errors="replace")
     if code:
-        raise make_error(sentence, code)
+        raise program_error(sentence, code)
     return sentence
 
 

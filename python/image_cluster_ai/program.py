@@ -7,7 +7,7 @@ import subprocess
 import sys
 from typing import Any, NoReturn
 
-from .errors import make_error
+from .errors import program_error
 from .home import HOME
 
 _PROGRAM = "image-cluster-ai"
@@ -24,7 +24,7 @@ def run(*arguments: str | os.PathLike[str]) -> str:
     done = subprocess.run([_PATH, *arguments], stdin=subprocess.DEVNULL, capture_output=True, check=False)
     if done.returncode:
         sentence = done.stderr.decode(errors="replace").strip().removeprefix(f"{_PROGRAM}: ")
-        raise make_error(sentence, done.returncode)
+        raise program_error(sentence, done.returncode)
     return done.stdout.decode()
 
 

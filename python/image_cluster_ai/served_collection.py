@@ -10,7 +10,19 @@ from pathlib import Path
 from typing import Any, Literal
 
 from .bursts import Burst, bursts_of
-from .curation import Curation, DuplicateSets, Mislabelled, Outlier, Records, Rows
+from .curation import (
+    Comparison,
+    Curation,
+    DuplicateSets,
+    GroupMatch,
+    Issue,
+    Mislabelled,
+    Outlier,
+    Paths,
+    Records,
+    Rows,
+    paths_of,
+)
 from .errors import NOT_FOUND, ChangedError, Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
@@ -38,11 +50,11 @@ class Collection(Curation):
     def _read(self, path: str, **query: object) -> Any:
         return self._client.read("GET", self._path + path, query=query)
 
-    def _list(self, name: str, /, **query: object) -> Iterator[Any]:
-        """All entries of a paginated list."""
+    def _list(self, name: str, route: str | None = None, /, **query: object) -> Iterator[Any]:
+        """All entries of a paginated list, which is at the route of its name unless another is given."""
         cursor = None
         while True:
-            page = self._read(f"/{name}", limit=_PAGE, cursor=cursor, **query)
+            page = self._read(f"/{route or name}", limit=_PAGE, cursor=cursor, **query)
             yield from page[name]
             cursor = page["next"]
             if not cursor:
@@ -187,10 +199,11 @@ class Collection(Curation):
                 return int(known["id"])
         raise make_error(f'Group "{group}" not found.', NOT_FOUND)
 
-    def _numbers(self, images: tuple[str, ...]) -> list[int]:
-        query = {"name": images[0]} if len(images) == 1 else {}  # Avoid listing every image to find just one.
+    def _numbers(self, images: Iterable[Paths]) -> list[int]:
+        paths = paths_of(images)
+        query = {"name": paths[0]} if len(paths) == 1 else {}  # Avoid listing every image to find just one.
         numbers = {image["name"]: image["id"] for image in self._list("images", **query)}
-        return [numbers[image] for image in images]
+        return [numbers[path] for path in paths]
 
     def rename(self, group: int | str, name: str) -> None:
         self._change("/decisions", {"kind": "name", "group": self._label(group), "text": name})
@@ -198,19 +211,19 @@ class Collection(Curation):
     def merge(self, group: int | str, *others: int | str) -> None:
         self._change("/decisions", {"kind": "gather", "group": self._label(group), "groups": list(map(self._label, others))})
 
-    def move(self, group: int | str, *images: str) -> None:
+    def move(self, group: int | str, *images: Paths) -> None:
         """Move images to another group."""
         self._change("/decisions", {"kind": "gather", "group": self._label(group), "images": self._numbers(images)})
 
-    def split(self, *images: str) -> None:
+    def split(self, *images: Paths) -> None:
         """Move images to a new group."""
         self._change("/decisions", {"kind": "gather", "into": "new", "images": self._numbers(images)})
 
-    def set_date(self, date: str, *images: str) -> None:
+    def set_date(self, date: str, *images: Paths) -> None:
         """Set the date of images ("1978", "1979-06", "1979-06-15 14:30"), or shift it ("-2d", "+5h30m")."""
         self._change("/decisions", {"kind": "date", "text": date, "images": self._numbers(images)})
 
-    def set_place(self, place: str, *images: str) -> None:
+    def set_place(self, place: str, *images: Paths) -> None:
         """Set where images were taken: a town ("Lagos, Portugal") or coordinates ("37.10, -8.67")."""
         self._change("/decisions", {"kind": "place", "text": place, "images": self._numbers(images)})
 
@@ -230,21 +243,28 @@ class Collection(Curation):
         return Records(Outlier, ({**image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
                                  for image in self._read("/outliers", grouping=self._grouping, limit=limit)["images"]))
 
-    def _distinct_numbers(self, images: tuple[str, ...]) -> list[int]:
+    def _distinct_numbers(self, images: Iterable[Paths]) -> list[int]:
         try:
             return sorted(set(self._numbers(images)))
         except KeyError as error:
             raise make_error(f"Image {error.args[0]} not found in the collection.", NOT_FOUND) from None
 
-    def relabel(self, label: str, *images: str) -> None:
-        if numbers := self._distinct_numbers(images):
-            self._change("/decisions", {"kind": "label", "images": numbers, "text": f"class:{label}"})
+    def issues(self) -> Records[Issue]:
+        return Records(Issue, ({"path": image["name"], **image["quality"]} for image in self._list("images", "issues")))
 
-    def exclude(self, *images: str) -> None:
+    def compare(self, before: int | str, after: int | str) -> Comparison:
+        found = self._read("/comparison", before=self.grouping(before)._grouping, after=self.grouping(after)._grouping)
+        names = {number: name for name, number in self.images.items()}
+        return Comparison(found["agreement"]["rand_index"], Records(GroupMatch, found["groups"]), [names[image] for image in found["moved"]])
+
+    def _relabel(self, label: str, paths: list[str]) -> None:
+        self._change("/decisions", {"kind": "label", "images": self._distinct_numbers(paths), "text": f"class:{label}"})
+
+    def exclude(self, *images: Paths) -> None:
         if numbers := self._distinct_numbers(images):
             self._change("/decisions", {"kind": "cull", "images": numbers})
 
-    def include(self, *images: str) -> None:
+    def include(self, *images: Paths) -> None:
         if numbers := self._distinct_numbers(images):
             self._change("/decisions", {"kind": "cull", "images": numbers, "instead": numbers})
 
@@ -276,7 +296,7 @@ class Collection(Curation):
             raise make_error(f'Person "{person}" not found.', NOT_FOUND)
         return found[0]
 
-    def _faces(self, person: int | str, images: tuple[str, ...]) -> list[int]:
+    def _faces(self, person: int | str, images: Iterable[Paths]) -> list[int]:
         numbers = set(self._distinct_numbers(images))
         faces = [face for face in self._read("/faces", person=self._person(person))["faces"] if face["image"] in numbers]
         if numbers != {face["image"] for face in faces}:
@@ -316,10 +336,10 @@ class Collection(Curation):
     def merge_people(self, person: int | str, other: int | str) -> None:
         self._correct_person("merge", person, other=self._person(other))
 
-    def remove_from_person(self, person: int | str, *images: str) -> None:
+    def remove_from_person(self, person: int | str, *images: Paths) -> None:
         """Say that these images do not show the person."""
-        if images:
-            self._correct_person("remove", person, faces=self._faces(person, images))
+        if paths := paths_of(images):
+            self._correct_person("remove", person, faces=self._faces(person, paths))
 
     def hide_person(self, person: int | str, hidden: bool = True) -> None:
         self._correct_person("hide", person, on=hidden)

@@ -5,6 +5,7 @@ import pathlib
 import sys
 import tempfile
 import unittest
+import warnings
 
 from test_package import PACKAGES, missing
 
@@ -29,8 +30,16 @@ class Curation(unittest.TestCase):
         self.assertIn("blank", blank.flags)
         self.assertEqual(dataset.duplicates.to_pandas()["set"].tolist(), [0, 0, 1, 1])
         self.assertEqual(dataset.leaks().to_pandas()["split"].tolist(), ["test", "train"])
-        dataset.relabel(error.likely, error.path)
-        dataset.exclude(blank.path, error.path)
+        self.assertIn("blank", {issue.path: issue.flags for issue in dataset.issues()}[blank.path])
+        table = dataset.to_pandas().set_index("image")
+        self.assertEqual(set(table.index), set(files_in(self.data)))
+        self.assertEqual(table["label"][error.path], table["label"]["train/mug/mug-2.jpg"])
+        with self.assertWarnsRegex(ica.NewClassWarning, '"mgu" is a new class'):
+            dataset.relabel("mgu", [error.path])
+        with warnings.catch_warnings():
+            warnings.simplefilter("error", ica.NewClassWarning)
+            dataset.relabel(error.likely, error.path)
+        dataset.exclude([blank.path], pathlib.Path(error.path))
         dataset.include(error.path)
         dataset.exclude()
         for correct, text in (dataset.set_date, "1979-06"), (dataset.set_place, "-33.9,151.2"):
@@ -42,6 +51,14 @@ class Curation(unittest.TestCase):
         self.assertEqual(dataset.label_errors().to_pandas()["likely"].tolist(), [])
         self.assertNotIn(blank, dataset.outliers())
         self.assertEqual({change.path: change.status for change in dataset.changes(**DROP)}, CHANGES)
+
+    def compare(self, dataset):
+        dataset.regroup("coarse", strategy="kmeans", clusters=2)
+        self.assertEqual((dataset.compare(1, 1).rand_index, dataset.compare(1, 1).moved), (1, []))
+        comparison = dataset.compare(1, "coarse")
+        self.assertLess(comparison.rand_index, 1)
+        self.assertTrue(comparison.groups.to_pandas()["merged_into"].notna().any())
+        self.assertLess(set(comparison.moved), set(files_in(self.data)))
 
     def export(self, dataset):
         dataset.export(self.out / "all.csv", **DROP)
@@ -59,6 +76,7 @@ class Curation(unittest.TestCase):
         dataset = ica.open_collection(self.data, collections=self.store)
         self.review(dataset)
         self.export(dataset)
+        self.compare(dataset)
         dataset.export(self.out / "links", "links")
         self.assertTrue((self.out / "links/train/mug/mug-1.jpg").samefile(self.data / "train/clock/mug-1.jpg"))
 
@@ -68,6 +86,7 @@ class Curation(unittest.TestCase):
             dataset.update()
             self.review(dataset)
             self.export(dataset)
+            self.compare(dataset)
             self.assertRaises(ica.InvalidInputError, dataset.export, self.out / "links", "links")
 
 

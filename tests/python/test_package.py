@@ -134,10 +134,13 @@ class Themes(unittest.TestCase):
 
 class Failures(unittest.TestCase):
     def test_the_program_says_why(self):
-        with self.assertRaisesRegex(ica.InvalidInputError, "did you mean --min-cluster-size") as caught:
+        with self.assertRaisesRegex(ica.InvalidInputError, "did you mean min_cluster_size") as caught:
             ica.cluster(SAMPLES, min_cluster_sizes=3)
         self.assertEqual(caught.exception.code, 2)
         self.assertIsInstance(caught.exception, ValueError)
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "below").mkdir()
+            self.assertRaisesRegex(ica.Error, "Use recursive=True", ica.cluster, folder)
         with self.assertRaisesRegex(ica.Error, "No such file") as caught:
             ica.search(SAMPLES[0], "nowhere")
         self.assertEqual(caught.exception.code, 5)
@@ -191,6 +194,14 @@ class Estimators(unittest.TestCase):
         check = importlib.import_module("sklearn.utils.estimator_checks").check_estimator
         for estimator in (ica.HDBSCAN(), ica.AutoCluster()):
             check(estimator, on_skip=None)
+
+    def test_they_do_not_search_for_duplicates(self):
+        estimators = importlib.import_module("image_cluster_ai.estimators")
+        rows = [[1, 0, 0], [0, 1, 0]] * 6
+        for estimator in (ica.HDBSCAN(), ica.AutoCluster()):
+            with mock.patch.object(estimators, "cluster_vectors", wraps=estimators.cluster_vectors) as call:
+                estimator.fit(rows)
+            self.assertEqual(ica.Result(estimators.cluster_vectors(*call.call_args.args)).duplicates, [])
 
 
 def missing():

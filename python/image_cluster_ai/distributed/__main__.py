@@ -54,7 +54,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except Error as error:
         # Ray wraps what a worker raises, and puts the traceback into its text.
         cause = getattr(error, "cause", error)
-        return _fail(cause, cause.code)
+        return _fail(cause.with_flags, cause.code)
     except ImportError as error:
         return _fail(error, _NOT_AVAILABLE)
     except OSError as error:
