@@ -279,6 +279,7 @@ export default {
     searchOrAdd: "Search themes or name a new one",
     new: "New theme “{title}”",
     noneFound: "No matching themes.",
+    albums: "Albums",
     key: "Move groups to a theme",
   },
   correct: {
@@ -572,6 +573,7 @@ export default {
     mergeTitle: { one: "Merge “{title}” with …", other: "Merge {count} groups with …" },
     search: "Search groups",
     noneFound: "No matching groups.",
+    create: "Create “{title}”",
     moved: { one: "Moved {count} image to “{title}”", other: "Moved {count} images to “{title}”" },
     movedToNew: { one: "Moved {count} image to a new group", other: "Moved {count} images to a new group" },
     movedAway: { one: "Ungrouped {count} image", other: "Ungrouped {count} images" },

@@ -285,6 +285,7 @@ export default {
     searchOrAdd: "Buscar o crear un tema",
     new: "Tema nuevo «{title}»",
     noneFound: "Ningún tema tiene ese nombre.",
+    albums: "Álbumes",
     key: "Mover grupos a un tema",
   },
   correct: {
@@ -579,6 +580,7 @@ export default {
     mergeTitle: { one: "Unir «{title}» con …", other: "Unir {count} grupos con …" },
     search: "Buscar grupos",
     noneFound: "Ningún grupo tiene ese nombre.",
+    create: "Crear «{title}»",
     moved: {
       one: "{count} imagen movida a «{title}»",
       other: "{count} imágenes movidas a «{title}»",

@@ -286,6 +286,7 @@ export default {
     searchOrAdd: "Buscar ou criar um tema",
     new: "Novo tema “{title}”",
     noneFound: "Nenhum tema tem esse nome.",
+    albums: "Álbuns",
     key: "Mover grupos para um tema",
   },
   correct: {
@@ -580,6 +581,7 @@ export default {
     mergeTitle: { one: "Unir “{title}” com …", other: "Unir {count} grupos com …" },
     search: "Buscar grupos",
     noneFound: "Nenhum grupo tem esse nome.",
+    create: "Criar “{title}”",
     moved: {
       one: "{count} imagem movida para “{title}”",
       other: "{count} imagens movidas para “{title}”",

@@ -294,6 +294,16 @@ export class Collection extends EventTarget {
     return this.#take(["move", [...known], target], step)?.key ?? null;
   }
 
+  makeAlbum(ids, name, theme) {
+    const key = this.move(ids, "new");
+    if (key !== null) {
+      this.rename(key, name);
+    }
+    if (key !== null && theme) {
+      this.moveToTheme([key], theme);
+    }
+  }
+
   /**
    * Make one group of several.
    * @param {Iterable<string>} keys

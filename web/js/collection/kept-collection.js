@@ -10,7 +10,7 @@ import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
 import { actionOf, lastDone, nextToRedo } from "./kept-state.js";
 import { stopsOf } from "./slider-stops.js";
-import { renameAction } from "./themes.js";
+import { albumDecisions, inGroup, renameAction } from "./themes.js";
 
 /**
  * @typedef {import("./kept-state.js").Action} Action
@@ -109,6 +109,12 @@ export class KeptCollection extends KeptContents {
       { kind: "move", count: ids.length, target });
   }
 
+  /** @param {string[]} ids @param {string} name @param {string|null} theme */
+  makeAlbum(ids, name, theme) {
+    const decisions = albumDecisions(ids.map(Number), name, theme);
+    return this.#decide(decisions, { kind: "move", count: ids.length, title: name }, decisions.length);
+  }
+
   /** Merge into a group that the user named, or else the largest. @param {string[]} keys */
   merge(keys) {
     const groups = this.state.groups.filter(({ key }) => keys.includes(key))
@@ -195,7 +201,8 @@ export class KeptCollection extends KeptContents {
     return this.#change(action.kind, async (first) => {
       let [revision, group] = [first, /** @type {number|null} */ (null)];
       for (const decision of [decisions].flat()) {
-        ({ revision, group } = await api.decide(this.id, revision, { ...decision, grouping }));
+        const made = await api.decide(this.id, revision, { ...inGroup(decision, group), grouping });
+        [revision, group] = [made.revision, made.group ?? group];
       }
       const key = group === null ? null : String(group);
       return () => {

@@ -91,3 +91,16 @@ export function withThemes(document) {
     .map(({ name, groups }) => ({ description: name, clusters: groups.map(({ number }) => number) }));
   return themes.length > 0 ? { ...document, themes } : document;
 }
+
+/** Stands for the group that an earlier decision of the same edit made. */
+const MADE = -1;
+
+/**
+ * An album is a new, named group.
+ * @type {(images: number[], name: string, theme: string|null) => import("../api/collections.js").Decision[]}
+ */
+export const albumDecisions = (images, name, theme) => [{ kind: "gather", images, into: "new" },
+  { kind: "name", group: MADE, text: name }, ...(theme ? [{ kind: "theme", group: MADE, text: theme }] : [])];
+
+/** @type {<D extends {group?: number}>(decision: D, made: number|null) => D} */
+export const inGroup = (decision, made) => (decision.group === MADE ? { ...decision, group: made } : decision);

@@ -7,7 +7,7 @@ import { keep, kept } from "../insight/kept.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { say } from "./live.js";
-import { askTarget, askTheme } from "./move-dialog.js";
+import { albumOf, askTarget, askTheme } from "./move-dialog.js";
 import { ALL_GROUPS, ALONE, Route, UNUSUAL } from "./route.js";
 import { Selection } from "./selection.js";
 
@@ -182,7 +182,11 @@ export class Actions {
   /** Ask where to, then move the images. Resolves to whether they were moved. */
   async askMove(ids) {
     const to = this.canEdit && await askTarget(this, { kind: "image", keys: ids });
-    if (to) {
+    const name = to ? albumOf(to) : null;
+    if (name) {
+      this.selection.clear();
+      this.collection.makeAlbum(ids, name, this.collection.themes.length ? t("themes.albums") : null);
+    } else if (to) {
       this.move(ids, to);
     }
     return Boolean(to);

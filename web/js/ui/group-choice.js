@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Actions on a collection's selected images, shared by its views.
 
+import { albumDecisions, inGroup } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { titleOf } from "./collection/collection-view.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
-import { askTarget } from "./move-dialog.js";
+import { albumOf, askTarget } from "./move-dialog.js";
 import { ALONE } from "./route.js";
 
 /**
@@ -50,6 +51,23 @@ async function gather(view, images, target, title = "") {
   }
 }
 
+/** @type {(view: CollectionView, images: number[], name: string, theme: string|null) => Promise<void>} */
+async function makeAlbum(view, images, name, theme) {
+  const decisions = albumDecisions(images, name, theme);
+  const isDone = await view.attempt(async () => {
+    let made = null;
+    for (const decision of decisions) {
+      made = (await view.decide({ ...inGroup(decision, made), grouping: view.whole.grouping.id })).group ?? made;
+    }
+    return true;
+  });
+  if (isDone) {
+    await view.reload();
+    view.tell(plural("edit.moved", images.length, { title: name }),
+      { label: t("edit.undo"), act: () => view.undo(decisions.length) });
+  }
+}
+
 /**
  * Ask for a group, and move the selected images there.
  * @param {CollectionView} view
@@ -65,7 +83,9 @@ async function move(view, selection) {
       { kind: "image", keys: images.map(String) });
     if (target !== null) {
       selection.clear();
-      await gather(view, images, target, choices.titleOf(target));
+      const name = albumOf(target);
+      await (name ? makeAlbum(view, images, name, all.groups.some(({ theme }) => theme) ? t("themes.albums") : null)
+        : gather(view, images, target, choices.titleOf(target)));
     }
   }
 }

@@ -10,6 +10,9 @@ import { ALONE } from "./route.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const ROW_PX = 60;
+const ALBUM = "album:"; // a key's prefix
+
+export const albumOf = (target) => (target.startsWith(ALBUM) ? target.slice(ALBUM.length) : null);
 
 /** Without accents and capitals, for searching. */
 const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLowerCase();
@@ -17,11 +20,11 @@ const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLow
 const matching = (rows, typed) => rows.filter(({ title }) => plain(title).includes(plain(typed)));
 
 /** An exact match comes first, because Enter takes the first row. `newWords` offers a title that is not `taken`. */
-function matchingOrNew(rows, title, taken, newWords) {
+function matchingOrNew(rows, title, taken, newWords, key = title) {
   const isTyped = (name) => plain(name) === plain(title);
-  const found = matching(rows, title).sort((a, b) => isTyped(b.key) - isTyped(a.key));
+  const found = matching(rows, title).sort((a, b) => isTyped(b.title) - isTyped(a.title));
   const isNew = newWords && title && !taken.some(isTyped);
-  return isNew ? [...found, { key: title, sign: "add", title: t(newWords, { title }) }] : found;
+  return isNew ? [...found, { key, sign: "add", title: t(newWords, { title }) }] : found;
 }
 
 /** The rows to choose from: new and alone first (for images), then the groups, likely ones first. */
@@ -53,13 +56,15 @@ function renderRow(actions, { key, sign, cover, title, count }, choose) {
  * Ask for a group.
  * @param {import("./actions.js").Actions} actions
  * @param {{kind: 'image'|'group', keys: string[]}} what is to be moved or merged
- * @returns {Promise<string|null>} key of a group, "new" or "unclustered"; null: never mind
+ * @returns {Promise<string|null>} key of a group, "new", "unclustered" or a new album (`albumOf`); null: never mind
  */
 export function askTarget(actions, { kind, keys }) {
   const words = plural(kind === "image" ? "edit.moveTitle" : "edit.mergeTitle", keys.length,
     { title: actions.titleOf(keys[0]) });
   const rows = rowsFor(actions, { kind, keys });
-  return ask(actions, words, (typed) => matching(rows, typed),
+  const taken = actions.collection.clusters.map(({ key }) => actions.titleOf(key));
+  const find = (typed) => matchingOrNew(rows, typed, taken, kind === "image" && "edit.create", ALBUM + typed);
+  return ask(actions, words, find,
     { list: t("wall.groups"), search: t("edit.search"), none: t("edit.noneFound") });
 }
 
