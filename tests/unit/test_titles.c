@@ -121,6 +121,18 @@ static void test_trips_are_named_after_their_places(void **state)
                         "Portugal y España, 12 de julio - 2 de agosto de 2025");
 }
 
+static void test_a_small_town_does_not_stand_for_far_cities(void **state)
+{
+    (void)state;
+    struct roll roll = {0};
+    const struct ica_position obidos = {39.362, -9.157};
+    (void)begin_event(&roll);
+    stay(&roll, (struct ica_date){2025, 7, 12}, 6, obidos);
+    stay(&roll, (struct ica_date){2025, 7, 18}, 1, porto);
+    stay(&roll, (struct ica_date){2025, 7, 19}, 1, faro);
+    assert_string_equal(title_in(&roll, ICA_LANGUAGE_EN), "Portugal, 12-19 July 2025");
+}
+
 static void test_an_occasion_leads(void **state)
 {
     (void)state;
@@ -278,6 +290,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_a_reset_clock_does_not_date_its_event),
         cmocka_unit_test(test_trips_are_named_after_their_places),
+        cmocka_unit_test(test_a_small_town_does_not_stand_for_far_cities),
         cmocka_unit_test(test_an_occasion_leads),
         cmocka_unit_test(test_at_home_the_content_leads),
         cmocka_unit_test(test_everyday_photos_do_not_look_like_a_trip),

@@ -16,6 +16,10 @@
 /* A town with this many inhabitants is as well known as the island or park around it. */
 #define KNOWN_TOWN 100000
 
+/* Smaller towns name an event only if hardly any photos are farther from them than this. */
+#define SAME_AREA_KM  40.0
+#define MAX_FAR_SHARE 0.05
+
 /* An event is cut into periods. Those within POSITION_REACH periods of a geotagged photo count as
  * located. That is at least an hour, but too little for the departure and the return to cover a
  * long event. */
@@ -154,7 +158,40 @@ static size_t take_sample(const struct ica_capture captures[], const size_t memb
     return size;
 }
 
-static void apply_rules(const struct tally tallies[], size_t n_photos, struct ica_venue *venue)
+/* Where the photos were taken that the tallies count. */
+struct stops {
+    size_t n;
+    struct ica_position positions[SAMPLE_SIZE];
+    struct ica_place towns[SAMPLE_SIZE];
+};
+
+static bool is_small_town(struct ica_place place)
+{
+    return place.kind == ICA_PLACE_TOWN && place.population < KNOWN_TOWN;
+}
+
+/* Whether the venue is only small towns, and photos from far away would be titled after them. Most
+ * photos of a tour of three cities may be from the suburb where one stayed. */
+static bool is_too_narrow(const struct ica_venue *venue, const struct stops *stops)
+{
+    size_t n_far = 0;
+    for (size_t i = 0; i < stops->n; i++) {
+        bool is_near = false;
+        for (size_t p = 0; p < venue->n_places; p++) {
+            is_near |= !is_small_town(venue->places[p]);
+            for (size_t k = 0; k < stops->n && !is_near; k++) {
+                is_near = stops->towns[k].id == venue->places[p].id &&
+                          ica_position_distance_km(stops->positions[i], stops->positions[k]) <=
+                              SAME_AREA_KM;
+            }
+        }
+        n_far += !is_near;
+    }
+    return (double)n_far > MAX_FAR_SHARE * (double)stops->n;
+}
+
+static void apply_rules(const struct tally tallies[], const struct stops *stops,
+                        struct ica_venue *venue)
 {
     for (size_t r = 0; r < ICA_ARRAY_LEN(rules) && venue->n_places == 0; r++) {
         const struct tally *tally = &tallies[rules[r].level];
@@ -164,7 +201,8 @@ static void apply_rules(const struct tally tallies[], size_t n_photos, struct ic
             venue->places[i] = tally->places[i];
             covered += tally->counts[i];
         }
-        venue->n_places = (double)covered >= rules[r].share * (double)n_photos ? n : 0;
+        venue->n_places = (double)covered >= rules[r].share * (double)stops->n ? n : 0;
+        venue->n_places = is_too_narrow(venue, stops) ? 0 : venue->n_places;
     }
 }
 
@@ -184,7 +222,7 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
     }
     struct ica_venue venue = {.is_home = 2 * n_home > size};
     struct tally tallies[N_LEVELS] = {0};
-    size_t n_photos = 0;
+    struct stops stops = {0};
     /* Ignore photos from home in a trip, and photos from elsewhere in an event at home. */
     for (size_t i = 0; i < size; i++) {
         struct ica_position at = sample[i]->position;
@@ -192,10 +230,11 @@ struct ica_venue ica_venue_find(const struct ica_capture captures[], const size_
         if (is_home[i] == venue.is_home &&
             ica_gazetteer_locate(at.latitude, at.longitude, language, &location)) {
             count_location(tallies, &location, homes);
-            n_photos++;
+            stops.positions[stops.n] = at;
+            stops.towns[stops.n++] = location.town;
         }
     }
-    apply_rules(tallies, n_photos, &venue);
+    apply_rules(tallies, &stops, &venue);
     if (venue.n_places == 1 && venue.places[0].is_obscure) {
         venue.country = tallies[COUNTRY].places[0].name;
     }
