@@ -186,6 +186,30 @@ static void test_exclusions_and_alternatives(void **state)
     check("beach \"no dogs\"", ICA_LANGUAGE_EN, "en, beach/on the beach, dog");
     check("-\"cats and dogs\" beach", ICA_LANGUAGE_EN, "en, -cat, -dog, beach");
     check("cat -\"hot dog\"", ICA_LANGUAGE_EN, "en, cat, -hot dog");
+    check("dog without Mia and Tom", ICA_LANGUAGE_EN, "en, dog, -?Mia, -?Tom");
+    check("dog without Mia and with Tom", ICA_LANGUAGE_EN, "en, dog, -?Mia, ?Tom");
+    check("dog –Tom —“Mia”", ICA_LANGUAGE_EN, "en, dog, -?Tom, -?Mia");
+}
+
+static void test_excluded_words_form_phrases(void **state)
+{
+    static const char *const cases[][2] = {
+        {"-\"Mia Smith\"", "mia smith"},
+        {"without Mia Smith", "mia smith"},
+        {"no orange cats", "orange cats"},
+        {"-\"cats and dogs\"", "cats and dogs"},
+        {"-Mia -Tom", "tom"},
+        {"without Mia, Tom", "tom"},
+        {"-\"Mia\" -\"Tom\"", "tom"},
+        {"without cats dogs", "dogs"},
+    };
+    (void)state;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
+        struct ica_parsed_query query;
+        parse(&query, cases[i][0], ICA_LANGUAGE_EN);
+        assert_string_equal(query.terms[1].phrase, cases[i][1]);
+        assert_int_equal(query.terms[1].extends_exclusion, strchr(cases[i][1], ' ') != NULL);
+    }
 }
 
 static void test_unknown_words_stay_as_typed(void **state)
@@ -304,6 +328,7 @@ int main(void)
         cmocka_unit_test(test_the_other_words_and_the_option_choose_the_language),
         cmocka_unit_test(test_a_colour_beside_a_name),
         cmocka_unit_test(test_exclusions_and_alternatives),
+        cmocka_unit_test(test_excluded_words_form_phrases),
         cmocka_unit_test(test_unknown_words_stay_as_typed),
         cmocka_unit_test(test_a_place_beside_a_name_is_also_a_setting),
         cmocka_unit_test(test_typos),

@@ -176,8 +176,23 @@ bool ica_text_is_unspaced(const char *folded)
            kind_of(code) == UNSPACED;
 }
 
-bool ica_text_word_is_negated(const char *text, const struct ica_text_word *word)
+/* The start of the one of `marks` that ends at `at`; else `at`. The list ends with NULL. */
+static const char *step_back(const char *text, const char *at, const char *const marks[])
 {
-    const char *at = word->typed - (word->typed > text && word->typed[-1] == '"');
-    return at > text && at[-1] == '-' && (at - 1 == text || at[-2] == ' ');
+    for (; *marks; marks++) {
+        size_t size = strlen(*marks);
+        if ((size_t)(at - text) >= size && memcmp(at - size, *marks, size) == 0) {
+            return at - size;
+        }
+    }
+    return at;
+}
+
+size_t ica_text_minus_size(const char *text, const struct ica_text_word *word)
+{
+    static const char *const quotes[] = {"\"", "“", "”", "«", NULL};
+    static const char *const dashes[] = {"-", "–", "—", "−", NULL};
+    const char *end = step_back(text, word->typed, quotes);
+    const char *dash = step_back(text, end, dashes);
+    return dash < end && (dash == text || dash[-1] == ' ') ? (size_t)(word->typed - dash) : 0;
 }

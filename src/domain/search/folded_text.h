@@ -33,7 +33,8 @@ void ica_text_fold_case(const char *text, char *out, size_t size);
  * Japanese, Thai or Korean. */
 bool ica_text_is_unspaced(const char *folded);
 
-/* Whether a word of `text` is written with a minus sign, as in "beach -people". */
-bool ica_text_word_is_negated(const char *text, const struct ica_text_word *word);
+/* The bytes from the minus sign of a word of `text` to the word, as in "beach -people" and before
+ * an opening quote; 0 if it has none. The dashes that phones put in its place count too. */
+size_t ica_text_minus_size(const char *text, const struct ica_text_word *word);
 
 #endif

@@ -69,9 +69,10 @@ enum ica_status ica_label_matcher_init(struct ica_label_matcher *out,
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < query->n_terms && !status; i++) {
         const struct ica_query_term *term = &query->terms[i];
-        status = add(out, term->folded, i, err);
+        bool is_in_phrase = term->is_excluded && strcmp(term->phrase, term->folded) != 0;
+        status = add(out, is_in_phrase ? term->phrase : term->folded, i, err);
         out->has_unspaced |= ica_text_is_unspaced(term->folded);
-        if (!status && term->entry != ICA_NO_TERM) {
+        if (!status && !is_in_phrase && term->entry != ICA_NO_TERM) {
             status = add_known(out, query, i, index, n_entries, err);
         }
     }

@@ -18,7 +18,8 @@ struct words {
     enum ica_language preferred;
     size_t n;
     struct ica_text_word items[ICA_MAX_QUERY_WORDS];
-    const struct ica_query_word *marks; /* per item, its quotes and minus sign */
+    const struct ica_query_word *marks;   /* per item, its quotes and minus sign */
+    const struct ica_query_words *marked; /* the list of `marks` */
 };
 
 /* What some consecutive words mean. */
@@ -216,50 +217,6 @@ static struct ica_query_term term_from_words(const struct words *all, size_t fir
     return term;
 }
 
-/* Fill in the terms, as names where they can be. `modifiers` gets the other reading of each. */
-static void split(struct ica_parsed_query *out, const struct words *words, uint32_t modifiers[])
-{
-    bool excludes = false;
-    bool offers_choice = false;
-    bool is_adjacent = false;
-    for (size_t i = 0, n = 0; i < words->n; i += n) {
-        struct match match = match_longest(words, i, out->language);
-        bool is_foreign = match.n_words == 0;
-        match = is_foreign ? match_foreign(words, i) : match;
-        bool is_unknown = match.n_words == 0;
-        match = is_unknown ? match_typo(words, i, out->language) : match;
-        n = match.n_words ? match.n_words : 1;
-        if (match.n_words && match.function != ICA_TERM_NAME && words->marks[i].is_quoted) {
-            is_adjacent = false;
-            continue;
-        }
-        if (match.n_words && match.function != ICA_TERM_NAME) {
-            /* An exclusion ends at the next stop word: "no people on the beach". */
-            excludes = match.function == ICA_TERM_NEGATION ||
-                       (excludes && !(is_adjacent && match.function == ICA_TERM_STOP));
-            offers_choice |= match.function == ICA_TERM_ALTERNATIVE;
-            is_adjacent = false;
-            continue;
-        }
-        struct ica_query_term term = term_from_words(words, i, n);
-        if (match.n_words) {
-            term.is_modifier = match.name == ICA_NO_TERM;
-            term.entry = term.is_modifier ? match.modifier : match.name;
-            term.is_foreign = is_foreign && !is_unknown;
-            term.is_corrected = is_unknown;
-        }
-        /* A setting also ends an exclusion, since it brings its own preposition. */
-        excludes &= !(is_adjacent && term.is_modifier && n > 1);
-        term.is_excluded = excludes || words->marks[i].is_negated;
-        term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;
-        term.is_adjacent = is_adjacent;
-        modifiers[out->n_terms] = match.n_words ? match.modifier : ICA_NO_TERM;
-        out->terms[out->n_terms++] = term;
-        offers_choice = false;
-        is_adjacent = true;
-    }
-}
-
 static bool is_name(const struct ica_query_term *term)
 {
     return term->entry != ICA_NO_TERM && !term->is_modifier;
@@ -280,19 +237,112 @@ static void prefer_modifiers_beside_names(struct ica_parsed_query *query,
     }
 }
 
+/* The "and" of "without Mia and Tom", but not that of "without Mia and with Tom". */
+static bool continues_list(const struct words *words, size_t at)
+{
+    return ica_query_words_match(words->marked, at, "and|e|y") &&
+           !ica_query_words_match(words->marked, at + 1, "at|com|con|em|en|in|on|with");
+}
+
+/* Whether `term`, which begins at `word`, forms one excluded phrase with the term before it.
+ * Without quotes, "without Mia Smith" and "no red cars" do, but two names are a list: "no cats
+ * dogs". */
+static bool extends_exclusion(const struct ica_query_term *term, const struct ica_query_word *word,
+                              bool is_in_same_quotation)
+{
+    if (!term->is_excluded || !term[-1].is_excluded) {
+        return false;
+    }
+    if (term->is_quoted || term[-1].is_quoted) {
+        return is_in_same_quotation;
+    }
+    bool is_list = is_name(term) && is_name(term - 1) && *term->typed >= 'a';
+    return term->is_adjacent && !word->is_negated && word->separator != ',' && !is_list;
+}
+
+/* Give the terms of each excluded phrase all its words. `firsts` and `ends` have each term's. */
+static void join_exclusions(struct ica_parsed_query *query, const struct words *words,
+                            const size_t firsts[], const size_t ends[])
+{
+    for (size_t i = 1, head = 0; i < query->n_terms; i++) {
+        bool is_in_same_quotation = true;
+        for (size_t at = ends[i - 1]; at <= firsts[i]; at++) {
+            is_in_same_quotation &= words->marks[at].continues_quotation;
+        }
+        struct ica_query_term *term = &query->terms[i];
+        term->extends_exclusion =
+            extends_exclusion(term, &words->marks[firsts[i]], is_in_same_quotation);
+        head = term->extends_exclusion ? head : i;
+        for (size_t k = head; k <= i && head < i; k++) {
+            write_phrase(words, firsts[head], ends[i], query->terms[k].phrase);
+        }
+    }
+}
+
+/* Fill in the terms, as names where they can be. */
+static void split(struct ica_parsed_query *out, const struct words *words)
+{
+    bool excludes = false;
+    bool offers_choice = false;
+    bool is_adjacent = false;
+    uint32_t modifiers[ICA_MAX_QUERY_WORDS] = {0}; /* the other reading of each term */
+    size_t firsts[ICA_MAX_QUERY_WORDS] = {0};
+    size_t ends[ICA_MAX_QUERY_WORDS] = {0};
+    for (size_t i = 0, n = 0; i < words->n; i += n) {
+        struct match match = match_longest(words, i, out->language);
+        bool is_foreign = match.n_words == 0;
+        match = is_foreign ? match_foreign(words, i) : match;
+        bool is_unknown = match.n_words == 0;
+        match = is_unknown ? match_typo(words, i, out->language) : match;
+        n = match.n_words ? match.n_words : 1;
+        if (match.n_words && match.function != ICA_TERM_NAME && words->marks[i].is_quoted) {
+            is_adjacent = false;
+            continue;
+        }
+        if (match.n_words && match.function != ICA_TERM_NAME) {
+            /* An exclusion ends at the next stop word: "no people on the beach". */
+            excludes = match.function == ICA_TERM_NEGATION ||
+                       (excludes && (!is_adjacent || match.function != ICA_TERM_STOP ||
+                                     continues_list(words, i)));
+            offers_choice |= match.function == ICA_TERM_ALTERNATIVE;
+            is_adjacent = false;
+            continue;
+        }
+        struct ica_query_term term = term_from_words(words, i, n);
+        if (match.n_words) {
+            term.is_modifier = match.name == ICA_NO_TERM;
+            term.entry = term.is_modifier ? match.modifier : match.name;
+            term.is_foreign = is_foreign && !is_unknown;
+            term.is_corrected = is_unknown;
+        }
+        /* A setting also ends an exclusion, since it brings its own preposition. */
+        excludes &= !(is_adjacent && term.is_modifier && n > 1);
+        term.is_excluded = excludes || words->marks[i].is_negated;
+        term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;
+        term.is_adjacent = is_adjacent;
+        modifiers[out->n_terms] = match.n_words ? match.modifier : ICA_NO_TERM;
+        firsts[out->n_terms] = i;
+        ends[out->n_terms] = i + n;
+        out->terms[out->n_terms++] = term;
+        offers_choice = false;
+        is_adjacent = true;
+    }
+    prefer_modifiers_beside_names(out, modifiers);
+    join_exclusions(out, words, firsts, ends);
+}
+
 void ica_query_parse(struct ica_parsed_query *out, const struct ica_term_index *index,
                      const char *text, enum ica_language preferred)
 {
     struct ica_query_words marked;
-    struct words words = {.index = index, .preferred = preferred, .marks = marked.items};
-    uint32_t modifiers[ICA_MAX_QUERY_WORDS] = {0};
+    struct words words = {
+        .index = index, .preferred = preferred, .marks = marked.items, .marked = &marked};
     ica_query_words_split(&marked, text);
     for (; words.n < marked.n; words.n++) {
         words.items[words.n] = marked.items[words.n].text;
     }
     *out = (struct ica_parsed_query){.language = choose_language(&words)};
-    split(out, &words, modifiers);
-    prefer_modifiers_beside_names(out, modifiers);
+    split(out, &words);
     if (out->n_terms > 0) {
         return;
     }

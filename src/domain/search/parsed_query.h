@@ -22,17 +22,19 @@ struct ica_query_term {
     const char *typed; /* points into the text */
     size_t typed_size;
     char folded[ICA_MAX_TERM_BYTES];
-    /* What the text in an image must have: the term, or the whole quotation that it is in. */
+    /* What the text in an image must have: the term, or the whole quotation or excluded phrase
+     * that it is in. */
     char phrase[ICA_MAX_QUERY_PHRASE];
     bool is_quoted;
     uint32_t entry;   /* ICA_NO_TERM: an unknown word */
     uint32_t setting; /* the term read as a setting ("on the beach"), or ICA_NO_TERM */
     bool is_modifier;
-    bool is_corrected;   /* an unknown word, taken for a typo of `entry` */
-    bool is_excluded;    /* "without people", "-people" */
-    bool is_alternative; /* ORed with the previous term: "cats or dogs" */
-    bool is_adjacent;    /* follows the previous term with no stop word between them */
-    bool is_foreign;     /* found in another language than the query's */
+    bool is_corrected;      /* an unknown word, taken for a typo of `entry` */
+    bool is_excluded;       /* "without people", "-people" */
+    bool extends_exclusion; /* it and the previous term exclude only together: -"red team" */
+    bool is_alternative;    /* ORed with the previous term: "cats or dogs" */
+    bool is_adjacent;       /* follows the previous term with no stop word between them */
+    bool is_foreign;        /* found in another language than the query's */
 };
 
 struct ica_parsed_query {

@@ -154,15 +154,28 @@ static double label_odds(const struct ica_parsed_query *query, uint32_t wanted, 
     return is_other_name ? -UNKNOWN_PENALTY : UNSEEN_BONUS * count(unseen & labels) / count(unseen);
 }
 
+/* The chance that the image shows nothing that is excluded. It shows a phrase if it shows all its
+ * terms, so never one with a word that only labels can match. */
+static double chance_allowed(const struct ica_parsed_query *query,
+                             const struct ica_match_evidence *evidence)
+{
+    double allowed = query->n_terms > 0;
+    double shown = 1;
+    for (size_t i = query->n_terms; i-- > 0;) {
+        bool counts = query->terms[i].is_excluded && has(evidence->seen, i);
+        shown *= counts ? probability(evidence->odds[i] + EXCLUDED_BONUS) : 0;
+        if (!query->terms[i].extends_exclusion) {
+            allowed *= 1 - shown;
+            shown = 1;
+        }
+    }
+    return allowed;
+}
+
 static double score(const struct ica_parsed_query *query, const struct ica_match_evidence *evidence)
 {
     uint32_t wanted = ica_query_terms(query, false);
-    double allowed = query->n_terms > 0;
-    for (size_t i = 0; i < query->n_terms; i++) {
-        if (has(evidence->seen & ~wanted, i)) {
-            allowed *= 1 - probability(evidence->odds[i] + EXCLUDED_BONUS);
-        }
-    }
+    double allowed = chance_allowed(query, evidence);
     if (!wanted) {
         return allowed;
     }

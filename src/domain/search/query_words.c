@@ -57,8 +57,8 @@ void ica_query_words_split(struct ica_query_words *out, const char *text)
         is_quoted ^= count_quotes(gap) % 2 == 1;
         word->is_quoted = is_quoted;
         word->continues_quotation = is_quoted && count_quotes(gap) == 0;
-        word->is_negated = word->continues_quotation ? word[-1].is_negated
-                                                     : ica_text_word_is_negated(whole, &word->text);
+        word->minus_size = ica_text_minus_size(whole, &word->text);
+        word->is_negated = word->continues_quotation ? word[-1].is_negated : word->minus_size > 0;
         word->separator = separator_of(gap);
         word->is_joined = out->n > 0 && !has_space(gap) && word->separator != ',';
     }

@@ -15,6 +15,7 @@ struct ica_query_word {
     bool is_quoted;
     bool continues_quotation; /* the word before is in the same quotation */
     bool is_negated;          /* by a minus sign, before it or before its quotation */
+    size_t minus_size;        /* see ica_text_minus_size() */
 };
 
 struct ica_query_words {
