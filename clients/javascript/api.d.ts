@@ -1750,11 +1750,11 @@ export interface components {
              */
             threshold?: number;
             /**
-             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others.
+             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others. `fill`: weak ones also if the others are fewer than five.
              * @default false
              * @enum {string}
              */
-            weaker?: "false" | "true" | "auto";
+            weaker?: "false" | "true" | "auto" | "fill";
             /**
              * @description How many of the best results to skip.
              * @default 0
@@ -2009,11 +2009,11 @@ export interface components {
              */
             threshold?: number;
             /**
-             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others.
+             * @description Which matches of a text to list. `false`: the confident ones. `true`: all. `auto`: confident and unfiltered ones, or weak ones if there are no others. `fill`: weak ones also if the others are fewer than five.
              * @default false
              * @enum {string}
              */
-            weaker?: "false" | "true" | "auto";
+            weaker?: "false" | "true" | "auto" | "fill";
             /**
              * @description Which grouping; 0 is the first.
              * @default 0

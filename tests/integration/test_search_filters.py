@@ -29,12 +29,13 @@ ROLL = {
     "south.jpg": ("mushroom-3", "2024-01-20 12:00", RIO),
     "Lisboa/scan.jpg": ("mug-2", None, None),
     "IMG_2025.jpg": ("clock-2", None, None),
+    "garden 2025.jpg": ("clock-4", None, None),
     "IMG-20240704-WA0001.jpg": ("clock-3", None, None),
     "takeout.jpg": ("mug-3", None, None),
 }
 LISTS = {
     "Lisbon": ["z-first.jpg", "second-camera.jpg", "a-last.jpg", "Lisboa/scan.jpg"],
-    "2025": ["IMG_2025.jpg", "z-first.jpg", "second-camera.jpg", "a-last.jpg", "home.jpg"],
+    "2025": ["z-first.jpg", "second-camera.jpg", "a-last.jpg", "home.jpg", "garden 2025.jpg"],
     "Natal 2025": ["home.jpg"],
     "summer 2024": ["south.jpg", "IMG-20240704-WA0001.jpg"],
     "fotos de Roma en septiembre de 2024": ["takeout.jpg"],

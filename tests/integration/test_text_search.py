@@ -94,6 +94,26 @@ class TextSearch(unittest.TestCase):
 
 
 class WithoutDownload(TextSearch):
+    def test_a_short_table_goes_on_with_weaker_matches(self):
+        self.add("mug", sorted(SAMPLES.glob("mug-*.jpg"))[:2])
+        self.add_samples("mushroom")
+        self.assertEqual(self.run_search("mug").stdout.splitlines()[2], "Weaker matches:")
+        self.assertEqual(self.found("mug"), ["mug"] * 2)
+
+    def test_an_excluded_phrase_needs_all_its_words(self):
+        for i, name in enumerate(("Mia Smith", "Tom Smith", "Mia Jones", "Red team"), 1):
+            shutil.copy(SAMPLES / f"clock-{i}.jpg", self.photos / f"{name}.jpg")
+        for words, gone in (('-"Mia Smith"', "Mia Smith"), ("without Mia Smith", "Mia Smith"), ('-"Red team"', "Red team")):
+            self.assertCountEqual([*self.found(f"clock {words}"), f"{gone}.jpg"], os.listdir(self.photos), words)
+
+    def test_an_occasion_ranks_by_content_before_its_days(self):
+        for name, sample in (("IMG-20241225-WA0001", "mushroom-1"), ("IMG-20241226-WA0001 Christmas tree", "candle-1"),
+                             ("IMG-20241201-WA0001 Santa Claus", "candle-2"), ("IMG-20240704-WA0001", "mushroom-2")):
+            shutil.copy(SAMPLES / f"{sample}.jpg", self.photos / f"{name}.jpg")
+        days = [name[8:12] for name in self.found("Christmas")]
+        self.assertEqual((sorted(days[:2]), days[2:]), (["1201", "1226"], ["1225"]))
+        self.assertEqual([name[8:12] for name in self.found("Christmas 2024")], ["1226", "1225"])
+
     def test_only_what_matches_is_found(self):
         self.add_samples("mug", "mushroom")
         for words in ("mug", "Photos of MUGS", "canecas"):

@@ -33,7 +33,7 @@ static const struct photo {
     {"j.jpg", "2025:07:13 09:00:00", 41.150, -8.611},  /* Porto */
     {"k.jpg", "2025:10:01 09:00:00", 40.714, -74.006}, /* New York */
     {"l/IMG_2024.jpg", "2026:01:05 09:00:00", 0, 0},
-    {"m/Lisboa/scan.jpg", "", 0, 0},
+    {"m/Lisboa/scan 1920x1080.jpg", "", 0, 0},
 };
 
 static struct ica_term_index terms;
@@ -60,10 +60,10 @@ static int set_up(void **state)
         struct ica_image_info info = {0};
         ica_photo_take_date(&info, ICA_DATE_TAKEN, roll[i].taken, strlen(roll[i].taken), NULL, 0);
         ica_photo_take_place(&info.facts, roll[i].latitude, roll[i].longitude);
-        assert_int_equal(ica_searched_photos_add(&photos, (int64_t)i, &info, NULL), ICA_OK);
+        assert_int_equal(ica_searched_photos_add(&photos, (int64_t)i, roll[i].path, &info, NULL),
+                         ICA_OK);
     }
-    ica_searched_photos_prepare(&photos);
-    return 0;
+    return (int)ica_searched_photos_prepare(&photos, NULL);
 }
 
 static int tear_down(void **state)
@@ -85,24 +85,16 @@ static struct ica_filtered_text understand(const char *text, const struct ica_se
     return out;
 }
 
-/* Those that pass only by their name come first. */
 static void select_photos(struct ica_filtered_text *text, int64_t ids[])
 {
-    enum ica_filter_verdict verdicts[ICA_ARRAY_LEN(roll)] = {0};
     for (size_t i = 0; i < ICA_ARRAY_LEN(roll); i++) {
         char path[TEXT_SIZE];
         const char *name = roll[photos.items[i].id].path;
         (void)ica_text_fold(name, path, sizeof path);
         uint32_t labels = ica_filter_rules_match_label(&text->rules, path);
-        verdicts[i] =
-            ica_filter_rules_judge(&text->rules, &photos.items[i], labels, &text->filters);
-    }
-    for (enum ica_filter_verdict wanted = ICA_FILTER_PASSES_BY_NAME; wanted >= ICA_FILTER_PASSES;
-         wanted--) {
-        for (size_t i = 0; i < ICA_ARRAY_LEN(roll); i++) {
-            if (verdicts[i] == wanted) {
-                *ids++ = photos.items[i].id;
-            }
+        if (ica_filter_rules_judge(&text->rules, &photos.items[i], labels, &text->filters) ==
+            ICA_FILTER_PASSES) {
+            *ids++ = photos.items[i].id;
         }
     }
 }
@@ -169,7 +161,8 @@ static void test_dates(void **state)
 {
     /* clang-format off */
     static const char *const cases[][2] = {
-        {"2024", "[2024]labcde"}, {"photos from July", "[July]cfghij"}, {"may", "[May]b"},
+        {"2024", "[2024]abcde"}, {"1920", "[1920]"}, {"–2024", "[not 2024]fghijklm"},
+        {"photos from July", "[July]cfghij"}, {"may", "[May]b"},
         {"dog in march", "dog[March]a"}, {"March and May 2024", "[March 2024][May 2024]ab"},
         {"summer 2024", "[summer 2024]cde"}, {"el verano pasado", "[verano pasado]fghij"},
         {"dog in summer", "dog[summer]cdefghij"}, {"Christmas", "[24-26 December]e"},

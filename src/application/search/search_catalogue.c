@@ -103,16 +103,19 @@ enum ica_status ica_search_catalogue_add(struct ica_search_catalogue *self, cons
                                          struct ica_error *err)
 {
     return add_labels(self, path, "/") && add_labels(self, notes ? notes : "", "\n")
-               ? ica_searched_photos_add(&self->photos, (int64_t)self->n_rows++, info, err)
+               ? ica_searched_photos_add(&self->photos, (int64_t)self->n_rows++, path, info, err)
                : ica_error_nomem(err, "the labels of the images");
 }
 
-const struct ica_searched_photos *ica_search_catalogue_photos(struct ica_search_catalogue *self)
+enum ica_status ica_search_catalogue_photos(struct ica_search_catalogue *self,
+                                            const struct ica_searched_photos **out,
+                                            struct ica_error *err)
 {
     (void)pthread_mutex_lock(&self->mutex);
-    ica_searched_photos_prepare(&self->photos);
+    enum ica_status status = ica_searched_photos_prepare(&self->photos, err);
     (void)pthread_mutex_unlock(&self->mutex);
-    return &self->photos;
+    *out = &self->photos;
+    return status;
 }
 
 enum ica_status ica_search_catalogue_match(const struct ica_search_catalogue *self,

@@ -54,8 +54,10 @@ enum ica_status ica_search_catalogue_add(struct ica_search_catalogue *self, cons
 
 /* The next two are thread-safe once all images are added. */
 
-/* The photos by date, with their places, which the first call looks up. */
-const struct ica_searched_photos *ica_search_catalogue_photos(struct ica_search_catalogue *self);
+/* The photos by date, with their places, which the first call looks up. ICA_ENOMEM. */
+enum ica_status ica_search_catalogue_photos(struct ica_search_catalogue *self,
+                                            const struct ica_searched_photos **out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add to the `given` bits of each row. ICA_ENOMEM. */
 enum ica_status ica_search_catalogue_match(const struct ica_search_catalogue *self,

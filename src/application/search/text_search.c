@@ -9,7 +9,10 @@
 
 #include "application/search/text_ranking.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "ports/tokenizer.h"
+
+#define FEW_MATCHES 5 /* a shorter list looks as if photos were missing */
 
 /* The query, and whether each row passes its date and place filters. */
 struct selection {
@@ -80,18 +83,13 @@ static enum ica_status apply_filters(struct ica_search_source *source,
     return status;
 }
 
-/* Images that pass a date only by their name come first: IMG_2025.jpg must not get lost among a
- * year's photos. */
 static void list_by_date(const struct ica_searched_photos *photos,
                          const struct selection *selection, struct ica_text_results *out)
 {
-    for (unsigned verdict = ICA_FILTER_PASSES_BY_NAME; verdict >= ICA_FILTER_PASSES; verdict--) {
-        for (size_t i = 0; i < photos->n; i++) {
-            size_t row = (size_t)photos->items[i].id;
-            if (selection->verdicts[row] == verdict) {
-                out->hits[out->n_hits++] =
-                    (struct ica_text_hit){row, 1, ICA_MATCH_CONFIDENT, false};
-            }
+    for (size_t i = 0; i < photos->n; i++) {
+        size_t row = (size_t)photos->items[i].id;
+        if (selection->verdicts[row] == ICA_FILTER_PASSES) {
+            out->hits[out->n_hits++] = (struct ica_text_hit){row, 1, ICA_MATCH_CONFIDENT, false};
         }
     }
 }
@@ -113,18 +111,17 @@ static enum ica_status select_rows(const struct ica_text_search *search,
         selection->verdicts[row] =
             !source->admitted || source->admitted[row] ? ICA_FILTER_PASSES : ICA_FILTER_FAILS;
     }
-    if (!search->text) {
-        list_by_date(ica_search_catalogue_photos(source->catalogue), selection, out);
-        return ICA_OK;
-    }
-    struct ica_filter_context context;
-    struct ica_filter_phrases phrases;
-    enum ica_status status = find_filter_phrases(search, &context, &phrases, err);
-    if (status || phrases.n == 0) {
+    struct ica_filter_context context = {0};
+    struct ica_filter_phrases phrases = {0};
+    enum ica_status status =
+        search->text ? find_filter_phrases(search, &context, &phrases, err) : ICA_OK;
+    if (status || (search->text && phrases.n == 0)) {
         return status;
     }
-    context.photos = ica_search_catalogue_photos(source->catalogue);
-    status = ica_filtered_text_init(&selection->text, search->text, &context, err);
+    status = ica_search_catalogue_photos(source->catalogue, &context.photos, err);
+    if (!status && search->text) {
+        status = ica_filtered_text_init(&selection->text, search->text, &context, err);
+    }
     if (!status && selection->text.rules.n > 0) {
         status = apply_filters(source, context.photos, selection, err);
     }
@@ -167,7 +164,7 @@ static enum ica_status rank_rows(const struct ica_text_search *search,
     for (size_t row = 0; row < n; row++) {
         is_wanted[row] = match == ICA_MATCH_UNFILTERED
                              ? selection->verdicts[row] == ICA_FILTER_UNDECIDED
-                             : selection->verdicts[row] >= ICA_FILTER_PASSES;
+                             : selection->verdicts[row] == ICA_FILTER_PASSES;
     }
     bool refines = count_hits(out, ICA_MATCH_CONFIDENT) == 0;
     enum ica_status status = ica_text_rank(search, query, is_wanted, match, refines, out, err);
@@ -205,6 +202,50 @@ static enum ica_status rank_undecided(const struct ica_text_search *search,
     return status;
 }
 
+/* Rank by how much the images look like the occasion. Those from its days match whatever they show.
+ * Without a year or a place it is no filter, since people celebrate on other days too. */
+static enum ica_status rank_occasion(const struct ica_text_search *search,
+                                     const struct selection *selection,
+                                     struct ica_text_results *out, struct ica_error *err)
+{
+    const struct ica_filtered_text *text = &selection->text;
+    const bool *admitted = search->source->admitted;
+    size_t n = search->source->catalogue->n_rows;
+    bool *is_left = ica_array_new(n, sizeof *is_left);
+    free(out->filters.content);
+    out->filters.content = ica_text_copy_utf8(text->occasion, strlen(text->occasion));
+    if (!is_left || !out->filters.content) {
+        free(is_left);
+        return ica_error_nomem(err, "a search");
+    }
+    for (size_t row = 0; row < n; row++) {
+        is_left[row] = text->is_only_occasion ? !admitted || admitted[row]
+                                              : selection->verdicts[row] == ICA_FILTER_PASSES;
+    }
+    enum ica_status status =
+        ica_text_query_init(&out->query, search->engine, text->occasion, text->language, err);
+    status = status
+                 ? status
+                 : ica_text_rank(search, &out->query, is_left, ICA_MATCH_CONFIDENT, true, out, err);
+    bool counts_days = search->threshold <= -1;
+    for (struct ica_text_hit *hit = out->hits; hit < out->hits + out->n_hits; hit++) {
+        is_left[hit->row] = false;
+        if (counts_days && selection->verdicts[hit->row] == ICA_FILTER_PASSES) {
+            hit->match = ICA_MATCH_CONFIDENT;
+        }
+    }
+    for (size_t row = 0; row < n && counts_days; row++) {
+        if (is_left[row] && selection->verdicts[row] == ICA_FILTER_PASSES) {
+            out->hits[out->n_hits++] = (struct ica_text_hit){row, 0, ICA_MATCH_CONFIDENT, false};
+        }
+    }
+    if (text->is_only_occasion) {
+        ica_search_filters_clear(&out->filters);
+    }
+    free(is_left);
+    return status;
+}
+
 static int by_rank(const void *left, const void *right)
 {
     const struct ica_text_hit *a = left;
@@ -217,7 +258,9 @@ static int by_rank(const void *left, const void *right)
 static void truncate_hits(const struct ica_text_search *search, struct ica_text_results *out)
 {
     size_t n = count_hits(out, ICA_MATCH_UNFILTERED);
-    bool falls_back = search->reach == ICA_REACH_AUTO && n == 0 && search->threshold <= -1;
+    size_t n_enough =
+        search->reach == ICA_REACH_FILL ? FEW_MATCHES : search->reach == ICA_REACH_AUTO;
+    bool falls_back = n < n_enough && search->threshold <= -1;
     n = search->reach == ICA_REACH_ALL || falls_back ? out->n_hits : n;
     out->has_weaker |= n < out->n_hits;
     out->has_more = n > search->limit;
@@ -247,6 +290,11 @@ enum ica_status ica_text_search_run(const struct ica_text_search *search,
     const struct ica_filtered_text *text = &selection.text;
     enum ica_status status = select_rows(search, &selection, out, err);
     size_t n_by_date = out->n_hits;
+    bool is_occasion = *text->occasion && ica_text_search_is_supported(search->engine);
+    if (!status && is_occasion) {
+        n_by_date = out->n_hits = 0;
+        status = rank_occasion(search, &selection, out, err);
+    }
     if (!status && text->content && !out->query.scoring) {
         status =
             ica_text_query_init(&out->query, search->engine, text->content, text->language, err);
@@ -254,7 +302,9 @@ enum ica_status ica_text_search_run(const struct ica_text_search *search,
     if (!status && text->content) {
         status = rank_rows(search, &selection, &out->query, ICA_MATCH_CONFIDENT, out, err);
     }
-    status = status ? status : rank_undecided(search, &selection, out, err);
+    if (!status && !(is_occasion && text->is_only_occasion)) {
+        status = rank_undecided(search, &selection, out, err);
+    }
     if (!status) {
         qsort(out->hits + n_by_date, out->n_hits - n_by_date, sizeof *out->hits, by_rank);
         truncate_hits(search, out);

@@ -121,7 +121,7 @@ static void print_notes(const struct ica_collection_query *query,
     } else if (hits->n < hits->filters.n_passing && !*hits->filters.content) {
         ica_complain("%zu of %zu matching images, by date: --limit shows more", hits->n,
                      hits->filters.n_passing);
-    } else if (query->reach == ICA_REACH_AUTO && hits->has_weaker && !hits->has_more) {
+    } else if (query->reach == ICA_REACH_FILL && hits->has_weaker && !hits->has_more) {
         ica_complain("--weaker adds weaker matches");
     }
 }

@@ -28,7 +28,7 @@ enum ica_search_reach ica_search_reach_of(const struct ica_settings *settings)
 {
     bool is_only_shown = strcmp(settings->format, TABLE) == 0 && !*settings->gallery &&
                          !*ica_folders_wanted(settings, NULL).path;
-    return settings->weaker ? ICA_REACH_ALL : is_only_shown ? ICA_REACH_AUTO : ICA_REACH_CONFIDENT;
+    return settings->weaker ? ICA_REACH_ALL : is_only_shown ? ICA_REACH_FILL : ICA_REACH_CONFIDENT;
 }
 
 const char *ica_search_heading(enum ica_match match, const enum ica_match *previous)

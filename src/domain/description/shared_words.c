@@ -24,8 +24,8 @@ static void add_title(struct phrases *phrases, const char *name, size_t size)
 {
     char copy[2 * ICA_MAX_ALBUM_TITLE];
     (void)snprintf(copy, sizeof copy, "%.*s", size < sizeof copy ? (int)size : 0, name);
-    phrases->n += ica_folder_name_read(copy, &(struct ica_date){0}, phrases->items[phrases->n]) ==
-                  ICA_FOLDER_TITLED;
+    phrases->n += ica_folder_name_read(copy, &(struct ica_folder_date){0},
+                                       phrases->items[phrases->n]) == ICA_FOLDER_TITLED;
 }
 
 /* The nearest folders, the file name up to its first digit, and the keywords. */

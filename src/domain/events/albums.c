@@ -13,6 +13,7 @@
 
 #define FIRST_YEAR     1900
 #define LAST_YEAR      2099
+#define LAST_DECADE    2020 /* of those with two digits: the "30s" are the 1930s */
 #define MAX_SPLIT_NAME 512
 #define MIN_HASH       8 /* hexadecimal digits */
 
@@ -31,6 +32,14 @@
     "apple|best|canon|d|day|dcim|dia|edit|edited|edits|export|exports|fotos|fuji|full|gopro|"      \
     "images|img|jpeg|jpg|large|medium|msdcf|ncd|nikon|olymp|original|originals|pana|part|photo|"   \
     "photos|pics|raw|selects|small|sony|thumbnails|thumbs|web|x"
+/* Google Takeout calls its year folders "Photos from 2019", in the language of the account. */
+#define PHOTO_WORDS                                                                                                        \
+    "anh|bilder|billeder|foto|foto s|fotky|fotografie|fotografii|fotografije|fotograflar|"                                 \
+    "fotograflari|fotok|foton|fotos|kuvat|photos|zdjecia|фото|фотографии|фотографії|снимки|" \
+    "φωτογραφιες|φωτογραφιεσ|年の写真|年的照片|年的相片|년의 사진|년 사진|yilina ait fotograflar"
+#define FROM_WORDS                                                                                 \
+    "aus|dal|dari|del|din|fra|fran|iz|nam|roku|tu|uit|van|vuodelta|z|ze|απο|г|года|за|з|от|р"
+#define ABOUT_WORDS "about|approx|around|c|ca|cerca|circa|hacia|um|vers"
 #define SMALL_WORDS "a|and|at|da|de|del|do|e|em|en|in|la|of|on|s|the|to|with|y"
 
 /* The value of word `at` if it has between `least` and `most` digits; else -1. */
@@ -92,23 +101,89 @@ static bool read_year(const struct ica_query_words *words, size_t at, struct ica
     return false;
 }
 
-/* Flag the words of a date: a year with the days and months around it. Numbers before a year are
- * not read, because their order differs from country to country. */
-static void read_date(const struct ica_query_words *words, struct ica_date *date, bool is_date[])
+/* The word at `at` begins a decade or a range of years: "1980s", "1975-1979", "1975-79". Returns
+ * the number of its words, or 0. "2001-02" is a month, and "80s party" has no date. */
+static size_t read_years(const struct ica_query_words *words, size_t at,
+                         struct ica_folder_date *date)
 {
+    int first = number_at(words, at, 4, 4);
+    struct ica_date_word decade =
+        ica_date_word_read(words, at, ICA_PART_DECADE, first < 0 ? LAST_DECADE : LAST_YEAR);
+    if (decade.n_words > 0 && (first >= 0 || decade.n_words == words->n)) {
+        *date = (struct ica_folder_date){{.year = decade.value}, 9};
+        return decade.n_words;
+    }
+    size_t next = at + 1 + ica_query_words_match(words, at + 1, "a|bis|to");
+    int digits = number_at(words, next, 2, 2);
+    int last = digits > 12 && words->items[next].separator == '-' ? first / 100 * 100 + digits
+                                                                  : number_at(words, next, 4, 4);
+    if (first < FIRST_YEAR || last <= first || last > LAST_YEAR) {
+        return 0;
+    }
+    *date = (struct ica_folder_date){{.year = first}, last - first};
+    return next + 1 - at;
+}
+
+/* Read the day and month from `first` to before the `year`. Two numbers count only if their order
+ * is clear: one is over 12, or they have the dots of countries that put the day first. */
+static void read_before_year(const struct ica_query_words *words, size_t first, size_t year,
+                             struct ica_date *date)
+{
+    int a = year >= first + 2 ? number_at(words, year - 2, 1, 2) : -1;
+    int b = year >= first + 1 ? number_at(words, year - 1, 1, 2) : -1;
+    int month = 0;
+    for (size_t i = first; i < year; i++) {
+        month = month_at(words, i) ? month_at(words, i) : month;
+    }
+    if (date->month) {
+        return;
+    }
+    if (month) {
+        (void)(refine(date, month) && refine(date, b > 0 ? b : a));
+    } else if (a > 0 && b > 12) {
+        (void)(refine(date, a) && refine(date, b));
+    } else if (a > 12 || (a > 0 && (a == b || words->items[year].separator == '.'))) {
+        (void)(refine(date, b) && refine(date, a));
+    }
+}
+
+/* Whether the word before `at` makes a date approximate, unlike that of "San Diego CA 2019". */
+static bool follows_about(const struct ica_query_words *words, size_t at)
+{
+    return at > 0 && ica_query_words_match(words, at - 1, ABOUT_WORDS) &&
+           (at == 1 ||
+            (*words->items[at - 1].text.typed >= 'a' && words->items[at - 1].separator != '-'));
+}
+
+/* Flag the words of a date: some years, or a year with the days and months around it. */
+static void read_date(const struct ica_query_words *words, struct ica_folder_date *folder,
+                      bool is_date[])
+{
+    struct ica_date *date = &folder->first;
     size_t year = 0;
-    while (year < words->n && !read_year(words, year, date)) {
-        year++;
+    size_t n_range = 0;
+    for (; year < words->n; year++) {
+        n_range = read_years(words, year, folder);
+        if (n_range > 0 || read_year(words, year, date)) {
+            break;
+        }
     }
     size_t next = 0; /* without a year, the name may continue the date: "2023/05" */
     if (year < words->n) {
-        is_date[year] = true;
-        next = year + 1;
+        size_t first = year;
         bool is_lone = year > 1 && !is_date_part(words, year - 2) && !month_at(words, year - 1);
-        for (size_t i = year; !is_lone && i-- > 0 && is_date_part(words, i);) { /* not "Route 66" */
-            is_date[i] = true;
-            date->month = date->month ? date->month : month_at(words, i);
+        while (!n_range && !is_lone && first > 0 && is_date_part(words, first - 1)) {
+            first--; /* but not in "Route 66 2019" */
         }
+        read_before_year(words, first, year, date);
+        folder->n_later_years = n_range ? folder->n_later_years : 0;
+        next = year + (n_range ? n_range : 1);
+        for (size_t i = first - follows_about(words, first); i < next; i++) {
+            is_date[i] = true;
+        }
+    }
+    if (folder->n_later_years) {
+        return;
     }
     for (bool reads = true; date->year && next < words->n && is_date_part(words, next); next++) {
         int month = month_at(words, next);
@@ -121,21 +196,45 @@ static void read_date(const struct ica_query_words *words, struct ica_date *date
     }
 }
 
+static bool is_title_word(const struct ica_query_words *words, const bool is_date[], size_t at)
+{
+    return at < words->n && !is_date[at] && !strspn(words->items[at].text.folded, "0123456789") &&
+           !ica_query_words_match(words, at, PART_WORDS "|" STORAGE_WORDS);
+}
+
 static enum ica_folder_kind kind_of(const struct ica_query_words *words, const bool is_date[])
 {
     bool is_titled = false;
     bool is_storage = false;
-    for (size_t i = 0; i < words->n; i++) {
+    bool follows_photos = false;
+    for (size_t i = 0, n = 0; i < words->n; i += n ? n : 1) {
         if (ica_query_words_match(words, i, DEVICE_WORDS)) {
             return ICA_FOLDER_STORAGE;
         }
-        if (ica_query_words_match(words, i, STORAGE_WORDS)) {
+        n = ica_query_words_match(words, i, PHOTO_WORDS);
+        follows_photos |= n > 0;
+        if (ica_query_words_match(words, i, STORAGE_WORDS) ||
+            (follows_photos && ica_query_words_match(words, i, FROM_WORDS))) {
             is_storage = true;
-        } else if (!is_date[i] && !strspn(words->items[i].text.folded, "0123456789")) {
-            is_titled |= !ica_query_words_match(words, i, PART_WORDS);
+        } else {
+            is_titled |= n == 0 && is_title_word(words, is_date, i);
         }
     }
     return is_titled ? ICA_FOLDER_TITLED : is_storage ? ICA_FOLDER_STORAGE : ICA_FOLDER_PART;
+}
+
+/* A title would fall apart without a year in its middle, or after "of": "Class of 1999". */
+static void keep_inner_year(const struct ica_query_words *words, bool is_date[])
+{
+    for (size_t i = 1; i < words->n; i++) {
+        bool is_inner =
+            is_title_word(words, is_date, i - 1) && is_title_word(words, is_date, i + 1);
+        bool ends_date = i + 1 == words->n || !is_date[i + 1];
+        if (number_at(words, i, 4, 4) >= 0 && ends_date && !is_date[i - 1] &&
+            (is_inner || ica_query_words_match(words, i - 1, "of|de|del"))) {
+            is_date[i] = false;
+        }
+    }
 }
 
 static void append(char title[ICA_MAX_ALBUM_TITLE], const char *text, size_t size)
@@ -191,7 +290,7 @@ static void split_camel_case(const char *name, char out[MAX_SPLIT_NAME])
     out[used] = '\0';
 }
 
-enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_date *date,
+enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_folder_date *date,
                                           char title[ICA_MAX_ALBUM_TITLE])
 {
     struct ica_query_words words;
@@ -205,9 +304,12 @@ enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_date *dat
     char split[MAX_SPLIT_NAME];
     split_camel_case(name, split);
     ica_query_words_split(&words, split);
-    read_date(&words, date, is_date);
+    if (date) {
+        read_date(&words, date, is_date);
+    }
     enum ica_folder_kind kind = strlen(name) > 1 ? kind_of(&words, is_date) : ICA_FOLDER_PART;
     if (kind == ICA_FOLDER_TITLED) {
+        keep_inner_year(&words, is_date);
         write_title(&words, is_date, !strchr(name, ' '), title);
     }
     return kind;
@@ -221,7 +323,7 @@ enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_date *dat
 struct file {
     const char *path;   /* relative to the folders that all paths share */
     size_t folder_size; /* the bytes of the path that lead to its titled folder; 0 without one */
-    struct ica_date date;
+    struct ica_folder_date date;
     struct ica_capture *capture;
 };
 
@@ -236,14 +338,14 @@ static size_t count_shared_bytes(const char *const paths[], size_t n)
     return size;
 }
 
-static void read_folders(struct file *file, char title[ICA_MAX_ALBUM_TITLE])
+static void read_folders(struct file *file, struct ica_folder_date *date,
+                         char title[ICA_MAX_ALBUM_TITLE])
 {
-    file->date = (struct ica_date){0};
     for (const char *at = file->path, *end; (end = strchr(at, '/')); at = end + 1) {
         char name[MAX_NAME];
         char own_title[ICA_MAX_ALBUM_TITLE] = "";
         (void)snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
-        enum ica_folder_kind kind = ica_folder_name_read(name, &file->date, own_title);
+        enum ica_folder_kind kind = ica_folder_name_read(name, date, own_title);
         if (kind != ICA_FOLDER_PART) {
             file->folder_size = kind == ICA_FOLDER_TITLED ? (size_t)(end + 1 - file->path) : 0;
             memcpy(title, own_title, sizeof own_title);
@@ -293,27 +395,102 @@ static bool is_one_period(const struct file files[], size_t n)
     return fits;
 }
 
-static void inherit_date(struct ica_date date, struct ica_capture *capture)
+/* As a file manager lists them: "2.jpg" before "10.jpg". */
+static int compare_paths(const void *left, const void *right)
 {
-    if (date.year && !is_dated(capture)) {
+    const char *a = ((const struct file *)left)->path;
+    const char *b = ((const struct file *)right)->path;
+    for (; *a && *b; a++, b++) {
+        size_t a_digits = strspn(a, "0123456789");
+        size_t b_digits = strspn(b, "0123456789");
+        if (a_digits && b_digits && a_digits != b_digits) {
+            return a_digits < b_digits ? -1 : 1;
+        }
+        if (*a != *b) {
+            break;
+        }
+    }
+    return (unsigned char)*a - (unsigned char)*b;
+}
+
+static int year_of(const struct ica_capture *capture)
+{
+    return ica_date_of_day(ica_day_of_time(capture->clock_s)).year;
+}
+
+/* A date that looks like that of a reset clock is real if the folder is from the same year. */
+static bool needs_date(const struct ica_capture *capture, int year)
+{
+    return !is_dated(capture) && !(capture->has_date && year_of(capture) == year);
+}
+
+static void inherit_date(struct ica_folder_date folder, struct ica_capture *capture)
+{
+    struct ica_date date = folder.first;
+    if (date.year && needs_date(capture, date.year)) {
         capture->has_time = capture->has_offset = false;
         capture->has_date = capture->is_secondhand = true;
         capture->precision = date.day     ? ICA_PRECISION_FULL
                              : date.month ? ICA_PRECISION_MONTH
                                           : ICA_PRECISION_YEAR;
+        capture->n_later_years = folder.n_later_years;
         date = (struct ica_date){date.year, date.month ? date.month : 1, date.day ? date.day : 1};
         capture->clock_s = ica_day_number(date) * ICA_DAY_S;
     }
 }
 
-/* "Bath 25" becomes "Bath" if its photos are from 2025, while "Route 66" stays. */
-static void drop_short_year(char *title, const struct ica_capture *capture)
+/* Strays, such as an older photo in the album, lend their date to no other. */
+static bool lends_date(const struct ica_capture *capture, const struct ica_capture *middle)
 {
-    char *last = strrchr(title, ' ');
-    char year[16];
-    (void)snprintf(year, sizeof year, " %02d",
-                   ica_date_of_day(ica_day_of_time(capture->clock_s)).year % 100);
-    if (last && capture->has_date && strcmp(last, year) == 0) {
+    return is_dated(capture) &&
+           llabs(capture->clock_s - middle->clock_s) / ICA_DAY_S <= MAX_ALBUM_DAYS;
+}
+
+/* Each undated one of an album's files, which are in file order, takes the date of the file before
+ * it; those at the start take the first date. `middle` has the album's median date. */
+static void borrow_dates(const struct file files[], size_t n, const struct ica_capture *middle)
+{
+    const struct ica_capture *lender = middle;
+    for (size_t i = n; i-- > 0;) {
+        lender = lends_date(files[i].capture, middle) ? files[i].capture : lender;
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct ica_capture *capture = files[i].capture;
+        if (lends_date(capture, middle)) {
+            lender = capture;
+        } else if (needs_date(capture, year_of(middle))) {
+            capture->has_date = capture->is_secondhand = true;
+            capture->has_time = lender->has_time;
+            capture->has_offset = lender->has_offset;
+            capture->precision = lender->precision;
+            capture->offset_s = lender->offset_s;
+            capture->clock_s = lender->clock_s;
+        }
+    }
+}
+
+/* The date of the photos replaces that in the name, unless they disagree, as in "1920s party".
+ * "Bath 25" becomes "Bath" if its photos are from 2025, while "Route 66" stays. `middle` has the
+ * median date, or is NULL. */
+static void name_album(struct ica_album *album, struct file file, const struct ica_capture *middle)
+{
+    struct ica_folder_date date = {0};
+    char folders[MAX_SPLIT_NAME];
+    (void)snprintf(folders, sizeof folders, "%.*s", (int)file.folder_size, file.path);
+    read_folders(&file, &date, album->title);
+    if (!middle) {
+        return;
+    }
+    int year = year_of(middle);
+    if (date.first.year &&
+        (year < date.first.year - 1 || year > date.first.year + date.n_later_years + 1)) {
+        file.path = folders;
+        read_folders(&file, NULL, album->title);
+    }
+    char *last = strrchr(album->title, ' ');
+    char short_year[16];
+    (void)snprintf(short_year, sizeof short_year, " %02d", year % 100);
+    if (last && strcmp(last, short_year) == 0) {
         *last = '\0';
     }
 }
@@ -325,18 +502,24 @@ static void classify_folder(struct file files[], size_t n, size_t index, struct 
     while (n_dated < n && is_dated(files[n_dated].capture)) {
         n_dated++;
     }
-    bool is_album = files->folder_size > 0 && n > 1 && is_one_period(files, n_dated);
+    bool is_album = files->folder_size > 0 && is_one_period(files, n_dated);
     struct ica_album *album = is_album ? ica_scratch_array(memory, 1, sizeof *album) : NULL;
+    const struct ica_capture *middle = album && n_dated > 0 ? files[n_dated / 2].capture : NULL;
     if (album) {
         album->index = index;
-        read_folders(files, album->title);
-        drop_short_year(album->title, files[n_dated / 2].capture);
+        name_album(album, *files, middle);
     }
+    size_t first = middle && n_dated < n ? 0 : n_dated; /* from here on, the files' order matters */
+    qsort(files + first, n - first, sizeof *files, compare_paths);
     for (size_t i = 0; i < n; i++) {
         files[i].capture->album = album;
-        if (!album || n_dated == 0) {
+        files[i].capture->file_order = i < first ? 0 : index + i;
+        if (!middle) {
             inherit_date(files[i].date, files[i].capture);
         }
+    }
+    if (middle) {
+        borrow_dates(files, n, middle);
     }
 }
 
@@ -354,7 +537,7 @@ enum ica_status ica_albums_find(struct ica_capture captures[], const char *const
         files[i].path = paths[i] + shared;
         files[i].capture = &captures[i];
         if (!is_known) {
-            read_folders(&files[i], (char[ICA_MAX_ALBUM_TITLE]){0});
+            read_folders(&files[i], &files[i].date, (char[ICA_MAX_ALBUM_TITLE]){0});
         }
     }
     qsort(files, n, sizeof *files, compare_files);

@@ -20,9 +20,15 @@ enum ica_folder_kind {
     ICA_FOLDER_TITLED,
 };
 
+struct ica_folder_date {
+    struct ica_date first; /* its unknown parts are 0 */
+    int n_later_years;     /* 4 in "1975-1979", 9 in "1980s" */
+};
+
 /* Write the title, if there is one, tidied and without the date: "Lake Garda". On entry `*date`
- * holds the date from the parent folders, and is completed or replaced; its unknown parts are 0. */
-enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_date *date,
+ * holds the date from the parent folders, and is completed or replaced. If `date` is NULL, a date
+ * stays in the title. */
+enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_folder_date *date,
                                           char title[ICA_MAX_ALBUM_TITLE]);
 
 /* ---- Albums ---- */
@@ -32,9 +38,10 @@ struct ica_album {
     char title[ICA_MAX_ALBUM_TITLE];
 };
 
-/* Give each capture the album that paths[i] lies in, if any. An undated one gets the date in its
- * folders' names, unless its album has dated photos. The folders that all paths share are ignored.
- * The albums live in `memory`. O(n log n). Fails with ICA_ENOMEM. */
+/* Give each capture the album that paths[i] lies in, if any, and the date that events, the timeline
+ * and search go by. An undated photo takes that of the file before it in its album, or else the one
+ * in its folders' names. The folders that all paths share are ignored. The albums live in `memory`.
+ * O(n log n). Fails with ICA_ENOMEM. */
 enum ica_status ica_albums_find(struct ica_capture captures[], const char *const paths[], size_t n,
                                 struct ica_scratch *memory, struct ica_error *err) ICA_MUST_CHECK;
 

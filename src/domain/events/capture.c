@@ -82,6 +82,7 @@ int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b
     const double keys[][2] = {
         {(double)a->clock_s, (double)b->clock_s},
         {flags_of(a), flags_of(b)},
+        {a->n_later_years, b->n_later_years},
         {a->offset_s, b->offset_s},
         {a->position.latitude, b->position.latitude},
         {a->position.longitude, b->position.longitude},

@@ -4,6 +4,7 @@
 #define ICA_DOMAIN_EVENTS_CAPTURE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "domain/image/photo_date.h"
@@ -21,6 +22,7 @@ struct ica_capture {
     bool has_date;
     bool has_time; /* false for a date alone, as in IMG-20250712-WA0001 */
     enum ica_date_precision precision;
+    int n_later_years; /* how many more years a partial date covers: 9 in the folder "1980s" */
     bool has_offset;
     bool has_position;
     bool is_secondhand; /* a screenshot or a received picture: its date is not that of a shot */
@@ -29,6 +31,7 @@ struct ica_capture {
     struct ica_position position;
     uint64_t camera;               /* hash of the camera's name; 0 = unknown */
     const struct ica_album *album; /* borrowed; NULL unless ica_albums_find() sets it */
+    size_t file_order;             /* orders equal dates that ica_albums_find() gave; else 0 */
 };
 
 struct ica_capture ica_capture_of(const struct ica_image_info *info);

@@ -45,13 +45,15 @@ static struct span span_of(const struct ica_capture captures[], const size_t mem
     return span;
 }
 
-int64_t ica_period_last_day(int64_t first_day, enum ica_date_precision precision)
+int64_t ica_period_last_day(const struct ica_capture *capture)
 {
-    if (!precision) {
+    int64_t first_day = ica_day_of_time(capture->clock_s);
+    if (!capture->precision) {
         return first_day;
     }
     struct ica_date date = ica_date_of_day(first_day);
-    date.month = precision == ICA_PRECISION_YEAR ? 12 : date.month;
+    date.year += capture->n_later_years;
+    date.month = capture->precision == ICA_PRECISION_YEAR ? 12 : date.month;
     date.day = ica_days_in_month(date.year, date.month);
     return ica_day_number(date);
 }
@@ -63,7 +65,7 @@ static bool find_partial(const struct ica_capture captures[], const size_t membe
     for (size_t i = 0; i < n; i++) {
         const struct ica_capture *one = &captures[members[i]];
         if (one->precision) {
-            int64_t last_day = ica_period_last_day(ica_day_of_time(one->clock_s), one->precision);
+            int64_t last_day = ica_period_last_day(one);
             all.start_s = one->clock_s < all.start_s ? one->clock_s : all.start_s;
             all.end_s = one->clock_s > all.end_s ? one->clock_s : all.end_s;
             all.first_day = ica_day_of_time(all.start_s);
@@ -124,7 +126,10 @@ void ica_period_write(const struct ica_period *period, enum ica_language languag
     bool is_one_year = a.year == b.year;
     bool is_one_month = is_one_year && a.month == b.month;
 
-    if (days >= YEARS_FROM_DAYS) {
+    if (period->precision && language == ICA_LANGUAGE_EN && a.year % 10 == 0 &&
+        b.year == a.year + 9) {
+        (void)snprintf(text, size, "%ds", a.year);
+    } else if (days >= YEARS_FROM_DAYS) {
         (void)(is_one_year ? snprintf(text, size, "%d", a.year)
                            : snprintf(text, size, "%d-%d", a.year, b.year));
     } else if (days > MAX_EXACT_DAYS && is_one_year) {

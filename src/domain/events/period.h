@@ -26,8 +26,8 @@ struct ica_period {
 bool ica_period_find(const struct ica_capture captures[], const size_t members[], size_t n,
                      struct ica_period *out);
 
-/* The last day that a date may stand for, given its first. */
-int64_t ica_period_last_day(int64_t first_day, enum ica_date_precision precision);
+/* The last day that the date of a capture may stand for. */
+int64_t ica_period_last_day(const struct ica_capture *capture);
 
 /* A clock time as "2025-07-12T10:05:00", or in the form of `taken_at`, "2025:07:12 10:05:00". */
 void ica_clock_write(int64_t clock_s, bool is_iso, char text[ICA_TAKEN_AT_SIZE]);
@@ -37,7 +37,7 @@ static inline int64_t ica_period_days(const struct ica_period *period)
     return period->last_day - period->first_day + 1;
 }
 
-/* Long periods are written without days: "July 2025", "June-August 2025", "2019-2024". */
+/* Long periods are written without days: "July 2025", "June-August 2025", "2019-2024", "1980s". */
 void ica_period_write(const struct ica_period *period, enum ica_language language,
                       char text[ICA_PERIOD_TEXT_SIZE]);
 

@@ -181,7 +181,9 @@ static void write_title(const struct ica_title_context *context, const struct ic
     write_date(&period, language, detail, date);
 
     if (album) {
-        (void)snprintf(text, size, "%s, %s", album->title, date);
+        bool has_date = strstr(album->title, date) != NULL; /* "Summer of 1969" */
+        (void)snprintf(text, size, "%s%s%s", album->title, has_date ? "" : ", ",
+                       has_date ? "" : date);
     } else if (occasion && is_away) {
         (void)snprintf(text, size, "%s%s%s, %s", occasion->names[language],
                        ica_venue_preposition(&venue, language), place, date);
@@ -326,6 +328,10 @@ static bool spells_period(const char *title, const struct ica_period *period,
     size_t length = length_to_year(title);
     size_t start = find_date(title, length);
     char date[ICA_PERIOD_TEXT_SIZE];
+    if (start == length) { /* a decade, or a year inside the name of an album */
+        ica_period_write(period, language, date);
+        return strstr(title, date) != NULL;
+    }
     if (start > 0 && !ends_like(title, start, ", ") &&
         ica_period_days(period) <= MAX_HOLIDAY_DAYS) {
         (void)snprintf(date, sizeof date, "%d", year_of(period));

@@ -44,7 +44,8 @@ static void add_events(struct ica_roll *roll, bool is_taken[])
     for (struct ica_shot *shot = roll->shots; shot < roll->shots + roll->n_dated; shot++) {
         if (shot->capture->precision && shot->event == ICA_NO_EVENT) {
             bool is_new = !last || last->capture->clock_s != shot->capture->clock_s ||
-                          last->capture->precision != shot->capture->precision;
+                          last->capture->precision != shot->capture->precision ||
+                          last->capture->n_later_years != shot->capture->n_later_years;
             while (is_new && is_taken[event]) {
                 event++;
             }

@@ -6,37 +6,106 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/text.h"
+#include "domain/events/albums.h"
 #include "domain/events/period.h"
-#include "domain/image/local_time.h"
-#include "domain/image/photo_date.h"
+#include "domain/search/query_words.h"
 
 /* ---- When and where the images of a search were taken ---- */
 
 #define BESIDE_S  3600
 #define BETWEEN_S (12 * 3600)
 
-enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int64_t id,
-                                        const struct ica_image_info *info, struct ica_error *err)
+#define DIGITS        "0123456789"
+#define COUNTER_WORDS "dji|dsc|dscf|dscn|foto|frame|gopr|image|img|img e|mg|photo|pic|pict|scan"
+
+/* What the date of a photo is worked out from. */
+struct ica_photo_origin {
+    char *path; /* owned */
+    struct ica_capture capture;
+};
+
+/* Cameras name files with four capitals, digits or underscores and then four digits (the DCF
+ * standard). Programs that rename them mostly keep a word such as "img". */
+static void find_counter(const char *path, struct ica_searched_photo *photo)
 {
-    if (!ica_array_reserve((void **)&photos->items, &photos->capacity, photos->n + 1, SIZE_MAX,
-                           sizeof *photos->items)) {
+    const size_t size = sizeof photo->counter - 1;
+    const char *slash = strrchr(path, '/');
+    const char *name = slash ? slash + 1 : path;
+    const char *number = name + strcspn(name, DIGITS);
+    if (strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS) >= 2 * size &&
+        strspn(name + size, DIGITS) == size) {
+        memcpy(photo->counter, name + size, size);
+    } else if (strspn(number, DIGITS) == size) {
+        struct ica_query_words words;
+        ica_query_words_split(&words, name);
+        size_t n = ica_query_words_match(&words, 0, COUNTER_WORDS);
+        if (n > 0 && n < words.n && words.items[n].text.typed == number) {
+            memcpy(photo->counter, number, size);
+        }
+    }
+}
+
+enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int64_t id,
+                                        const char *path, const struct ica_image_info *info,
+                                        struct ica_error *err)
+{
+    const struct ica_photo_origin origin = {ica_text_copy(path), ica_capture_of(info)};
+    if (!origin.path ||
+        !ica_array_reserve((void **)&photos->items, &photos->capacity, photos->n + 1, SIZE_MAX,
+                           sizeof *photos->items) ||
+        !ica_array_reserve((void **)&photos->origins, &photos->origins_capacity, photos->n + 1,
+                           SIZE_MAX, sizeof *photos->origins)) {
+        free(origin.path);
         return ica_error_nomem(err, "the dates and places of the images");
     }
-    int64_t time_s = 0;
-    bool is_dated = ica_photo_clock_s(info, &time_s);
-    photos->items[photos->n++] = (struct ica_searched_photo){
+    photos->origins[photos->n] = origin;
+    photos->items[photos->n] = (struct ica_searched_photo){
         .id = id,
-        .time_s = is_dated ? time_s : ICA_UNDATED,
         .latitude = info->facts.latitude,
         .longitude = info->facts.longitude,
         .has_position = info->facts.has_place,
-        .has_capture_time = is_dated && info->facts.date_kind == ICA_DATE_TAKEN &&
-                            !ica_date_precision(info->taken_at),
-        .precision = ica_date_precision(info->taken_at),
+        .has_capture_time = origin.capture.has_date && info->facts.date_kind == ICA_DATE_TAKEN &&
+                            !origin.capture.precision,
     };
-    photos->n_dated += is_dated;
+    find_counter(path, &photos->items[photos->n++]);
     photos->n_positioned += info->facts.has_place;
     return ICA_OK;
+}
+
+static void free_origins(struct ica_searched_photos *photos)
+{
+    for (size_t i = 0; i < photos->n && photos->origins; i++) {
+        free(photos->origins[i].path);
+    }
+    free(photos->origins);
+    photos->origins = NULL;
+}
+
+static enum ica_status find_dates(struct ica_searched_photos *photos, struct ica_error *err)
+{
+    struct ica_scratch memory = {0};
+    struct ica_capture *captures = ica_scratch_array(&memory, photos->n, sizeof *captures);
+    const char **paths = ica_scratch_array(&memory, photos->n, sizeof *paths);
+    if (memory.failed) {
+        ica_scratch_clear(&memory);
+        return ica_error_nomem(err, "the dates of the images");
+    }
+    for (size_t i = 0; i < photos->n; i++) {
+        captures[i] = photos->origins[i].capture;
+        paths[i] = photos->origins[i].path;
+    }
+    enum ica_status status = ica_albums_find(captures, paths, photos->n, &memory, err);
+    for (size_t i = 0; i < photos->n && !status; i++) {
+        struct ica_searched_photo *photo = &photos->items[i];
+        photo->time_s = captures[i].has_date ? captures[i].clock_s : ICA_UNDATED;
+        photo->last_day = ica_period_last_day(&captures[i]);
+        photo->file_order = captures[i].file_order;
+        photo->has_capture_time &= captures[i].clock_s == photos->origins[i].capture.clock_s;
+        photos->n_dated += captures[i].has_date;
+    }
+    ica_scratch_clear(&memory);
+    return status;
 }
 
 #define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
@@ -47,6 +116,7 @@ static int by_date(const void *left, const void *right)
     const struct ica_searched_photo *a = left;
     const struct ica_searched_photo *b = right;
     int order = ORDER(a->time_s, b->time_s);
+    order = order ? order : ORDER(a->file_order, b->file_order);
     order = order ? order : ORDER(a->latitude, b->latitude);
     order = order ? order : ORDER(a->longitude, b->longitude);
     return order ? order : ORDER(a->id, b->id);
@@ -119,17 +189,25 @@ static void infer_places(struct ica_searched_photos *photos, enum ica_hemisphere
     }
 }
 
-void ica_searched_photos_prepare(struct ica_searched_photos *photos)
+enum ica_status ica_searched_photos_prepare(struct ica_searched_photos *photos,
+                                            struct ica_error *err)
 {
     if (!photos->is_prepared && photos->n > 0) {
+        enum ica_status status = find_dates(photos, err);
+        if (status) {
+            return status;
+        }
+        free_origins(photos);
         qsort(photos->items, photos->n, sizeof *photos->items, by_date);
         infer_places(photos, locate_all(photos));
     }
     photos->is_prepared = true;
+    return ICA_OK;
 }
 
 void ica_searched_photos_clear(struct ica_searched_photos *photos)
 {
+    free_origins(photos);
     free(photos->items);
     *photos = (struct ica_searched_photos){0};
 }
@@ -141,7 +219,7 @@ void ica_searched_photos_clear(struct ica_searched_photos *photos)
 static bool covers_date(const struct ica_date_span *span, const struct ica_searched_photo *photo)
 {
     int64_t first = ica_day_of_time(photo->time_s);
-    int64_t last = ica_period_last_day(first, photo->precision);
+    int64_t last = photo->last_day;
     return ica_date_span_contains(span, first, photo->hemisphere) &&
            (first == last || (ica_date_span_contains(span, last, photo->hemisphere) &&
                               ica_date_span_contains(span, (first + last) / 2, photo->hemisphere)));
@@ -171,11 +249,19 @@ bool ica_filter_rules_overlap(const struct ica_filter_rule *a, const struct ica_
     return false;
 }
 
+/* Whether the words from `at` to `end` of the folded `text` are a side of "1920 x 1080". */
+static bool is_dimension(const char *text, const char *at, const char *end)
+{
+    return (strncmp(end, " x ", 3) == 0 && strspn(end + 3, DIGITS) > 0) ||
+           (at - text > 3 && strncmp(at - 3, " x ", 3) == 0 && strchr(DIGITS, at[-4]));
+}
+
 static bool has_phrase(const char *text, const char *phrase)
 {
     size_t size = strlen(phrase);
     for (const char *at = text; size > 0 && (at = strstr(at, phrase)); at++) {
-        if ((at == text || at[-1] == ' ') && (at[size] == ' ' || at[size] == '\0')) {
+        if ((at == text || at[-1] == ' ') && (at[size] == ' ' || at[size] == '\0') &&
+            !is_dimension(text, at, at + size)) {
             return true;
         }
     }
@@ -207,16 +293,14 @@ enum ica_filter_verdict ica_filter_rules_judge(const struct ica_filter_rules *ru
 {
     enum ica_filter_verdict worst = ICA_FILTER_PASSES;
     enum ica_filter_verdict group = ICA_FILTER_FAILS; /* the best among alternatives */
-    bool is_named = false;
     for (size_t i = 0; i < rules->n; i++) {
         const struct ica_filter_rule *rule = &rules->items[i];
-        bool is_covered = covers(rule, photo);
         labels |= rule->contains_previous ? (labels << 1 & 1U << i) : 0;
-        bool passes = (is_covered || (labels >> i & 1U)) != rule->is_excluded;
+        bool is_spelled = (labels >> i & 1U) && strcmp(rule->spellings[0], photo->counter) != 0;
+        bool passes = (is_spelled || covers(rule, photo)) != rule->is_excluded;
         enum ica_filter_verdict own = passes                        ? ICA_FILTER_PASSES
                                       : is_undecidable(rule, photo) ? ICA_FILTER_UNDECIDED
                                                                     : ICA_FILTER_FAILS;
-        is_named |= passes && !is_covered && !rule->is_excluded && rule->kind == ICA_FILTER_DATE;
         counts->items[i].n_images += passes;
         group = rule->is_alternative && group > own ? group : own;
         if (i + 1 == rules->n || !rule[1].is_alternative) {
@@ -224,5 +308,5 @@ enum ica_filter_verdict ica_filter_rules_judge(const struct ica_filter_rules *ru
         }
     }
     counts->n_passing += worst == ICA_FILTER_PASSES;
-    return worst == ICA_FILTER_PASSES && is_named ? ICA_FILTER_PASSES_BY_NAME : worst;
+    return worst;
 }

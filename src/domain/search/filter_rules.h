@@ -4,6 +4,7 @@
 #define ICA_DOMAIN_SEARCH_FILTER_RULES_H
 
 #include "base/error.h"
+#include "domain/events/capture.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_date.h"
 #include "domain/places/gazetteer.h"
@@ -15,14 +16,16 @@
 #define ICA_UNDATED INT64_MAX
 
 struct ica_searched_photo {
-    int64_t id;     /* chosen by the caller */
-    int64_t time_s; /* by the camera's clock; or ICA_UNDATED */
+    int64_t id; /* chosen by the caller */
     double latitude;
     double longitude;
-    enum ica_date_precision precision;
     bool has_position;
-    bool has_capture_time; /* not a date from a file name or a scan */
+    bool has_capture_time;       /* not a date from a file name, a folder or a scan */
+    char counter[sizeof "2019"]; /* the number in a name such as IMG_2019.jpg, or "" */
     /* Set by ica_searched_photos_prepare(): */
+    int64_t time_s;   /* by the camera's clock; or ICA_UNDATED */
+    int64_t last_day; /* later than the day of `time_s` if the date is partial */
+    size_t file_order;
     enum ica_hemisphere hemisphere;
     uint32_t places[ICA_MAX_PLACES_AT]; /* like the ids of an ica_location */
 };
@@ -32,23 +35,26 @@ struct ica_searched_photos {
     struct ica_searched_photo *items; /* owned */
     size_t n;
     size_t capacity;
-    size_t n_dated;
+    struct ica_photo_origin *origins; /* owned; one per item until they are prepared */
+    size_t origins_capacity;
+    size_t n_dated; /* once they are prepared */
     size_t n_positioned;
     bool is_prepared;
 };
 
 /* ICA_ENOMEM. */
 enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int64_t id,
-                                        const struct ica_image_info *info,
+                                        const char *path, const struct ica_image_info *info,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* After the last photo was added: sort them by date, undated ones last, and look up their places.
- * Later calls do nothing.
+/* After the last photo was added: date them as ica_albums_find() does, sort them by date, undated
+ * ones last, and look up their places. Later calls do nothing. ICA_ENOMEM.
  *
  * A photo without a position, as from a second camera, gets the place of one taken within an hour,
  * or the place that the photos before and after it share, if both are within twelve hours. Its
  * hemisphere is otherwise that of most photos. */
-void ica_searched_photos_prepare(struct ica_searched_photos *photos);
+enum ica_status ica_searched_photos_prepare(struct ica_searched_photos *photos,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_searched_photos_clear(struct ica_searched_photos *photos);
 
@@ -81,14 +87,13 @@ struct ica_filter_rules {
 bool ica_filter_rules_overlap(const struct ica_filter_rule *a, const struct ica_filter_rule *b,
                               const struct ica_searched_photos *photos);
 
-/* Bit i is set if the folded label spells rule i, in whole words. */
+/* Bit i is set if the folded label spells rule i, in whole words. "1920x1080" spells no year. */
 uint32_t ica_filter_rules_match_label(const struct ica_filter_rules *rules, const char *folded);
 
 enum ica_filter_verdict {
     ICA_FILTER_FAILS,
     ICA_FILTER_UNDECIDED, /* it lacks the date or position, or the filter's words may be content */
     ICA_FILTER_PASSES,
-    ICA_FILTER_PASSES_BY_NAME, /* it passes a date only by a label, as IMG_2025.jpg does */
 };
 
 /* Judge a prepared photo, whose labels spell the rules `labels`, and add it to the `counts`. */

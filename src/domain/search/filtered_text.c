@@ -9,6 +9,7 @@
 
 #include "base/text.h"
 #include "domain/places/gazetteer.h"
+#include "domain/search/date_words.h"
 
 #define LABEL_SIZE 160
 #define SPACES     " \t\r\n"
@@ -17,7 +18,7 @@ static const char *const negations[ICA_LANGUAGE_COUNT] = {"not ", "exceto ", "ex
 
 static const char *start_of(const struct ica_filter_phrases *phrases, size_t word)
 {
-    return phrases->words.items[word].text.typed - phrases->words.items[word].is_negated;
+    return phrases->words.items[word].text.typed - phrases->words.items[word].minus_size;
 }
 
 static const char *end_of(const struct ica_filter_phrases *phrases, size_t word)
@@ -91,6 +92,21 @@ static bool may_be_content(const struct ica_filter_phrases *phrases,
            (phrase->rule.kind == ICA_FILTER_PLACE || is_word);
 }
 
+static void find_occasion(struct ica_filtered_text *out, const struct ica_filter_phrases *phrases,
+                          const struct ica_filter_phrase *phrase)
+{
+    struct ica_date_word word =
+        ica_date_word_read(&phrases->words, phrase->name, ICA_PART_PERIOD, 0);
+    if (phrases->has_content || phrase->rule.kind != ICA_FILTER_DATE || phrase->rule.is_excluded ||
+        word.n_words == 0 || word.yearly.kind == ICA_YEARLY_SEASON) {
+        return;
+    }
+    const char *typed = start_of(phrases, phrase->name);
+    (void)snprintf(out->occasion, sizeof out->occasion, "%.*s",
+                   (int)(end_of(phrases, phrase->name + word.n_words - 1) - typed), typed);
+    out->is_only_occasion = phrases->n == 1 && phrase->end - phrase->first == word.n_words;
+}
+
 enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char *text,
                                        const struct ica_filter_context *context,
                                        struct ica_error *err)
@@ -120,6 +136,7 @@ enum ica_status ica_filtered_text_init(struct ica_filtered_text *out, const char
         out->rules.items[out->rules.n++] = phrase->rule;
         out->rules.items[i].may_be_content = may_be_content(&phrases, phrase);
         loose |= (unsigned)out->rules.items[i].may_be_content << i;
+        find_occasion(out, &phrases, phrase);
         has_memory &= filter->text && filter->label && filter->text_without;
     }
     out->loose_content = loose ? copy_without(text, &phrases, ~loose) : NULL;

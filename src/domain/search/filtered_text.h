@@ -14,6 +14,9 @@ struct ica_filtered_text {
         /* owned; `content` plus the filters that may be content; NULL if there are none */
         *loose_content;
     enum ica_language language; /* preferred language for parsing the content */
+    /* The holiday that a text without content names, as typed: "Christmas". Else "". */
+    char occasion[ICA_FILTER_SPELLING_SIZE];
+    bool is_only_occasion; /* the text has no year, place or preposition besides */
 };
 
 /* `out` borrows `text`; clear its `filters` and free its `loose_content` even after a failure.

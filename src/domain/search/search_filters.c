@@ -6,8 +6,11 @@
 
 const char *const ica_match_names[ICA_N_MATCHES] = {"confident", "unfiltered", "weak"};
 
-const struct ica_choice ica_search_reaches[] = {
-    {"false", ICA_REACH_CONFIDENT}, {"true", ICA_REACH_ALL}, {"auto", ICA_REACH_AUTO}, {0}};
+const struct ica_choice ica_search_reaches[] = {{"false", ICA_REACH_CONFIDENT},
+                                                {"true", ICA_REACH_ALL},
+                                                {"auto", ICA_REACH_AUTO},
+                                                {"fill", ICA_REACH_FILL},
+                                                {0}};
 
 const char *ica_filter_kind_name(enum ica_filter_kind kind)
 {

@@ -47,9 +47,10 @@ enum ica_search_reach {
     ICA_REACH_CONFIDENT,
     ICA_REACH_ALL,
     ICA_REACH_AUTO, /* unfiltered ones too, and weak ones if there are no others */
+    ICA_REACH_FILL, /* likewise, but weak ones also if the others are few */
 };
 
-/* "false", "true", "auto": the values of the parameter `weaker`. */
+/* "false", "true", "auto", "fill": the values of the parameter `weaker`. */
 extern const struct ica_choice ica_search_reaches[];
 
 /* "date" or "place". Static. */
