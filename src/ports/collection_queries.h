@@ -79,19 +79,7 @@ struct ica_collection_history {
     int64_t redoable;       /* the first undone one that no decision has followed */
 };
 
-/* What a timeline needs of an image. */
-struct ica_dated_image {
-    int64_t number;
-    char taken_at[ICA_TAKEN_AT_SIZE]; /* local: "2024-05-01T10:20:30", "2024-05", "2024" or "" */
-    int64_t group;                    /* an id or ICA_NO_CLUSTER */
-    bool has_place;
-    double latitude;
-    double longitude;
-};
-
 typedef enum ica_status ica_visit_number(void *context, int64_t number, struct ica_error *err);
-typedef enum ica_status ica_visit_dated_image(void *context, const struct ica_dated_image *image,
-                                              struct ica_error *err);
 typedef enum ica_status ica_visit_assigned_image(void *context,
                                                  const struct ica_collection_image *image,
                                                  const struct ica_assignment *assignment,
@@ -116,12 +104,6 @@ struct ica_collection_queries_ops {
     enum ica_status (*count)(struct ica_collection_queries *self,
                              const struct ica_image_query *query, size_t *n,
                              struct ica_facets *facets, struct ica_error *err);
-
-    /* All readable images, the newest first and the undated ones last. Hidden ones are
-     * left out unless `with_hidden`. */
-    enum ica_status (*by_date)(struct ica_collection_queries *self, int64_t grouping,
-                               bool with_hidden, ica_visit_dated_image *visit, void *context,
-                               struct ica_error *err);
 
     /* Visit the groupings, ordered by id. */
     enum ica_status (*groupings)(struct ica_collection_queries *self,

@@ -232,7 +232,7 @@ class CollectionTest(unittest.TestCase):
     def write(self, files):
         for name, content in files:
             path = self.photos / name
-            path.parent.mkdir(exist_ok=True)
+            path.parent.mkdir(parents=True, exist_ok=True)
             path.write_bytes(content)
 
     def serve(self, *flags, store=None):

@@ -21,6 +21,38 @@ FOLDERS = {
 ALBUMS = {"Lakeside, 1-20 July 2022": 5, "Harvest fair, 21 July 2022": 2, "Graduation, 1998": 2, "Old friends": 2}
 
 
+def photo(jpeg, day):
+    return camera_roll.with_exif(jpeg, datetime.datetime.fromisoformat(f"{day} 12:00"), camera_roll.PHONE) if day else jpeg
+
+
+class FolderDates(CollectionTest):
+    def write_photos(self, days):
+        self.write((path, photo(jpeg, day)) for (path, day), (_, jpeg) in zip(days.items(), support.samples(), strict=False))
+
+    def test_titles_keep_what_the_folder_says(self):
+        self.write_photos({"1980s/a.jpg": None, "1975-1979 Childhood/a.jpg": None, "Summer of 1969/a.jpg": None,
+                           "1920s party/a.jpg": "2016-05-05", "zoo-2021/a.jpg": "2021-03-04"})
+        result = json.loads(subprocess.check_output(
+            [support.PROGRAM, "cluster", "-r", self.photos, "--strategy", "events", "-q", "-f", "json"]))
+        self.assertEqual([group["description"] for group in result["clusters"]],
+                         ["Summer of 1969", "Childhood, 1975-1979", "1980s", "1920s party, 5 May 2016", "Zoo, 4 March 2021"])
+
+    def test_search_and_the_timeline_date_photos_by_their_folders(self):
+        trip = {"Trip/1.jpg": None, "Trip/2.jpg": "2022-07-01", "Trip/3.jpg": None, "Trip/9.jpg": "2022-07-03", "Trip/10.jpg": None}
+        self.write_photos({**trip, "1985/07/a.jpg": None, "1990s/a.jpg": None, "loose.jpg": None})
+        with self.serve() as server:
+            collection = server.create("all", folder=str(self.photos))
+            server.wait()
+            names = server.names(collection)
+            periods = server.get(f"{collection}/timeline?members=9")["periods"]
+            self.assertEqual([(period["date"], [names[number] for number in period["members"]]) for period in periods],
+                             [("2022-07-03", ["Trip/10.jpg", "Trip/9.jpg"]), ("2022-07-01", ["Trip/3.jpg", "Trip/2.jpg", "Trip/1.jpg"]),
+                              ("1990", ["1990s/a.jpg"]), ("1985-07", ["1985/07/a.jpg"]), (None, ["loose.jpg"])])
+            for text, found in (("July+2022", list(trip)), ("July+1985", ["1985/07/a.jpg"]),
+                                ("before+2000", ["1985/07/a.jpg", "1990s/a.jpg"]), ("before+1995", ["1985/07/a.jpg"])):
+                self.assertEqual([image["name"] for image in server.get(f"{collection}/search?text={text}")["images"]], found, text)
+
+
 class Albums(CollectionTest):
     def setUp(self):
         super().setUp()
@@ -28,8 +60,7 @@ class Albums(CollectionTest):
         for folder, days in FOLDERS.items():
             (self.photos / folder).mkdir(parents=True)
             for day, (name, jpeg) in zip(days, images, strict=False):
-                taken = day and datetime.datetime.fromisoformat(f"{day} 12:00")
-                (self.photos / folder / name).write_bytes(camera_roll.with_exif(jpeg, taken, camera_roll.PHONE) if taken else jpeg)
+                (self.photos / folder / name).write_bytes(photo(jpeg, day))
 
     def run_program(self, *arguments):
         result = json.loads(subprocess.check_output([support.PROGRAM, *arguments, "-q", "-f", "json"]))

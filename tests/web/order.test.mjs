@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { inOrder } from "../../web/js/collection/order.js";
+import { inOrder, oldestFirst } from "../../web/js/collection/order.js";
 
 test("pinned groups come first in every order, those that lack what it goes by last", () => {
   const groups = [{ key: "p", title: "Zoo", score: 0.1, date: "", pinned: true },
@@ -15,4 +15,10 @@ test("pinned groups come first in every order, those that lack what it goes by l
   for (const [order, keys] of Object.entries({ size: "pabcd", name: "pcbda", date: "pbdca", certainty: "pdbca" })) {
     assert.equal(inOrder(groups, order, ({ date }) => date).map(({ key }) => key).join(""), keys, order);
   }
+});
+
+test("in an event, an undated photo follows the file before it", () => {
+  const paths = ["10.jpg", "3.jpg", "9.jpg", "1.jpg", "2.jpg"];
+  assert.deepEqual(oldestFirst(paths, ["", "", "2022-07-01T10:00:00", "", "2022-07-03T10:00:00"], paths),
+    ["9.jpg", "10.jpg", "1.jpg", "2.jpg", "3.jpg"]);
 });

@@ -5,6 +5,9 @@
 
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
+#include "base/text.h"
+#include "domain/events/albums.h"
+#include "domain/events/period.h"
 #include "domain/places/gazetteer.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -40,12 +43,18 @@ static const struct ica_option timeline_options[] = {
 };
 /* clang-format on */
 
+struct dated_image {
+    int64_t number;
+    int64_t group; /* an id or ICA_NO_CLUSTER */
+    bool is_shown;
+    char *path; /* owned */
+    struct ica_capture capture;
+};
+
 struct timeline {
     const struct timeline_parameters *wanted;
-    json_t *periods;
-    size_t total;
-    struct ica_number_list aside;   /* set-aside images, which are omitted */
-    struct ica_dated_image *images; /* owned: images of the current period */
+    struct ica_number_list aside; /* set-aside images, which are omitted */
+    struct dated_image *images;   /* owned; hidden ones too, since they may date others */
     size_t n;
     size_t capacity;
 };
@@ -57,23 +66,24 @@ static size_t from_middle(size_t i, size_t n)
     return i % 2 ? n / 2 - (i + 1) / 2 : n / 2 + i / 2;
 }
 
-static json_t *group_json(const struct timeline *timeline)
+static json_t *group_json(const struct dated_image *const images[], size_t n)
 {
     int64_t group = ICA_NO_CLUSTER;
-    for (size_t i = 0; i < timeline->n && group == ICA_NO_CLUSTER; i++) {
-        group = timeline->images[from_middle(i, timeline->n)].group;
+    for (size_t i = 0; i < n && group == ICA_NO_CLUSTER; i++) {
+        group = images[from_middle(i, n)]->group;
     }
     return ica_http_group_id(group);
 }
 
-static json_t *place_json(const struct timeline *timeline)
+static json_t *place_json(const struct dated_image *const images[], size_t n,
+                          enum ica_language language)
 {
-    for (size_t i = 0; i < timeline->n; i++) {
-        const struct ica_dated_image *image = &timeline->images[from_middle(i, timeline->n)];
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *capture = &images[from_middle(i, n)]->capture;
         struct ica_location at;
-        if (image->has_place &&
-            ica_gazetteer_locate(image->latitude, image->longitude,
-                                 (enum ica_language)timeline->wanted->language, &at)) {
+        if (capture->has_position &&
+            ica_gazetteer_locate(capture->position.latitude, capture->position.longitude, language,
+                                 &at)) {
             return json_string(at.town.id     ? at.town.name
                                : at.region.id ? at.region.name
                                               : at.country.name);
@@ -82,47 +92,116 @@ static json_t *place_json(const struct timeline *timeline)
     return json_null();
 }
 
-static enum ica_status end_period(struct timeline *timeline, struct ica_error *err)
+/* As much of the date as is known and wanted; "" for an undated image. */
+static void write_period(const struct ica_capture *capture, int length, char out[ICA_TAKEN_AT_SIZE])
 {
-    if (timeline->n == 0) {
-        return ICA_OK;
-    }
-    const char *date = timeline->images[0].taken_at;
-    json_t *members = json_array();
-    for (size_t i = 0; i < timeline->n && i < timeline->wanted->members; i++) {
-        members = ica_http_json_append(members, json_integer(timeline->images[i].number));
-    }
-    json_t *period =
-        json_pack("{s:o, s:I, s:o, s:o, s:o}", "date",
-                  *date ? json_stringn(date, strnlen(date, (size_t)timeline->wanted->date_length))
-                        : json_null(),
-                  "images", (json_int_t)timeline->n, "group", group_json(timeline), "place_name",
-                  place_json(timeline), "members", members);
-    timeline->periods = ica_http_json_append(timeline->periods, period);
-    timeline->total += timeline->n;
-    timeline->n = 0;
-    return timeline->periods ? ICA_OK : ica_error_nomem(err, "the timeline");
+    int known = capture->has_date ? ica_date_length(capture->precision) : 0;
+    ica_clock_write(capture->clock_s, true, out);
+    out[known < length ? known : length] = '\0';
 }
 
-static enum ica_status add_image(void *context, const struct ica_dated_image *image,
-                                 struct ica_error *err)
+static json_t *periods_json(const struct dated_image *const images[], size_t n,
+                            const struct timeline_parameters *wanted)
 {
-    struct timeline *timeline = context;
-    if (timeline->aside.n > 0 &&
-        ica_number_find(timeline->aside.items, timeline->aside.n, image->number) != SIZE_MAX) {
-        return ICA_OK;
+    json_t *all = json_array();
+    for (size_t begin = 0, end = 0; begin < n; begin = end) {
+        char date[ICA_TAKEN_AT_SIZE];
+        json_t *members = json_array();
+        write_period(&images[begin]->capture, wanted->date_length, date);
+        for (; end < n; end++) {
+            char own[ICA_TAKEN_AT_SIZE];
+            write_period(&images[end]->capture, wanted->date_length, own);
+            if (strcmp(own, date) != 0) {
+                break;
+            }
+            if (end - begin < wanted->members) {
+                members = ica_http_json_append(members, json_integer(images[end]->number));
+            }
+        }
+        json_t *period =
+            json_pack("{s:s?, s:I, s:o, s:o, s:o}", "date", *date ? date : NULL, "images",
+                      (json_int_t)(end - begin), "group", group_json(images + begin, end - begin),
+                      "place_name",
+                      place_json(images + begin, end - begin, (enum ica_language)wanted->language),
+                      "members", members);
+        all = ica_http_json_append(all, period);
     }
-    bool is_same_period = timeline->n > 0 && strncmp(image->taken_at, timeline->images[0].taken_at,
-                                                     (size_t)timeline->wanted->date_length) == 0;
-    enum ica_status status = is_same_period ? ICA_OK : end_period(timeline, err);
+    return all;
+}
+
+/* A month or a year follows its days, and undated images come last. */
+static int newest_first(const void *left, const void *right)
+{
+    const struct dated_image *a = *(const struct dated_image *const *)left;
+    const struct dated_image *b = *(const struct dated_image *const *)right;
+    const int64_t keys[][2] = {
+        {a->capture.has_date, b->capture.has_date},
+        {a->capture.clock_s, b->capture.clock_s},
+        {b->capture.precision, a->capture.precision},
+        {(int64_t)a->capture.file_order, (int64_t)b->capture.file_order},
+        {a->number, b->number},
+    };
+    for (size_t k = 0; k < ICA_ARRAY_LEN(keys); k++) {
+        if (keys[k][0] != keys[k][1]) {
+            return keys[k][0] > keys[k][1] ? -1 : 1;
+        }
+    }
+    return 0;
+}
+
+static enum ica_status write_timeline(const struct timeline *timeline, struct ica_scratch *memory,
+                                      json_t **out, struct ica_error *err)
+{
+    struct ica_capture *captures = ica_scratch_array(memory, timeline->n, sizeof *captures);
+    const char **paths = ica_scratch_array(memory, timeline->n, sizeof *paths);
+    const struct dated_image **shown =
+        ica_scratch_array(memory, timeline->n, sizeof(struct dated_image *));
+    if (memory->failed) {
+        return ica_error_nomem(err, "the timeline");
+    }
+    for (size_t i = 0; i < timeline->n; i++) {
+        captures[i] = timeline->images[i].capture;
+        paths[i] = timeline->images[i].path;
+    }
+    enum ica_status status = ica_albums_find(captures, paths, timeline->n, memory, err);
     if (status) {
         return status;
     }
-    if (!ica_array_reserve((void **)&timeline->images, &timeline->capacity, timeline->n + 1,
-                           SIZE_MAX, sizeof *timeline->images)) {
+    size_t n = 0;
+    for (size_t i = 0; i < timeline->n; i++) {
+        timeline->images[i].capture = captures[i];
+        shown[n] = &timeline->images[i];
+        n += timeline->images[i].is_shown;
+    }
+    qsort(shown, n, sizeof(struct dated_image *), newest_first);
+    *out = json_pack("{s:I, s:o}", "total", (json_int_t)n, "periods",
+                     periods_json(shown, n, timeline->wanted));
+    return *out ? ICA_OK : ica_error_nomem(err, "the timeline");
+}
+
+static enum ica_status add_image(void *context, const struct ica_collection_image *image,
+                                 const struct ica_assignment *assignment, struct ica_error *err)
+{
+    struct timeline *timeline = context;
+    if (image->problem) {
+        return ICA_OK;
+    }
+    char *path = ica_text_copy(image->path);
+    if (!path || !ica_array_reserve((void **)&timeline->images, &timeline->capacity,
+                                    timeline->n + 1, SIZE_MAX, sizeof *timeline->images)) {
+        free(path);
         return ica_error_nomem(err, "the timeline");
     }
-    timeline->images[timeline->n++] = *image;
+    bool is_aside =
+        timeline->aside.n > 0 &&
+        ica_number_find(timeline->aside.items, timeline->aside.n, image->number) != SIZE_MAX;
+    timeline->images[timeline->n++] = (struct dated_image){
+        .number = image->number,
+        .group = assignment->group,
+        .is_shown = timeline->wanted->hidden || !(image->is_hidden || is_aside),
+        .path = path,
+        .capture = ica_capture_of(&image->info),
+    };
     return ICA_OK;
 }
 
@@ -142,16 +221,19 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
-    struct timeline timeline = {.wanted = &wanted, .periods = json_array()};
+    const struct ica_image_query all = {.grouping = grouping.id, .limit = SIZE_MAX};
+    struct timeline timeline = {.wanted = &wanted};
+    struct ica_scratch memory = {0};
+    json_t *answer = NULL;
     enum ica_status status =
         wanted.hidden ? ICA_OK : ica_lookup_marked(queries, &timeline.aside, NULL, &error);
-    status = status ? status
-                    : queries->ops->by_date(queries, grouping.id, wanted.hidden, add_image,
-                                            &timeline, &error);
-    status = status ? status : end_period(&timeline, &error);
+    status = status ? status : queries->ops->images(queries, &all, add_image, &timeline, &error);
+    status = status ? status : write_timeline(&timeline, &memory, &answer, &error);
+    for (size_t i = 0; i < timeline.n; i++) {
+        free(timeline.images[i].path);
+    }
     free(timeline.images);
     free(timeline.aside.items);
-    json_t *answer =
-        json_pack("{s:I, s:o}", "total", (json_int_t)timeline.total, "periods", timeline.periods);
+    ica_scratch_clear(&memory);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }

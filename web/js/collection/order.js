@@ -28,11 +28,19 @@ export function inOrder(groups, order, dateOf) {
 }
 
 /**
- * Undated photos come last, in the order that they had.
+ * An undated photo follows the file before it, as on the timeline.
  * @param {string[]} ids
  * @param {string[]} dates ISO 8601, or ""
+ * @param {string[]} paths
  */
-export function oldestFirst(ids, dates) {
-  return ids.map((id, index) => ({ id, time: Date.parse(`${dates[index]}Z`) || Number.MAX_VALUE }))
-    .sort((a, b) => a.time - b.time).map(({ id }) => id);
+export function oldestFirst(ids, dates, paths) {
+  const photos = ids.map((id, index) => ({ id, time: Date.parse(`${dates[index]}Z`),
+    key: paths[index].replace(/\d+/g, (digits) => digits.padStart(20, "0")) }))
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
+  let last = photos.find(({ time }) => !Number.isNaN(time))?.time ?? 0;
+  for (const photo of photos) {
+    last = Number.isNaN(photo.time) ? last : photo.time;
+    photo.time = last;
+  }
+  return photos.sort((a, b) => a.time - b.time).map(({ id }) => id);
 }

@@ -138,7 +138,8 @@ export class Actions {
       return collection.outliers;
     }
     const ids = collection.cluster(key)?.ids ?? null;
-    return ids && collection.byEvent ? oldestFirst(ids, collection.datesOf(ids)) : ids;
+    return ids && collection.byEvent
+      ? oldestFirst(ids, collection.datesOf(ids), ids.map((id) => this.images.get(id)?.path ?? id)) : ids;
   }
 
   /** @param {string} to  key of a group, "new" or "unclustered" */

@@ -49,7 +49,6 @@ struct visit {
     union {
         ica_visit_image *image;
         ica_visit_assigned_image *assigned_image;
-        ica_visit_dated_image *dated_image;
         ica_visit_grouping_summary *grouping;
         ica_visit_group *group;
         ica_visit_group_count *group_count;
@@ -162,40 +161,6 @@ static enum ica_status count(struct ica_collection_queries *self,
         &all, count_image, &tally, err);
     *n = tally.n;
     return status;
-}
-
-static enum ica_status visit_dated_image(void *context, struct ica_statement *row,
-                                         struct ica_error *err)
-{
-    const struct visit *visit = context;
-    struct ica_dated_image image = {.number = ica_column_int64(row, 0),
-                                    .group = ica_column_int64(row, 2),
-                                    .has_place = !ica_column_is_null(row, 3),
-                                    .latitude = ica_column_double(row, 3),
-                                    .longitude = ica_column_double(row, 4)};
-    ica_collection_iso_date(ica_row_text(row, 1), image.taken_at);
-    image.taken_at[ica_date_length(ica_date_precision(ica_row_text(row, 1)))] = '\0';
-    return visit->dated_image(visit->context, &image, err);
-}
-
-/* clang-format off */
-#define SELECT_BY_DATE(dialect)                                                                    \
-    "SELECT number, taken_at, coalesce(a.group_id, -1), latitude, longitude FROM images"           \
-    ICA_SQL_WITH_ASSIGNMENT(dialect)                                                               \
-    " WHERE images.collection = ?1 AND NOT is_gone AND problem IS NULL"                            \
-    "  AND (?3 <> 0 OR NOT" ICA_SQL_IS_HIDDEN ")"                                                  \
-    " ORDER BY taken_at DESC, number DESC"
-/* clang-format on */
-
-/* EXIF dates sort as text, and the empty one comes last. */
-static enum ica_status by_date(struct ica_collection_queries *self, int64_t grouping,
-                               bool with_hidden, ica_visit_dated_image *visit, void *context,
-                               struct ica_error *err)
-{
-    const struct ica_sql sql = {
-        ICA_SQL_FOR(database_of(self), SELECT_BY_DATE), id_of(self), {grouping, with_hidden}};
-    struct visit rows = {.context = context, .dated_image = visit};
-    return ica_sql_stream(database_of(self), &sql, visit_dated_image, &rows, err);
 }
 
 static enum ica_status preview(struct ica_collection_queries *self, int64_t image,
@@ -522,7 +487,6 @@ static const struct ica_collection_reader_ops reader_ops = {
 static const struct ica_collection_queries_ops ops = {
     .images = images,
     .count = count,
-    .by_date = by_date,
     .groupings = groupings,
     .groups = groups,
     .group_counts = group_counts,
