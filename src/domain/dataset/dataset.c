@@ -3,7 +3,6 @@
  * "train/cat/1.jpg", and label decisions correct the class. */
 #include "domain/dataset/dataset.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -59,7 +58,7 @@ static enum split_kind split_kind_of(const char *path, char affix[MAX_AFFIX_BYTE
         size_t length = strcspn(word, "/_-. 0123456789");
         for (size_t i = 1; i < length; i++) {
             bool begins_word =
-                isupper((unsigned char)word[i]) && islower((unsigned char)word[i - 1]);
+                word[i] >= 'A' && word[i] <= 'Z' && word[i - 1] >= 'a' && word[i - 1] <= 'z';
             length = begins_word ? i : length;
         }
         if (!kind && find_word(split_words, word, length)) {

@@ -13,7 +13,7 @@
 
 struct angle {
     double degrees;
-    char side; /* in lower case; 0 if there is none */
+    char side; /* the hemisphere's letter in lower case, or 0 */
 };
 
 static bool skip(const char **at, const char *text)

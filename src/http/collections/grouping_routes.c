@@ -13,7 +13,7 @@
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
 
-#define MAX_RETRIES 8 /* of a change with "If-Match: *" that another one overtook */
+#define MAX_RETRIES 8 /* a change with "If-Match: *" is retried when another overtakes it */
 
 static const char no_grouping[] = "Grouping not found in this collection.";
 

@@ -18,8 +18,8 @@
 #define MAX_LANGUAGES   6 /* each one adds to the time */
 #define MAX_TABLE_BYTES ((size_t)16 << 20)
 #define MAX_TEXT_BYTES  ((size_t)64 << 10)
-#define DARK_LEVEL      96 /* of 255; paper in poor light is brighter */
-#define MIN_CONFIDENCE  60 /* of 100 */
+#define DARK_LEVEL      96 /* an 8-bit level; paper in poor light is brighter */
+#define MIN_CONFIDENCE  60 /* per cent */
 
 struct tesseract {
     struct ica_analyser base;

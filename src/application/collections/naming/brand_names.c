@@ -14,7 +14,7 @@
 #include "domain/search/folded_text.h"
 
 #define MIN_IMAGES 3
-#define MIN_SHARE  0.7 /* of the group's images, and of all images that mention the brand */
+#define MIN_SHARE  0.7 /* applies to the group's images, and to all with the brand */
 
 /* None is a common name of people or places, an everyday word, or about health or belief. */
 static const char *const brands[] = {
@@ -74,7 +74,7 @@ static enum ica_status try_brand(struct branding *self, const char *brand, struc
 {
     char folded[ICA_MAX_FOLDED_WORD];
     struct ica_number_list images = {0};
-    struct ica_number_list groups = {0}; /* of the images that are not hidden */
+    struct ica_number_list groups = {0}; /* one per image that is not hidden */
     (void)ica_text_fold(brand, folded, sizeof folded);
     enum ica_status status = ica_lookup_phrase(self->queries, folded, &images, err);
     if (!status && images.n >= MIN_IMAGES) {
