@@ -168,7 +168,7 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
     /* clang-format off */
     const char *const arguments[] = {
         "ffmpeg", "-nostdin", "-filter_threads", "1", "-skip_loop_filter", "all",
-        "-skip_frame", n_frames ? "default" : "nokey", "-noaccurate_seek", "-ss", time, INPUT,
+        "-noaccurate_seek", "-ss", time, INPUT,
         "-map", "0:V:0", "-vf", filters, "-frames:v", "1", "-vsync", "passthrough", "-threads", "1",
         "-pix_fmt", "rgb24", "-f", "rawvideo", "-", NULL};
     /* clang-format on */
