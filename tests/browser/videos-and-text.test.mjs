@@ -136,6 +136,7 @@ pageTest("clips of an iPhone and of Android phones appear, play and are found", 
   }
   const playsHevc = await page.evaluate(() => document.createElement("video").canPlayType('video/mp4; codecs="hvc1.2.4.L93"'));
   for (const [words, name, until] of [["sunset", "sample_android_slow_motion.mp4", untilPlayed],
+    ["Israel in July 2019", "with-gps.mov", untilPlayed],
     ["London in May 2023", "dolbyVision-hdr.MOV", playsHevc ? untilPlayed : untilFrames]]) {
     await search(page, words);
     await eventually(async () => assert.equal(await page.locator(".find-cell a").first().getAttribute("aria-label"), name));
