@@ -156,9 +156,29 @@ static void write_state(struct metrics_text *text, const struct ica_http_service
 #define MAX_METRICS_BYTES ((size_t)1 << 20)
 
 /* The status codes that the API uses; any other is counted under the final 0. */
-static const unsigned codes[] = {200, 201, 202, 204, 304, 400, 401,
-                                 403, 404, 405, 409, 412, 413, 415,
-                                 422, 428, 429, 500, 503, 507, ICA_HTTP_CLIENT_GONE,
+static const unsigned codes[] = {200,
+                                 201,
+                                 202,
+                                 204,
+                                 206,
+                                 304,
+                                 400,
+                                 401,
+                                 403,
+                                 404,
+                                 405,
+                                 409,
+                                 412,
+                                 413,
+                                 415,
+                                 416,
+                                 422,
+                                 428,
+                                 429,
+                                 500,
+                                 503,
+                                 507,
+                                 ICA_HTTP_CLIENT_GONE,
                                  0};
 #define N_CODES ICA_ARRAY_LEN(codes)
 
