@@ -273,6 +273,16 @@ static void put_images(struct fixture *f)
     ica_buffer_clear(&preview);
 }
 
+static void test_no_analyser_for_a_missing_collection(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_annotation_store *store = f->store->annotations;
+    const struct ica_analyser analyser = {.name = ICA_TEXT_ANALYSER, .version = "1"};
+    const struct ica_analysis missing = {"0000000000000000", &analyser};
+    assert_int_equal(store->ops->set_state(store, missing, ICA_ANALYSIS_SELECTIVE, &f->err),
+                     ICA_ENOTFOUND);
+}
+
 static void test_images(void **state)
 {
     struct fixture *f = *state;
@@ -592,12 +602,19 @@ static void test_grants(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        STORE_TEST(test_images),    STORE_TEST(test_images_are_replaced),
-        STORE_TEST(test_facts),     STORE_TEST(test_collections),
-        STORE_TEST(test_groupings), STORE_TEST(test_map),
-        STORE_TEST(test_decisions), STORE_TEST(test_all_or_nothing),
-        STORE_TEST(test_revisions), STORE_TEST(test_uses),
-        STORE_TEST(test_writers),   STORE_TEST(test_grants),
+        STORE_TEST(test_no_analyser_for_a_missing_collection),
+        STORE_TEST(test_images),
+        STORE_TEST(test_images_are_replaced),
+        STORE_TEST(test_facts),
+        STORE_TEST(test_collections),
+        STORE_TEST(test_groupings),
+        STORE_TEST(test_map),
+        STORE_TEST(test_decisions),
+        STORE_TEST(test_all_or_nothing),
+        STORE_TEST(test_revisions),
+        STORE_TEST(test_uses),
+        STORE_TEST(test_writers),
+        STORE_TEST(test_grants),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -230,8 +230,16 @@ static enum ica_status write_state(const struct ica_database *database, void *co
         NULL};
     const struct write *write = context;
     enum ica_analysis_state before = ICA_ANALYSIS_OFF;
-    enum ica_status status = ica_sql_analysis_state(database, write->analysis.collection,
-                                                    write->analysis.analyser->name, &before, err);
+    /* Lock the collection, which may have been deleted while the analyser was prepared. */
+    enum ica_status status = run(
+        database, write, "UPDATE collections SET revision = revision WHERE id = ?1", 0, "", err);
+    if (!status && ica_database_changes(database) == 0) {
+        return ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.",
+                             write->analysis.collection);
+    }
+    status = status ? status
+                    : ica_sql_analysis_state(database, write->analysis.collection,
+                                             write->analysis.analyser->name, &before, err);
     if (!status && before == ICA_ANALYSIS_SELECTIVE && write->state == ICA_ANALYSIS_SHARED) {
         status = run_all(database, write, forget_skipped, err);
     }
