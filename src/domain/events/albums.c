@@ -13,7 +13,7 @@
 
 #define FIRST_YEAR     1900
 #define LAST_YEAR      2099
-#define LAST_DECADE    2020 /* of those with two digits: the "30s" are the 1930s */
+#define LAST_DECADE    2020 /* the last two-digit decade: the "30s" are the 1930s */
 #define MAX_SPLIT_NAME 512
 #define MIN_HASH       8 /* hexadecimal digits */
 

@@ -45,7 +45,7 @@ struct ica_http_config {
     /* Collections and their jobs; NULL: the server offers no collections */
     struct ica_collections *collections;
     struct ica_jobs *jobs;
-    enum ica_analysis_state default_text; /* of new collections, if Tesseract is installed */
+    enum ica_analysis_state default_text; /* new collections start with this text mode */
     struct ica_event_log *events;
     struct ica_server_state state;         /* borrowed; all three stores are required */
     struct ica_model_change *model_change; /* NULL: the model cannot be switched */
