@@ -10,7 +10,7 @@
 #include "cli/cluster_run.h"
 #include "cli/commands.h"
 #include "cli/console.h"
-#include "cli/copies/copy_inspection.h"
+#include "exports/copy_inspection.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"

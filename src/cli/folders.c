@@ -17,7 +17,7 @@
 
 #include "base/file_io.h"
 #include "cli/console.h"
-#include "cli/copies/copy_file.h"
+#include "exports/copy_file.h"
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
 #include "cli/interrupt.h"
@@ -181,7 +181,7 @@ static enum ica_status place_file(struct filling *filling, const struct ica_copy
 {
     struct ica_error failure = {0};
     enum ica_status status = has_room(filling, path) ? ica_copy_file(path, filling->folders->link,
-                                                                     folder->fd, name, &failure)
+                                                                     folder->fd, name, &ica_interrupt_monitor, &failure)
                                                      : ica_error_set_errno(&failure, ENOSPC);
     filling->is_wary = filling->is_wary || status == ICA_EIO || status == ICA_EFULL;
     if (status == ICA_ECANCELLED) {

@@ -36,7 +36,6 @@ struct ica_models {
 struct ica_collection_tools {
     struct ica_collection_client *client;
     struct ica_collections *collections;        /* NULL with --server */
-    char store_folder[ICA_MAX_COLLECTION_PATH]; /* "" with --server */
 
     struct ica_clock *clock;
     /* Download the API `path` from --server and append it to `out`; NULL without that option. */

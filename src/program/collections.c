@@ -13,7 +13,7 @@
 #include "application/search/text_query.h"
 #include "base/log.h"
 #include "base/network_address.h"
-#include "cli/copies/copy_inspection.h"
+#include "exports/copy_inspection.h"
 #include "program/blobs.h"
 #include "program/database.h"
 #include "program/program.h"
@@ -85,6 +85,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
                                  : open_in_folder(program, settings, err);
     const struct ica_collections_config config = {
         .store = program->collection_store,
+        .store_folder = program->store_folder.path,
         .blobs = program->blobs,
         .offloads_previews = ica_blobs_are_in_s3(settings->blobs),
         .engine = engine,
@@ -187,8 +188,5 @@ enum ica_status ica_program_open_collections(struct ica_program *self,
         .clock = &ica_system_clock,
         .fetch = is_remote ? fetch : NULL,
     };
-    _Static_assert(sizeof out->store_folder >= ICA_MAX_PATH, "room for a path");
-    return status || is_remote || program->database
-               ? status
-               : ica_path_collections(out->store_folder, settings->collections, err);
+    return status;
 }

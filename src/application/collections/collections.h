@@ -20,6 +20,7 @@
 /* All borrowed. */
 struct ica_collections_config {
     struct ica_collection_store *store;
+    const char *store_folder; /* where the store has its files; NULL or "" if it has none */
     struct ica_blob_store *blobs;
     bool offloads_previews;          /* new previews go to the blob store: collection_images.h */
     const struct ica_engine *engine; /* copied */

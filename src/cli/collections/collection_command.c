@@ -9,7 +9,7 @@
 #include "application/collections/grouping_settings.h"
 #include "base/text.h"
 #include "domain/file_names/file_names.h"
-#include "exports/confined_path.h"
+#include "exports/moves/photo_moves.h"
 
 enum ica_status ica_collection_require_local(const struct ica_collection_command *command,
                                              const char *what, struct ica_error *err)
@@ -22,23 +22,6 @@ enum ica_status ica_collection_require_local(const struct ica_collection_command
                : ICA_OK;
 }
 
-enum ica_status ica_collection_check_target(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot, const char *target,
-                                            struct ica_error *err)
-{
-    if (*target && ica_path_is_within(target, snapshot->collection.folder)) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "%.300s is in the collection's folder, so the files would be added "
-                             "again. Choose a folder outside it.",
-                             target);
-    }
-    return *target && ica_path_is_within(target, command->tools.store_folder)
-               ? ica_error_set(err, ICA_EINVALID,
-                               "%.300s is in the collection store. Choose a folder outside it.",
-                               target)
-               : ica_path_check_outside_library(target, err);
-}
-
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot,
                                             struct ica_error *err)
@@ -49,8 +32,7 @@ enum ica_status ica_collection_check_copies(const struct ica_collection_command 
         return ica_error_set(err, ICA_EINVALID,
                              "--link-to cannot link to images in a bucket: use --copy-to.");
     }
-    return ica_collection_check_target(
-        command, snapshot, *settings->link_to ? settings->link_to : settings->copy_to, err);
+    return ica_target_check(command->tools.collections, &snapshot->collection, *settings->link_to ? settings->link_to : settings->copy_to, err);
 }
 
 /* ---- Finding a collection -------------------------------------------------------------------- */

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `collections clean-up`: marks unwanted photos as "set aside", and moves them out of the
  * folder. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/derived/clean_up.h"
 #include "base/choice.h"
-#include "base/memory.h"
 #include "cli/collections/copy_moves.h"
 #include "cli/console.h"
 #include "cli/listing.h"
@@ -158,32 +156,12 @@ static enum ica_status accept_suggestions(const struct ica_collection_command *c
 static enum ica_status move_aside(const struct ica_collection_command *command,
                                   const struct ica_snapshot *snapshot, struct ica_error *err)
 {
-    const struct ica_snapshot_images *images = snapshot->images;
-    struct ica_spare_photo *spare = ica_array_new(images->n, sizeof *spare);
-    struct ica_move_tally held_back = {0};
-    size_t n = 0;
-    if (!spare) {
-        return ica_error_nomem(err, "the images");
-    }
-    for (size_t i = 0; i < images->n; i++) {
-        if (!snapshot->marks[i].is_aside) {
-            continue;
-        }
-        struct ica_error failure = {0};
-        spare[n].image = i;
-        if (ica_clean_up_check_removal(snapshot, i, &spare[n].keeper, &failure)) {
-            ica_move_tally_fail(&held_back, images->items[i].path, &failure);
-        } else {
-            n++;
-        }
-    }
-    if (n + held_back.n_failed == 0 && !command->settings->quiet) {
+    struct ica_photo_moves moves = ica_moves_begin(command, snapshot, command->settings->move_to);
+    enum ica_status status = ica_photos_move_aside(&moves, err);
+    if (!status && moves.n_photos + moves.n_failed == 0 && !command->settings->quiet) {
         ica_complain("nothing is set aside");
     }
-    const char *target = command->settings->move_to;
-    enum ica_status status = ica_copies_move_out(command, snapshot, spare, n, target, err);
-    free(spare);
-    return ica_move_tally_end(&held_back, command, snapshot->collection.id, target, status, err);
+    return ica_moves_end(command, &moves, status, err);
 }
 
 /* ---- The subcommand -------------------------------------------------------------------------- */
@@ -227,16 +205,10 @@ enum ica_status ica_collections_clean_up_verb(const struct ica_collection_comman
     if (status) {
         return status;
     }
-    if (*settings->move_to || *settings->move_back) {
-        status = ica_copies_check_move(command, snapshot, settings->move_to, err);
-    }
-    if (!status) {
-        status = accepted             ? accept_suggestions(command, snapshot, accepted, err)
-                 : *settings->move_to ? move_aside(command, snapshot, err)
-                 : *settings->move_back
-                     ? ica_copies_move_back(command, snapshot, settings->move_back, err)
-                     : summarize(command, snapshot, err);
-    }
+    status = accepted ? accept_suggestions(command, snapshot, accepted, err)
+             : *settings->move_to ? move_aside(command, snapshot, err)
+             : *settings->move_back ? ica_moves_undo(command, snapshot, err)
+             : summarize(command, snapshot, err);
     ica_snapshot_release(snapshot);
     return status;
 }

@@ -11,7 +11,8 @@
 #include "base/file_io.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "cli/copies/copy_file.h"
+#include "cli/interrupt.h"
+#include "exports/copy_file.h"
 #include "cli/folders.h"
 #include "cli/listing.h"
 #include "support/json/listing_rows.h"
@@ -40,7 +41,7 @@ static enum ica_status put_file(const char *source, const struct ica_folders *fo
     int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     enum ica_status status = folder < 0
                                  ? ica_error_set_errno(err, errno)
-                                 : ica_copy_file(source, folders->link, folder, slash + 1, err);
+                                 : ica_copy_file(source, folders->link, folder, slash + 1, &ica_interrupt_monitor, err);
     if (folder >= 0) {
         (void)close(folder);
     }

@@ -212,10 +212,10 @@ static enum ica_status move_rest(const struct ica_collection_command *command,
                                          (size_t)(made->images[made->fates[row].instead] - first)};
         }
     }
-    enum ica_status status =
-        ica_copies_move_out(command, snapshot, spare, n, command->settings->move_rest, err);
+    struct ica_photo_moves moves = ica_moves_begin(command, snapshot, command->settings->move_rest);
+    enum ica_status status = ica_photos_move_out(&moves, spare, n, err);
     free(spare);
-    return status;
+    return ica_moves_end(command, &moves, status, err);
 }
 
 static enum ica_status judge(const struct ica_collection_command *command,
@@ -270,13 +270,12 @@ static enum ica_status check_options(const struct ica_collection_command *comman
     enum ica_status status = ica_format_check(
         settings, *settings->move_rest ? "duplicates --move-rest" : "duplicates --move-back",
         ICA_TABLE_ONLY, err);
-    return status ? status : ica_copies_check_move(command, snapshot, settings->move_rest, err);
+    return status ? status : ica_target_check(command->tools.collections, &snapshot->collection, settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
                                                 struct ica_error *err)
 {
-    const char *source = command->settings->move_back;
     struct ica_snapshot *snapshot;
     size_t grouping;
     enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
@@ -285,7 +284,7 @@ enum ica_status ica_collections_duplicates_verb(const struct ica_collection_comm
     }
     status = check_options(command, snapshot, err);
     if (!status) {
-        status = *source ? ica_copies_move_back(command, snapshot, source, err)
+        status = *command->settings->move_back ? ica_moves_undo(command, snapshot, err)
                          : judge(command, snapshot, grouping, err);
     }
     ica_snapshot_release(snapshot);

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "cli/copies/copy_file.h"
+#include "exports/copy_file.h"
 
 static enum ica_status read_existing_names(struct ica_copy_folder *folder, struct ica_error *err)
 {

@@ -4,7 +4,6 @@
 #include "adapters/stores/s3/s3_client.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <nettle/md5.h>
 #include <pthread.h>
 #include <stdatomic.h>
@@ -13,6 +12,7 @@
 #include <unistd.h>
 
 #include "adapters/stores/s3/s3_credentials.h"
+#include "base/percent_encoding.h"
 #include "base/base64.h"
 #include "base/log.h"
 #include "support/curl/defaults.h"
@@ -102,13 +102,7 @@ static void release_handle(struct ica_s3_client *client, CURL *curl)
 /* Append `lead`, then `text` percent-encoded as Signature Version 4 requires. */
 static bool append_encoded(struct ica_buffer *url, const char *lead, const char *text, bool is_path)
 {
-    enum ica_status status = ica_buffer_append_text(url, lead, NULL);
-    for (const unsigned char *c = (const unsigned char *)text; *c && !status; c++) {
-        bool is_plain = (*c < 0x80 && isalnum(*c)) || strchr(is_path ? "-._~/" : "-._~", *c);
-        status = is_plain ? ica_buffer_append(url, c, 1, NULL)
-                          : ica_buffer_printf(url, NULL, "%%%02X", *c);
-    }
-    return !status;
+    return !ica_buffer_append_text(url, lead, NULL) && !ica_percent_encode(url, text, is_path, NULL);
 }
 
 /* libcurl before 8.3 signs the query as it stands, so the parameters are in canonical order. */

@@ -2,7 +2,7 @@
 /* An annotation is a file with the image's stem, beside it or in a parallel folder (YOLO, VOC), or
  * a list nearby that mentions the image (COCO). None is parsed. Names are tried rather than folders
  * listed, because a dataset's folders are huge. */
-#include "cli/copies/annotations.h"
+#include "exports/annotations.h"
 
 #include <glob.h>
 #include <limits.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the files in which a dataset keeps an image's boxes, masks or captions. */
-#ifndef ICA_CLI_COPIES_ANNOTATIONS_H
-#define ICA_CLI_COPIES_ANNOTATIONS_H
+#ifndef ICA_EXPORTS_ANNOTATIONS_H
+#define ICA_EXPORTS_ANNOTATIONS_H
 
 #include <stdint.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Inspects near-duplicates on disk, with their companion files (such as sidecars). Traits are flags
  * for what those files reveal about a photo, such as that it was edited. */
-#include "cli/copies/copy_inspection.h"
+#include "exports/copy_inspection.h"
 
 #include <dirent.h>
 #include <limits.h>
@@ -15,7 +15,7 @@
 #include "application/videos/video_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "cli/copies/annotations.h"
+#include "exports/annotations.h"
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Copies, links and moves files into a folder. Target names are relative to its descriptor. */
-#include "cli/copies/copy_file.h"
+#include "exports/copy_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,18 +13,17 @@
 #include <unistd.h>
 
 #include "base/file_io.h"
-#include "cli/interrupt.h"
 
 #define TEMPORARY   ".image-cluster-ai.part" /* one process at a time fills a folder */
 #define CHUNK_BYTES (64 * 1024)
 #define FAT_TIME_S  2 /* FAT's timestamp resolution */
 
-static enum ica_status copy_bytes(int from, int to, struct ica_error *err)
+static enum ica_status copy_bytes(int from, int to, const struct ica_monitor *monitor, struct ica_error *err)
 {
     uint8_t chunk[CHUNK_BYTES];
     enum ica_status status = ICA_OK;
     for (ssize_t got = 1; got > 0 && !status;) {
-        if (ica_interrupted()) { /* a video may take minutes */
+        if (!ica_monitor_step(monitor, "copying", 0, 0)) { /* a video may take minutes */
             return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
         got = read(from, chunk, sizeof chunk);
@@ -50,14 +49,14 @@ static int open_source(const char *path, struct stat *st)
 }
 
 /* Write the content to the temporary file. Some file systems report a full disk only on close(). */
-static enum ica_status write_temporary(int from, const struct stat *st, int folder,
+static enum ica_status write_temporary(int from, const struct stat *st, int folder, const struct ica_monitor *monitor, 
                                        struct ica_error *err)
 {
     int to = openat(folder, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0666);
     if (to < 0) {
         return ica_error_set_errno(err, errno);
     }
-    enum ica_status status = copy_bytes(from, to, err);
+    enum ica_status status = copy_bytes(from, to, monitor, err);
     if (!status) {
         /* Preserve the modification time, if the file system allows it. */
         (void)futimens(to, (const struct timespec[]){st->st_atim, st->st_mtim});
@@ -85,7 +84,7 @@ static enum ica_status rename_temporary(int folder, const char *name, struct ica
     return failure ? ica_error_set_errno(err, failure) : ICA_OK;
 }
 
-static enum ica_status copy(const char *path, int folder, const char *name, struct ica_error *err)
+static enum ica_status copy(const char *path, int folder, const char *name, const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct stat st;
     int from = open_source(path, &st);
@@ -93,7 +92,7 @@ static enum ica_status copy(const char *path, int folder, const char *name, stru
         return ica_error_set_errno(err, errno);
     }
     ica_copy_clean(folder);
-    enum ica_status status = write_temporary(from, &st, folder, err);
+    enum ica_status status = write_temporary(from, &st, folder, monitor, err);
     if (!status) {
         status = rename_temporary(folder, name, err);
     }
@@ -122,10 +121,10 @@ static enum ica_status link_to(const char *path, int folder, const char *name,
     return status;
 }
 
-enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name,
+enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name, const struct ica_monitor *monitor, 
                               struct ica_error *err)
 {
-    return link ? link_to(path, folder, name, err) : copy(path, folder, name, err);
+    return link ? link_to(path, folder, name, err) : copy(path, folder, name, monitor, err);
 }
 
 static bool is_link_to(const char *path, int folder, const char *name)
@@ -202,14 +201,14 @@ static enum ica_status sync_copy(int folder, const char *name, struct ica_error 
 }
 
 /* Move across file systems: the original is deleted only once the copy is complete. */
-static enum ica_status move_across(const char *from, const char *folder, const char *name,
+static enum ica_status move_across(const char *from, const char *folder, const char *name, const struct ica_monitor *monitor, 
                                    struct ica_error *err)
 {
     int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) {
         return ica_error_set_errno(err, errno);
     }
-    enum ica_status status = ica_copy_file(from, false, fd, name, err);
+    enum ica_status status = ica_copy_file(from, false, fd, name, monitor, err);
     if (!status) {
         status = sync_copy(fd, name, err);
         if (!status && unlink(from)) {
@@ -223,7 +222,7 @@ static enum ica_status move_across(const char *from, const char *folder, const c
     return status;
 }
 
-enum ica_status ica_move_file(const char *from, const char *to, struct ica_error *err)
+enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor, struct ica_error *err)
 {
     char *folder = strdup(to);
     char *slash = folder ? strrchr(folder, '/') : NULL;
@@ -239,7 +238,7 @@ enum ica_status ica_move_file(const char *from, const char *to, struct ica_error
             if (slash) {
                 *slash = 0;
             }
-            status = move_across(from, slash ? folder : ".", slash ? slash + 1 : to, err);
+            status = move_across(from, slash ? folder : ".", slash ? slash + 1 : to, monitor, err);
         } else {
             status = ica_error_set_errno(err, errno);
         }

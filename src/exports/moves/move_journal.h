@@ -6,8 +6,8 @@
  * folder, the file's path below that, its path below the journal's folder, and its SHA-256. Control
  * characters and "%" are written as "%0A" and "%25". A line is on the disk before its file is
  * moved, so a move may not have happened; a line that was cut short is ignored. */
-#ifndef ICA_CLI_COPIES_MOVE_JOURNAL_H
-#define ICA_CLI_COPIES_MOVE_JOURNAL_H
+#ifndef ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
+#define ICA_EXPORTS_MOVES_MOVE_JOURNAL_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the current state of near-duplicates on disk. */
-#ifndef ICA_CLI_COPIES_COPY_INSPECTION_H
-#define ICA_CLI_COPIES_COPY_INSPECTION_H
+#ifndef ICA_EXPORTS_COPY_INSPECTION_H
+#define ICA_EXPORTS_COPY_INSPECTION_H
 
 #include "application/folders/outside_facts.h"
 #include "domain/result.h"

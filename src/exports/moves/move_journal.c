@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads and writes the journal of files moved into a folder, so that the moves can be undone. It
  * has a header line, then one line of tab-separated, percent-encoded fields per file. */
-#include "cli/copies/move_journal.h"
+#include "exports/moves/move_journal.h"
 
 #include <errno.h>
 #include <fcntl.h>
