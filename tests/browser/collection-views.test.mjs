@@ -347,6 +347,12 @@ pageTest("images in a wrong folder are reviewed by keyboard and exported", at("l
   const card = view.locator(".doubt", { hasText: words });
   await card.waitFor();
   await assertGood(page, "folders");
+  const { examples } = await ask(`collections/${collection.id}/labels`);
+  for (const label of [kindOf(samples()[0]), kindOf(misplaced)]) {
+    const first = card.getByRole("button", { name: `${t("labels.typical", { label })}: 1` });
+    assert.match(await first.locator("img").getAttribute("src"),
+      new RegExp(`/images/${examples.find((one) => one.label === label).images[0]}/preview`));
+  }
   const press = async (key) => {
     await card.locator(".doubt-picture").focus();
     await page.keyboard.press(key);
@@ -376,4 +382,19 @@ pageTest("images in a wrong folder are reviewed by keyboard and exported", at("l
   const names = await archiveOf(page, "labels.folders", String);
   assert.equal(names.length, count);
   assert.ok(names.includes(target), names.join());
+});
+
+pageTest("a review of labels resumes at the first undecided image", at("labels"), { widths: [390] }, async (page) => {
+  const { images } = await ask(`collections/${collection.id}/images?limit=9`);
+  await page.route("**/labels?*", async (route) => {
+    const found = await (await route.fetch()).json();
+    const doubts = images.map(({ id, name }, i) => ({ ...found.doubts[0], image: id, path: name, excluded: false,
+      decided: i === 6 || i === 8 ? null : found.doubts[0].label }));
+    await route.fulfill({ json: { ...found, doubts } });
+  });
+  await page.reload();
+  const focused = (index) => page.locator(".doubt:focus-within").getByTitle(images[index].name, { exact: true }).waitFor();
+  await focused(6);
+  await page.keyboard.press("r");
+  await focused(8);
 });

@@ -26,6 +26,11 @@ class Labels(CollectionTest):
             server.wait()
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             images = [doubt["image"] for doubt in server.get(collection + "/labels")["doubts"]]
+            names = server.names(collection)
+            examples = {one["label"]: [names[image] for image in one["images"]] for one in server.get(collection + "/labels")["examples"]}
+            self.assertEqual({label: [name.split("/")[0] for name in found] for label, found in examples.items()},
+                             {"blue": ["blue"] * 4, "red": ["red"] * 5})
+            self.assertNotIn("red/astray.png", examples["red"])
             for text in ("blue", "class:", "class: ", "class:" + "x" * 256):
                 self.assertEqual(server.decide(collection, kind="label", images=images, text=text).status, 400, text)
             for text, label in (("class:green", "green"), ("right", "red"), ("wrong", "blue")):

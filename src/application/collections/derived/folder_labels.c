@@ -7,6 +7,7 @@
 
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
+#include "domain/vectors/dot.h"
 
 static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_snapshot *snapshot,
                                     struct ica_error *err)
@@ -156,6 +157,73 @@ enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
     *out = labels.dataset;
     labels.dataset = (struct ica_dataset){0};
     ica_folder_labels_clear(&labels);
+    return status;
+}
+
+static void offer_example(struct ica_class_examples *examples, size_t image, double similarity)
+{
+    size_t at = examples->n;
+    for (; at > 0 && examples->similarities[at - 1] < similarity; at--) {
+        if (at < ICA_MAX_CLASS_EXAMPLES) {
+            examples->images[at] = examples->images[at - 1];
+            examples->similarities[at] = examples->similarities[at - 1];
+        }
+    }
+    if (at < ICA_MAX_CLASS_EXAMPLES) {
+        examples->images[at] = image;
+        examples->similarities[at] = similarity;
+        examples->n = ica_size_min(examples->n + 1, ICA_MAX_CLASS_EXAMPLES);
+    }
+}
+
+/* `trusted` gets each image's class, or -1 if it cannot serve as an example. */
+static void find_trusted(int64_t trusted[], const struct ica_folder_labels *labels)
+{
+    for (size_t i = 0; i < labels->dataset.n; i++) {
+        const struct ica_sample *sample = &labels->dataset.samples[i];
+        bool is_trusted = !sample->omission && (!sample->verdict || sample->verdict == ICA_VERDICT_RIGHT);
+        trusted[i] = is_trusted ? labels->labels[i] : -1;
+    }
+    for (size_t i = 0; i < labels->doubts.n; i++) {
+        trusted[labels->doubts.items[i].image] = -1;
+    }
+}
+
+enum ica_status ica_class_examples_find(struct ica_class_examples **out,
+                                        const struct ica_folder_labels *labels,
+                                        struct ica_collections *collections,
+                                        const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    struct ica_vector_table *table;
+    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
+    if (status) {
+        return status;
+    }
+    size_t dim = table->dim;
+    int64_t *trusted = ica_array_new(labels->dataset.n, sizeof *trusted);
+    double *sums = ica_array_new(labels->classes.n * dim, sizeof *sums);
+    *out = ica_array_new(labels->classes.n, sizeof **out);
+    if (trusted && sums && *out) {
+        find_trusted(trusted, labels);
+        for (size_t row = 0; row < table->n; row++) {
+            int64_t label = trusted[table->images[row]];
+            if (label >= 0) {
+                ica_add_scaled(sums + (size_t)label * dim, table->rows + row * dim, 1, dim);
+            }
+        }
+        for (size_t row = 0; row < table->n; row++) {
+            int64_t label = trusted[table->images[row]];
+            if (label >= 0) {
+                offer_example(&(*out)[label], table->images[row],
+                              ica_dot_mixed(sums + (size_t)label * dim, table->rows + row * dim, dim));
+            }
+        }
+    } else {
+        status = ica_error_nomem(err, "the classes' examples");
+    }
+    free(trusted);
+    free(sums);
+    ica_vector_table_release(table);
     return status;
 }
 

@@ -35,6 +35,22 @@ enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
                                           const struct ica_monitor *monitor,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+#define ICA_MAX_CLASS_EXAMPLES 5
+
+struct ica_class_examples {
+    size_t n;
+    size_t images[ICA_MAX_CLASS_EXAMPLES]; /* indices in the snapshot, the most typical first */
+    double similarities[ICA_MAX_CLASS_EXAMPLES];
+};
+
+/* For each of `labels->classes`, the images nearest to its mean, leaving out those that are
+ * suspected, relabelled or omitted. The caller frees `*out`. Fails like ica_collections_vectors(). */
+enum ica_status ica_class_examples_find(struct ica_class_examples **out,
+                                        const struct ica_folder_labels *labels,
+                                        struct ica_collections *collections,
+                                        const struct ica_snapshot *snapshot,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 void ica_folder_labels_clear(struct ica_folder_labels *labels);
 
 #endif

@@ -14,13 +14,19 @@ import { showExport, showLeaks } from "./dataset-dialogs.js";
 /** @typedef {{image: number, path: string, label: string, likely: string, decided: string|null, excluded: boolean}} Row */
 
 const MAX_IMAGES = 2000; // suspect images to show
-const ROW_PX = 208;
+const NARROW = matchMedia("(max-width: 44rem)"); // as in views.css
+const ROW_PX = { wide: 364, narrow: 600 };
+
+/** @param {Row} row */
+const isOpen = ({ decided, excluded }) => !decided && !excluded;
 
 export class LabelsView extends CollectionView {
   /** @type {any} the server's response */
   #found = null;
   /** @type {Row[]} */
   #rows = [];
+  /** @type {Map<string, number[]>} the typical images of each class */
+  #examples = new Map();
   #grid = new VirtualGrid();
   #progress = element("p", { className: "hint", role: "status" });
 
@@ -43,6 +49,9 @@ export class LabelsView extends CollectionView {
   async load() {
     this.#found = await this.client.labels(this.collection.id, { limit: MAX_IMAGES }, { signal: this.life });
     this.#rows = this.#found.doubts;
+    /** @type {{label: string, images: number[]}[]} */
+    const examples = this.#found.examples;
+    this.#examples = new Map(examples.map(({ label, images }) => [label, images]));
   }
 
   draw() {
@@ -51,8 +60,9 @@ export class LabelsView extends CollectionView {
       this.fill(heading, element("p", { className: "view-empty" }, t("labels.none")));
       return;
     }
-    this.#grid.configure({ role: "list", label: t("labels.list"), gap: 12, minColumn: 330,
-      rowHeight: () => ROW_PX, key: ({ image }) => String(image), render: (row) => this.#card(row) });
+    this.#grid.configure({ role: "list", label: t("labels.list"), gap: 12, minColumn: 900,
+      rowHeight: () => ROW_PX[NARROW.matches ? "narrow" : "wide"],
+      key: ({ image }) => String(image), render: (row) => this.#card(row) });
     this.fill(heading,
       element("div", { className: "view-head" },
         element("div", {}, element("p", { className: "view-lead" }, this.#sentence()), this.#progress),
@@ -64,6 +74,15 @@ export class LabelsView extends CollectionView {
     this.#grid.items = this.#rows;
     this.#grid.refresh();
     this.#count();
+    this.#resume();
+  }
+
+  /** Go to the first undecided image, so that a key cannot overwrite an earlier choice. */
+  #resume() {
+    const index = this.#rows.findIndex(isOpen);
+    if (index > 0) { // The grid learns its size in the next frame.
+      requestAnimationFrame(() => requestAnimationFrame(() => this.#grid.focusItem(String(this.#rows[index].image))));
+    }
   }
 
   /** How far groups and folders agree, and how many images are doubtful. */
@@ -77,7 +96,7 @@ export class LabelsView extends CollectionView {
   }
 
   #count() {
-    const done = this.#rows.filter(({ decided, excluded }) => decided || excluded).length;
+    const done = this.#rows.filter((row) => !isOpen(row)).length;
     this.#progress.textContent = this.#rows.length === 0 ? ""
       : plural("labels.judged", this.#rows.length, { done });
   }
@@ -93,12 +112,23 @@ export class LabelsView extends CollectionView {
     /** A second click takes the choice back. @type {(words: string, name: string) => HTMLElement} */
     const classChoice = (words, name) =>
       choice(t(words, { label: name }), decided === name, () => this.#label(row, decided === name ? null : name));
-    const enlarge = async () => (await this.imagesOf([image])).forEach((found) => showPicture(this, found));
-    return element("div", { className: "doubt" },
-      button("doubt-picture", this.preview(image), () => this.attempt(enlarge), { "aria-label": path }),
+    /** @type {(id: number, others?: number[]) => () => unknown} */
+    const enlarge = (id, others = [id]) => () => this.attempt(async () => {
+      const found = await this.imagesOf(others);
+      found.filter((one) => one.id === id).forEach((one) => showPicture(this, one, found));
+    });
+    const typical = (/** @type {string} */ name) => {
+      const examples = this.#examples.get(name) ?? [];
+      const title = t("labels.typical", { label: name });
+      return element("figure", { className: "doubt-examples" }, element("figcaption", { title }, title),
+        ...examples.map((id, i) => button("", this.preview(id), enlarge(id, examples), { "aria-label": `${title}: ${i + 1}` })));
+    };
+    return element("div", { className: "doubt with-examples" },
+      button("doubt-picture", this.photo({ id: image, name: "" }), enlarge(image), { "aria-label": path }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: path }, path.slice(path.lastIndexOf("/") + 1)),
         element("p", { className: "doubt-groups" }, t("labels.doubt", { label, likely }))),
+      typical(label), typical(likely),
       element("div", { className: "doubt-choices edits" },
         classChoice("labels.right", label), classChoice("labels.wrong", likely),
         choice(isOther ? t("labels.wrong", { label: decided }) : t("labels.another"), isOther, () => this.#choose(row)),
@@ -143,7 +173,8 @@ export class LabelsView extends CollectionView {
 
   /** @param {Row} row */
   #focusAfter(row) {
-    this.#grid.focusItem(String((this.#rows[this.#rows.indexOf(row) + 1] ?? row).image));
+    const next = this.#rows.slice(this.#rows.indexOf(row) + 1).find(isOpen);
+    this.#grid.focusItem(String((next ?? row).image));
   }
 }
 
