@@ -110,6 +110,13 @@ export interface components {
                 /** @description The number that have this label. */
                 alike: number;
             }[];
+            /** @description Typical images of each folder's class, to compare the doubts with; empty if there are no doubts. */
+            examples: {
+                /** @description The class. */
+                label: string;
+                /** @description The images nearest to its mean that are not in doubt. */
+                images: number[];
+            }[];
             /** @description The classes of folders and decisions, sorted. */
             classes: string[];
             /** @description Whether the top-level folders are splits, such as `train` and `test`. */
@@ -865,6 +872,36 @@ export interface components {
             bursts?: boolean;
             /** @description Accept every suggested bad shot. */
             bad_shots?: boolean;
+        };
+        MovedPhotos: {
+            /** @description The collection's photos in `folder`; null without that parameter. */
+            in_folder: number | null;
+            /** @description Those in the bin; null if the server has no bin. */
+            in_bin: number | null;
+        };
+        MoveOrder: {
+            /** @description `bin`, or the absolute path of a folder outside the collection's. It is created if necessary. */
+            place: string;
+            /**
+             * @description Undo all of the collection's moves to that place.
+             * @default false
+             */
+            back?: boolean;
+        };
+        MoveOutcome: {
+            /** @description How many photos were moved, not counting their related files. */
+            photos: number;
+            /** @description How many files stayed where they were. */
+            failed: number;
+            /** @description The first 100 of those. */
+            failures: {
+                /** @description Relative to the folder that the file is in. */
+                path: string;
+                /** @description Why it stayed. */
+                reason: string;
+            }[];
+            /** @description The id of the job that updates the collection; null if none was queued. */
+            job: string | null;
         };
         CleanUpReview: {
             /** @description The sets of copies, bursts and bad shots. */
@@ -1988,6 +2025,10 @@ export interface components {
              */
             hidden?: boolean;
         };
+        MovedPhotosQuery: {
+            /** @description A folder of the server that photos may have been moved to. */
+            folder?: string;
+        };
         SearchCollectionQuery: {
             /** @description What the images should show, and when and where they were taken: `beach in Portugal 2024`. Words in double quotes are never dates or places. */
             text?: string;
@@ -2323,6 +2364,9 @@ export type CleanUpTally = components['schemas']['CleanUpTally'];
 export type CleanUpSections = components['schemas']['CleanUpSections'];
 export type CleanUp = components['schemas']['CleanUp'];
 export type CleanUpChoice = components['schemas']['CleanUpChoice'];
+export type MovedPhotos = components['schemas']['MovedPhotos'];
+export type MoveOrder = components['schemas']['MoveOrder'];
+export type MoveOutcome = components['schemas']['MoveOutcome'];
 export type CleanUpReview = components['schemas']['CleanUpReview'];
 export type CleanUpQuestion = components['schemas']['CleanUpQuestion'];
 export type Bursts = components['schemas']['Bursts'];
@@ -2375,6 +2419,7 @@ export type ImageTextQuery = components['schemas']['ImageTextQuery'];
 export type PeopleQuery = components['schemas']['PeopleQuery'];
 export type FacesQuery = components['schemas']['FacesQuery'];
 export type FacePreviewQuery = components['schemas']['FacePreviewQuery'];
+export type MovedPhotosQuery = components['schemas']['MovedPhotosQuery'];
 export type SearchCollectionQuery = components['schemas']['SearchCollectionQuery'];
 export type IssuesQuery = components['schemas']['IssuesQuery'];
 export type OutliersQuery = components['schemas']['OutliersQuery'];

@@ -3,30 +3,34 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { t } from "./support/client.mjs";
+import { plural, t } from "./support/client.mjs";
 import { writeCameraRoll } from "./support/camera-roll.mjs";
 import { Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const photos = new Scratch();
 const kept = new Scratch();
+const elsewhere = new Scratch();
 let server;
 let collection;
 let roll;
 
 async function ask(path, body) {
   const response = await fetch(`${server.api}/v1/${path}`, body && { method: "POST",
-    headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
+    headers: { "content-type": "application/json", "if-match": "*" }, body: JSON.stringify(body) });
   assert.ok(response.ok, `${path}: ${response.status}`);
   return response.json();
 }
 
 before(async () => {
   roll = writeCameraRoll(photos.path);
-  server = await Server.start("--collections", kept.path);
+  server = new Server(["--collections", kept.path]);
+  server.environment = { XDG_DATA_HOME: join(elsewhere.path, "data"), XDG_CURRENT_DESKTOP: "GNOME" };
+  await server.start();
   collection = await ask("collections", { name: "Roll", folder: photos.path });
   while ((await ask("jobs")).jobs.some(({ state }) => state !== "done")) {
     await new Promise((resolve) => { setTimeout(resolve, 200); });
@@ -37,6 +41,7 @@ after(async () => {
   assert.equal(await server?.stop(), 0);
   photos.remove();
   kept.remove();
+  elsewhere.remove();
 });
 
 pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${collection.id}/clean-up`, {}, async (page) => {
@@ -80,7 +85,7 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await setAside(4); // the dark and the black photo
 
   await page.keyboard.press("f");
-  await page.getByRole("dialog").getByText("--move-to").waitFor();
+  await page.getByRole("dialog").getByRole("button", { name: t("cleanUp.toFolder") }).waitFor();
   await assertGood("how to free the space");
 
   await page.reload();
@@ -101,3 +106,44 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   });
   assert.deepEqual(readdirSync(photos.path), files);
 });
+
+pageTest("set-aside photos are moved to a folder or the bin, and back", () => `${server.url}#/c/${collection.id}/clean-up`,
+  { widths: [390] }, async (page) => {
+    const files = readdirSync(photos.path);
+    const target = join(elsewhere.path, t("cleanUp.fileName"));
+    const told = (key, values) => page.locator("ic-clean-up").getByText(plural(`cleanUp.${key}`, 1, values)).waitFor();
+    const choose = async (name) => {
+      await page.getByRole("button", { name: t("cleanUp.free") }).click();
+      await page.getByRole("dialog").getByRole("button", { name }).click();
+    };
+    const browseTo = async (folder) => {
+      const field = page.getByRole("textbox", { name: t("kept.folderPath") });
+      await page.locator(".folders .move-row").first().waitFor();
+      await field.fill(folder);
+      await page.locator(".folders .primary").click();
+    };
+    await page.locator(".copy", { hasText: roll.copy }).waitFor();
+    await page.keyboard.press("Enter");
+    await page.locator(".view-lead b").getByText(/^1 /).waitFor();
+
+    await choose(t("cleanUp.toFolder"));
+    await browseTo(elsewhere.path);
+    await told("movedToFolder", { folder: target });
+    assert.ok(readdirSync(target).includes(roll.copy) && !readdirSync(photos.path).includes(roll.copy));
+    await page.reload();
+    await choose(plural("cleanUp.backFromFolder", 1, { folder: target }));
+    await told("movedBack");
+    assert.deepEqual(readdirSync(photos.path), files);
+
+    await page.locator(".view-lead b").getByText(/^1 /).waitFor();
+    await choose(t("cleanUp.toBin"));
+    await told("movedToBin");
+    assert.equal(readdirSync(photos.path).length, files.length - 1);
+    await page.getByRole("button", { name: t("cleanUp.moveBack"), exact: true }).click();
+    await told("movedBack");
+    assert.deepEqual(readdirSync(photos.path), files);
+
+    await page.route("**/v1/session", (route) => route.fulfill({ json: { needs_key: false, name: "anna", rights: "write" } }));
+    await page.getByRole("button", { name: t("cleanUp.free") }).click();
+    await page.getByRole("dialog").getByText("--move-to").waitFor();
+  });

@@ -4,11 +4,14 @@ import csv
 import datetime
 import io
 import json
+import os
 import pathlib
 import shutil
 import struct
 import tempfile
 import time
+import urllib.parse
+from unittest import mock
 
 import camera_roll
 import server as support
@@ -66,6 +69,55 @@ class CleanUp(CollectionTest):
 
     def moved(self):
         return {path.name for path in self.aside.glob("IMG*")}
+
+    def move(self, place, **more):
+        answer = self.server.send_json("POST", self.path + "/clean-up/moves", {"place": str(place), **more}, "*")
+        self.server.wait()
+        return answer
+
+    def test_the_api_moves_with_the_checks_of_the_command_line(self):
+        self.start()
+        self.cull({BURST[0]: SHARP, SHARP: SHARP, BLACK: None})
+        (self.photos / SHARP).write_bytes(self.dark)
+        for place, status in ((self.photos / "aside", 409), ("aside", 422), (self.photos / OTHER / ".." / "aside", 409),
+                              (self.roll / OTHER / "below a file", 409)):
+            self.assertEqual(self.move(place).status, status, place)
+        self.assertEqual(self.move(self.aside, back=True).status, 409)
+        self.assertEqual(self.server.send_json("POST", self.path + "/clean-up/moves", {"place": str(self.aside)}).status, 428)
+
+        outcome = self.move(self.aside).json
+        self.assertEqual((outcome["photos"], outcome["failed"], outcome["failures"][0]["path"]), (1, 1, BURST[0]))
+        self.assertIn(f"{SHARP}, which is kept in its place", outcome["failures"][0]["reason"])
+        self.assertEqual(self.moved(), {BLACK})
+        self.assertNotIn(BLACK, self.server.names(self.path).values())
+        self.assertEqual(self.server.get(f"{self.path}/clean-up/moves?folder={self.aside}")["in_folder"], 1)
+
+        self.assertEqual(self.move(self.aside, back=True).json["photos"], 1)
+        self.assertEqual((self.photos / BLACK).read_bytes(), (self.roll / BLACK).read_bytes())
+        self.assertEqual(self.server.get(self.path + "/clean-up")["aside"]["images"], 2)
+
+    def test_the_api_uses_the_bin_only_where_there_is_one(self):
+        trash = self.folder / "data" / "Trash"
+        self.photos = self.photos.rename(self.folder / "100% f\u00e9rias")
+        with mock.patch.dict(os.environ, XDG_DATA_HOME=str(trash.parent)):
+            os.environ.pop("XDG_CURRENT_DESKTOP", None)
+            self.start()
+        self.cull_burst()
+        self.assertEqual(self.server.get(self.path + "/clean-up/moves"), {"in_folder": None, "in_bin": None})
+        self.assertEqual(self.move("bin").status, 409)
+
+        trash.mkdir(parents=True)
+        self.assertEqual(self.move("bin").json["photos"], 2)
+        [entry] = (trash / "files").iterdir()
+        self.assertEqual({path.name for path in entry.glob("IMG*")}, {BURST[0], BURST[2]})
+        lines = (trash / "info" / f"{entry.name}.trashinfo").read_text().splitlines()
+        self.assertEqual(lines[:2], ["[Trash Info]", "Path=" + urllib.parse.quote(f"{self.photos.resolve()}/Set aside")])
+        self.assertRegex(lines[2], r"^DeletionDate=\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d$")
+        self.assertEqual(self.server.get(self.path + "/clean-up/moves")["in_bin"], 2)
+
+        self.assertEqual(self.move("bin", back=True).json["photos"], 2)
+        self.assertEqual({path.name for path in self.photos.iterdir()}, {path.name for path in self.roll.iterdir()})
+        self.assertEqual({path.name for path in trash.rglob("*")}, {"files", "info"})
 
     def test_bursts_are_listed_everywhere(self):
         self.start()

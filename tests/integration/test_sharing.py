@@ -12,6 +12,7 @@ from collection_server import REMOTE_STORE, CollectionTest, photos
 
 HUNG_S = 30
 PEOPLE = {("GET", "/v1/collections/{id}/" + path) for path in ("people", "people/questions", "faces")}  # shared separately
+MOVES = {(method, "/v1/collections/{id}/clean-up/moves") for method in ("GET", "POST")}  # for admins
 
 
 class Sharing(CollectionTest):
@@ -78,14 +79,15 @@ class Sharing(CollectionTest):
         return found
 
     def test_every_route_checks_the_role(self):
-        self.assertEqual({route: status for route, status in self.statuses(self.ben).items() if status != 404}, {})
+        self.assertEqual({route: status for route, status in self.statuses(self.ben).items() if status != 404},
+                         dict.fromkeys(MOVES, 403))
         self.assertEqual(self.share("ben", "read").status, 200)
         self.assertEqual(self.share("reader", "write").status, 200)
         before = self.server.etag(self.shop)
         for key in (self.ben, self.reader):
             for (method, path), status in self.statuses(key).items():
                 is_change = method != "GET" and not path.endswith("/search")
-                self.assertEqual(status == 403, is_change or (method, path) in PEOPLE, (method, path, status))
+                self.assertEqual(status == 403, is_change or (method, path) in PEOPLE | MOVES, (method, path, status))
             [listed] = self.server.get("/v1/collections")["collections"]
             self.assertEqual((listed["role"], listed["owner"]["name"], len(listed["shared_with"])), ("read", "anna", 1))
             self.assertEqual([job["id"] for job in self.server.get("/v1/jobs")["jobs"]], [self.job])
@@ -95,7 +97,7 @@ class Sharing(CollectionTest):
         self.share("ben", "write")
         self.assertEqual({route for route, status in self.statuses(self.ben).items() if status == 403},
                          {("DELETE", "/v1/collections/{id}"), ("POST", "/v1/collections/{id}/access"),
-                          ("PATCH", "/v1/collections/{id}/people"), *PEOPLE})
+                          ("PATCH", "/v1/collections/{id}/people"), *PEOPLE, *MOVES})
         self.assertEqual([self.share(*wrong).status for wrong in (("nobody", "read"), ("anna", "none"), ("ben", "all"))], [404, 400, 422])
 
         streams = [self.listen(path, self.ben) for path in (self.shop, f"/v1/jobs/{self.job}")]

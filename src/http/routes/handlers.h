@@ -116,6 +116,10 @@ enum MHD_Result ica_http_clean_up_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_clean_up_review_reply(struct ica_http_request *request);
 
+/* move_routes.c */
+enum MHD_Result ica_http_moved_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_move_reply(struct ica_http_request *request);
+
 /* burst_routes.c */
 enum MHD_Result ica_http_bursts_reply(struct ica_http_request *request);
 

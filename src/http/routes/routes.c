@@ -109,6 +109,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .is_long = true, .is_private = true, .json = ICA_HTTP_JSON_NEEDED},
     {"GET", "/v1/collections/{id}/clean-up/review", .reply = ica_http_clean_up_review_reply,
      .is_long = true, .is_private = true},
+    {"GET", "/v1/collections/{id}/clean-up/moves", .reply = ica_http_moved_reply, .is_long = true, .is_private = true, .needs = ICA_RIGHTS_ADMIN},
+    {"POST", "/v1/collections/{id}/clean-up/moves", .reply = ica_http_move_reply, .is_long = true, .is_private = true, .needs = ICA_RIGHTS_ADMIN, .json = ICA_HTTP_JSON_NEEDED},
     {"GET", "/v1/collections/{id}/duplicates", .reply = ica_http_duplicates_reply, .is_long = true,
      .is_private = true},
     {"GET", "/v1/collections/{id}/search", .reply = ica_http_collection_search_reply,

@@ -504,6 +504,17 @@ export const acceptCleanUp = (id, revision, sections) => ask(pathOf(id, "clean-u
   { method: "POST", revision, body: Object.fromEntries(sections.map((section) => [section, true])) });
 
 /**
+ * @typedef {{place: string, back?: boolean}} MoveOrder place: "bin", or a folder of the server
+ * @typedef {{photos: number, failed: number, failures: {path: string, reason: string}[], job: string|null}} MoveOutcome
+ */
+
+/** @type {(id: string, folder?: string) => Promise<{in_folder: number|null, in_bin: number|null}>} */
+export const movedPhotos = (id, folder) => ask(withQuery(pathOf(id, "clean-up", "moves"), { folder }));
+
+/** Move the set-aside photos out, or back. @type {(id: string, revision: Revision, order: MoveOrder) => Promise<MoveOutcome>} */
+export const movePhotos = (id, revision, body) => ask(pathOf(id, "clean-up", "moves"), { method: "POST", revision, body });
+
+/**
  * Compare folder names with groups.
  * @type {(id: string, which?: {grouping?: number, limit?: number}, how?: How) => Promise<any>}
  */

@@ -11,7 +11,8 @@ import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { listenForKeys } from "../shortcuts.js";
-import { askAcceptAll, showFreeSpace } from "./clean-up-dialogs.js";
+import { askAcceptAll } from "./accept-dialog.js";
+import { findPlaces, showFailures, showFreeSpace } from "./free-space-dialog.js";
 import { ItemPanel } from "./item-panel.js";
 import { keyCap } from "./shot-cards.js";
 
@@ -304,12 +305,39 @@ export class CleanUpView extends CollectionView {
 
   async #showFreeSpace() {
     const aside = await this.#recordsLoaded ? this.#asideImages : [];
-    if (aside.length === 0) {
+    const places = await this.attempt(() => findPlaces(this));
+    if (places === undefined || document.querySelector("dialog[open]")) {
+      return;
+    }
+    if (aside.length === 0 && !places) {
       this.tell(t("cleanUp.nothingAside"));
       return;
     }
-    showFreeSpace(this.collection, { summary: this.#asideText(), save: (kind) => this.attempt(() => this.#save(kind)),
+    showFreeSpace(this.collection, { summary: this.#asideText(), count: aside.length, places,
+      move: (order) => this.#move(order), attempt: (work) => this.attempt(work),
+      save: (kind) => this.attempt(() => this.#save(kind)),
       restore: () => this.#decideAndRead(() => this.decide(cullOf(aside.map((image) => [image, image])))) });
+  }
+
+  /** Move the set-aside photos out of the folder, or back. @param {import("../../api/collections.js").MoveOrder} order */
+  async #move(order) {
+    const { id } = this.collection;
+    this.#summary.append(element("p", { className: "hint", role: "status" }, t("cleanUp.moving")));
+    // The server checks each file itself, so background work must not make the request fail.
+    const outcome = await this.client.movePhotos(id, "*", order).finally(() => this.#summarize());
+    if (outcome.job) {
+      await this.client.waitForJob(await this.client.job(outcome.job));
+    }
+    this.#records.clear();
+    this.forgetImages();
+    this.whole.catchUp();
+    await this.reload();
+    const words = order.back ? "movedBack" : order.place === "bin" ? "movedToBin" : "movedToFolder";
+    this.tell(plural(`cleanUp.${words}`, outcome.photos, { folder: order.place }), order.back || !outcome.photos ? {}
+      : { label: t("cleanUp.moveBack"), act: () => this.attempt(() => this.#move({ ...order, back: true })) });
+    if (outcome.failed > 0) {
+      showFailures(outcome);
+    }
   }
 
   /** Export the set-aside images whose files are unchanged. @param {"csv"|"txt"|"zip"} kind */

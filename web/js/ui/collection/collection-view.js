@@ -254,13 +254,18 @@ export class CollectionView extends HTMLElement {
     return numbers.flatMap((number) => this.#known.get(number) ?? []);
   }
 
+  /** Empty the cache of `imagesOf`, after files have come or gone. */
+  forgetImages() {
+    this.#known.clear();
+  }
+
   /** @param {number} image @param {object} [properties] */
   preview(image, properties = {}) {
     return /** @type {HTMLImageElement} */ (element("img", { alt: "", decoding: "async",
       draggable: false, src: this.client.previewUrl(this.collection.id, image), ...properties }));
   }
 
-  /** Shows the preview, then the original once it nears the viewport. @param {Image} image */
+  /** Shows the preview, then the original once it nears the viewport. @param {Pick<Image, "id"|"name">} image */
   photo({ id, name }) {
     const photo = this.preview(id, { alt: name, loading: "lazy" });
     photo.addEventListener("load", () => {

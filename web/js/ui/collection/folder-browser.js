@@ -18,11 +18,11 @@ const countText = ({ images, partial }) =>
 /**
  * Browse until `use` accepts a folder.
  * @template T
- * @param {{title: string, hint: string}} texts
+ * @param {{title: string, hint: string, start?: string}} how start: the first folder shown
  * @param {(folder: string) => Promise<T>} use
  * @returns {Promise<T|null>} what `use` returned; null if the dialog was closed
  */
-export function browseFolders({ title, hint }, use) {
+export function browseFolders({ title, hint, start = "" }, use) {
   const path = /** @type {HTMLInputElement} */ (element("input", { className: "input", autocomplete: "off", spellcheck: false,
     "aria-label": t("kept.folderPath"), oninput: () => leave() }));
   const up = button("icon-button", icon("back"), () => open(path.value.replace(/[^/]+\/*$/, "")),
@@ -80,7 +80,7 @@ export function browseFolders({ title, hint }, use) {
     add.toggleAttribute("disabled", false);
   }
 
-  open("");
+  open(start);
   return new Promise((resolve) => {
     dialog.addEventListener("close", () => resolve(result));
   });

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The dialogs of the clean-up view: accepting all suggestions, and how to free the space.
+// The dialog that accepts the clean-up's suggestions in one step.
 
 import { formatSize, plural, t } from "../../i18n.js";
 import { SECTIONS } from "../../insight/clean-up.js";
 import { button, element } from "../element.js";
-import { icon } from "../icons.js";
 import { openSheet } from "../sheet.js";
 
 /** @typedef {import("../../api/collections.js").Section} Section */
-
-/** Quote a word for a POSIX shell. @type {(text: string) => string} */
-const quoted = (text) => (/^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /**
  * Confirm the certain suggestions, and ask in which sections to accept the others too.
@@ -43,28 +39,4 @@ export function askAcceptAll({ suggested, certain }) {
   return new Promise((resolve) => {
     dialog.addEventListener("close", () => resolve(accepted));
   });
-}
-
-/**
- * Explain how to free the space of set-aside images.
- * @param {{folder: string|null}} collection
- * @param {{summary: string, save: (kind: "csv"|"txt"|"zip") => void, restore: () => void}} how
- */
-export function showFreeSpace({ folder }, { summary, save, restore }) {
-  /** @type {(content: (Node|string)[], act: () => void, more?: string) => HTMLElement} */
-  const closing = (content, act, more = "") => button(`button small ${more}`, content, () => {
-    dialog.close();
-    act();
-  });
-  /** @type {(words: string, option: string) => HTMLElement[]} */
-  const command = (words, option) => [element("p", {}, t(words)), element("code", { className: "clean-up-command" },
-    `image-cluster-ai collections clean-up ${quoted(folder ?? "")} ${option} ~/set-aside`)];
-  const dialog = openSheet(t("cleanUp.free"), [element("p", {}, element("b", {}, summary)),
-    ...folder === null ? [element("p", {}, t("cleanUp.freeSent"))]
-      : [...command("cleanUp.freeMove", "--move-to"), ...command("cleanUp.freeBack", "--move-back")],
-    element("p", { className: "view-tools" },
-      closing([icon("download", 18), t("copies.text")], () => save("txt")),
-      closing([icon("download", 18), t("copies.csv")], () => save("csv")),
-      closing([icon("download", 18), t("edit.zip")], () => save("zip")),
-      closing([icon("undo", 18), t("cleanUp.restore")], restore, "edits"))], { className: "clean-up-sheet" });
 }
