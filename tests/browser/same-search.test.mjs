@@ -79,7 +79,7 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
     assert.deepEqual(command("collections", "search", "Roll", text, "--server", server.api), all, text);
     assert.deepEqual(inPython(text), all, text);
     await page.goto(at({ words: text }));
-    await untilShown(page, all.slice(0, confident.length + unfiltered.length || all.length));
+    await untilShown(page, all); // fewer than five match, so the weaker ones follow
   }
   await page.getByText(t("find.closest")).waitFor();
 
@@ -90,17 +90,22 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
     assert.equal(letters(found, "confident").length, filters.copies ? 0 : 1);
     assert.deepEqual(inPython("mug", filters), found);
     await page.goto(at({ words: "mug", ...filters }));
-    await untilShown(page, found.slice(0, 1));
+    await untilShown(page, found);
   }
 });
 
-pageTest("weaker matches are one click away, and marked", () => at({ words: "mug in Lisbon" }), {}, async (page) => {
+pageTest("weaker matches follow a few good ones, and are marked", () => at({ words: "mug in Lisbon" }), {}, async (page) => {
   await page.getByText(t("find.unfiltered")).waitFor();
-  const more = page.getByRole("button", { name: t("find.more"), exact: true });
-  await more.click();
   await page.getByText(t("find.weaker")).waitFor();
   await untilShown(page, await inCollection({ text: "mug in Lisbon", weaker: true }));
+  const more = page.getByRole("button", { name: t("find.more"), exact: true });
   await more.waitFor({ state: "hidden" });
   await assertFits(page, "weaker matches");
   await assertAccessible(page, "weaker matches");
+
+  // With `auto`, the server answers as it does to `fill` when there are enough matches.
+  await page.route(/weaker=fill/, (route) => route.continue({ url: route.request().url().replace("=fill", "=auto") }));
+  await page.reload();
+  await more.click();
+  await page.getByText(t("find.weaker")).waitFor();
 });

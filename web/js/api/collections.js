@@ -449,7 +449,7 @@ export async function waitForJob(first, { onProgress = () => {}, signal } = {}) 
 
 /**
  * Search by text or by example images, best first.
- * @type {(id: string, wanted: SearchOptions & {text?: string, images?: number[], weaker?: boolean|"auto"},
+ * @type {(id: string, wanted: SearchOptions & {text?: string, images?: number[], weaker?: boolean|"fill"},
  *   how?: How) => Promise<Hits>}
  */
 export const search = (id, { images: examples, ...wanted }, how) =>

@@ -38,8 +38,8 @@ const PAGE = 500;
 const HITS_STEP = 200; // results per "Show more"
 const MAX_HITS = 10000; // the server's limit
 const HEADING_PX = 44;
-/** @type {{limit: number, weaker: true|"auto"}} */
-const FIRST_REACH = { limit: HITS_STEP, weaker: "auto" };
+/** @type {{limit: number, weaker: true|"fill"}} */
+const FIRST_REACH = { limit: HITS_STEP, weaker: "fill" };
 
 /** A heading wherever the matches become less certain. @param {Image[]} images */
 function headingsOf(images) {
