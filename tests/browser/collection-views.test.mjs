@@ -288,7 +288,7 @@ pageTest("groups are sorted, and a selection goes from view to view and into an 
     await page.getByRole("link", { name: t("themes.title") }).click();
     await page.locator(".card.has-selected .card-open").click();
     await client.view.locator(".selected").waitFor();
-    await page.getByRole("link", { name: t("find.moreLikeThis") }).click();
+    await client.useInGroup("find.moreLikeThis");
     await page.locator(".likeness").getByText(t("find.like", { name: groups[0].title })).waitFor();
   });
 

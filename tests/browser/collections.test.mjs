@@ -90,8 +90,8 @@ test("groups are moved, hidden, cut anew and undone on the server", async () => 
   await client.photos.locator("[data-key] .tick").first().click({ force: true });
   await client.dock.getByRole("button", { name: t("edit.newGroup"), exact: true }).click();
   await client.waitForPhotos(group.count - 1);
-  await client.view.getByRole("button", { name: t("kept.hide"), exact: true }).click();
-  await client.view.getByRole("button", { name: t("kept.unhide"), exact: true }).waitFor();
+  await client.useInGroup("kept.hide");
+  await client.view.getByText(t("kept.unhide"), { exact: true }).waitFor({ state: "attached" });
   await client.backToWall();
   await client.waitForCards(KINDS); // one more, one less
   await client.adjust();

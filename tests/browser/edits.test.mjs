@@ -55,7 +55,7 @@ editTest("a group is renamed, and the name taken back", async (client, page, [fi
   await client.redo();
   await eventually(async () => assert.equal((await client.groups())[0].title, "Mine"));
   await client.openGroup(0);
-  await client.view.getByRole("button", { name: t("edit.rename"), exact: true }).click();
+  await client.useInGroup("edit.rename");
   await page.keyboard.type("Never");
   await page.keyboard.press("Escape");
   await eventually(async () => assert.equal(await client.view.locator("h2").textContent(), "Mine"));

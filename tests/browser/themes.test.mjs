@@ -85,13 +85,21 @@ async function editAndUndo(client) {
   await client.dock.getByText(plural("themes.moved", 1, { title: "Brand new" })).waitFor();
   await keyboard.press("Escape");
   await client.themeCards.first().waitFor();
+  await client.link("Brand new").press("Enter"); // It has one group, so its photos open.
+  await client.view.getByText(t("themes.of", { title: "Brand new" })).waitFor();
+  await client.page.goBack();
+  await client.hasFocus(client.link("Brand new"));
+  await client.page.goto(await client.link("Brand new").evaluate((link) => link.href));
+  await client.page.reload();
+  await client.view.getByText(t("themes.of", { title: "Brand new" })).waitFor();
+  await client.tool("themes.title").click();
   await client.link("Brand new").waitFor();
   await keyboard.press("Control+z");
   await client.link("Brand new").waitFor({ state: "detached" });
   await client.waitForThemes(count);
 }
 
-pageTest("a theme leads to its groups, and Back leads back", () => server.url, {}, async (page) => {
+pageTest("a theme leads to its groups, and Back leads back", () => server.url, {}, async (page, width) => {
   const client = new ThemeClient(page);
   await client.clusterWithThemes();
   const { themes, clusters } = client.answer;
@@ -106,7 +114,10 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.check("a theme");
   await client.openGroup(0);
   await client.view.getByText(t("themes.of", { title: name })).waitFor();
-  await client.button("themes.moveTo").click();
+  if (width < 600) {
+    assert.ok(await client.results.locator(":is(.toolbar, .cluster-head) :is(button, a):visible").count() <= 5);
+  }
+  await client.useInGroup("themes.moveTo");
   await client.moveDialog.getByRole("listitem").first().waitFor();
   await client.check("moving a group");
   await page.keyboard.press("Escape");

@@ -479,6 +479,7 @@ export default {
     add: "Share",
   },
   cluster: {
+    actions: "Actions",
     untitled: "Unnamed group",
     photos: "Photos",
     describedAs: "described as “{description}”",

@@ -486,6 +486,7 @@ export default {
     add: "Compartir",
   },
   cluster: {
+    actions: "Acciones",
     untitled: "Grupo sin nombre",
     photos: "Fotos",
     describedAs: "descrito como «{description}»",

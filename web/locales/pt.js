@@ -487,6 +487,7 @@ export default {
     add: "Compartilhar",
   },
   cluster: {
+    actions: "Ações",
     untitled: "Grupo sem nome",
     photos: "Fotos",
     describedAs: "descrito como “{description}”",

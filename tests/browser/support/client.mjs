@@ -301,6 +301,16 @@ export class Client {
       .waitFor({ state: "hidden" });
   }
 
+  /** Use a tool of the open group. On a phone it is in a menu. */
+  async useInGroup(key) {
+    if (this.page.viewportSize().width < 600) {
+      await this.tool("cluster.actions").click();
+      await this.page.getByRole("menuitem", { name: t(key), exact: true }).click();
+    } else {
+      await this.view.getByText(t(key), { exact: true }).click();
+    }
+  }
+
   /** A tool of the toolbar by the key of its words. */
   tool(key) {
     return this.results.locator(".toolbar").getByRole("button", { name: t(key), exact: true });

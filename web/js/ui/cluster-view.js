@@ -3,6 +3,7 @@
 import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
+import { menuItem, menuOf } from "./menu.js";
 import { photoGrid } from "./photo-grid.js";
 import { renameInPlace } from "./rename-field.js";
 import { ALONE, UNUSUAL } from "./route.js";
@@ -31,6 +32,17 @@ export class ClusterView extends HTMLElement {
     const open = (id) => actions.route.go({ group: this.#key, image: id });
     this.#grids = [photoGrid(actions, { open }), photoGrid(actions, { open, captions: true })];
     this.#title.addEventListener("dblclick", () => this.rename());
+    const opener = button("button small group-menu", t("cluster.actions"), null);
+    /** For the toolbar: on a phone, a menu takes the place of the group's buttons. */
+    this.menu = [opener, menuOf(opener, { id: "group-menu", label: t("cluster.actions"), items: () => this.#menuItems() })];
+  }
+
+  #menuItems() {
+    const { canEdit, collection } = this.#actions;
+    const tools = [...this.#tools.children, ...this.#steps.children]
+      .filter((tool) => !tool.disabled && (canEdit || !tool.matches(".edits")));
+    return [...tools.map((tool) => menuItem(tool.title || tool.textContent, () => tool.click())),
+      ...(canEdit && collection.canRedo ? [menuItem(t("edit.redo"), () => this.#actions.redo())] : [])];
   }
 
   connectedCallback() {

@@ -207,7 +207,9 @@ export class ClusterWall extends HTMLElement {
       place.focus();
     } else {
       this.#grid.focusItem(group);
-      this.themes.grid.focusItem(theme);
+      const { collection } = this.#actions;
+      const left = collection.cluster(group);
+      this.themes.grid.focusItem(theme ?? (left && collection.themeOf(left)));
     }
     return this.contains(document.activeElement);
   }

@@ -155,11 +155,11 @@ export class Results extends HTMLElement {
     const actions = this.#actions;
     this.#back = button("button quiet back", [icon("back", 18), element("span")], () => actions.route.up());
     this.#undo = button("icon-button edits", icon("undo"), () => actions.undo(), named("edit.undo"));
-    this.#redo = button("icon-button edits", icon("redo"), () => actions.redo(), named("edit.redo"));
+    this.#redo = button("icon-button edits redo", icon("redo"), () => actions.redo(), named("edit.redo"));
     return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
       this.#back, this.#title, this.#themeHead.node, element("div", { className: "toolbar-actions" },
         this.#undo, this.#redo, this.#groupBy.node, disclosure(t("wall.adjust"), this.#panel),
-        exports,
+        exports, ...this.#group.menu,
         this.#actions.collection.suggested && button("button restart",
           [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
           () => this.dispatchEvent(new Event("restart")))));
@@ -296,6 +296,14 @@ export class Results extends HTMLElement {
     let now = { ...route.place };
     if (now.theme && !this.#actions.theme) {
       now.theme = null;
+    }
+    const only = this.#actions.theme?.groups.length === 1 && this.#actions.theme.groups[0];
+    if (only && now.group === null && now.theme !== before.theme) { // its one card would only cost a click
+      route.replace({ theme: null, group: only.key });
+      now = { ...WALL, group: only.key };
+      if (this.#place !== before) {
+        return; // the change of the address has been followed
+      }
     }
     if (now.group !== null && !this.#actions.idsOf(now.group)) {
       now = { ...now, group: null, image: null }; // an address from another result
