@@ -130,6 +130,17 @@ test("a finer stop that yields fewer groups is given up, and the slider ends bef
   assert.equal(collection.finestLevelIndex, collection.levelIndex);
 });
 
+test("a job that waits does not displace the progress of the one that runs", async () => {
+  const { collection } = await open();
+  const shown = [];
+  collection.addEventListener("job", () => shown.push(collection.job.state));
+  const served = globalThis.fetch;
+  globalThis.fetch = async (url, how) => (String(url).includes("/jobs/")
+    ? Response.json({ id: String(url).at(-1), state: "done" }) : served(url, how));
+  await Promise.all([collection.follow({ id: "a", state: "running" }), collection.follow({ id: "b", state: "waiting" })]);
+  assert.deepEqual(shown, ["running", "done", "done"]);
+});
+
 test("archives have the server's paths, and date photos by capture time or else by their files", async () => {
   const { collection } = await open();
   collection.images.learn([{ id: 4, name: "dog.jpg", taken_at: "2024-05-06T10:20:30",

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { JobProgress } from "../../web/js/ui/collection/job-progress.js";
 import { ProgressPlan, STAGES } from "../../web/js/ui/progress-plan.js";
 
 test("the share rises from 0 to 1 and never falls", () => {
@@ -54,4 +55,29 @@ test("a slow upload is not taken for a slow server", () => {
   plan.update({ stage: "sending", done: 0, total: 100 }, 0);
   plan.update({ stage: "sending", done: 50, total: 100 }, 10_000);
   assert.equal(plan.secondsLeft(10_000), 10);
+});
+
+test("a collection's job only goes forward, and times only its current step", () => {
+  const progress = new JobProgress("a");
+  for (const [now, stage, done, total, text] of [
+    [0, null, 0, 0, /^Preparing$/],
+    [1, "embedding", 10, 300, /^Analysing 10\/300$/],
+    [11, "embedding", 110, 300, /^Analysing 110\/300 · next step in 20.sec/],
+    [12, "embedding", 100, 300, /^Analysing 110\/300/],
+    [30, "clustering", 2, 4, /^Grouping …$/], // too brief to count
+    [31, "clustering", 0, 200, /^Grouping …$/],
+    [60, "clustering", 10, 200, /^Grouping …$/], // The model has loaded.
+    [65, "clustering", 20, 200, /^Grouping 20\/200 · next step in 2.min/],
+    [99, "clustering", 20, 200, /^Grouping 20\/200 · next step in 2.min/],
+    [140, "clustering", 5, 300, /^Grouping …$/], // a second count
+    [150, "clustering", 250, 300, /^Grouping …$/],
+    [151, "embedding", 0, 64, /^Finishing …$/], // quality is measured late
+    [152, "mapping", 5, 100, /^Finishing …$/],
+    [153, "clustering", 1, 8, /^Finishing …$/], // duplicates
+  ]) {
+    const before = progress.share;
+    progress.update({ stage, done, total }, now);
+    assert.match(progress.text, text);
+    assert.ok(progress.share >= before && progress.share < 1);
+  }
 });

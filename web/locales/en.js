@@ -149,7 +149,9 @@ export default {
     untouched: "Your files are never moved or changed.",
   },
   work: {
+    next: "next step in {time}",
     stage: {
+      finishing: "Finishing",
       preparing: "Preparing",
       sending: "Uploading",
       embedding: "Analysing",

@@ -152,7 +152,9 @@ export default {
     untouched: "Tus archivos nunca se mueven ni se modifican.",
   },
   work: {
+    next: "siguiente paso en {time}",
     stage: {
+      finishing: "Terminando",
       preparing: "Preparar",
       sending: "Subir",
       embedding: "Analizar",

@@ -152,7 +152,9 @@ export default {
     untouched: "Seus arquivos nunca são movidos nem alterados.",
   },
   work: {
+    next: "próxima etapa em {time}",
     stage: {
+      finishing: "Finalizando",
       preparing: "Preparar",
       sending: "Enviar",
       embedding: "Analisar",

@@ -22,6 +22,7 @@
  * number 0 marks an absent part. */
 
 #define MAX_BATCH_BYTES ((size_t)4 << 20)
+#define FIRST_BATCH     16 /* images; few, so that the page soon has some to show */
 
 /* Points into itself, and into the bytes that it was decoded from. */
 struct batch_tasks {
@@ -236,15 +237,14 @@ struct sharing {
 static enum ica_status publish(const struct sharing *sharing, const struct ica_image_task tasks[],
                                size_t n_tasks, struct ica_error *err)
 {
-    size_t n = (n_tasks + ICA_IMAGE_CHUNK - 1) / ICA_IMAGE_CHUNK;
+    size_t n = 1 + (n_tasks - FIRST_BATCH + ICA_IMAGE_CHUNK - 1) / ICA_IMAGE_CHUNK;
     struct ica_new_batch *batches = ica_array_new(n, sizeof *batches);
     if (!batches) {
         return ica_error_nomem(err, "the batches");
     }
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        size_t first = i * ICA_IMAGE_CHUNK;
-        batches[i].n_tasks = ica_size_min(ICA_IMAGE_CHUNK, n_tasks - first);
+    for (size_t i = 0, first = 0; i < n && !status; first += batches[i++].n_tasks) {
+        batches[i].n_tasks = ica_size_min(i == 0 ? FIRST_BATCH : ICA_IMAGE_CHUNK, n_tasks - first);
         ica_buffer_init(&batches[i].tasks, MAX_BATCH_BYTES);
         status = batch_tasks_encode(tasks + first, batches[i].n_tasks, &batches[i].tasks, err);
     }

@@ -318,8 +318,7 @@ export class KeptCollection extends KeptContents {
           : api.createGrouping(this.id, { settings: withCriterion(settings, wanted) });
       });
       if (job) {
-        this.job = job;
-        this.dispatchEvent(new Event("job"));
+        this.#noteJob(job);
       }
       await this.#enqueue(() => this.#read(id));
       await (job && this.follow(job));
@@ -424,8 +423,7 @@ export class KeptCollection extends KeptContents {
   async follow(first, kind = "grown") {
     let isReading = false;
     const job = await api.waitForJob(first, { onProgress: (now) => {
-      this.job = now;
-      this.dispatchEvent(new Event("job"));
+      this.#noteJob(now);
       const hasNewPhotos = now.stage === "embedding" && this.state.groups.length === 0 && now.done > IMPORT_GROWTH * this.count;
       if (!isReading && !api.isFinished(now) && (hasNewPhotos || AFTER_GROUPING.includes(now.stage ?? ""))) {
         isReading = true;
@@ -437,6 +435,14 @@ export class KeptCollection extends KeptContents {
     await this.#enqueue(() => this.#showWork(kind));
     if (job.state === "failed") {
       this.#reportError(new ApiError("server", job.message ?? ""));
+    }
+  }
+
+  /** A job that waits its turn does not displace the one that runs. @param {api.Job} job */
+  #noteJob(job) {
+    if (job.state !== "waiting" || !this.isBusy || job.id === this.job?.id) {
+      this.job = job;
+      this.dispatchEvent(new Event("job"));
     }
   }
 
@@ -488,9 +494,9 @@ export class KeptCollection extends KeptContents {
       if (this.isBusy || this.#isDeleted) {
         return null;
       }
-      const [newest] = await api.jobs(this.id);
-      if (newest && !api.isFinished(newest)) {
-        return newest;
+      const oldest = (await api.jobs(this.id)).filter((job) => !api.isFinished(job)).at(-1);
+      if (oldest) {
+        return oldest;
       }
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);

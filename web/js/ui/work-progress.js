@@ -201,7 +201,7 @@ export class WorkProgress extends HTMLElement {
 }
 
 /** The time left in words, coarse as such guesses are; "" where it is not known. */
-export function timeLeft(seconds) {
+function timeLeft(seconds) {
   if (seconds === null) {
     return "";
   }

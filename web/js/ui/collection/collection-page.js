@@ -16,15 +16,14 @@ import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { menuItem, menuOf } from "../menu.js";
 import "../notice-list.js";
-import { ProgressPlan } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
 import { keptPlace } from "../route.js";
 import { siglipOffer } from "../siglip-offer.js";
+import { JobProgress } from "./job-progress.js";
 import { LibraryBar } from "./library-bar.js";
-import { SearchField, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
+import { SearchField, suggestFavourites, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
 import { stageText } from "../stage-text.js";
-import { timeLeft } from "../work-progress.js";
 import { WorkBar } from "./work-bar.js";
 
 /**
@@ -90,11 +89,11 @@ export class CollectionPage extends HTMLElement {
   #lifetime = new AbortController(); // aborted when the collection closes
   #viewLifetime = new AbortController();
   #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
-    ? [suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`), suggestPlacesAndDates(this.#collection.id)] : [])));
+    ? [suggestFavourites(this.#collection.address), suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`),
+      suggestPlacesAndDates(this.#collection.id)] : [])));
   #body = element("div", { className: "kept-body" });
   #work = new WorkBar();
-  /** @type {ProgressPlan|null} estimates the time left while a job runs */
-  #plan = null;
+  #progress = new JobProgress("");
   /** @type {any} */
   #notices = element("ic-notices", { className: "notices" });
   /** @type {any} messages that must not push the photos down */
@@ -155,7 +154,7 @@ export class CollectionPage extends HTMLElement {
     this.#lifetime.abort();
     this.#lifetime = new AbortController();
     this.#viewLifetime.abort();
-    this.#collection = this.#view = this.#plan = null;
+    this.#collection = this.#view = null;
     this.classList.remove("read-only");
     this.#bar.search.input.value = "";
     this.#toasts.remove();
@@ -329,19 +328,15 @@ export class CollectionPage extends HTMLElement {
   #drawWork() {
     const collection = this.#collection;
     if (collection?.job && collection.isBusy) {
-      const { stage, done, total } = collection.job;
-      const now = performance.now();
-      this.#plan ??= new ProgressPlan({ pending: 0, now });
-      this.#plan.update({ stage, done, total }, now);
-      const left = stage === "embedding" ? timeLeft(this.#plan.secondsLeft(now)) : "";
-      this.#work.show(left ? `${t("work.countOf", { done, total })} · ${left}`
-        : stageText(stage, done, total, collection.count), done, total);
+      if (this.#progress.id !== collection.job.id) {
+        this.#progress = new JobProgress(collection.job.id);
+      }
+      this.#progress.update(collection.job, performance.now() / 1000);
+      this.#work.show(this.#progress.text, this.#progress.share, 1);
     } else if (collection && this.#view === "" && isRunning(collection.background)) {
       const { done, total } = collection.background;
-      this.#plan = null;
       this.#work.show(t("kept.improving", { done, total }), done, total);
     } else {
-      this.#plan = null;
       this.#work.hide();
     }
     const isReadOnly = collection?.role === "read";
