@@ -1873,6 +1873,11 @@ export interface components {
         };
         PreviewQuery: {
             /**
+             * @description The limit of the longer side, in pixels.
+             * @default 320
+             */
+            size?: number;
+            /**
              * @description Include hidden images.
              * @default false
              */

@@ -256,3 +256,19 @@ enum ica_status ica_previews_resolve(struct ica_blob_store *blobs,
         .transfer = ica_preview_resolve, .blobs = blobs, .previews = previews, .n = n};
     return transfer_all(&downloads, err);
 }
+
+enum ica_status ica_preview_render(const struct ica_collections *collections,
+                                   const struct ica_collection *collection,
+                                   const struct ica_collection_image *image, uint32_t side,
+                                   struct ica_buffer *out, struct ica_error *err)
+{
+    struct ica_original_files files = {0};
+    struct ica_storyboard board = {0};
+    enum ica_status status = ica_original_files_open(&files, collections, collection, err);
+    status = status ? status : ica_original_files_frames(&files, image, side, &board, err);
+    status = status ? status
+                    : files.config->engine->encoder->encode(ica_storyboard_cover(&board), out, err);
+    ica_storyboard_clear(&board);
+    ica_original_files_close(&files);
+    return status;
+}

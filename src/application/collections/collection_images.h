@@ -67,6 +67,8 @@ void ica_original_files_close(struct ica_original_files *files);
  * Previews that are kept in the blob store. The collection store then holds a preview's SHA-256 in
  * place of the JPEG, as 64 digits; no JPEG is that short. */
 
+#define ICA_PREVIEW_SIDE 320
+
 /* Put the JPEGs into the blob store, several at a time, and replace each with its reference. Empty
  * ones are left alone. Fails like the blob store. */
 enum ica_status ica_previews_offload(struct ica_blob_store *blobs,
@@ -77,6 +79,13 @@ enum ica_status ica_previews_offload(struct ica_blob_store *blobs,
  * that is lost. Otherwise fails like the blob store. */
 enum ica_status ica_preview_resolve(struct ica_blob_store *blobs, struct ica_buffer *preview,
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Append to `out` a JPEG like the image's preview, but of up to `side` pixels. It is made from the
+ * file, so this fails like ica_original_files_frames(). */
+enum ica_status ica_preview_render(const struct ica_collections *collections,
+                                   const struct ica_collection *collection,
+                                   const struct ica_collection_image *image, uint32_t side,
+                                   struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Resolve `n` previews, several at a time. */
 enum ica_status ica_previews_resolve(struct ica_blob_store *blobs,

@@ -322,18 +322,43 @@ static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_
 
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
 {
+    static const struct ica_option size_option = {.name = "size",
+                                                  .type = ICA_OPTION_NUMBER,
+                                                  .fallback = "320",
+                                                  .min = ICA_PREVIEW_SIDE,
+                                                  .max = ICA_MAX_THUMBNAIL_SIDE};
+    uint64_t side = ICA_PREVIEW_SIDE;
     struct image_file file;
     struct ica_buffer jpeg;
     struct ica_error error = {0};
     struct ica_collection_queries *queries =
-        find_file(request, ica_http_path_number(request, "image"), &file);
+        ica_http_parameter_read(request, &size_option, &side)
+            ? find_file(request, ica_http_path_number(request, "image"), &file)
+            : NULL;
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    bool is_unchanged = is_not_modified(request, &file.image);
     ica_buffer_init(&jpeg, SIZE_MAX);
     enum ica_status status = queries->ops->preview(queries, file.image.number, &jpeg, &error);
     ica_collection_queries_close(queries);
+    /* If the file is out of reach, the stored preview stands in under its own ETag. */
+    if (!status && side > ICA_PREVIEW_SIDE) {
+        const struct ica_collection_image *of = &file.image;
+        if (ica_http_is_known(request,
+                              ica_http_content_revision(of->sha256, sizeof of->sha256) + side)) {
+            ica_buffer_clear(&jpeg);
+            return ica_http_reply_unchanged(request);
+        }
+        struct ica_buffer larger;
+        ica_buffer_init(&larger, SIZE_MAX);
+        if (!ica_preview_render(file.gate.collections, &file.collection, of, (uint32_t)side,
+                                &larger, NULL)) {
+            ica_buffer_clear(&jpeg);
+            return reply_bytes(request, &larger, "image/jpeg");
+        }
+        ica_buffer_clear(&larger);
+    }
+    bool is_unchanged = is_not_modified(request, &file.image);
     struct ica_blob_store *blobs =
         ica_collections_config(request->service->config.collections)->blobs;
     status = status ? status : ica_preview_resolve(blobs, &jpeg, &error);

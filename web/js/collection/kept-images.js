@@ -80,6 +80,11 @@ export class KeptImage extends EventTarget {
     return this.state === "failed" ? "" : this.#url("preview");
   }
 
+  /** @param {number} size of its longer side */
+  largerThumbnail(size) {
+    return this.#url("preview", { size });
+  }
+
   get original() {
     return this.#url("original");
   }

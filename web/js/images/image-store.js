@@ -28,6 +28,7 @@ export class ChosenImage extends EventTarget {
   state = "pending";
   #holders = 0; // stores that have it
   #url = null; // of the thumbnail, made when somebody wants to see it
+  #largerUrl = "";
   thumbnailBlob = null;
   width = 0;
   height = 0;
@@ -50,6 +51,14 @@ export class ChosenImage extends EventTarget {
   set thumbnail(url) {
     this.#url = url;
     this.tell();
+  }
+
+  /** URL of what is uploaded; "" if the browser cannot show it, or if it would lack the thumbnail's ground. */
+  largerThumbnail() {
+    if (this.thumbnailBlob && (this.upload !== this.file || /jpe?g/.test(this.file.type))) {
+      this.#largerUrl ||= URL.createObjectURL(this.upload);
+    }
+    return this.#largerUrl;
   }
 
   /** Somebody looks at its place: make its thumbnail soon. Or does so no longer. */
@@ -79,7 +88,9 @@ export class ChosenImage extends EventTarget {
       if (this.thumbnailBlob && this.#url) {
         URL.revokeObjectURL(this.#url); // pictures that show it keep it
       }
+      URL.revokeObjectURL(this.#largerUrl);
       this.thumbnailBlob = this.#url = null;
+      this.#largerUrl = "";
     }
   }
 

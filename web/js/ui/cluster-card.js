@@ -31,7 +31,7 @@ export async function renameOnCard(card, key, actions) {
 /** Documents and chats are marked, so that the first screen can blur them. */
 function coverPicture(id, { collection, images }) {
   const image = images.get(id);
-  const node = picture(image);
+  const node = picture(image, { isCover: true });
   const group = collection.cluster(collection.clusterOf(id));
   const words = [(image?.record ?? collection.image(id))?.tags, group?.description, group && collection.themeOf(group)];
   node.classList.toggle("document", /document|screenshot|capturas? de/i.test(JSON.stringify(words)));

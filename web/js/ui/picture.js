@@ -2,6 +2,7 @@
 
 import { formatLength } from "../i18n.js";
 import { element } from "./element.js";
+import { keepSharp } from "./sharp-cover.js";
 
 const shortName = (path) => path.slice(path.lastIndexOf("/") + 1);
 
@@ -14,6 +15,7 @@ class Picture extends HTMLElement {
   image = null;
   alt = "";
   eager = false;
+  isCover = false;
   #update = () => this.#draw(true);
 
   connectedCallback() {
@@ -49,6 +51,9 @@ class Picture extends HTMLElement {
       decoding: this.eager ? "sync" : "async", className: fresh ? "fresh" : "" });
     img.onerror = () => this.#showTile(this.image.path);
     img.src = url;
+    if (this.isCover) {
+      keepSharp(img, (side) => this.image.largerThumbnail(side));
+    }
     this.#asTile(false);
     this.replaceChildren(img);
   }
@@ -77,12 +82,13 @@ customElements.define("ic-picture", Picture);
 /**
  * A square picture (class "picture"; other shapes by CSS).
  * @param {import("../images/image-store.js").ChosenImage|undefined} image undefined: just a tile
- * @param {{alt?: string, eager?: boolean}} [how] alt: "" where the words stand beside it;
- *   eager: shown at once rather than when decoded, for the few large ones in sight
+ * @param {{alt?: string, eager?: boolean, isCover?: boolean}} [how] alt: "" where the words stand beside it;
+ *   eager: shown at once rather than when decoded, for the few large ones in sight; isCover: as sharp as
+ *   the screen
  * @returns {HTMLElement}
  */
-export function picture(image, { alt = "", eager = false } = {}) {
+export function picture(image, { alt = "", eager = false, isCover = false } = {}) {
   const node = document.createElement("ic-picture");
   node.className = "picture";
-  return Object.assign(node, { image: image ?? null, alt, eager });
+  return Object.assign(node, { image: image ?? null, alt, eager, isCover });
 }

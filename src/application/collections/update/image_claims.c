@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/collection_images.h"
 #include "base/memory.h"
 #include "domain/image/local_time.h"
 #include "domain/image/same_picture.h"

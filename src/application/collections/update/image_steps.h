@@ -58,8 +58,6 @@ void ica_image_work_clear(struct ica_image_work *work);
 /* Images per chunk: half of ICA_BATCH_FILES, because their previews are held in memory. */
 #define ICA_IMAGE_CHUNK 64
 
-#define ICA_PREVIEW_SIDE 320
-
 /* What all chunks of one update share. */
 struct ica_image_intake {
     struct ica_collections *collections;

@@ -4,8 +4,16 @@
 import * as api from "../../api/collections.js";
 import { plural, t } from "../../i18n.js";
 import { element } from "../element.js";
+import { keepSharp } from "../sharp-cover.js";
 
 const PICTURES = 4;
+
+/** @param {string} src */
+function cover(src) {
+  const img = /** @type {HTMLImageElement} */ (element("img", { className: "picture", src, alt: "", loading: "lazy", decoding: "async" }));
+  keepSharp(img, (side) => `${src}?size=${side}`);
+  return img;
+}
 
 export class CollectionList extends HTMLElement {
   /** @type {(api.Summary & {covers?: number[]})[]} */
@@ -43,8 +51,7 @@ export class CollectionList extends HTMLElement {
     const facts = [plural("wall.images", images), owner?.name, role === "read" && t("kept.readOnly")];
     return element("li", { className: "collection" },
       element("div", { className: `mosaic of-${covers.length}`, "aria-hidden": "true" },
-        ...covers.map((image) => element("img", { className: "picture", src: api.previewUrl(id, image), alt: "",
-          loading: "lazy", decoding: "async" }))),
+        ...covers.map((image) => cover(api.previewUrl(id, image)))),
       element("a", { href: `#/c/${encodeURIComponent(id)}` }, name),
       element("p", { className: "hint", title: folder ?? "" }, facts.filter(Boolean).join(" · ")));
   }
