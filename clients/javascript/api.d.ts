@@ -790,13 +790,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -814,7 +814,7 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`: the affected images; `cover`: the cover image. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
@@ -827,7 +827,7 @@ export interface components {
             /** @description `person-remove`, `person-cover`: faces of the person. */
             faces?: number[];
             /**
-             * @description `hide`, `person-hide`, `pin`: false unhides or unpins.
+             * @description `hide`, `person-hide`, `pin`, `favourite`: false takes it back.
              * @default true
              */
             on?: boolean;
@@ -1841,6 +1841,11 @@ export interface components {
              */
             copies?: boolean;
             /**
+             * @description Only the images that a `favourite` decision has marked.
+             * @default false
+             */
+            favourite?: boolean;
+            /**
              * @description Only this person; 0 for anyone.
              * @default 0
              */
@@ -2073,6 +2078,11 @@ export interface components {
              * @default false
              */
             copies?: boolean;
+            /**
+             * @description Only the images that a `favourite` decision has marked.
+             * @default false
+             */
+            favourite?: boolean;
             /**
              * @description Only this person; 0 for anyone.
              * @default 0

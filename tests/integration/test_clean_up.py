@@ -100,6 +100,44 @@ class CleanUp(CollectionTest):
         self.assertEqual((burst["best"], burst["because"]), (BURST[0], ["rating"]))
         self.assertEqual(self.ask("clean-up")["suggested"]["bad_shots"]["images"], 0)
 
+    def test_favourites_are_found_and_protected(self):
+        self.start()
+
+        def mark(*names, **members):
+            answer = self.server.decide(self.path, kind="favourite", images=[self.ids[name] for name in names], **members)
+            self.assertEqual(answer.status, 200, answer.body)
+
+        def favourites(route="/images?"):
+            return {image["name"] for image in self.server.get(f"{self.path}{route}favourite=true")["images"]}
+
+        self.assertEqual(favourites(), set())
+        self.cull({BLACK: None})
+        mark(BURST[0], COPY, BLACK, OTHER)
+        mark(OTHER, on=False)
+        self.command("regroup", "photos")
+        self.assertEqual(favourites(), {BURST[0], COPY, BLACK})
+        self.assertEqual(favourites(f"/search?images={self.ids[OTHER]}&") - {BLACK}, {BURST[0], COPY})
+        self.command("undo", "photos")
+        self.assertEqual(favourites(), {BURST[0], COPY, BLACK, OTHER})
+        self.assertEqual(self.command("duplicates", "photos", "--rest"), f"{SHARP}\n")
+        self.assertIn(BURST[0], self.ask("bursts")["bursts"][0]["suggested"])
+        for section in ("bursts", "duplicates", "bad_shots"):
+            self.command("clean-up", "photos", "--accept", section)
+        self.assertEqual(self.exported(), {BURST[0], COPY, BLACK, OTHER})
+        self.assertIn(self.server.decide(self.path, kind="favourite").status, (400, 422))
+
+    def test_a_larger_preview_is_made_from_the_file(self):
+        self.start()
+        path = f"{self.path}/images/{self.ids[OTHER]}/preview"
+        stored, larger = (self.server.request("GET", path + query) for query in ("", "?size=480"))
+        self.assertGreater(len(larger.body), len(stored.body))
+        for known, status in ((larger, 304), (stored, 200)):
+            self.assertEqual(self.server.request("GET", path + "?size=480", None, {"If-None-Match": known.headers["ETag"]}).status, status)
+        self.assertEqual(self.server.request("GET", path + "?size=2049").status, 422)
+        (self.photos / OTHER).write_bytes((self.photos / SHARP).read_bytes())
+        changed = self.server.request("GET", path + "?size=480")
+        self.assertEqual((changed.body, changed.headers["ETag"]), (stored.body, stored.headers["ETag"]))
+
     def test_only_what_was_set_aside_is_moved(self):
         self.write([("IMG_1001.AAE", b"edits")])
         self.start()

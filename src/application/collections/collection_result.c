@@ -202,9 +202,12 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_snap
         snapshot->decisions->items, snapshot->decisions->n, numbers, set->n_members);
     bool is_culled = find_cull(out, snapshot, s) > (choice ? choice->number : 0);
     for (size_t m = 0; m < set->n_members; m++) {
-        out->result.images[set->members[m]].copy.is_chosen =
-            is_culled ? !ica_snapshot_mark(snapshot, numbers[m]).is_aside
-                      : choice && ica_decision_names(choice, numbers[m]);
+        struct ica_result_image *image = &out->result.images[set->members[m]];
+        const struct ica_cull_mark mark = ica_snapshot_mark(snapshot, numbers[m]);
+        image->info.facts.traits |= mark.is_favourite ? ICA_TRAIT_CHOSEN : 0U;
+        image->copy.is_chosen =
+            is_culled ? !mark.is_aside
+                      : choice && (mark.is_favourite || ica_decision_names(choice, numbers[m]));
     }
     return is_culled || choice;
 }

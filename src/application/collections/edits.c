@@ -141,6 +141,7 @@ static size_t images_needed(enum ica_decision_kind kind)
     case ICA_DECISION_FINE:
     case ICA_DECISION_DATE:
     case ICA_DECISION_PLACE:
+    case ICA_DECISION_FAVOURITE:
         return 1;
     default:
         return 0;

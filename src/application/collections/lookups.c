@@ -95,9 +95,8 @@ static enum ica_status add_marking(void *context, const struct ica_decision *dec
     return status;
 }
 
-enum ica_status ica_lookup_marked(struct ica_collection_queries *queries,
-                                  struct ica_number_list *aside, struct ica_number_list *fine,
-                                  struct ica_error *err)
+enum ica_status ica_lookup_marked(struct ica_collection_queries *queries, enum ica_marked wanted,
+                                  struct ica_number_list *out, struct ica_error *err)
 {
     struct marking marking = {0};
     enum ica_status status =
@@ -111,10 +110,10 @@ enum ica_status ica_lookup_marked(struct ica_collection_queries *queries,
         ica_cull_marks_make(&marking.decisions, images, n, marks);
     }
     for (size_t i = 0; marks && i < n && !status; i++) {
-        status = aside && marks[i].is_aside ? ica_number_list_add(aside, images[i], err) : ICA_OK;
-        if (!status && fine && marks[i].is_fine) {
-            status = ica_number_list_add(fine, images[i], err);
-        }
+        bool is_marked = wanted == ICA_MARKED_ASIDE  ? marks[i].is_aside
+                         : wanted == ICA_MARKED_FINE ? marks[i].is_fine
+                                                     : marks[i].is_favourite;
+        status = is_marked ? ica_number_list_add(out, images[i], err) : ICA_OK;
     }
     free(marks);
     free(images);

@@ -38,10 +38,11 @@ enum ica_status ica_lookup_members(struct ica_collection_queries *queries, int64
                                    int64_t group, size_t limit, struct ica_number_list *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* The images that are set aside, and those whose quality flags are dismissed; ascending. Both lists
- * start empty; either may be NULL. */
-enum ica_status ica_lookup_marked(struct ica_collection_queries *queries,
-                                  struct ica_number_list *aside, struct ica_number_list *fine,
+enum ica_marked { ICA_MARKED_ASIDE, ICA_MARKED_FINE, ICA_MARKED_FAVOURITE };
+
+/* Fill the empty `out` with the images that have this mark (struct ica_cull_mark); ascending. */
+enum ica_status ica_lookup_marked(struct ica_collection_queries *queries, enum ica_marked wanted,
+                                  struct ica_number_list *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append the numbers of a page of images. */

@@ -407,6 +407,8 @@ static const char *unseen_change(const struct ica_decision *decision)
         return "redating";
     case ICA_DECISION_PLACE:
         return "placing";
+    case ICA_DECISION_FAVOURITE:
+        return "changing the favourite mark of";
     default:
         return NULL;
     }

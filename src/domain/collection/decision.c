@@ -34,6 +34,7 @@ const struct ica_choice ica_decision_kinds[] = {
     {"theme", ICA_DECISION_THEME},
     {"date", ICA_DECISION_DATE},
     {"place", ICA_DECISION_PLACE},
+    {"favourite", ICA_DECISION_FAVOURITE},
     {"person-name", ICA_DECISION_PERSON_NAME},
     {"person-merge", ICA_DECISION_PERSON_MERGE},
     {"person-distinct", ICA_DECISION_PERSON_DISTINCT},
@@ -47,7 +48,8 @@ bool ica_decision_has_group(enum ica_decision_kind kind)
 {
     return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP &&
            kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE &&
-           !ica_decision_is_correction(kind) && !ica_decision_is_about_people(kind);
+           kind != ICA_DECISION_FAVOURITE && !ica_decision_is_correction(kind) &&
+           !ica_decision_is_about_people(kind);
 }
 
 bool ica_decision_affects_groups(const struct ica_decision *decision)
@@ -399,11 +401,17 @@ bool ica_decision_marks_images(const struct ica_decision *decision)
 {
     return !decision->is_undone &&
            (decision->kind == ICA_DECISION_CULL || decision->kind == ICA_DECISION_FINE ||
-            decision->kind == ICA_DECISION_KEEP);
+            decision->kind == ICA_DECISION_KEEP || decision->kind == ICA_DECISION_FAVOURITE);
 }
 
 static void apply(const struct ica_decision *decision, size_t i, struct ica_cull_mark *mark)
 {
+    if (decision->kind == ICA_DECISION_FAVOURITE) {
+        mark->is_favourite = *decision->text != 0;
+        mark->is_aside &= !mark->is_favourite;
+        mark->instead = mark->is_aside ? mark->instead : 0;
+        return;
+    }
     bool culls = decision->kind == ICA_DECISION_CULL;
     mark->is_aside = culls && decision->instead[i] != decision->images[i];
     mark->instead = mark->is_aside ? decision->instead[i] : 0;

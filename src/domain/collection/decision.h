@@ -21,21 +21,22 @@
 
 enum ica_decision_kind {
     ICA_DECISION_UNSET,
-    ICA_DECISION_GATHER,   /* put the images in the group: a merge, split or move */
-    ICA_DECISION_NAME,     /* rename the group to `text`; "" restores the generated name */
-    ICA_DECISION_DESCRIBE, /* set the group's description */
-    ICA_DECISION_COVER,    /* make the first image the group's cover */
-    ICA_DECISION_HIDE,     /* hide the images, and the group if any; the text "" shows them */
-    ICA_DECISION_PIN,      /* list the group first; the text "" unpins it */
-    ICA_DECISION_DISTINCT, /* the images are not duplicates of each other */
-    ICA_DECISION_KEEP,     /* keep the images; their other copies may be removed */
-    ICA_DECISION_LABEL,    /* label review: "right", "wrong" or "class:NAME"; "" = not reviewed */
-    ICA_DECISION_FITS,     /* the images belong in the group although they are outliers */
-    ICA_DECISION_CULL,     /* keep or set aside each image: see `instead` */
-    ICA_DECISION_FINE,     /* keep the images and dismiss their quality flags */
-    ICA_DECISION_THEME,    /* rename `theme` to `text`; if NULL, move the group to theme `text` */
-    ICA_DECISION_DATE,     /* `text` sets or shifts the date of these images */
-    ICA_DECISION_PLACE,    /* set the images' position to the coordinates in `text` */
+    ICA_DECISION_GATHER,    /* put the images in the group: a merge, split or move */
+    ICA_DECISION_NAME,      /* rename the group to `text`; "" restores the generated name */
+    ICA_DECISION_DESCRIBE,  /* set the group's description */
+    ICA_DECISION_COVER,     /* make the first image the group's cover */
+    ICA_DECISION_HIDE,      /* hide the images, and the group if any; the text "" shows them */
+    ICA_DECISION_PIN,       /* list the group first; the text "" unpins it */
+    ICA_DECISION_DISTINCT,  /* the images are not duplicates of each other */
+    ICA_DECISION_KEEP,      /* keep the images; their other copies may be removed */
+    ICA_DECISION_LABEL,     /* label review: "right", "wrong" or "class:NAME"; "" = not reviewed */
+    ICA_DECISION_FITS,      /* the images belong in the group although they are outliers */
+    ICA_DECISION_CULL,      /* keep or set aside each image: see `instead` */
+    ICA_DECISION_FINE,      /* keep the images and dismiss their quality flags */
+    ICA_DECISION_THEME,     /* rename `theme` to `text`; if NULL, move the group to theme `text` */
+    ICA_DECISION_DATE,      /* `text` sets or shifts the date of these images */
+    ICA_DECISION_PLACE,     /* set the images' position to the coordinates in `text` */
+    ICA_DECISION_FAVOURITE, /* the images are favourites; the text "" takes that back */
     /* In these, the group is a person, and the witnesses and images are faces. */
     ICA_DECISION_PERSON_NAME,     /* `text` is the name; "" removes it */
     ICA_DECISION_PERSON_MERGE,    /* the person who has the faces is this one */
@@ -104,6 +105,12 @@ bool ica_decision_affects_groups(const struct ica_decision *decision);
 static inline bool ica_decision_is_about_people(enum ica_decision_kind kind)
 {
     return kind >= ICA_DECISION_PERSON_NAME;
+}
+
+/* Whether decisions of this kind turn something on, or with the text "" off. */
+static inline bool ica_decision_is_switch(enum ica_decision_kind kind)
+{
+    return kind == ICA_DECISION_HIDE || kind == ICA_DECISION_PIN || kind == ICA_DECISION_FAVOURITE;
 }
 
 /* Whether decisions of this kind correct the date or the place of images. */
@@ -193,13 +200,14 @@ struct ica_cull_mark {
     int64_t instead;   /* if it is set aside: the image that was kept in its place, or 0 */
     bool is_aside;     /* exports leave it out, and its file may be moved */
     bool is_fine;      /* its quality flags are dismissed */
+    bool is_favourite; /* clean-up treats it like a photo with stars */
 };
 
 /* Whether the decision is in force and of a kind that changes marks. */
 bool ica_decision_marks_images(const struct ica_decision *decision);
 
 /* Replay the decisions into a mark for each of the `n` ascending image `numbers`. The latest
- * decision wins: `keep` and `fine` bring an image back. */
+ * decision wins: `keep`, `fine` and becoming a favourite bring an image back. */
 void ica_cull_marks_make(const struct ica_decisions *decisions, const int64_t numbers[], size_t n,
                          struct ica_cull_mark marks[]);
 

@@ -153,9 +153,8 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     } else if (ica_decision_has_group((enum ica_decision_kind)kind)) {
         ica_http_members_require(&members, "group");
     }
-    bool is_switch = kind == ICA_DECISION_HIDE || kind == ICA_DECISION_PIN;
     body->edit.grouping = (int64_t)grouping;
-    body->edit.text = is_switch ? (is_on ? "yes" : "") : body->text;
+    body->edit.text = ica_decision_is_switch(body->edit.kind) ? (is_on ? "yes" : "") : body->text;
     body->edit.images = (const int64_t *)body->images; /* below INT64_MAX, see above */
     body->edit.groups = (const int64_t *)body->groups;
     return ica_http_members_end(&members);

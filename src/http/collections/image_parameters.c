@@ -9,6 +9,7 @@
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/derived/duplicate_list.h"
+#include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "http/replies/failure.h"
@@ -41,6 +42,8 @@ static const struct ica_option options[] = {
     {.name = "problem", .type = ICA_OPTION_CHOICE, INTO(has_problem),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "copies", .type = ICA_OPTION_CHOICE, INTO(has_copies),
+     .fallback = "false", .choices = ica_http_truths},
+    {.name = "favourite", .type = ICA_OPTION_CHOICE, INTO(is_favourite),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(with_hidden),
      .fallback = "false", .choices = ica_http_truths},
@@ -160,6 +163,19 @@ static enum ica_status narrow_to_person(struct ica_collection_queries *queries,
     return status;
 }
 
+static enum ica_status narrow_to_favourites(struct ica_http_request *request,
+                                            struct ica_http_image_parameters *wanted,
+                                            struct ica_error *err)
+{
+    struct ica_number_list images = {0};
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    enum ica_status status =
+        queries ? ica_lookup_marked(queries, ICA_MARKED_FAVOURITE, &images, err) : ICA_OK;
+    ica_collection_queries_close(queries);
+    narrow(wanted, images);
+    return status;
+}
+
 bool ica_http_image_parameters_narrow(struct ica_http_request *request,
                                       struct ica_http_image_parameters *wanted)
 {
@@ -168,6 +184,9 @@ bool ica_http_image_parameters_narrow(struct ica_http_request *request,
     struct ica_collection_queries *queries = wanted->person ? ica_http_open_people(request) : NULL;
     enum ica_status status = queries ? narrow_to_person(queries, wanted, &error) : ICA_OK;
     ica_collection_queries_close(queries);
+    if (!status && wanted->is_favourite && !request->problem.status) {
+        status = narrow_to_favourites(request, wanted, &error);
+    }
     if (!status && wanted->has_copies && ica_http_knows_collection(request, id)) {
         status = narrow_to_copies(request, wanted, id, &error);
     }

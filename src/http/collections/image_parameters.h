@@ -22,10 +22,11 @@ struct ica_http_image_parameters {
     const char *flag;  /* "blurred,dark", or "any" */
     int has_problem;
     int has_copies;
+    int is_favourite;
     int with_hidden;
     uint64_t person;
 
-    struct ica_number_list narrowed; /* owned; the images that `copies` and `person` leave */
+    struct ica_number_list narrowed; /* owned; what ica_http_image_parameters_narrow() leaves */
 };
 
 /* Read these parameters and the `n` of the route's own `table`, whose struct must begin with
@@ -34,8 +35,8 @@ bool ica_http_image_parameters_read(struct ica_http_request *request,
                                     const struct ica_option table[], size_t n,
                                     struct ica_http_image_parameters *wanted);
 
-/* Narrow the filter's ascending numbers by `copies` and `person`, which SQL cannot test. This may
- * write to the store, so no queries may be open. False if the request is refused. */
+/* Narrow the filter's ascending numbers by `copies`, `favourite` and `person`, which SQL cannot
+ * test. This may write to the store, so no queries may be open. False if the request is refused. */
 bool ica_http_image_parameters_narrow(struct ica_http_request *request,
                                       struct ica_http_image_parameters *wanted);
 

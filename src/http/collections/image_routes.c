@@ -156,7 +156,7 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     (void)ica_text_parse_uint(position, 0, INT64_MAX, &after);
     struct ica_number_list fine = {0};
     enum ica_status status =
-        lists_issues ? ica_lookup_marked(queries, NULL, &fine, &error) : ICA_OK;
+        lists_issues ? ica_lookup_marked(queries, ICA_MARKED_FINE, &fine, &error) : ICA_OK;
     struct ica_image_query query = {.grouping = grouping.id,
                                     .filter = wanted->filter,
                                     .after = (int64_t)after,

@@ -226,7 +226,8 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     struct ica_scratch memory = {0};
     json_t *answer = NULL;
     enum ica_status status =
-        wanted.hidden ? ICA_OK : ica_lookup_marked(queries, &timeline.aside, NULL, &error);
+        wanted.hidden ? ICA_OK
+                      : ica_lookup_marked(queries, ICA_MARKED_ASIDE, &timeline.aside, &error);
     status = status ? status : queries->ops->images(queries, &all, add_image, &timeline, &error);
     status = status ? status : write_timeline(&timeline, &memory, &answer, &error);
     for (size_t i = 0; i < timeline.n; i++) {

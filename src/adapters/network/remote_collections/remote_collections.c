@@ -248,7 +248,7 @@ static json_t *edit_json(const struct ica_edit *edit)
     } else if (ica_decision_has_group(edit->kind)) {
         (void)json_object_set_new(json, "group", json_integer(edit->group));
     }
-    if (edit->kind == ICA_DECISION_HIDE || edit->kind == ICA_DECISION_PIN) {
+    if (ica_decision_is_switch(edit->kind)) {
         (void)json_object_set_new(json, "on", json_boolean(*text));
     } else if (*text) {
         (void)json_object_set_new(json, "text", json_string(text));

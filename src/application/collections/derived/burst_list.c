@@ -121,6 +121,9 @@ enum ica_status ica_burst_list_get(struct ica_bursts *out, struct ica_collection
     if (!status && !files) {
         ica_derived_result_save(&stored, sizeof *out->files, out->files, out->n);
     }
+    for (size_t i = 0; i < out->n && !status; i++) {
+        out->files[i].is_suggested |= ica_snapshot_mark(snapshot, out->files[i].image).is_favourite;
+    }
     free(is_hidden);
     return status;
 }

@@ -185,6 +185,7 @@ enum ica_status ica_current_traits(const struct ica_collections *collections,
     bool has_paths = paths != NULL;
     for (size_t i = 0; i < images->n && has_paths; i++) {
         traits[i] = is_wanted[i] ? own_traits(&files, &images->items[i]) : 0;
+        traits[i] |= snapshot->marks[i].is_favourite ? ICA_TRAIT_CHOSEN : 0U;
         paths[i] = ica_file_path(snapshot->collection.folder, images->items[i].path);
         has_paths = paths[i] != NULL;
     }
