@@ -33,6 +33,7 @@ after(async () => {
 
 const at = (view) => () => `${server.url}#/c/${collection.id}/${view}`;
 const photo = (page, name) => page.locator(`ic-timeline [role=option][aria-label^="${name}"]`);
+const inViewer = (page, name) => page.locator(".lb-file", { hasText: name });
 const scrubberAt = (page, month) => page.locator(`.scrubber[aria-valuetext="${month}"]`);
 
 /** Wait until a month's heading is just below the bar, or as near as the page's end allows. */
@@ -75,9 +76,10 @@ pageTest("the viewer crosses days, and the selection is shared", at("timeline"),
   const client = new Client(page);
   const { christmas } = roll.events;
   await photo(page, christmas[5]).click(); // the first of 25 December
-  await client.lightbox.getByRole("heading", { name: christmas[5] }).waitFor();
+  await client.lightbox.getByRole("heading", { name: "25 December 2025 · Berlin, Germany" }).waitFor();
+  await inViewer(page, christmas[5]).waitFor();
   await page.keyboard.press("ArrowRight");
-  await client.lightbox.getByRole("heading", { name: christmas[4] }).waitFor();
+  await inViewer(page, christmas[4]).waitFor();
   await page.goBack();
   await photo(page, christmas[4]).and(page.locator(":focus")).waitFor();
 
@@ -86,6 +88,49 @@ pageTest("the viewer crosses days, and the selection is shared", at("timeline"),
   await page.getByRole("link", { name: t("themes.title"), exact: true }).click();
   await client.wall.waitFor();
   await client.dock.getByText(plural("edit.imagesSelected", 5)).waitFor();
+});
+
+pageTest("the viewer plays a slideshow and keeps favourites", at("timeline"), { widths: [360] }, async (page) => {
+  const client = new Client(page);
+  const [first, second, third] = roll.events.christmas.toReversed();
+  const heart = (pressed) => page.getByRole("button", { name: t("lightbox.favourite"), exact: true, pressed });
+  await page.clock.install();
+  await photo(page, first).click();
+  await heart(false).click();
+  await heart(true).waitFor();
+  await page.reload();
+  await heart(true).waitFor();
+  await assertFits(page, "the viewer");
+  await assertAccessible(page, "the viewer");
+
+  await client.button("lightbox.play").click();
+  await inViewer(page, second).waitFor();
+  await page.keyboard.press("Space");
+  await client.button("lightbox.play").waitFor();
+  const paused = await page.locator(".lb-file").textContent();
+  await page.clock.fastForward("01:00");
+  assert.equal(await page.locator(".lb-file").textContent(), paused);
+  await page.keyboard.press("Home");
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("ArrowRight");
+  await inViewer(page, third).waitFor();
+  await page.keyboard.press("f");
+  await heart(true).waitFor();
+  await page.keyboard.press("f");
+  await heart(false).waitFor();
+  await page.keyboard.press("Escape");
+
+  await client.searchField.click();
+  await page.getByRole("option", { name: t("find.favourites") }).click();
+  await eventually(async () => assert.deepEqual(await page.locator("ic-search .caption").allTextContents(), [first]));
+});
+
+pageTest("covers are as sharp as a dense screen", at(""), { widths: [360], deviceScaleFactor: 3 }, async (page) => {
+  const asked = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await eventually(async () => assert.ok(await page.locator(".card img").first()
+    .evaluate((img) => Math.max(img.naturalWidth, img.naturalHeight) > 320 && img.currentSrc.includes("size="))));
+  assert.ok(!asked.some((url) => url.includes("/original")));
 });
 
 pageTest("more photos than a page can be high are all within reach", () => server.url,

@@ -104,6 +104,17 @@ pageTest("videos are offered, appear, play, fall back and are found", () => serv
   await closeViewer(page);
   assert.equal(await player.evaluate((video) => video.networkState === video.NETWORK_EMPTY), true);
 
+  await page.clock.install();
+  await tile(page, "tour.mp4").click();
+  await untilPlayed(page);
+  await page.keyboard.press("s");
+  await page.clock.fastForward("00:10"); // A slideshow waits for the end of a video.
+  const slide = await page.locator("video[src]").elementHandle();
+  assert.equal(await slide.evaluate((video) => video.src.split("#")[0]), original);
+  await slide.evaluate((video) => { video.currentTime = video.duration - 0.1; });
+  await eventually(async () => assert.equal(await slide.evaluate((video) => video.isConnected), false));
+  await closeViewer(page);
+
   for (const name of ["sound-only.mp4", "unknown.avi"]) {
     await tile(page, name).click();
     await untilFrames(page);

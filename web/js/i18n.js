@@ -155,3 +155,6 @@ export async function setLanguage(code, { store = false } = {}) {
 export function startLanguage() {
   return setLanguage(bestLanguage([stored(), ...(navigator.languages ?? [navigator.language])]));
 }
+
+/** The user's regional variant of the page's language: "14 Jul" or "Jul 14". */
+export const dateLocale = () => navigator.languages.find((tag) => tag.startsWith(language)) ?? language;

@@ -439,6 +439,8 @@ export default {
     asideCount: { one: "{count} set aside", other: "{count} set aside" },
     did: {
       pin: "Pinned “{title}”",
+      favourite: { one: "Added {count} photo to the favourites", other: "Added {count} photos to the favourites" },
+      unfavourite: { one: "Removed {count} photo from the favourites", other: "Removed {count} photos from the favourites" },
       unpin: "Unpinned “{title}”",
       hide: "Hid “{title}”",
       unhide: "Unhid “{title}”",
@@ -510,6 +512,9 @@ export default {
     copied: "Copied",
   },
   lightbox: {
+    favourite: "Favourite",
+    play: "Slideshow",
+    pause: "Pause the slideshow",
     previous: "Previous photo",
     next: "Next photo",
     position: "{index} of {count}",
@@ -751,6 +756,7 @@ export default {
     stop: "Stop",
   },
   find: {
+    favourites: "Favourites",
     filters: "Filters",
     title: "Search",
     words: "What, where or when?",

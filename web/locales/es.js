@@ -446,6 +446,8 @@ export default {
     asideCount: { one: "{count} apartada", other: "{count} apartadas" },
     did: {
       pin: "«{title}» está fijado",
+      favourite: { one: "{count} foto añadida a favoritas", other: "{count} fotos añadidas a favoritas" },
+      unfavourite: { one: "{count} foto quitada de favoritas", other: "{count} fotos quitadas de favoritas" },
       unpin: "«{title}» ya no está fijado",
       hide: "«{title}» está oculto",
       unhide: "«{title}» se muestra de nuevo",
@@ -517,6 +519,9 @@ export default {
     copied: "Copiado",
   },
   lightbox: {
+    favourite: "Favorita",
+    play: "Presentación",
+    pause: "Pausar la presentación",
     previous: "Foto anterior",
     next: "Foto siguiente",
     position: "{index} de {count}",
@@ -763,6 +768,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",
     words: "¿Qué, dónde o cuándo?",

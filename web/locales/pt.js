@@ -447,6 +447,8 @@ export default {
     asideCount: { one: "{count} separada", other: "{count} separadas" },
     did: {
       pin: "“{title}” está fixado",
+      favourite: { one: "{count} foto adicionada às favoritas", other: "{count} fotos adicionadas às favoritas" },
+      unfavourite: { one: "{count} foto removida das favoritas", other: "{count} fotos removidas das favoritas" },
       unpin: "“{title}” não está mais fixado",
       hide: "“{title}” está oculto",
       unhide: "“{title}” é mostrado de novo",
@@ -518,6 +520,9 @@ export default {
     copied: "Copiado",
   },
   lightbox: {
+    favourite: "Favorita",
+    play: "Apresentação",
+    pause: "Pausar a apresentação",
     previous: "Foto anterior",
     next: "Próxima foto",
     position: "{index} de {count}",
@@ -763,6 +768,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",
     words: "O quê, onde ou quando?",

@@ -439,7 +439,7 @@ export async function waitForJob(first, { onProgress = () => {}, signal } = {}) 
  *   a date or place in the words of a search
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, place?: string, name?: string,
  *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string,
- *   flag?: string, copies?: string}} Filters as the image list and searches take them
+ *   flag?: string, copies?: string, favourite?: string}} Filters as the image list and searches take them
  * @typedef {Filters & {language?: string, grouping?: number, facets?: boolean, limit?: number, offset?: number,
  *   threshold?: number, filter?: string}} SearchOptions
  * @typedef {Image & {score?: number, match?: "confident"|"unfiltered"|"weak", line?: string}} Hit

@@ -160,6 +160,12 @@ export class KeptCollection extends KeptContents {
     return this.#decide({ kind: "hide", images: ids.map(Number), on }, { kind: on ? "hide" : "unhide" });
   }
 
+  /** @param {string} id */
+  toggleFavourite(id) {
+    return this.#change("favourite", (revision) =>
+      api.decide(this.id, revision, { kind: "favourite", images: [Number(id)], on: !this.isFavourite(id) }));
+  }
+
   toggleHidden() {
     return this.#change("names", async () => {
       this.showsHidden = !this.showsHidden;

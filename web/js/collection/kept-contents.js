@@ -5,7 +5,7 @@
 import * as api from "../api/collections.js";
 import { isByCategory } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
-import { groupKeysOf } from "./kept-state.js";
+import { groupKeysOf, isFavourite } from "./kept-state.js";
 import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
 
 /**
@@ -144,6 +144,11 @@ export class KeptContents extends EventTarget {
   /** @param {string} id */
   isHidden(id) {
     return this.#state.hidden.has(id);
+  }
+
+  /** @param {string} id */
+  isFavourite(id) {
+    return isFavourite(this.#state.decisions, Number(id));
   }
 
   /** Whether faces are on, and this user may see the people. */

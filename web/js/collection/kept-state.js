@@ -56,19 +56,24 @@ export function actionOf(decision, titleOf) {
   if (kind === "theme") {
     return { ...known, kind: key === null ? "rename" : "moveToTheme", count: 1, title: text ?? "" };
   }
-  const taken = !text && (kind === "hide" || kind === "pin");
+  const taken = !text && (kind === "hide" || kind === "pin" || kind === "favourite");
   return { ...known, kind: kind === "name" ? "rename" : taken ? `un${kind}` : kind };
 }
 
 /** The images that are set aside; the last decision about each counts. @type {(decisions: MadeDecision[]) => Set<number>} */
 export function asideOf(decisions) {
   const aside = new Set();
-  for (const { kind, images, instead = [], undone } of decisions) {
-    (undone || !["cull", "fine", "keep"].includes(kind) ? [] : images).forEach((image, i) =>
+  for (const { kind, images, instead = [], undone, text } of decisions) {
+    const counts = !undone && (["cull", "fine", "keep"].includes(kind) || (kind === "favourite" && text));
+    (counts ? images : []).forEach((image, i) =>
       (kind === "cull" && instead[i] !== image ? aside.add(image) : aside.delete(image)));
   }
   return aside;
 }
+
+/** @type {(decisions: MadeDecision[], image: number) => boolean} */
+export const isFavourite = (decisions, image) => Boolean(decisions
+  .filter(({ kind, images, undone }) => kind === "favourite" && !undone && images.includes(image)).at(-1)?.text);
 
 /**
  * The groups without the images that are set aside.

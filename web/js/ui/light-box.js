@@ -1,12 +1,16 @@
 // <dialog class="lightbox">: one photo in full or one video, its neighbours an arrow or a swipe away.
 
-import { t } from "../i18n.js";
+import { dateLocale, t } from "../i18n.js";
+import { knownDate } from "../insight/dates.js";
+import { shortNameOfPlace } from "../insight/places.js";
+import { formatPeriod } from "../insight/timeline.js";
 import { button, element } from "./element.js";
 import { FullImages } from "./full-images.js";
 import { icon } from "./icons.js";
 import { imageDetails } from "./image-details.js";
 import { say } from "./live.js";
 import { ALONE } from "./route.js";
+import { Slideshow } from "./slideshow.js";
 import { videoPlayer } from "./video-player.js";
 import { Zoom } from "./zoom.js";
 
@@ -14,6 +18,12 @@ const STEP = 1.5; // of the zoom buttons and keys
 const REST_MS = 300; // on a photo, until more is asked about it than is known
 
 const named = (words) => ({ "aria-label": t(words), title: t(words) });
+
+/** "12 July 2025 · Lisbon, Portugal", or as much of it as is known. */
+function whenAndWhere(facts) {
+  const date = knownDate(facts).slice(0, "2025-07-12".length);
+  return [date && formatPeriod(date, "full", dateLocale()), shortNameOfPlace(facts.place ?? {})].filter(Boolean).join(" · ");
+}
 
 export class LightBox {
   #actions;
@@ -24,7 +34,8 @@ export class LightBox {
   #timer = 0;
   #photo = element("img", { className: "lb-photo", alt: "", draggable: false });
   #name = element("h2", { className: "lb-name", id: "lb-name" });
-  #position = element("p", { className: "lb-position" });
+  #position = element("span", { className: "lb-position" });
+  #file = element("span", { className: "lb-file" });
   #note = element("p", { className: "lb-note", hidden: true });
   #panel = element("aside", { className: "lb-details" });
   #previous = button("icon-button lb-step lb-previous", icon("left", 28), () => this.#step(-1),
@@ -38,6 +49,9 @@ export class LightBox {
     named("lightbox.details"));
   #similar = element("a", { className: "icon-button", ...named("find.moreLikeThis") }, icon("alike"));
   #download = element("a", { className: "icon-button", ...named("lightbox.download") }, icon("download"));
+  #favourite = button("icon-button lb-favourite edits", icon("heart"), () => this.#toggleFavourite(),
+    named("lightbox.favourite"));
+  #slideshow;
   #zoom;
   #words;
   #showing = new AbortController(); // ends when the image is left
@@ -53,11 +67,14 @@ export class LightBox {
     const close = () => actions.route.up();
     const stage = element("div", { className: "lb-stage" }, this.#photo, this.#previous,
       this.#next);
+    this.#slideshow = new Slideshow(stage, () => this.#go(this.#ids[this.#ids.indexOf(this.#id) + 1] ?? this.#ids[0]));
     this.node = element("dialog", { className: "lightbox", "aria-labelledby": "lb-name" },
       element("div", { className: "lb-bar" },
         button("icon-button", icon("close"), close, named("edit.close")),
-        element("div", { className: "lb-names" }, this.#name, this.#position),
-        this.#out, this.#in, actions.collection.address && this.#similar, this.#download,
+        element("div", { className: "lb-names" }, this.#name, element("p", {}, this.#position, this.#file))),
+      element("div", { className: "lb-tools" },
+        this.#out, this.#in, this.#slideshow.node, actions.collection.address && this.#favourite,
+        actions.collection.address && this.#similar, this.#download,
         button("icon-button edits", icon("move"), () => actions.askMove([this.#id]),
           named("edit.moveTo")),
         this.#info),
@@ -67,6 +84,9 @@ export class LightBox {
       dismiss: close,
       change: (scale) => {
         this.#out.disabled = scale <= 1;
+        if (scale > 1) {
+          this.#slideshow.pause();
+        }
       },
     });
     this.node.addEventListener("cancel", (event) => {
@@ -116,13 +136,18 @@ export class LightBox {
     if (next === undefined) {
       this.#actions.route.up();
     } else {
-      this.#actions.route.replace({ group: this.#actions.route.place.group, image: next });
+      this.#go(next);
     }
+  }
+
+  #go(image) {
+    this.#actions.route.replace({ group: this.#actions.route.place.group, image });
   }
 
   close() {
     if (this.node.open) {
       clearTimeout(this.#timer);
+      this.#slideshow.pause();
       this.#showing.abort();
       this.node.close();
       this.#photo.removeAttribute("src");
@@ -133,7 +158,7 @@ export class LightBox {
   #step(direction) {
     const next = this.#ids[this.#ids.indexOf(this.#id) + direction];
     if (next !== undefined) {
-      this.#actions.route.replace({ group: this.#actions.route.place.group, image: next });
+      this.#go(next);
       say(`${this.#name.textContent}, ${this.#position.textContent}`);
     }
   }
@@ -145,6 +170,7 @@ export class LightBox {
     const known = this.#actions.factsOf(id);
     this.#showing.abort();
     const { signal } = this.#showing = new AbortController();
+    this.#slideshow.hold();
     this.#photo.hidden = this.#in.disabled = false;
     this.#photo.alt = image?.path ?? id;
     this.#photo.style.background = image?.ground ?? "";
@@ -165,6 +191,7 @@ export class LightBox {
     if (signal.aborted) {
       return;
     }
+    this.#writeTitle();
     if (typeof image?.duration === "number") {
       this.#play(image, signal);
     } else {
@@ -173,6 +200,9 @@ export class LightBox {
           this.#photo.src = full.src;
         }
       }, () => this.#tellForeign(id, known));
+    }
+    if (!signal.aborted) {
+      this.#slideshow.wait();
     }
     for (const other of signal.aborted ? [] : near) {
       this.#full.load(other).catch(() => {});
@@ -203,10 +233,21 @@ export class LightBox {
     }
   }
 
+  #writeTitle() {
+    const name = this.#download.download = this.#actions.nameOf(this.#id);
+    const title = whenAndWhere(this.#actions.factsOf(this.#id));
+    this.#name.textContent = title || name;
+    this.#file.textContent = title && ` · ${name}`;
+  }
+
   #write() {
     const index = this.#ids.indexOf(this.#id);
-    this.#name.textContent = this.#actions.nameOf(this.#id);
-    this.#download.download = this.#name.textContent;
+    this.#writeTitle();
+    this.#favourite.ariaPressed = String(this.#actions.collection.isFavourite?.(this.#id));
+    this.#slideshow.node.hidden = this.#ids.length < 2;
+    if (this.#slideshow.node.hidden) {
+      this.#slideshow.pause();
+    }
     this.#download.href = this.#full.urlOf(this.#id);
     this.#similar.href = `#${this.#actions.collection.address}/search?like=${this.#id}`;
     this.#position.textContent = t("lightbox.position",
@@ -230,6 +271,12 @@ export class LightBox {
     }
   }
 
+  #toggleFavourite() {
+    if (this.#actions.canEdit) {
+      this.#actions.collection.toggleFavourite?.(this.#id);
+    }
+  }
+
   #toggleDetails() {
     this.#details = !this.#details;
     this.#panel.hidden = !this.#details;
@@ -243,7 +290,9 @@ export class LightBox {
     }
     const video = this.node.querySelector("video");
     const act = {
-      " ": video && (() => (video.paused ? video.play().catch(() => {}) : video.pause())),
+      " ": this.#slideshow.isPlaying ? () => this.#slideshow.toggle()
+        : video && (() => (video.paused ? video.play().catch(() => {}) : video.pause())),
+      s: () => this.#ids.length > 1 && this.#slideshow.toggle(), f: () => this.#toggleFavourite(),
       ArrowLeft: () => this.#arrow(-1, 0), ArrowRight: () => this.#arrow(1, 0),
       ArrowUp: () => this.#arrow(0, -1), ArrowDown: () => this.#arrow(0, 1),
       Home: () => this.#step(-this.#ids.indexOf(this.#id)),

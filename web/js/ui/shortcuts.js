@@ -23,6 +23,8 @@ const LIST = [
   [[`${MODIFIER} + Shift + Z`], "edit.redo"],
   [["+", "−", "0"], "edit.keyZoom"],
   [["I"], "edit.keyDetails"],
+  [["F"], "lightbox.favourite"],
+  [["S"], "lightbox.play"],
   [["?"], "edit.keyHelp"],
 ];
 

@@ -26,6 +26,8 @@ function sentence({ kind, count, title, target }) {
       return plural("themes.moved", count, { title });
     case "hide": case "unhide":
       return title ? t(`kept.did.${kind}`, { title }) : plural(`kept.did.${kind}Images`, count);
+    case "favourite": case "unfavourite":
+      return plural(`kept.did.${kind}`, count);
     case "pin": case "unpin": case "cover":
       return t(`kept.did.${kind}`, { title: name });
     case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":

@@ -7,7 +7,7 @@ import { formatPeriod } from "../../insight/timeline.js";
 import { element } from "../element.js";
 import { icon } from "../icons.js";
 
-/** @typedef {{sign: "image"|"place"|"calendar"|"options", text: string, open?: () => void}} Suggestion */
+/** @typedef {{sign: "image"|"place"|"calendar"|"heart"|"options", text: string, open?: () => void}} Suggestion */
 
 const PER_KIND = 3;
 
@@ -26,6 +26,10 @@ export function suggestGroups({ themes, clusters }, prefix) {
   return [...themes.map(({ name }) => link(name, { theme: name })),
     ...clusters.filter(({ title }) => title).map(({ key, title }) => link(title, { group: key }))];
 }
+
+/** @type {(address: string) => Suggestion[]} */
+export const suggestFavourites = (address) =>
+  [{ sign: "heart", text: t("find.favourites"), open: () => location.assign(`#${address}/search?favourite=true`) }];
 
 /** The places, years and months that a collection has photos of. @type {(id: string) => Promise<Suggestion[]>} */
 export async function suggestPlacesAndDates(id) {
@@ -84,7 +88,7 @@ export class SearchField {
   #matches() {
     const typed = folded(this.input.value.trim());
     const found = this.#known.flat().filter(({ text }) => folded(text).includes(typed));
-    const best = ["image", "place", "calendar"].flatMap((kind) => found.filter(({ sign }) => sign === kind).slice(0, PER_KIND));
+    const best = ["heart", "image", "place", "calendar"].flatMap((kind) => found.filter(({ sign }) => sign === kind).slice(0, PER_KIND));
     return typed.trim() ? best : [...best, { sign: "options", text: t("find.all"), open: () => this.#search("") }];
   }
 

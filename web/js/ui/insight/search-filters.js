@@ -58,20 +58,20 @@ export class SearchFilters {
     const typed = (name, type) => field(`find.${name}`, element("input", { className: "input", type,
       value: this.#values[name] ?? "",
       oninput: (/** @type {any} */ { target }) => this.#change({ [name]: target.value }) }));
-    /** @type {(words: string, name: "group"|"copies", value: string) => HTMLElement} */
+    /** @type {(words: string, name: "group"|"copies"|"favourite", value: string) => HTMLElement} */
     const ticked = (words, name, value) => element("label", { className: "check" },
       element("input", { type: "checkbox", checked: this.#values[name] === value,
         onchange: (/** @type {any} */ { target }) => this.#change({ [name]: target.checked ? value : undefined }) }),
       t(words));
     this.#colours.setAttribute("aria-label", t("find.colour"));
     this.#places.setAttribute("aria-label", t("find.towns"));
-    this.node.hidden &&= isEmpty(this.#values);
+    this.node.hidden &&= isEmpty({ ...this.#values, favourite: "" }); // The count names that one.
     this.node.replaceChildren(
       element("div", { className: "filters" }, field("find.tag", this.#selects.tag),
         field("find.place", this.#selects.place), field("find.camera", this.#selects.camera), typed("name", "search"),
         typed("taken_from", "date"), typed("taken_to", "date"), field("lightbox.size", this.#sizes()),
         field("cleanUp.faults", this.#flags()),
-        ticked("find.alone", "group", "none"), ticked("find.copies", "copies", "only")),
+        ticked("find.favourites", "favourite", "true"), ticked("find.alone", "group", "none"), ticked("find.copies", "copies", "only")),
       element("div", { className: "filters-seen" }, this.#colours, this.#places));
   }
 

@@ -452,9 +452,10 @@ export class SearchView extends CollectionView {
     this.#note.hidden = !this.#words || this.#hasTextModel;
     this.#note.replaceChildren(t("find.noWords"), " ", element("code", {}, "image-cluster-ai models"),
       ...(this.#offersTextModel ? [" ", button("button small", t("models.get"), () => this.#chooseTextModel())] : []));
-    this.#count.textContent = found === 0 ? t("find.none")
+    const count = found === 0 ? t("find.none")
       : isByLikeness ? plural("find.alike", found)
         : found === total ? plural("wall.images", found) : plural("find.count", found, { total });
+    this.#count.textContent = this.#filters.values.favourite ? `${t("find.favourites")}: ${count}` : count;
     this.#writeStatus();
     this.#grid.items = images;
     this.#grid.markAll();

@@ -3,7 +3,7 @@
 
 import * as api from "../../api/collections.js";
 import { withoutDate } from "../../export/event-folders.js";
-import { language, t } from "../../i18n.js";
+import { dateLocale, language, t } from "../../i18n.js";
 import { keep, kept } from "../../insight/kept.js";
 import { formatPeriod, Timeline } from "../../insight/timeline.js";
 import { Actions } from "../actions.js";
@@ -30,11 +30,8 @@ const DAY_PX = 46;
 const IDLE_MS = 200; // idle time before the position is saved and file names are fetched
 const POSITION = "timeline";
 
-/** The user's regional variant of the page's language: "14 Jul" or "Jul 14". */
-const locale = () => navigator.languages.find((tag) => tag.startsWith(language)) ?? language;
-
 /** @type {(date: string|null, style: "month"|"day"|"full") => string} */
-const dateText = (date, style) => (date ? formatPeriod(date, style, locale()) : t("timeline.undated"));
+const dateText = (date, style) => (date ? formatPeriod(date, style, dateLocale()) : t("timeline.undated"));
 
 const EVERYDAY_TITLES = ["Everyday photos", "Dia a dia", "Día a día"]; // less informative than a day's place
 
