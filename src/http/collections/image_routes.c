@@ -349,10 +349,11 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
             ica_buffer_clear(&jpeg);
             return ica_http_reply_unchanged(request);
         }
+        struct ica_error ignored = {0};
         struct ica_buffer larger;
         ica_buffer_init(&larger, SIZE_MAX);
         if (!ica_preview_render(file.gate.collections, &file.collection, of, (uint32_t)side,
-                                &larger, NULL)) {
+                                &larger, &ignored)) {
             ica_buffer_clear(&jpeg);
             return reply_bytes(request, &larger, "image/jpeg");
         }
