@@ -184,6 +184,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.locator(`[data-colour=${colour}][aria-pressed=true]`).click();
     await found.getByText(plural("wall.images", count), { exact: true }).waitFor();
 
+    await page.evaluate(() => scrollTo(0, 0)); // On a phone, the colours are below the first screen.
     await dropFiles(page, view.locator(".find-status"), [kept.file("none.jpg", "no image")]);
     await view.getByText(t("error.title.refused")).waitFor();
     await view.locator(".likeness").waitFor({ state: "hidden" });
