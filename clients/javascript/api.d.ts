@@ -797,13 +797,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -821,7 +821,7 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`: the affected images; `cover`: the cover image. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
@@ -834,7 +834,7 @@ export interface components {
             /** @description `person-remove`, `person-cover`: faces of the person. */
             faces?: number[];
             /**
-             * @description `hide`, `person-hide`, `pin`: false unhides or unpins.
+             * @description `hide`, `person-hide`, `pin`, `favourite`: false takes it back.
              * @default true
              */
             on?: boolean;
@@ -1878,6 +1878,11 @@ export interface components {
              */
             copies?: boolean;
             /**
+             * @description Only the images that a `favourite` decision has marked.
+             * @default false
+             */
+            favourite?: boolean;
+            /**
              * @description Only this person; 0 for anyone.
              * @default 0
              */
@@ -1909,6 +1914,11 @@ export interface components {
             language?: "en" | "pt" | "es";
         };
         PreviewQuery: {
+            /**
+             * @description The limit of the longer side, in pixels.
+             * @default 320
+             */
+            size?: number;
             /**
              * @description Include hidden images.
              * @default false
@@ -2109,6 +2119,11 @@ export interface components {
              * @default false
              */
             copies?: boolean;
+            /**
+             * @description Only the images that a `favourite` decision has marked.
+             * @default false
+             */
+            favourite?: boolean;
             /**
              * @description Only this person; 0 for anyone.
              * @default 0

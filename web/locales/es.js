@@ -152,7 +152,9 @@ export default {
     untouched: "Tus archivos nunca se mueven ni se modifican.",
   },
   work: {
+    next: "siguiente paso en {time}",
     stage: {
+      finishing: "Terminando",
       preparing: "Preparar",
       sending: "Subir",
       embedding: "Analizar",
@@ -444,6 +446,8 @@ export default {
     asideCount: { one: "{count} apartada", other: "{count} apartadas" },
     did: {
       pin: "«{title}» está fijado",
+      favourite: { one: "{count} foto añadida a favoritas", other: "{count} fotos añadidas a favoritas" },
+      unfavourite: { one: "{count} foto quitada de favoritas", other: "{count} fotos quitadas de favoritas" },
       unpin: "«{title}» ya no está fijado",
       hide: "«{title}» está oculto",
       unhide: "«{title}» se muestra de nuevo",
@@ -486,6 +490,7 @@ export default {
     add: "Compartir",
   },
   cluster: {
+    actions: "Acciones",
     untitled: "Grupo sin nombre",
     photos: "Fotos",
     describedAs: "descrito como «{description}»",
@@ -514,6 +519,9 @@ export default {
     copied: "Copiado",
   },
   lightbox: {
+    favourite: "Favorita",
+    play: "Presentación",
+    pause: "Pausar la presentación",
     previous: "Foto anterior",
     next: "Foto siguiente",
     position: "{index} de {count}",
@@ -774,6 +782,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",
     words: "¿Qué, dónde o cuándo?",

@@ -152,7 +152,9 @@ export default {
     untouched: "Seus arquivos nunca são movidos nem alterados.",
   },
   work: {
+    next: "próxima etapa em {time}",
     stage: {
+      finishing: "Finalizando",
       preparing: "Preparar",
       sending: "Enviar",
       embedding: "Analisar",
@@ -445,6 +447,8 @@ export default {
     asideCount: { one: "{count} separada", other: "{count} separadas" },
     did: {
       pin: "“{title}” está fixado",
+      favourite: { one: "{count} foto adicionada às favoritas", other: "{count} fotos adicionadas às favoritas" },
+      unfavourite: { one: "{count} foto removida das favoritas", other: "{count} fotos removidas das favoritas" },
       unpin: "“{title}” não está mais fixado",
       hide: "“{title}” está oculto",
       unhide: "“{title}” é mostrado de novo",
@@ -487,6 +491,7 @@ export default {
     add: "Compartilhar",
   },
   cluster: {
+    actions: "Ações",
     untitled: "Grupo sem nome",
     photos: "Fotos",
     describedAs: "descrito como “{description}”",
@@ -515,6 +520,9 @@ export default {
     copied: "Copiado",
   },
   lightbox: {
+    favourite: "Favorita",
+    play: "Apresentação",
+    pause: "Pausar a apresentação",
     previous: "Foto anterior",
     next: "Próxima foto",
     position: "{index} de {count}",
@@ -774,6 +782,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",
     words: "O quê, onde ou quando?",
