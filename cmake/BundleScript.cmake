@@ -3,8 +3,10 @@
 # separately.
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${PROGRAMS}
   RESOLVED_DEPENDENCIES_VAR found
-  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino" "^libheif" "^libde265"
+  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino"
                       "^lib(c|m|dl|rt|pthread|resolv|stdc\\+\\+|gcc_s)\\.so")
+
+list(FILTER found EXCLUDE REGEX "/lib(heif|de265)-ica") # only now, because libheif needs libaom
 
 file(MAKE_DIRECTORY ${LIBRARIES} ${NOTICES})
 set(list "")

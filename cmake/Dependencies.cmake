@@ -58,10 +58,7 @@ if(NOT EXISTS ${ica_heif}/lib)
 endif()
 add_library(ica_pkg_heif INTERFACE)
 target_include_directories(ica_pkg_heif SYSTEM INTERFACE ${ica_heif}/include)
-file(GLOB ica_de265 CONFIGURE_DEPENDS ${ica_heif}/lib/libde265-*)
-target_link_libraries(ica_pkg_heif INTERFACE ${ica_heif}/lib/libheif-ica.so.1 ${ica_de265})
-# libheif names std::ios_base_library_init, which libstdc++ has only since GCC 13, but never calls it.
-target_link_options(ica_pkg_heif INTERFACE -Wl,--allow-shlib-undefined)
+target_link_libraries(ica_pkg_heif INTERFACE ${ica_heif}/lib/libheif-ica.so.1 ${ica_heif}/lib/libde265-ica.so.0)
 
 add_library(ica_pkg_openvino INTERFACE)
 if(DEFINED ENV{OpenVINO_DIR})

@@ -219,19 +219,57 @@ openvino() {
 
 # ---- libheif -------------------------------------------------------------------------------------
 
+# The Debian archive that apt is configured with; nothing on other distributions.
+debian_mirror() {
+    # shellcheck disable=SC2016 # apt expands the field
+    apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' 2>/dev/null | sed -n 1p || true
+}
+
+# unpack_release NAME VERSION SHA256: the makers' source release goes to $scratch/NAME. Debian has
+# the same file while it ships that version, and its mirror is reachable wherever apt works.
+unpack_release() {
+    local name=$1 version=$2 sha256=$3 mirror url file=$scratch/$1.tar.gz
+    mirror=$(debian_mirror)
+    for url in ${mirror:+"${mirror}pool/main/${name:0:4}/$name/${name}_$version.orig.tar.gz"} \
+        "https://github.com/strukturag/$name/releases/download/v$version/$name-$version.tar.gz"; do
+        if download "$url" "$file" >>"$log" 2>&1 && sha256sum --check <<<"$sha256  $file" >>"$log" 2>&1; then
+            mkdir "$scratch/$name"
+            tar -xzf "$file" -C "$scratch/$name" --strip-components 1 --no-same-owner
+            return
+        fi
+        rm -f "$file"
+    done
+    tail -n 15 "$log" >&2
+    die "$name $version could not be fetched with its pinned SHA-256 (see above)." \
+        "Check the network (and https_proxy), then try again."
+}
+
+# download URL FILE: through apt where there is one, because it knows the mirror's proxy and login.
+download() {
+    if [[ -x /usr/lib/apt/apt-helper ]]; then
+        /usr/lib/apt/apt-helper -o APT::Sandbox::User="$(id -un)" download-file "$1" "$2"
+    else
+        curl --fail --location --silent --show-error --output "$2" "$1"
+    fi
+}
+
 libheif() {
-    local pin=$root/tools/setup/libheif.txt unpack=$root/tools/setup/unpack_libheif.sh
-    if cat "$pin" "$unpack" | cmp -s - "$deps/libheif/.pin"; then
+    local pin=$root/tools/setup/libheif.txt build=$root/tools/setup/build_libheif.sh name version sha256
+    if cat "$pin" "$build" | cmp -s - "$deps/libheif/.pin"; then
         return
     fi
-    fetch libheif "10 MB" "$pin" --platform "manylinux_2_28_$(uname -m)"
-    if ! "$python" -m zipfile --extract "$scratch"/wheel/*.whl "$scratch/unpacked" ||
-        ! "$unpack" "$scratch/unpacked" "$scratch/libheif"; then
-        die "libheif could not be unpacked."
+    check_space
+    say "Fetching and building libheif (3 MB, a minute or two) ..."
+    while read -r name version sha256; do
+        unpack_release "$name" "$version" "$sha256" </dev/null
+    done < <(grep -v '^#' "$pin")
+    if ! "$build" "$scratch" "$scratch/built" >"$log" 2>&1; then
+        tail -n 15 "$log" >&2
+        die "libheif could not be built (see above)."
     fi
-    cat "$pin" "$unpack" >"$scratch/libheif/.pin"
+    cat "$pin" "$build" >"$scratch/built/.pin"
     rm -rf "$deps/libheif"
-    mv "$scratch/libheif" "$deps/libheif"
+    mv "$scratch/built" "$deps/libheif"
 }
 
 # ---- models --------------------------------------------------------------------------------------

@@ -61,6 +61,7 @@ class InstallTest(unittest.TestCase):
         self.run_moved("issues", ROOT / "tests/data/images/two-owners.heic")
         loaded = subprocess.run(["ldd", self.moved / "bin/image-cluster-ai"], capture_output=True, text=True, check=True).stdout
         self.assertRegex(loaded, rf"libheif\S* => {re.escape(str(self.moved))}")
+        self.assertRegex(loaded, rf"libde265\S* => {re.escape(str(self.moved))}")
         self.assertNotIn("x265", loaded)
         self.assertEqual(list(self.moved.rglob("*x265*")), [])
         self.assertTrue(list(self.moved.rglob("libheif-COPYING")))

@@ -6,9 +6,8 @@
 #include <limits.h>
 #include <string.h>
 
+#include <libde265/de265.h>
 #include <libheif/heif_plugin.h>
-
-#include "adapters/codecs/heif/de265.h"
 
 #define N_PLANES        3 /* both libraries number Y, Cb and Cr from 0 */
 #define LENGTH_BYTES    4 /* length prefix of each NAL unit */
@@ -103,7 +102,7 @@ static struct heif_error decode(void *decoder, struct heif_image **out)
     for (int more = 1; more && !picture && !de265_decode(decoder, &more);) {
         picture = de265_peek_next_picture(decoder);
     }
-    if (!picture || de265_get_chroma_format(picture) != DE265_CHROMA_420 ||
+    if (!picture || de265_get_chroma_format(picture) != de265_chroma_420 ||
         heif_image_create(de265_get_image_width(picture, 0), de265_get_image_height(picture, 0),
                           heif_colorspace_YCbCr, heif_chroma_420, out)
             .code) {
