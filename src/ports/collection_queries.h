@@ -75,7 +75,7 @@ struct ica_collection_history {
     int64_t last_image;
     int64_t last_decision;
     int64_t undoable;       /* the last decision that is not undone */
-    int64_t last_gathering; /* the last merge, split or move that is not undone */
+    int64_t last_membership_edit; /* the last merge, split or move that is not undone */
     int64_t redoable;       /* the first undone one that no decision has followed */
 };
 

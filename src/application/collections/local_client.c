@@ -133,7 +133,7 @@ static enum ica_status share(struct ica_collection_client *self, const char *id,
 
 /* A failure here does not undo the edit; the next update names the groups. */
 static void name_changed_groups(struct ica_collections *collections, const char *id,
-                                const struct ica_group_census *before)
+                                const struct ica_group_counts *before)
 {
     struct ica_error error = {0};
     bool can_refine = false;
@@ -151,31 +151,31 @@ static enum ica_status apply_edit(struct ica_collection_client *self, const char
                                   int64_t revision, const struct ica_edit *edit,
                                   struct ica_error *err)
 {
-    struct ica_group_census before = {0};
+    struct ica_group_counts before = {0};
     bool regroups = edit->kind == ICA_DECISION_GATHER || ica_decision_is_correction(edit->kind);
     if (regroups) {
-        ica_group_census_take(&before, collections_of(self), id);
+        ica_group_counts_load(&before, collections_of(self), id);
     }
     enum ica_status status =
         ica_collections_edit(collections_of(self), id, revision, edit, NULL, err);
     if (!status && regroups) {
         name_changed_groups(collections_of(self), id, &before);
     }
-    ica_group_census_clear(&before);
+    ica_group_counts_clear(&before);
     return status;
 }
 
 static enum ica_status undo(struct ica_collection_client *self, const char *id, bool redoes,
                             struct ica_error *err)
 {
-    struct ica_group_census before = {0};
-    ica_group_census_take(&before, collections_of(self), id);
+    struct ica_group_counts before = {0};
+    ica_group_counts_load(&before, collections_of(self), id);
     enum ica_status status =
         (redoes ? ica_collections_redo : ica_collections_undo)(collections_of(self), id, 0, err);
     if (!status) {
         name_changed_groups(collections_of(self), id, &before);
     }
-    ica_group_census_clear(&before);
+    ica_group_counts_clear(&before);
     return status;
 }
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "application/collections/lookups.h"
-#include "application/collections/naming/group_survey.h"
+#include "application/collections/naming/group_states.h"
 #include "base/memory.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/search/folded_text.h"
@@ -34,8 +34,8 @@ static const char *const brands[] = {
 struct branding {
     struct ica_collection_queries *queries;
     int64_t grouping;
-    struct ica_group_survey survey;
-    struct ica_description *names; /* per group of the survey */
+    struct ica_group_states states;
+    struct ica_description *names; /* per group of `states` */
 };
 
 /* Where the name's brand begins, or NULL. */
@@ -84,8 +84,8 @@ static enum ica_status try_brand(struct branding *self, const char *brand, struc
             .limit = images.n};
         status = self->queries->ops->images(self->queries, &query, add_group, &groups, err);
     }
-    for (size_t g = 0; g < self->survey.n && groups.n > 0; g++) {
-        const struct ica_surveyed_group *group = &self->survey.groups[g];
+    for (size_t g = 0; g < self->states.n && groups.n > 0; g++) {
+        const struct ica_group_state *group = &self->states.groups[g];
         size_t n = 0;
         for (size_t i = 0; i < groups.n; i++) {
             n += groups.items[i] == group->id;
@@ -103,12 +103,12 @@ static enum ica_status try_brand(struct branding *self, const char *brand, struc
 /* Fill `names`. The titles of events are about dates and places, and stay as they are. */
 static enum ica_status choose_names(struct branding *self, bool removes, struct ica_error *err)
 {
-    self->names = ica_array_new(self->survey.n, sizeof *self->names);
+    self->names = ica_array_new(self->states.n, sizeof *self->names);
     if (!self->names) {
         return ica_error_nomem(err, "the names");
     }
-    for (size_t g = 0; g < self->survey.n; g++) {
-        self->names[g] = self->survey.groups[g].description;
+    for (size_t g = 0; g < self->states.n; g++) {
+        self->names[g] = self->states.groups[g].description;
         char *brand = removes ? find_brand(self->names[g].text) : NULL;
         if (brand) {
             *brand = '\0';
@@ -118,21 +118,21 @@ static enum ica_status choose_names(struct branding *self, bool removes, struct 
     for (size_t b = 0; b < ICA_ARRAY_LEN(brands) && !removes && !status; b++) {
         status = try_brand(self, brands[b], err);
     }
-    return status ? status : ica_texts_number(self->names, self->survey.n, err);
+    return status ? status : ica_texts_number(self->names, self->states.n, err);
 }
 
 static enum ica_status store_name(struct ica_collections *collections, const char *id,
                                   const struct branding *self, size_t g, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct ica_surveyed_group *group = &self->survey.groups[g];
+    const struct ica_group_state *group = &self->states.groups[g];
     struct ica_group_text text = {.group = group->id,
                                   .text = self->names[g].text,
                                   .score = group->description.score,
                                   .is_broad = group->description.is_broad,
                                   .origin = group->origin,
                                   .decision = group->decision,
-                                  .members = group->is_as_found ? (struct ica_member_sample){0}
+                                  .members = group->is_unedited ? (struct ica_member_sample){0}
                                                                 : group->members};
     memcpy(text.label, group->description.label, sizeof text.label);
     const struct ica_grouping grouping = {.id = self->grouping, .texts = &text, .n_texts = 1};
@@ -146,21 +146,21 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
     struct branding self = {.grouping = grouping};
     enum ica_status status = ica_collections_query(collections, id, &self.queries, err);
     status = status ? status
-                    : ica_group_survey_take(&self.survey, self.queries, grouping,
-                                            &(struct ica_group_census){0}, err);
-    if (!status && !ica_grouping_is_by_event(self.survey.settings)) {
+                    : ica_group_states_load(&self.states, self.queries, grouping,
+                                            &(struct ica_group_counts){0}, err);
+    if (!status && !ica_grouping_is_by_event(self.states.settings)) {
         status = choose_names(&self, removes, err);
     }
     ica_collection_queries_close(self.queries);
-    for (size_t g = 0; self.names && g < self.survey.n && !status; g++) {
-        const struct ica_surveyed_group *group = &self.survey.groups[g];
+    for (size_t g = 0; self.names && g < self.states.n && !status; g++) {
+        const struct ica_group_state *group = &self.states.groups[g];
         if (group->origin != ICA_TEXT_FIXED && !group->is_outdated &&
             strcmp(self.names[g].text, group->description.text) != 0) {
             status = store_name(collections, id, &self, g, err);
         }
     }
     free(self.names);
-    ica_group_survey_clear(&self.survey);
+    ica_group_states_clear(&self.states);
     return status;
 }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Keeps the generated names (texts) of groups in step with their members: quickly after an edit,
- * then with the slower describer. A survey lists the groups and marks outdated texts; a census
- * holds the group sizes before an edit. Names that users gave are not touched. */
+ * then with the slower describer. Names that users gave are not touched. */
 #include "application/collections/naming/group_names.h"
 
 #include <stdlib.h>
@@ -21,7 +20,7 @@ struct pass {
     const char *id;
     enum ica_text_origin origin; /* recorded with the texts that the pass writes */
     const struct ica_monitor *monitor;
-    struct ica_group_census before; /* borrowed; empty: all groups are examined */
+    struct ica_group_counts before; /* borrowed; empty: all groups are examined */
     size_t n_done;                  /* groups finished in the current grouping */
     size_t n_due;
     bool can_refine;
@@ -46,7 +45,7 @@ static enum ica_status load_titles(struct ica_naming *naming, struct ica_error *
     enum ica_status status = ica_event_titles_load(&naming->titles, run->collections, run->id,
                                                    naming->grouping, run->options.language, err);
     if (!status) {
-        ica_event_titles_check(naming->titles, &naming->survey);
+        ica_event_titles_check(naming->titles, &naming->states);
     }
     return status;
 }
@@ -58,13 +57,13 @@ static enum ica_status name_due_groups(struct pass *pass, struct ica_naming *nam
     if (status) {
         return status;
     }
-    size_t *due = ica_array_new(naming->survey.n, sizeof *due);
+    size_t *due = ica_array_new(naming->states.n, sizeof *due);
     if (!due) {
         return ica_error_nomem(err, "the groups");
     }
     pass->n_done = pass->n_due = 0;
-    for (size_t g = 0; g < naming->survey.n; g++) {
-        if (ica_naming_is_due(&naming->survey.groups[g], pass->origin)) {
+    for (size_t g = 0; g < naming->states.n; g++) {
+        if (ica_naming_is_due(&naming->states.groups[g], pass->origin)) {
             due[pass->n_due++] = g;
         }
     }
@@ -78,24 +77,24 @@ static enum ica_status name_due_groups(struct pass *pass, struct ica_naming *nam
     return status;
 }
 
-static bool has_quick_texts(const struct ica_group_survey *survey)
+static bool has_quick_texts(const struct ica_group_states *states)
 {
     bool has_one = false;
-    for (size_t g = 0; g < survey->n && !has_one; g++) {
-        has_one = survey->groups[g].origin == ICA_TEXT_QUICK;
+    for (size_t g = 0; g < states->n && !has_one; g++) {
+        has_one = states->groups[g].origin == ICA_TEXT_QUICK;
     }
     return has_one;
 }
 
-static enum ica_status name_surveyed(struct pass *pass, struct ica_naming *naming,
+static enum ica_status name_groups_of(struct pass *pass, struct ica_naming *naming,
                                      struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_grouping_options *options = &naming->run.options;
     struct ica_describer *describer = NULL;
     enum ica_status status =
-        ica_grouping_settings_read(naming->survey.settings, &config->grouping, options, err);
-    /* The census cannot tell whether examples have changed: after an undo, they stay where they are
+        ica_grouping_settings_read(naming->states.settings, &config->grouping, options, err);
+    /* The sizes cannot tell whether examples have changed: after an undo, they stay where they are
      * until the grouping is sorted again. */
     pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options);
     /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
@@ -115,7 +114,7 @@ static enum ica_status name_surveyed(struct pass *pass, struct ica_naming *namin
         options->effort = ICA_EFFORT_QUICK;
     }
     status = name_due_groups(pass, naming, err);
-    pass->can_refine |= is_slow && has_quick_texts(&naming->survey);
+    pass->can_refine |= is_slow && has_quick_texts(&naming->states);
     return status;
 }
 
@@ -130,17 +129,17 @@ static enum ica_status name_grouping(struct pass *pass, int64_t grouping, struct
     struct ica_collection_queries *queries = NULL;
     enum ica_status status = ica_collections_query(pass->collections, pass->id, &queries, err);
     status = status ? status
-                    : ica_group_survey_take(&naming.survey, queries, grouping, &pass->before, err);
+                    : ica_group_states_load(&naming.states, queries, grouping, &pass->before, err);
     /* Events have to be found again after a date or a place was corrected. */
-    pass->can_refine |= !status && ica_grouping_is_by_event(naming.survey.settings) &&
+    pass->can_refine |= !status && ica_grouping_is_by_event(naming.states.settings) &&
                         pass->before.images_revision &&
                         pass->before.images_revision != queries->reader.collection.images_revision;
     ica_collection_queries_close(queries);
-    if (!status && naming.survey.n > 0) {
-        status = name_surveyed(pass, &naming, err);
+    if (!status && naming.states.n > 0) {
+        status = name_groups_of(pass, &naming, err);
     }
     ica_event_titles_free(naming.titles);
-    ica_group_survey_clear(&naming.survey);
+    ica_group_states_clear(&naming.states);
     return status;
 }
 
@@ -161,7 +160,7 @@ static enum ica_status run(struct pass *pass, struct ica_error *err)
 }
 
 enum ica_status ica_group_names_refresh(struct ica_collections *collections, const char *id,
-                                        const struct ica_group_census *before, bool *can_refine,
+                                        const struct ica_group_counts *before, bool *can_refine,
                                         struct ica_error *err)
 {
     struct pass pass = {.collections = collections, .id = id, .origin = ICA_TEXT_QUICK};

@@ -4,14 +4,14 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_NAMES_H
 #define ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_NAMES_H
 
-#include "application/collections/naming/group_survey.h"
+#include "application/collections/naming/group_states.h"
 
 /* Describe the groups that have no text or have changed much, with the quick describer. With
  * `before`, which may be NULL, only the groups that an edit has touched since are examined.
  * `*can_refine`, which may be NULL, says whether ica_group_names_refine() has work to do, or, after
  * an edit, ica_groupings_follow_examples() may have. Fails like a run and the store. */
 enum ica_status ica_group_names_refresh(struct ica_collections *collections, const char *id,
-                                        const struct ica_group_census *before, bool *can_refine,
+                                        const struct ica_group_counts *before, bool *can_refine,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Replace quick texts with those of the grouping's describer, if that needs pixels. The largest

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the groups whose texts no longer fit their members. */
-#ifndef ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_SURVEY_H
-#define ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_SURVEY_H
+#ifndef ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_STATES_H
+#define ICA_APPLICATION_COLLECTIONS_NAMING_GROUP_STATES_H
 
 #include "application/collections/collections.h"
 #include "application/collections/grouping_settings.h"
@@ -13,7 +13,7 @@
  * that still have their size afterwards are those that it has not touched. */
 
 /* Starts all zero. */
-struct ica_group_census {
+struct ica_group_counts {
     struct ica_group_count *counts; /* owned; sorted */
     size_t n;
     size_t capacity;
@@ -21,15 +21,15 @@ struct ica_group_census {
 };
 
 /* To be cleared. After a failure it lacks groups, which then count as touched. */
-void ica_group_census_take(struct ica_group_census *census, struct ica_collections *collections,
+void ica_group_counts_load(struct ica_group_counts *sizes, struct ica_collections *collections,
                            const char *id);
 
-void ica_group_census_clear(struct ica_group_census *census);
+void ica_group_counts_clear(struct ica_group_counts *sizes);
 
-/* ---- The survey ----
+/* ---- The states ----
  * The groups of one grouping as they are now, each with its text and whether that still fits. */
 
-struct ica_surveyed_group {
+struct ica_group_state {
     int64_t id;
     struct ica_member_sample members;   /* only their number, if it was not examined */
     struct ica_description description; /* its text and score */
@@ -38,29 +38,29 @@ struct ica_surveyed_group {
     /* A new text (struct ica_group_text) is stored for this decision. `members` is stored with it
      * unless the group is still roughly as the strategy found it. */
     int64_t decision;
-    bool is_as_found;
+    bool is_unedited;
 };
 
 /* Starts all zero. */
-struct ica_group_survey {
+struct ica_group_states {
     char settings[ICA_MAX_GROUPING_SETTINGS + 1];
-    int64_t last_gathering; /* number of the last merge, split or move that is not undone */
-    struct ica_surveyed_group *groups; /* owned; the largest first */
+    int64_t last_membership_edit; /* number of the last merge, split or move that is not undone */
+    struct ica_group_state *groups; /* owned; the largest first */
     size_t n; /* also 0 if the grouping is missing or awaits recomputation */
 };
 
 /* Only the members of groups that differ from `before` are read; the others count as up to date.
  * To be cleared whatever is returned. ICA_ENOMEM, and what the queries fail with. */
-enum ica_status ica_group_survey_take(struct ica_group_survey *survey,
+enum ica_status ica_group_states_load(struct ica_group_states *states,
                                       struct ica_collection_queries *queries, int64_t grouping,
-                                      const struct ica_group_census *before,
+                                      const struct ica_group_counts *before,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Give a group that was not examined its sample of members. Fails like the queries. */
-enum ica_status ica_surveyed_group_sample(struct ica_surveyed_group *group,
+enum ica_status ica_group_state_sample(struct ica_group_state *group,
                                           struct ica_collections *collections, const char *id,
                                           int64_t grouping, struct ica_error *err) ICA_MUST_CHECK;
 
-void ica_group_survey_clear(struct ica_group_survey *survey);
+void ica_group_states_clear(struct ica_group_states *states);
 
 #endif

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Surveys a grouping: finds the groups whose generated names (texts) no longer fit their members. A
- * census holds the group sizes before an edit, so that unchanged groups can be skipped. A gathering
- * is a user's merge, split or move. */
-#include "application/collections/naming/group_survey.h"
+/* Finds the groups whose generated names (texts) no longer fit their members. Groups that kept their
+ * size in an edit are skipped. */
+#include "application/collections/naming/group_states.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,12 +14,12 @@
 
 static enum ica_status add_count(void *context, struct ica_group_count count, struct ica_error *err)
 {
-    struct ica_group_census *census = context;
-    if (!ica_array_reserve((void **)&census->counts, &census->capacity, census->n + 1, SIZE_MAX,
-                           sizeof *census->counts)) {
+    struct ica_group_counts *sizes = context;
+    if (!ica_array_reserve((void **)&sizes->counts, &sizes->capacity, sizes->n + 1, SIZE_MAX,
+                           sizeof *sizes->counts)) {
         return ica_error_nomem(err, "the groups");
     }
-    census->counts[census->n++] = count;
+    sizes->counts[census->n++] = count;
     return ICA_OK;
 }
 
@@ -32,33 +31,33 @@ static int compare_groups(const void *a, const void *b)
     return order ? order : ica_number_compare(&left->group, &right->group);
 }
 
-void ica_group_census_take(struct ica_group_census *census, struct ica_collections *collections,
+void ica_group_counts_load(struct ica_group_counts *sizes, struct ica_collections *collections,
                            const char *id)
 {
     struct ica_collection_queries *queries = NULL;
     if (!ica_collections_query(collections, id, &queries, NULL)) {
-        census->images_revision = queries->reader.collection.images_revision;
-        (void)queries->ops->group_counts(queries, add_count, census, NULL);
+        sizes->images_revision = queries->reader.collection.images_revision;
+        (void)queries->ops->group_counts(queries, add_count, sizes, NULL);
         ica_collection_queries_close(queries);
     }
 }
 
 /* Whether the group existed with that size. */
-static bool group_census_has(const struct ica_group_census *census, struct ica_group_count count)
+static bool group_counts_has(const struct ica_group_counts *sizes, struct ica_group_count count)
 {
     const struct ica_group_count *known =
-        census->counts ? bsearch(&count, census->counts, census->n, sizeof count, compare_groups)
+        sizes->counts ? bsearch(&count, sizes->counts, sizes->n, sizeof count, compare_groups)
                        : NULL;
     return known && known->n_images == count.n_images;
 }
 
-void ica_group_census_clear(struct ica_group_census *census)
+void ica_group_counts_clear(struct ica_group_counts *sizes)
 {
-    free(census->counts);
-    *census = (struct ica_group_census){0};
+    free(sizes->counts);
+    *sizes = (struct ica_group_counts){0};
 }
 
-/* ---- The survey ---- */
+/* ---- The states ---- */
 
 /* A group's current members, compared with those that clustering assigned to it. */
 struct tally {
@@ -71,10 +70,10 @@ struct tally {
     const struct ica_group_text *text; /* the effective text, or NULL */
 };
 
-struct surveyor {
-    struct ica_group_survey *survey;
+struct loader {
+    struct ica_group_states *states;
     struct ica_collection_queries *queries;
-    const struct ica_group_census *before;
+    const struct ica_group_counts *before;
     int64_t id; /* grouping id */
     const struct ica_grouping *found;
     struct tally *tallies; /* indexed by group id */
@@ -83,9 +82,9 @@ struct surveyor {
 };
 
 /* NULL for ICA_NO_CLUSTER. */
-static struct tally *tally_of(const struct surveyor *surveyor, int64_t group)
+static struct tally *tally_of(const struct loader *loader, int64_t group)
 {
-    return group >= 0 && (size_t)group < surveyor->n_ids ? &surveyor->tallies[group] : NULL;
+    return group >= 0 && (size_t)group < loader->n_ids ? &loader->tallies[group] : NULL;
 }
 
 static enum ica_status read_members(struct ica_collection_queries *queries, int64_t grouping,
@@ -100,25 +99,25 @@ static enum ica_status read_members(struct ica_collection_queries *queries, int6
 static enum ica_status count_group(void *context, struct ica_group_count count,
                                    struct ica_error *err)
 {
-    struct surveyor *surveyor = context;
-    struct tally *tally = tally_of(surveyor, count.group);
-    if (!tally || count.grouping != surveyor->id) {
+    struct loader *loader = context;
+    struct tally *tally = tally_of(loader, count.group);
+    if (!tally || count.grouping != loader->id) {
         return ICA_OK;
     }
-    surveyor->n_groups++;
+    loader->n_groups++;
     tally->n_images = count.n_images;
-    tally->is_examined = !group_census_has(surveyor->before, count);
+    tally->is_examined = !group_counts_has(loader->before, count);
     return tally->is_examined
-               ? read_members(surveyor->queries, surveyor->id, count.group, &tally->members, err)
+               ? read_members(loader->queries, loader->id, count.group, &tally->members, err)
                : ICA_OK;
 }
 
-static enum ica_status compare_with_found(const struct surveyor *surveyor, struct ica_error *err)
+static enum ica_status compare_with_found(const struct loader *loader, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < surveyor->found->n_assignments && !status; i++) {
-        const struct ica_assignment *found = &surveyor->found->assignments[i];
-        struct tally *tally = tally_of(surveyor, found->group);
+    for (size_t i = 0; i < loader->found->n_assignments && !status; i++) {
+        const struct ica_assignment *found = &loader->found->assignments[i];
+        struct tally *tally = tally_of(loader, found->group);
         if (!tally || !tally->is_examined) {
             continue;
         }
@@ -131,12 +130,12 @@ static enum ica_status compare_with_found(const struct surveyor *surveyor, struc
     return status;
 }
 
-static enum ica_status count_found(const struct surveyor *surveyor, struct ica_error *err)
+static enum ica_status count_found(const struct loader *loader, struct ica_error *err)
 {
-    struct ica_collection_queries *queries = surveyor->queries;
-    enum ica_status status = compare_with_found(surveyor, err);
-    for (size_t id = 0; id < surveyor->n_ids && !status; id++) {
-        struct tally *tally = &surveyor->tallies[id];
+    struct ica_collection_queries *queries = loader->queries;
+    enum ica_status status = compare_with_found(loader, err);
+    for (size_t id = 0; id < loader->n_ids && !status; id++) {
+        struct tally *tally = &loader->tallies[id];
         const struct ica_image_query former_members = {
             .filter = {.numbers = tally->former_members.items,
                        .n_numbers = tally->former_members.n}};
@@ -149,18 +148,18 @@ static enum ica_status count_found(const struct surveyor *surveyor, struct ica_e
     return status;
 }
 
-static void choose_texts(const struct surveyor *surveyor)
+static void choose_texts(const struct loader *loader)
 {
-    for (size_t i = 0; i < surveyor->found->n_texts; i++) {
-        const struct ica_group_text *text = &surveyor->found->texts[i];
-        struct tally *tally = tally_of(surveyor, text->group);
-        if (tally && text->decision <= surveyor->survey->last_gathering) {
+    for (size_t i = 0; i < loader->found->n_texts; i++) {
+        const struct ica_group_text *text = &loader->found->texts[i];
+        struct tally *tally = tally_of(loader, text->group);
+        if (tally && text->decision <= loader->states->last_membership_edit) {
             tally->text = text;
         }
     }
 }
 
-static bool is_as_found(const struct tally *tally)
+static bool is_unedited(const struct tally *tally)
 {
     return !ica_group_changed_much(tally->n_found, tally->members.n, tally->n_shared);
 }
@@ -172,17 +171,17 @@ static bool text_fits(const struct tally *tally)
         return true;
     }
     if (described->n == 0) {
-        return is_as_found(tally);
+        return is_unedited(tally);
     }
     size_t n_shared = ica_member_sample_overlap(described, tally->members.items, tally->members.n);
     return !ica_group_changed_much(described->n_members, tally->members.n, n_shared);
 }
 
-static struct ica_surveyed_group survey_group(const struct surveyor *surveyor, int64_t id)
+static struct ica_group_state survey_group(const struct loader *loader, int64_t id)
 {
-    const struct tally *tally = tally_of(surveyor, id);
+    const struct tally *tally = tally_of(loader, id);
     const struct ica_group_text *text = tally->text;
-    struct ica_surveyed_group group = {
+    struct ica_group_state group = {
         .id = id,
         .members = {.n_members = tally->n_images},
         .origin = text ? text->origin : ICA_TEXT_QUICK,
@@ -190,12 +189,12 @@ static struct ica_surveyed_group survey_group(const struct surveyor *surveyor, i
     if (tally->is_examined) {
         group.members = ica_member_sample_take(tally->members.items, tally->members.n);
         group.is_outdated = !text || !text_fits(tally);
-        group.is_as_found = is_as_found(tally) && (!text || text->decision == 0);
+        group.is_unedited = is_unedited(tally) && (!text || text->decision == 0);
     } else {
-        group.is_as_found = text && text->decision == 0 && text->members.n == 0;
+        group.is_unedited = text && text->decision == 0 && text->members.n == 0;
     }
-    if (group.is_outdated && !group.is_as_found) {
-        group.decision = surveyor->survey->last_gathering;
+    if (group.is_outdated && !group.is_unedited) {
+        group.decision = loader->states->last_membership_edit;
     } else if (text) {
         group.decision = text->decision;
     }
@@ -212,76 +211,76 @@ static struct ica_surveyed_group survey_group(const struct surveyor *surveyor, i
 
 static int largest_first(const void *a, const void *b)
 {
-    const struct ica_surveyed_group *left = a;
-    const struct ica_surveyed_group *right = b;
+    const struct ica_group_state *left = a;
+    const struct ica_group_state *right = b;
     if (left->members.n_members != right->members.n_members) {
         return left->members.n_members > right->members.n_members ? -1 : 1;
     }
     return ica_number_compare(&left->id, &right->id);
 }
 
-static enum ica_status list_groups(const struct surveyor *surveyor, struct ica_error *err)
+static enum ica_status list_groups(const struct loader *loader, struct ica_error *err)
 {
-    struct ica_group_survey *survey = surveyor->survey;
-    survey->groups = ica_array_new(surveyor->n_groups, sizeof *survey->groups);
+    struct ica_group_states *survey = loader->states;
+    states->groups = ica_array_new(loader->n_groups, sizeof *states->groups);
     if (!survey->groups) {
         return ica_error_nomem(err, "the groups");
     }
-    for (size_t id = 0; id < surveyor->n_ids; id++) {
-        if (surveyor->tallies[id].n_images > 0) {
-            survey->groups[survey->n++] = survey_group(surveyor, (int64_t)id);
+    for (size_t id = 0; id < loader->n_ids; id++) {
+        if (loader->tallies[id].n_images > 0) {
+            states->groups[survey->n++] = survey_group(loader, (int64_t)id);
         }
     }
-    qsort(survey->groups, survey->n, sizeof *survey->groups, largest_first);
+    qsort(states->groups, states->n, sizeof *states->groups, largest_first);
     return ICA_OK;
 }
 
 static enum ica_status survey_grouping(void *context, const struct ica_grouping *grouping,
                                        struct ica_error *err)
 {
-    struct surveyor *surveyor = context;
-    struct ica_collection_queries *queries = surveyor->queries;
-    if (grouping->id != surveyor->id || grouping->is_due) {
+    struct loader *loader = context;
+    struct ica_collection_queries *queries = loader->queries;
+    if (grouping->id != loader->id || grouping->is_due) {
         return ICA_OK;
     }
-    surveyor->found = grouping;
-    (void)snprintf(surveyor->survey->settings, sizeof surveyor->survey->settings, "%s",
+    loader->found = grouping;
+    (void)snprintf(loader->states->settings, sizeof loader->states->settings, "%s",
                    grouping->settings);
-    choose_texts(surveyor);
-    enum ica_status status = queries->ops->group_counts(queries, count_group, surveyor, err);
-    status = status ? status : count_found(surveyor, err);
-    return status ? status : list_groups(surveyor, err);
+    choose_texts(loader);
+    enum ica_status status = queries->ops->group_counts(queries, count_group, loader, err);
+    status = status ? status : count_found(loader, err);
+    return status ? status : list_groups(loader, err);
 }
 
-enum ica_status ica_group_survey_take(struct ica_group_survey *survey,
+enum ica_status ica_group_states_load(struct ica_group_states *states,
                                       struct ica_collection_queries *queries, int64_t grouping,
-                                      const struct ica_group_census *before, struct ica_error *err)
+                                      const struct ica_group_counts *before, struct ica_error *err)
 {
     struct ica_collection_history history = {0};
     enum ica_status status = queries->ops->history(queries, &history, err);
     if (status) {
         return status;
     }
-    survey->last_gathering = history.last_gathering;
-    struct surveyor surveyor = {.survey = survey,
+    states->last_membership_edit = history.last_membership_edit;
+    struct loader loader = {.survey = states,
                                 .queries = queries,
                                 .before = before,
                                 .id = grouping,
                                 .n_ids = (size_t)queries->reader.collection.next_group};
-    surveyor.tallies = ica_array_new(surveyor.n_ids, sizeof *surveyor.tallies);
-    if (!surveyor.tallies) {
+    loader.tallies = ica_array_new(loader.n_ids, sizeof *loader.tallies);
+    if (!loader.tallies) {
         return ica_error_nomem(err, "the groups");
     }
-    status = queries->reader.ops->groupings(&queries->reader, survey_grouping, &surveyor, err);
-    for (size_t id = 0; id < surveyor.n_ids; id++) {
-        free(surveyor.tallies[id].members.items);
-        free(surveyor.tallies[id].former_members.items);
+    status = queries->reader.ops->groupings(&queries->reader, survey_grouping, &loader, err);
+    for (size_t id = 0; id < loader.n_ids; id++) {
+        free(loader.tallies[id].members.items);
+        free(loader.tallies[id].former_members.items);
     }
-    free(surveyor.tallies);
+    free(loader.tallies);
     return status;
 }
 
-enum ica_status ica_surveyed_group_sample(struct ica_surveyed_group *group,
+enum ica_status ica_group_state_sample(struct ica_group_state *group,
                                           struct ica_collections *collections, const char *id,
                                           int64_t grouping, struct ica_error *err)
 {
@@ -298,8 +297,8 @@ enum ica_status ica_surveyed_group_sample(struct ica_surveyed_group *group,
     return status;
 }
 
-void ica_group_survey_clear(struct ica_group_survey *survey)
+void ica_group_states_clear(struct ica_group_states *states)
 {
-    free(survey->groups);
-    *survey = (struct ica_group_survey){0};
+    free(states->groups);
+    *survey = (struct ica_group_states){0};
 }
