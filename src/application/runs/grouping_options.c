@@ -60,7 +60,8 @@ static const struct ica_option options[] = {
              "if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if "
              "installed, caption a few images per group in English; `openai` uses a captioning "
              "server; `none` skips naming",
-     .details = "`smolvlm`, `florence`, `blip` and `openai` take a second or more for each group."},
+     .details = "`smolvlm`, `florence`, `blip` and `openai` take a second or more for each group. "
+ "`florence` and `blip` are deprecated."},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
      .group = "Model and descriptions", .argument = "CODE",
      .fallback = "en", .choices = ica_languages,
