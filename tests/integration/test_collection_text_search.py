@@ -73,8 +73,8 @@ class TextSearch(CollectionTest):
             self.assertEqual(self.ranking("3.jpg", *remote), self.ranking("3.jpg"))
             notes = self.run_program("collections", "search", "photos", "xqzt & é", *remote).stderr
             self.assertRegex(notes, r"(?s)Unknown words.*xqzt.*no results")
-            for parameters in ("text=+", "text=dog&language=xx"):
-                self.assertIn(server.request("GET", f"{self.address(server)}/search?{parameters}").status, (400, 422))
+            for parameters, status in (("text=+", 400), ("text=dog&language=xx", 422)):
+                self.assertEqual(server.request("GET", f"{self.address(server)}/search?{parameters}").status, status, parameters)
 
     def test_names_and_keywords_match_and_follow_changes(self):
         (self.photos / "4.jpg.xmp").write_text(XMP)
