@@ -72,6 +72,17 @@ enum ica_status ica_backend_open_first(struct program *program, const struct ica
                             : ica_error_nomem(err, "the server");
 }
 
+struct ica_http_backend ica_backend_for_http(const struct ica_backend *backend)
+{
+    const struct program *parts = &backend->parts;
+    return (struct ica_http_backend){
+        .library = parts->library,
+        .collections = parts->jobs ? parts->collections : NULL,
+        .jobs = parts->jobs,
+        .model_change = parts->model_change,
+    };
+}
+
 void ica_backend_close(struct ica_backend *backend)
 {
     while (backend) {
@@ -111,7 +122,7 @@ static enum ica_status switch_to(struct program *program, const char *model, str
     next->settings.model = next->model;
     enum ica_status status = open_parts(next, program->events != NULL, err);
     if (!status) {
-        const struct ica_http_backend parts = ica_program_http_backend(next);
+        const struct ica_http_backend parts = ica_backend_for_http(next);
         status = ica_http_server_switch(program->server, &parts, &next->engine, &next->number, err);
     }
     if (status) {

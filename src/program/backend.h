@@ -20,6 +20,9 @@ struct ica_backend {
 enum ica_status ica_backend_open_first(struct program *program, const struct ica_settings *settings,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+/* The parts that the HTTP server uses. */
+struct ica_http_backend ica_backend_for_http(const struct ica_backend *backend);
+
 /* Switch to the model that the model change has made ready, if there is one. If that model fails,
  * the previous one is opened again; only a failure of that is returned. */
 enum ica_status ica_backend_follow_model_change(struct program *program,

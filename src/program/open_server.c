@@ -9,21 +9,10 @@
 #include "program/database.h"
 #include "program/reports.h"
 
-struct ica_http_backend ica_program_http_backend(const struct ica_backend *backend)
-{
-    const struct program *parts = &backend->parts;
-    return (struct ica_http_backend){
-        .library = parts->library,
-        .collections = parts->jobs ? parts->collections : NULL,
-        .jobs = parts->jobs,
-        .model_change = parts->model_change,
-    };
-}
-
 struct ica_http_config ica_program_server_config(const struct program *program,
                                                  const struct ica_settings *settings)
 {
-    const struct ica_http_backend backend = ica_program_http_backend(program->backend);
+    const struct ica_http_backend backend = ica_backend_for_http(program->backend);
     return (struct ica_http_config){
         .listen = settings->listen,
         .port = (uint16_t)settings->port,

@@ -9,7 +9,7 @@
 #include <time.h>
 
 #include "application/collections/grouping_settings.h"
-#include "application/collections/search/collection_source.h"
+#include "application/collections/search/catalogue_cache.h"
 #include "application/runs/categories.h"
 #include "base/memory.h"
 #include "base/random_id.h"
@@ -18,7 +18,7 @@
 struct ica_collections {
     struct ica_collections_config config;
     struct ica_engine engine;
-    struct ica_label_cache labels;
+    struct ica_catalogue_cache catalogues;
 };
 
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -32,7 +32,7 @@ enum ica_status ica_collections_open(struct ica_collections **out,
     self->config = *config;
     self->engine = *config->engine;
     self->config.engine = &self->engine;
-    (void)pthread_mutex_init(&self->labels.mutex, NULL);
+    (void)pthread_mutex_init(&self->catalogues.mutex, NULL);
     return ICA_OK;
 }
 
@@ -41,9 +41,9 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
     return &self->config;
 }
 
-struct ica_label_cache *ica_collections_label_cache(struct ica_collections *self)
+struct ica_catalogue_cache *ica_collections_catalogue_cache(struct ica_collections *self)
 {
-    return &self->labels;
+    return &self->catalogues;
 }
 
 void ica_collections_close(struct ica_collections *self)
@@ -51,8 +51,8 @@ void ica_collections_close(struct ica_collections *self)
     if (!self) {
         return;
     }
-    ica_shared_catalogue_release(self->labels.last);
-    (void)pthread_mutex_destroy(&self->labels.mutex);
+    ica_shared_catalogue_release(self->catalogues.last);
+    (void)pthread_mutex_destroy(&self->catalogues.mutex);
     free(self);
 }
 

@@ -45,7 +45,7 @@ struct ica_collections_config {
 };
 
 struct ica_collections;
-struct ica_label_cache;
+struct ica_catalogue_cache;
 
 /* Fails with ICA_ENOMEM. */
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -58,8 +58,8 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
 bool ica_collection_excludes(const struct ica_collections *self,
                              const struct ica_collection *collection, const char *path);
 
-/* For text search: search/collection_source.h. */
-struct ica_label_cache *ica_collections_label_cache(struct ica_collections *self);
+/* For text search: search/catalogue_cache.h. */
+struct ica_catalogue_cache *ica_collections_catalogue_cache(struct ica_collections *self);
 
 /* Fails with ICA_EINVALID if the name is not valid for a collection or grouping. */
 enum ica_status ica_collection_name_check(const char *name, struct ica_error *err) ICA_MUST_CHECK;

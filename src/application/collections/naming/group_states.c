@@ -19,7 +19,7 @@ static enum ica_status add_count(void *context, struct ica_group_count count, st
                            sizeof *sizes->counts)) {
         return ica_error_nomem(err, "the groups");
     }
-    sizes->counts[census->n++] = count;
+    sizes->counts[sizes->n++] = count;
     return ICA_OK;
 }
 
@@ -221,14 +221,14 @@ static int largest_first(const void *a, const void *b)
 
 static enum ica_status list_groups(const struct loader *loader, struct ica_error *err)
 {
-    struct ica_group_states *survey = loader->states;
+    struct ica_group_states *states = loader->states;
     states->groups = ica_array_new(loader->n_groups, sizeof *states->groups);
-    if (!survey->groups) {
+    if (!states->groups) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t id = 0; id < loader->n_ids; id++) {
         if (loader->tallies[id].n_images > 0) {
-            states->groups[survey->n++] = survey_group(loader, (int64_t)id);
+            states->groups[states->n++] = survey_group(loader, (int64_t)id);
         }
     }
     qsort(states->groups, states->n, sizeof *states->groups, largest_first);
@@ -262,7 +262,7 @@ enum ica_status ica_group_states_load(struct ica_group_states *states,
         return status;
     }
     states->last_membership_edit = history.last_membership_edit;
-    struct loader loader = {.survey = states,
+    struct loader loader = {.states = states,
                                 .queries = queries,
                                 .before = before,
                                 .id = grouping,
@@ -300,5 +300,5 @@ enum ica_status ica_group_state_sample(struct ica_group_state *group,
 void ica_group_states_clear(struct ica_group_states *states)
 {
     free(states->groups);
-    *survey = (struct ica_group_states){0};
+    *states = (struct ica_group_states){0};
 }

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives text search access to a collection: its catalogue (searchable metadata, cached between
- * searches), the names of its groups, and its embeddings. */
+/* Gives text search access to a collection: its catalogue, the names of its groups, and its embeddings. */
 #include "application/collections/search/collection_source.h"
 
 #include <stdatomic.h>
@@ -16,61 +15,6 @@
 #include "domain/vectors/dot.h"
 
 #define BLOCK 1024 /* rows that a worker compares at a time */
-
-/* ---- The catalogue ---- */
-
-struct ica_shared_catalogue {
-    atomic_size_t n_references;
-    struct ica_collection collection; /* its state when the catalogue was built */
-    struct ica_number_list numbers;
-    struct ica_search_catalogue catalogue;
-};
-
-void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue)
-{
-    if (catalogue && atomic_fetch_sub(&catalogue->n_references, 1) == 1) {
-        ica_search_catalogue_clear(&catalogue->catalogue);
-        free(catalogue->numbers.items);
-        free(catalogue);
-    }
-}
-
-static enum ica_status add_image(void *context, const struct ica_collection_image *image,
-                                 struct ica_error *err)
-{
-    struct ica_shared_catalogue *shared = context;
-    if (image->problem) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_number_list_add(&shared->numbers, image->number, err);
-    return status ? status
-                  : ica_search_catalogue_add(&shared->catalogue, image->path, image->notes,
-                                             &image->info, err);
-}
-
-static enum ica_status refresh(struct ica_label_cache *cache, struct ica_collection_reader *reader,
-                               struct ica_error *err)
-{
-    const struct ica_collection *now = &reader->collection;
-    const struct ica_collection *cached = cache->last ? &cache->last->collection : NULL;
-    /* While an update runs, images arrive without a new revision. */
-    if (cached && strcmp(cached->id, now->id) == 0 &&
-        cached->images_revision == now->images_revision && cached->n_images == now->n_images) {
-        return ICA_OK;
-    }
-    ica_shared_catalogue_release(cache->last);
-    struct ica_shared_catalogue *shared = cache->last = calloc(1, sizeof *shared);
-    if (!shared) {
-        return ica_error_nomem(err, "the labels of the images");
-    }
-    atomic_init(&shared->n_references, 1);
-    ica_search_catalogue_init(&shared->catalogue);
-    enum ica_status status = reader->ops->images(reader, add_image, shared, err);
-    if (!status) {
-        shared->collection = *now;
-    }
-    return status;
-}
 
 static size_t row_of(const struct ica_collection_source *self, int64_t image)
 {
@@ -302,11 +246,11 @@ static enum ica_status refine(struct ica_search_source *base, const size_t rows[
 enum ica_status ica_collection_source_open(struct ica_collection_source *self,
                                            const int64_t among[], size_t n, struct ica_error *err)
 {
-    struct ica_label_cache *cache = ica_collections_label_cache(self->collections);
+    struct ica_catalogue_cache *cache = ica_collections_catalogue_cache(self->collections);
     struct ica_collection_queries *queries = NULL;
     (void)pthread_mutex_lock(&cache->mutex);
     enum ica_status status = ica_collections_query(self->collections, self->id, &queries, err);
-    status = status ? status : refresh(cache, &queries->reader, err);
+    status = status ? status : ica_catalogue_cache_refresh(cache, &queries->reader, err);
     if (!status) {
         self->shared = cache->last;
         atomic_fetch_add(&self->shared->n_references, 1);

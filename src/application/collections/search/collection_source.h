@@ -4,19 +4,9 @@
 #define ICA_APPLICATION_COLLECTIONS_SEARCH_COLLECTION_SOURCE_H
 
 #include "application/collections/collections.h"
+#include "application/collections/search/catalogue_cache.h"
 #include "application/search/text_search.h"
 #include "domain/people/people.h"
-
-struct ica_shared_catalogue;
-
-/* The catalogue of the collection that was searched last. */
-struct ica_label_cache {
-    pthread_mutex_t mutex;
-    struct ica_shared_catalogue *last;
-};
-
-/* Accepts NULL. */
-void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue);
 
 struct ica_collection_source {
     struct ica_search_source base;
