@@ -164,7 +164,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
 /* Name the changed groups quickly now; a background job refines the names and reassigns categories.
  * A failure here does not undo the edit. */
 static void name_changed_groups(const struct ica_http_config *config, const char *id,
-                                const struct ica_group_census *before)
+                                const struct ica_group_counts *before)
 {
     struct ica_error error = {0};
     struct ica_job job;
@@ -198,11 +198,11 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     struct ica_collection collection;
     bool may = read_body(request, &body) && ica_http_find_collection(request, &collection) &&
                ica_http_may_change_collection(request, &collection, true);
-    struct ica_group_census before = {0};
+    struct ica_group_counts before = {0};
     bool regroups = may && (body.edit.kind == ICA_DECISION_GATHER ||
                             ica_decision_is_correction(body.edit.kind));
     if (regroups) {
-        ica_group_census_take(&before, request->service->config.collections, collection.id);
+        ica_group_counts_load(&before, request->service->config.collections, collection.id);
     }
     enum ica_status status =
         may ? ica_collections_edit(request->service->config.collections, collection.id,
@@ -212,7 +212,7 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     if (regroups && !status) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
-    ica_group_census_clear(&before);
+    ica_group_counts_clear(&before);
     free(body.images);
     free(body.groups);
     free(body.instead);
@@ -233,15 +233,15 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
         return ica_http_reply_problem(request);
     }
     int64_t revision = collection.revision;
-    struct ica_group_census before = {0};
-    ica_group_census_take(&before, collections, collection.id);
+    struct ica_group_counts before = {0};
+    ica_group_counts_load(&before, collections, collection.id);
     enum ica_status status =
         redoes ? ica_collections_redo(collections, collection.id, revision, &error)
                : ica_collections_undo(collections, collection.id, revision, &error);
     if (!status) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
-    ica_group_census_clear(&before);
+    ica_group_counts_clear(&before);
     return status
                ? ica_http_reply_collection_failure(request, &error)
                : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);
