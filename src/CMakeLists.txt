@@ -84,7 +84,7 @@ ica_layer(engines program/engines ica_ports ica_adapter_openvino ica_adapter_vnn
 list(APPEND ICA_ADAPTERS ica_codecs ica_engines)
 set(ICA_ADAPTERS ${ICA_ADAPTERS} PARENT_SCOPE)
 
-ica_layer(exports exports ica_application ica_support_files)
+ica_layer(exports exports ica_application ica_support_files ica_support_json)
 ica_layer(http http ica_exports ica_support_json ica_pkg_microhttpd ica_pkg_gnutls
   Threads::Threads)
 ica_layer(cli  cli  ica_exports ica_support_curl ica_support_json ica_pkg_utf8proc)

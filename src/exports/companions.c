@@ -4,6 +4,7 @@
 #include "exports/companions.h"
 
 #include <dirent.h>
+#include <jansson.h>
 #include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -12,10 +13,13 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
+#include "domain/image/takeout_name.h"
+#include "ports/sidecar.h"
 
 /* Where the name of a file begins. */
 static const char *name_of(const char *path)
@@ -143,23 +147,6 @@ static void drop_repeated(struct ica_companions *companions)
     companions->n = kept;
 }
 
-enum ica_status ica_companions_find(struct ica_companions *companions, const char *const paths[],
-                                    size_t n, struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        status = add(companions, ica_text_copy(paths[i]), true, err);
-    }
-    if (!status) {
-        status = add_folders(companions, paths, n, err);
-    }
-    if (!status && companions->n > 0) {
-        qsort(companions->items, companions->n, sizeof *companions->items, by_path);
-        drop_repeated(companions);
-    }
-    return status;
-}
-
 /* The first item that does not sort before `prefix`. */
 static size_t find_first(const struct ica_companions *companions, const char *prefix)
 {
@@ -174,6 +161,77 @@ static size_t find_first(const struct ica_companions *companions, const char *pr
         }
     }
     return first;
+}
+
+static const void *find_file(const void *files, const char *path, size_t exact)
+{
+    const struct ica_companions *companions = files;
+    char prefix[PATH_MAX];
+    (void)snprintf(prefix, sizeof prefix, "%.*s", (int)exact, path);
+    for (size_t i = find_first(companions, prefix);
+         i < companions->n && strncmp(companions->items[i].path, path, exact) == 0; i++) {
+        if (strcasecmp(companions->items[i].path, path) == 0) {
+            return &companions->items[i];
+        }
+    }
+    return NULL;
+}
+
+/* Only its title tells whose a JSON file with a shortened name is. */
+static bool has_title_of(const char *json, const char *photo, size_t title_bytes)
+{
+    if (title_bytes == 0) {
+        return true;
+    }
+    struct ica_buffer content;
+    ica_buffer_init(&content, ICA_MAX_TAKEOUT_BYTES);
+    json_t *root = ica_file_read(json, &content, NULL)
+                       ? NULL
+                       : json_loadb(ica_buffer_text(&content), content.size, 0, NULL);
+    const char *title = json_string_value(json_object_get(root, "title"));
+    bool fits = root && ica_takeout_title_fits(title ? title : "", photo, title_bytes);
+    json_decref(root);
+    ica_buffer_clear(&content);
+    return fits;
+}
+
+/* Give each image its JSON file from Takeout. */
+static void match_json(struct ica_companions *companions)
+{
+    struct ica_beside *items = companions->items;
+    bool has_json = false;
+    for (size_t i = 0; i < companions->n && !has_json; i++) {
+        has_json = strcasecmp(items[i].path + stem_of(items[i].path), ".json") == 0;
+    }
+    for (size_t i = 0; i < companions->n && has_json; i++) {
+        if (items[i].is_image) {
+            const struct ica_takeout_match match = ica_takeout_find_json(
+                (struct ica_file_lookup){find_file, companions}, items[i].path);
+            const struct ica_beside *json = match.file;
+            if (json && has_title_of(json->path, items[i].path, match.title_bytes)) {
+                items[i].json = &items[json - items];
+                items[i].json->n_users++;
+            }
+        }
+    }
+}
+
+enum ica_status ica_companions_find(struct ica_companions *companions, const char *const paths[],
+                                    size_t n, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        status = add(companions, ica_text_copy(paths[i]), true, err);
+    }
+    if (!status) {
+        status = add_folders(companions, paths, n, err);
+    }
+    if (!status && companions->n > 0) {
+        qsort(companions->items, companions->n, sizeof *companions->items, by_path);
+        drop_repeated(companions);
+        match_json(companions);
+    }
+    return status;
 }
 
 /* ".JPG.xmp", ".CR2.pp3", ".JPG.supplemental-metadata.json": a sidecar of a file of the set.
@@ -270,31 +328,22 @@ static void add_apple_original(const struct ica_companions *companions, struct i
     }
 }
 
-/* Takeout's IMG.JPG(1).json or IMG.JPG.supplemental-metadata(1).json of IMG(1).JPG. Its copy is
- * called IMG(1).json, so that it follows the photo's name like the other files of the set. */
-static void add_numbered_json(const struct ica_companions *companions, struct ica_photo_set *set)
+/* A JSON file that is not named after the photo, such as IMG.JPG(1).json of IMG(1).JPG, gets the
+ * suffix ".json", so that its copy follows the photo's name like the other files of the set. */
+static void add_json(const struct ica_companions *companions, struct ica_photo_set *set)
 {
-    const char *name = name_of(set->name);
-    const char *end = set->name + set->stem;
-    const char *counter = memrchr(name, '(', (size_t)(end - name));
-    char prefix[PATH_MAX];
-    if (!counter || end[-1] != ')' || *end != '.' ||
-        snprintf(prefix, sizeof prefix, "%.*s%s", (int)(counter - set->name), set->name, end) >=
-            PATH_MAX) {
+    const struct ica_beside *photo = find_file(companions, set->name, strlen(set->name));
+    const struct ica_beside *json = photo ? photo->json : NULL;
+    if (!json || json->is_image) {
         return;
     }
-    size_t length = strlen(prefix);
-    size_t n_counter = (size_t)(end - counter);
-    for (size_t i = find_first(companions, prefix);
-         i < companions->n && strncmp(companions->items[i].path, prefix, length) == 0; i++) {
-        const char *rest = companions->items[i].path + length;
-        const char *found = strchr(rest, '(');
-        if (found && (found == rest || *rest == '.') && !strchr(rest, '/') &&
-            strncmp(found, counter, n_counter) == 0 &&
-            strcasecmp(found + n_counter, ".json") == 0) {
-            add_to_set(set, companions->items[i].path, found + n_counter);
+    set->shared_json = json->n_users > 1 ? json->path : NULL;
+    for (size_t i = 1; i < set->n; i++) {
+        if (set->paths[i] == json->path) {
+            return;
         }
     }
+    add_to_set(set, json->path, json->path + stem_of(json->path));
 }
 
 struct ica_photo_set ica_related_files_of(const struct ica_companions *companions, const char *path)
@@ -305,7 +354,7 @@ struct ica_photo_set ica_related_files_of(const struct ica_companions *companion
     add_with_stem(companions, &set, '_');
     add_with_stem(companions, &set, 0);
     add_apple_original(companions, &set);
-    add_numbered_json(companions, &set);
+    add_json(companions, &set);
     return set;
 }
 
@@ -322,7 +371,10 @@ static bool is_foreign_xmp(const struct ica_photo_set *set, size_t i)
 struct ica_photo_set ica_companions_of(const struct ica_companions *companions, const char *path)
 {
     const struct ica_photo_set all = ica_related_files_of(companions, path);
-    struct ica_photo_set set = {.name = path, .stem = all.stem, .has_siblings = all.has_siblings};
+    struct ica_photo_set set = {.name = path,
+                                .stem = all.stem,
+                                .has_siblings = all.has_siblings,
+                                .shared_json = all.shared_json};
     for (size_t i = 0; i < all.n; i++) {
         if (i == 0 || !is_foreign_xmp(&all, i)) {
             set.marked = i == all.marked ? set.n : set.marked;
@@ -347,14 +399,19 @@ bool ica_photo_set_shares(const struct ica_photo_set *set, size_t i)
 {
     const char *own = set->suffixes[0];
     const char *found = *own ? strstr(set->suffixes[i], own) : NULL;
-    return set->has_siblings && !(found && found[strlen(own)] == '.');
+    return set->paths[i] == set->shared_json ||
+           (set->has_siblings && !(found && found[strlen(own)] == '.'));
 }
 
 void ica_companions_forget(struct ica_companions *companions, const char *path)
 {
     size_t i = find_first(companions, path);
     if (i < companions->n && strcmp(companions->items[i].path, path) == 0) {
-        companions->items[i].has_left = true;
+        struct ica_beside *photo = &companions->items[i];
+        if (photo->json && !photo->has_left) {
+            photo->json->n_users--;
+        }
+        photo->has_left = true;
     }
 }
 

@@ -12,10 +12,12 @@
 /* Starts all zero. */
 struct ica_companions {
     struct ica_beside {
-        char *path;    /* owned */
-        bool is_image; /* one of the images themselves */
-        bool has_left; /* moved away; set by ica_companions_forget() */
-    } * items;         /* sorted bytewise by path, so equal stems are adjacent */
+        char *path;              /* owned */
+        bool is_image;           /* one of the images themselves */
+        bool has_left;           /* moved away; set by ica_companions_forget() */
+        struct ica_beside *json; /* an image's JSON file from Takeout, or NULL */
+        size_t n_users;          /* of such a file: its images that have not left */
+    } * items;                   /* sorted bytewise by path, so equal stems are adjacent */
     size_t n;
     size_t capacity;
 };
@@ -33,6 +35,7 @@ struct ica_photo_set {
     size_t stem;       /* bytes of `name` before its extension */
     size_t marked;     /* the file whose stem has Apple's mark, IMG_O0001.AAE; 0 if there is none */
     bool has_siblings; /* other input images are related to this photo too */
+    const char *shared_json; /* its file from Takeout, if that is another image's too; or NULL */
 };
 
 /* Whether the suffix, such as ".pp3", is that of an edit sidecar. */

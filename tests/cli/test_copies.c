@@ -249,6 +249,28 @@ static void test_companions_that_are_images_too(void **state)
                  "1.JPG 1.xmp, 1 (2).JPG, 1.CR2 1.xmp, 1 (2).CR2");
 }
 
+/* Clean-up leaves a shared file until the last of its photos is moved. */
+static void test_an_edit_shares_the_json_of_its_original(void **state)
+{
+    (void)state;
+    static const char *const paths[] = {"a/1.jpg", "a/1-edited.jpg", NULL};
+    make_file(paths[0], "original");
+    make_file(paths[1], "edit");
+    make_file("a/1.jpg.json", "{}");
+    assert_names(paths, "1.jpg 1.jpg.json, 1-edited.jpg 1-edited.json");
+    for (size_t first = 0; first < 2; first++) {
+        struct ica_companions companions = {0};
+        assert_int_equal(ica_companions_find(&companions, paths, 2, NULL), ICA_OK);
+        struct ica_photo_set set = ica_related_files_of(&companions, paths[first]);
+        assert_true(ica_photo_set_shares(&set, 1));
+        ica_companions_forget(&companions, paths[first]);
+        set = ica_related_files_of(&companions, paths[1 - first]);
+        assert_int_equal(set.n, 2);
+        assert_false(ica_photo_set_shares(&set, 1));
+        ica_companions_clear(&companions);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -259,6 +281,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_what_others_have_put_there_stays, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_companions, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_companions_that_are_images_too, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_an_edit_shares_the_json_of_its_original, set_up,
+                                        tear_down),
     };
     return cmocka_run_group_tests_name("copies", tests, NULL, NULL);
 }

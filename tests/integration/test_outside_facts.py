@@ -74,6 +74,17 @@ class OutsideFacts(CollectionTest):
             "IMG_20170714_044000.png": ("2017-07-14T04:40:00", 46.5, None),
             "utf8.png": (None, None, "Kämera 1")})
 
+    def test_copies_keep_what_takeout_says(self):
+        stranger = f"{LONG[:46]}X.png"
+        self.write((name, encode(draw(name))) for name in (*TAKEOUT, stranger))
+        self.write((file, takeout(name)) for name, file in TAKEOUT.items())
+        copies = self.folder / "copies"
+        cluster = [support.PROGRAM, "cluster", "-r", "-f", "json", *support.SMALL_MODEL]
+        subprocess.run([*cluster, self.photos, "--exclude", "b.png", "--copy-to", copies], capture_output=True, check=True)
+        report = subprocess.run([*cluster, copies], capture_output=True, check=True).stdout
+        self.assertEqual(facts_of(report), {
+            **dict.fromkeys(set(TAKEOUT) - {"b.png"}, ("2017-07-14T02:40:00", 46.5, None)), stranger: (None, None, None)})
+
     def test_sidecar_added_changed_and_removed(self):
         self.write([("a.png", encode(draw(1), exif_block=exif("2021:06:12 22:30:00")))])
         self.command("add", self.photos)

@@ -12,27 +12,10 @@
 #include "base/memory.h"
 #include "base/sha256.h"
 #include "domain/image/local_time.h"
+#include "domain/image/photo_name.h"
+#include "domain/image/takeout_name.h"
 
 /* ---- Finding the files ---- */
-
-#define SUPPLEMENT          ".supplemental-metadata"
-#define MIN_TRUNCATED_BYTES 46 /* Takeout cuts names to 51 characters with ".json" */
-#define MAX_NAME_BYTES      (PATH_MAX + sizeof SUPPLEMENT + 32)
-
-/* Takeout's edited copies share the JSON file of their original. */
-static const char *const edit_marks[] = {
-    "-edited",     "-bearbeitet", "-modifié",   "-modifie\xcc\x81", "-editado",  "-ha editado",
-    "-modificato", "-bewerkt",    "-edytowane", "-editat",          "-編集済み", "-redigerad",
-};
-
-/* A path in parts, as byte offsets: folder/ stem [mark] [(1)] .suffix */
-struct parts {
-    const char *path;
-    size_t name;
-    size_t mark;
-    size_t counter;
-    size_t suffix;
-};
 
 static bool has_suffix(const char *path, const char *suffix)
 {
@@ -66,14 +49,10 @@ enum ica_status ica_fact_files_index(struct ica_fact_files *index,
     return ICA_OK;
 }
 
-/* The file named by `length` bytes of `start`, and `end`. Case matters in its first `exact` bytes.
- */
-static const struct ica_folder_file *find(const struct ica_fact_files *index, const char *start,
-                                          size_t length, size_t exact, const char *end)
+static const void *find(const void *files, const char *path, size_t exact)
 {
-    char path[MAX_NAME_BYTES];
+    const struct ica_fact_files *index = files;
     size_t first = 0;
-    (void)snprintf(path, sizeof path, "%.*s%s", (int)length, start, end);
     for (size_t last = index->n; first < last;) {
         size_t middle = first + (last - first) / 2;
         if (strcasecmp(index->items[middle]->path, path) < 0) {
@@ -83,62 +62,11 @@ static const struct ica_folder_file *find(const struct ica_fact_files *index, co
         }
     }
     for (; first < index->n && strcasecmp(index->items[first]->path, path) == 0; first++) {
-        if (strncmp(index->items[first]->path, path, ica_size_min(exact, length)) == 0) {
+        if (strncmp(index->items[first]->path, path, exact) == 0) {
             return index->items[first];
         }
     }
     return NULL;
-}
-
-static struct parts split(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
-    const char *dot = strrchr(name, '.');
-    const char *end = dot && dot != name ? dot : name + strlen(name);
-    const char *open = memrchr(name, '(', (size_t)(end - name));
-    size_t digits = open ? strspn(open + 1, "0123456789") : 0;
-    bool is_counted = digits > 0 && digits < 8 && open + digits + 2 == end && end[-1] == ')';
-    struct parts parts = {.path = path,
-                          .name = (size_t)(name - path),
-                          .counter = (size_t)((is_counted ? open : end) - path),
-                          .suffix = (size_t)(end - path)};
-    parts.mark = parts.counter;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(edit_marks); i++) {
-        size_t length = strlen(edit_marks[i]);
-        if (parts.counter > parts.name + length &&
-            strncmp(path + parts.counter - length, edit_marks[i], length) == 0) {
-            parts.mark = parts.counter - length;
-        }
-    }
-    return parts;
-}
-
-/* Look for STEM.JPG.supplemental-metadata(1).json, cut anywhere that Takeout may cut it, or for
- * STEM(1).json or STEM.supplemental-metadata(1).json. The stem ends at `stem`; the counter is the
- * path from `counter` to its suffix. */
-static void find_json(const struct ica_fact_files *index, const struct parts *parts, size_t stem,
-                      size_t counter, struct ica_photo_files *out)
-{
-    char whole[MAX_NAME_BYTES];
-    char end[32];
-    const char *suffix = parts->path + parts->suffix;
-    size_t file = stem + strlen(suffix);
-    size_t shortest = ica_size_min(file, parts->name + MIN_TRUNCATED_BYTES);
-    (void)snprintf(whole, sizeof whole, "%.*s%s" SUPPLEMENT, (int)stem, parts->path, suffix);
-    (void)snprintf(end, sizeof end, "%.*s.json", (int)(parts->suffix - counter),
-                   parts->path + counter);
-    for (size_t length = strlen(whole); length >= shortest && length > 0 && !out->json; length--) {
-        out->json = find(index, whole, length, stem, end);
-        out->title_bytes = out->json && length < stem ? stem - parts->name : 0;
-    }
-    if (!out->json) {
-        out->json = find(index, whole, stem, stem, end);
-    }
-    if (!out->json) {
-        (void)snprintf(whole + stem, sizeof whole - stem, SUPPLEMENT);
-        out->json = find(index, whole, strlen(whole), stem, end);
-    }
 }
 
 struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *path)
@@ -148,21 +76,20 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
     if (index->n == 0 || length >= PATH_MAX) {
         return found;
     }
-    const struct parts parts = split(path);
-    found.xmp[0] = find(index, path, parts.suffix, parts.suffix, ".xmp");
-    found.xmp[1] = find(index, path, length, parts.suffix, ".xmp");
-    if (index->has_json && parts.mark < parts.suffix) {
-        find_json(index, &parts, parts.mark, parts.counter, &found);
+    const char *name = ica_photo_name(path);
+    const char *dot = strrchr(name, '.');
+    const size_t kept[] = {dot && dot != name ? (size_t)(dot - path) : length, length};
+    for (size_t i = 0; i < ICA_ARRAY_LEN(kept); i++) {
+        char xmp[PATH_MAX + sizeof ".xmp"];
+        (void)snprintf(xmp, sizeof xmp, "%.*s.xmp", (int)kept[i], path);
+        found.xmp[i] = find(index, xmp, kept[0]);
     }
     if (index->has_json) {
-        struct ica_photo_files literal = found;
-        literal.json = NULL;
-        find_json(index, &parts, parts.suffix, parts.suffix, &literal);
-        bool is_better = literal.json && (!found.json || literal.title_bytes == 0);
-        found = is_better ? literal : found;
+        const struct ica_takeout_match json =
+            ica_takeout_find_json((struct ica_file_lookup){find, index}, path);
+        found.json = json.file;
+        found.title_bytes = json.title_bytes;
     }
-    /* Numbered copies of a name that was cut can share a JSON file, whose title has no number. */
-    found.title_bytes = ica_size_min(found.title_bytes, parts.counter - parts.name);
     return found;
 }
 
@@ -173,19 +100,6 @@ void ica_fact_files_clear(struct ica_fact_files *index)
 }
 
 /* ---- Reading them ---- */
-
-/* Takeout writes "_" in file names for characters that file systems refuse. */
-static bool is_title_of(const char *title, const char *path, size_t n_bytes)
-{
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
-    for (size_t i = 0; i < n_bytes && *title; i++) {
-        if (!title[i] || (title[i] != name[i] && name[i] != '_')) {
-            return false;
-        }
-    }
-    return true;
-}
 
 static void apply_takeout(const struct ica_takeout_facts *facts, struct ica_image_info *info,
                           char **notes)
@@ -229,7 +143,7 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
     ica_photo_take_name_date(info, path);
     if (read_file(folder, files->json, ICA_MAX_TAKEOUT_BYTES, &content) && readers->takeout &&
         readers->takeout(content.data, content.size, &facts) &&
-        is_title_of(facts.file_name, path, files->title_bytes)) {
+        ica_takeout_title_fits(facts.file_name, path, files->title_bytes)) {
         apply_takeout(&facts, info, notes);
     }
     ica_buffer_clear(&content);

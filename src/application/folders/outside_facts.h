@@ -25,9 +25,7 @@ struct ica_fact_files {
 struct ica_photo_files {
     const struct ica_folder_file *json;
     const struct ica_folder_file *xmp[2]; /* IMG.xmp, then IMG.JPG.xmp, which takes precedence */
-    /* Bytes of the photo's name that the JSON file's title must begin with, because its own name is
-     * too short to tell whose it is; or 0. */
-    size_t title_bytes;
+    size_t title_bytes;                   /* for ica_takeout_title_fits() */
 };
 
 /* ICA_ENOMEM. To be cleared whatever is returned. */

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The names that Google Takeout gives to a photo's JSON file (docs/formats.md). */
+#ifndef ICA_DOMAIN_IMAGE_TAKEOUT_NAME_H
+#define ICA_DOMAIN_IMAGE_TAKEOUT_NAME_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct ica_file_lookup {
+    /* The file at `path`, or NULL. Case matters only in the first `exact` bytes. */
+    const void *(*find)(const void *files, const char *path, size_t exact);
+    const void *files;
+};
+
+struct ica_takeout_match {
+    const void *file; /* as the lookup returned it; NULL if the photo has no JSON file */
+    /* Bytes of the photo's name that the file's title must begin with, because its own name is too
+     * short to tell whose it is; or 0. */
+    size_t title_bytes;
+};
+
+/* Find the JSON file of the photo at `path`. An edited copy shares that of its original. */
+struct ica_takeout_match ica_takeout_find_json(struct ica_file_lookup lookup, const char *path);
+
+/* Whether a JSON file with this title can be that of the photo at `path`. An empty title can. */
+bool ica_takeout_title_fits(const char *title, const char *path, size_t title_bytes);
+
+#endif
