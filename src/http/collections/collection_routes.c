@@ -18,6 +18,7 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
+#include "support/files/folder_overview.h"
 
 /* ---- GET /v1/collections --------------------------------------------------------------------- */
 
@@ -162,8 +163,10 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     if (*folder && !may_open_folders(request)) {
         return ica_http_reply_problem(request);
     }
-    enum ica_status status = ica_collections_create(config->collections, name, folder, settings,
-                                                    request->caller.key, &collection, &error);
+    char path[PATH_MAX];
+    enum ica_status status =
+        ica_collections_create(config->collections, name, ica_folder_path_find(folder, path),
+                               settings, request->caller.key, &collection, &error);
     /* Without Tesseract, text stays off. Turning it on changes the revision. */
     if (!status && config->default_text &&
         !ica_analysis_switch(config->collections, collection.id, ICA_TEXT_ANALYSER,
@@ -286,9 +289,10 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
         !ica_http_may_change_collection(request, &collection, true)) {
         return ica_http_reply_problem(request);
     }
+    char path[PATH_MAX];
     enum ica_status status = ica_collections_change(
         request->service->config.collections, collection.id, collection.revision,
-        has_name ? name : NULL, has_folder ? folder : NULL, &error);
+        has_name ? name : NULL, has_folder ? ica_folder_path_find(folder, path) : NULL, &error);
     if (!status && has_videos) {
         status = ica_collection_videos_switch(request->service->config.collections, collection.id,
                                               wants_videos, &error);

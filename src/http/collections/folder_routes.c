@@ -13,35 +13,37 @@
 
 static const struct ica_option path_option = {.name = "path", .type = ICA_OPTION_TEXT};
 
-/* NULL if `text` is not UTF-8. */
-static json_t *count_json(const char *key, const char *text, struct ica_image_count count)
+/* NULL when memory is short. */
+static json_t *count_json(const char *key, const char *path, struct ica_image_count count)
 {
-    return json_pack("{s:s, s:I, s:b}", key, text, "images", (json_int_t)count.n, "partial",
-                     count.is_partial);
+    char text[ICA_SHOWN_PATH_SIZE];
+    return ica_folder_path_show(path, text)
+               ? json_pack("{s:s, s:I, s:b}", key, text, "images", (json_int_t)count.n, "partial",
+                           count.is_partial)
+               : NULL;
 }
 
-/* A folder whose name is not UTF-8 is left out, because no request could name it. */
 static enum ica_status append_folder(void *list, const char *name, struct ica_image_count count,
                                      struct ica_error *err)
 {
-    json_t *folder = count_json("name", name, count);
-    return folder && json_array_append_new(list, folder) ? ica_error_nomem(err, "the answer")
-                                                         : ICA_OK;
+    return json_array_append_new(list, count_json("name", name, count))
+               ? ica_error_nomem(err, "the answer")
+               : ICA_OK;
 }
 
 enum MHD_Result ica_http_folders_reply(struct ica_http_request *request)
 {
     const char *wanted = NULL;
-    char pictures[PATH_MAX];
+    char named[PATH_MAX];
     char path[PATH_MAX];
     if (!ica_http_parameters_read(request, &path_option, 1, &wanted) ||
         !ica_http_has_collections(request)) {
         return ica_http_reply_problem(request);
     }
     if (!wanted) {
-        ica_pictures_folder(pictures);
-        wanted = pictures;
+        ica_pictures_folder(named);
     }
+    wanted = wanted ? ica_folder_path_find(wanted, named) : named;
     struct ica_error error = {0};
     struct ica_image_count total = {0};
     json_t *folders = json_array();
@@ -53,9 +55,10 @@ enum MHD_Result ica_http_folders_reply(struct ica_http_request *request)
         return ica_http_reply_value(request, answer);
     }
     json_decref(answer);
-    if (status == ICA_ENOMEM) {
+    if (!status || status == ICA_ENOMEM) {
+        (void)ica_error_nomem(&error, "the answer");
         return ica_http_reply_failure(request, &error);
     }
-    ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, status ? error.text : "The path is not UTF-8.");
+    ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, error.text);
     return ica_http_reply_problem(request);
 }

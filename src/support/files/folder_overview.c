@@ -5,9 +5,11 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "base/deadline.h"
+#include "base/text.h"
 #include "domain/image/format.h"
 #include "support/files/folders.h"
 #include "support/files/system_folder.h"
@@ -74,6 +76,63 @@ enum ica_status ica_folder_overview(const char *folder, ica_subfolder_visit *vis
     }
     ica_folder_entries_clear(&entries);
     return status;
+}
+
+bool ica_folder_path_show(const char *path, char text[static ICA_SHOWN_PATH_SIZE])
+{
+    size_t used = 0;
+    for (const char *name = path;; name++) {
+        size_t length = strcspn(name, "/");
+        char *shown = ica_text_copy_legacy(name, length);
+        name += length;
+        used +=
+            shown ? (size_t)snprintf(text + used, ICA_SHOWN_PATH_SIZE - used, "%s%.1s", shown, name)
+                  : ICA_SHOWN_PATH_SIZE;
+        free(shown);
+        if (!*name || used >= ICA_SHOWN_PATH_SIZE) {
+            return used < ICA_SHOWN_PATH_SIZE;
+        }
+    }
+}
+
+/* `path` ends at a name that does not exist, from `start` on. Replace it with the name in that
+ * folder that is shown like it. */
+static bool respell(char path[static PATH_MAX], size_t start)
+{
+    struct ica_folder_entries entries = {0};
+    char text[ICA_SHOWN_PATH_SIZE];
+    bool is_found = false;
+    (void)snprintf(text, sizeof text, "%.*s.", (int)start, path);
+    if (!ica_folder_entries_read(&entries, text, NULL, 0, NULL)) {
+        for (size_t i = 0; i < entries.n && !is_found; i++) {
+            is_found = ica_folder_path_show(entries.names[i], text) && !strcmp(text, path + start);
+            if (is_found) {
+                (void)snprintf(path + start, PATH_MAX - start, "%s", entries.names[i]);
+            }
+        }
+    }
+    ica_folder_entries_clear(&entries);
+    return is_found;
+}
+
+const char *ica_folder_path_find(const char *text, char path[static PATH_MAX])
+{
+    *path = 0;
+    for (const char *rest = text; *rest;) {
+        size_t used = strlen(path);
+        size_t n_slashes = strspn(rest, "/");
+        size_t length = n_slashes + strcspn(rest + n_slashes, "/");
+        struct stat info;
+        if (used + length >= PATH_MAX) {
+            return text;
+        }
+        (void)snprintf(path + used, PATH_MAX - used, "%.*s", (int)length, rest);
+        if (lstat(path, &info) && !respell(path, used + n_slashes)) {
+            return text;
+        }
+        rest += length;
+    }
+    return path;
 }
 
 /* Read XDG_PICTURES_DIR from user-dirs.dirs(5). Its value is "$HOME/name" or "/absolute/path". */
