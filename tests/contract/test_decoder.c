@@ -330,6 +330,22 @@ static void test_drawings_see_no_files(void **state)
     ica_decoded_clear(&decoded);
 }
 
+static void test_a_dng_in_jpeg_xl_is_refused_by_that_name(void **state)
+{
+    static const uint8_t uncompressed[] = {3, 1, 3, 0, 1, 0, 0, 0, 1, 0}; /* tag 259: one short */
+    static const uint8_t jpeg_xl[] = {0x42, 0xCD};
+    struct ica_decoded decoded;
+    struct ica_error err = {0};
+    struct test_file file = test_file_read("sensor.dng");
+    uint8_t *entry = memmem(file.bytes, file.size, uncompressed, sizeof uncompressed);
+    assert_non_null(entry);
+    memcpy(entry + 8, jpeg_xl, sizeof jpeg_xl);
+    assert_int_not_equal(decode(*state, file.bytes, file.size, &decoded, &err), ICA_OK);
+    assert_non_null(strstr(err.text, "This DNG is compressed with JPEG XL"));
+    ica_decoded_clear(&decoded);
+    free(file.bytes);
+}
+
 /* Their libraries are in processes of their own: whatever happens there is an error or a picture.
  */
 static void test_damage_in_files_for_helpers(void **state)
@@ -723,6 +739,7 @@ int main(void)
         cmocka_unit_test(test_drawings),
         cmocka_unit_test(test_drawings_with_large_pictures),
         cmocka_unit_test(test_drawings_see_no_files),
+        cmocka_unit_test(test_a_dng_in_jpeg_xl_is_refused_by_that_name),
         cmocka_unit_test(test_damage_in_files_for_helpers),
         cmocka_unit_test(test_all_of_a_panorama_is_seen),
         cmocka_unit_test(test_the_header_alone),

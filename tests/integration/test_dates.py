@@ -145,6 +145,11 @@ class Corrections(DatesTest):
         self.assertNotRegex(text, "Louvre|Paris|GPSLongitudeRef")
         self.assertIn('"2025-07-12T10:35:00+02:00"', text)
 
+    def test_a_position_in_signed_degrees(self):
+        self.write([("DCIM/1.jpg.xmp", xmp("", 'e:GPSLatitude="38.71" e:GPSLongitude="-9.14"'))])
+        self.command("update", "photos")
+        self.assertEqual(self.facts()[1][1], "Lisbon")
+
     def test_an_undone_correction_leaves_the_export(self):
         for step in ("set-date", "photos", "1978", "scan.jpg"), ("undo", "photos"):
             self.command(*step)
