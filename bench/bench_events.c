@@ -11,7 +11,8 @@
  * real photos; without -e they are made up.
  *
  * The third form scores real libraries (tests/data/libraries/README.md) against their albums: the
- * dated photos without their folders, beside fixed gaps, and then all photos with their folders. */
+ * dated photos without their folders, beside fixed gaps, then all photos with their folders, and
+ * then the dated ones with made-up positions. */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -179,12 +180,24 @@ static double score_events(const struct test_roll *roll, size_t *n_groups, size_
     return test_roll_ari(roll, labels, false);
 }
 
+/* The libraries have no positions. These stand in: one for all photos, or one for each album. */
+static double score_with_positions(const struct test_roll *roll, bool is_per_album)
+{
+    size_t unused = 0;
+    for (size_t i = 0; i < roll->n; i++) {
+        int32_t album = is_per_album ? roll->events[i] : 0;
+        roll->captures[i].has_position = true;
+        roll->captures[i].position = (struct ica_position){30 + album * 7 % 23, album * 13 % 41};
+    }
+    return score_events(roll, &unused, &unused);
+}
+
 static void score_libraries(char *const paths[], int n)
 {
     static const int64_t gaps_h[] = {8, 24, 48, 72, 96, 168, 336};
     static int32_t labels[MAX_ROLL];
-    printf(
-        " dated groups single events    8 h    1 d    2 d    3 d    4 d    7 d   14 d folders\n");
+    printf(" dated groups single events    8 h    1 d    2 d    3 d    4 d    7 d   14 d folders  "
+           "1 place  places\n");
     for (int i = 0; i < n; i++) {
         struct ica_scratch memory = {0};
         const struct test_roll dated = test_library_read(paths[i], false, &memory);
@@ -197,7 +210,9 @@ static void score_libraries(char *const paths[], int n)
             cut_at_gaps(&dated, gaps_h[g], labels);
             printf(" %6.2f", test_roll_ari(&dated, labels, false));
         }
-        printf(" %7.2f  %s\n", score_events(&all, &n_groups, &n_single), paths[i]);
+        printf(" %7.2f", score_events(&all, &n_groups, &n_single));
+        printf(" %8.2f", score_with_positions(&dated, false));
+        printf(" %7.2f  %s\n", score_with_positions(&dated, true), paths[i]);
         ica_scratch_clear(&memory);
     }
 }

@@ -178,6 +178,37 @@ static void test_a_few_days_between_silent_weeks_are_one_event(void **state)
     assert_event(story, trip, end);
 }
 
+/* Three summers at one place make it a home, in a library with little else. */
+static void test_a_holiday_at_a_usual_place_is_one_event(void **state)
+{
+    struct story *story = *state;
+    size_t starts[4];
+    for (int stay = 0; stay < 3; stay++) {
+        starts[stay] = story->n;
+        for (int day = 0; day < 12; day++) {
+            (void)shoot(story, PHONE, &porto, at(100 * stay + day, 12), 1 + day % 4);
+        }
+    }
+    starts[3] = shoot(story, PHONE, &lisbon, at(212, 9), 4);
+    run(story, 0);
+    for (int stay = 0; stay < 3; stay++) {
+        assert_event(story, starts[stay], starts[stay + 1]);
+    }
+    assert_event(story, starts[3], story->n);
+}
+
+static void test_a_day_of_rest_does_not_end_a_holiday_without_a_home(void **state)
+{
+    struct story *story = *state;
+    for (int day = 0; day < 18; day++) {
+        if (day != 9) {
+            (void)shoot(story, PHONE, &porto, at(day, 12), 5);
+        }
+    }
+    run(story, 0);
+    assert_event(story, 0, story->n);
+}
+
 static void test_two_people_in_different_places_have_a_trip_each(void **state)
 {
     struct story *story = *state;
@@ -484,6 +515,8 @@ int main(void)
         STORY(test_a_trip_has_days_without_photos_or_positions),
         STORY(test_a_lazy_holiday_without_gps_is_one_trip),
         STORY(test_a_few_days_between_silent_weeks_are_one_event),
+        STORY(test_a_holiday_at_a_usual_place_is_one_event),
+        STORY(test_a_day_of_rest_does_not_end_a_holiday_without_a_home),
         STORY(test_two_people_in_different_places_have_a_trip_each),
         cmocka_unit_test(test_real_libraries_fall_into_their_albums),
         STORY(test_a_partner_at_home_does_not_end_a_trip),

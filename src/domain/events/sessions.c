@@ -15,18 +15,14 @@
 
 /* A session is busy if it has clearly more shots than the library's everyday ones. These values
  * were chosen on the simulated rolls. */
-#define REPEAT_S      60  /* a shot this soon after the previous one is a repeat */
-#define REPEAT_WEIGHT 0.4 /* weight of a repeat; other shots weigh 1 */
-#define HABIT_DAYS    60  /* everyday sessions are taken from this many days on either side */
-#define BUSY_FACTOR   3.0 /* threshold, as a multiple of an everyday session's weight */
-#define MAX_BUSY      8.0 /* cap on that threshold, unless photos are a daily habit */
-#define SPELL_DAYS    3   /* a lazy holiday shows within this many days on either side */
-#define OFTEN_DAYS    10  /* fewer days with photos are no habit at all */
-#define DAILY_DAYS    45  /* this many days with photos are a daily habit */
+#define HABIT_DAYS  60  /* everyday sessions are taken from this many days on either side */
+#define BUSY_FACTOR 3.0 /* threshold, as a multiple of an everyday session's shots */
+#define MAX_BUSY    8.0 /* cap on that threshold, unless photos are a daily habit */
+#define SPELL_DAYS  3   /* a lazy holiday shows within this many days on either side */
+#define DAILY_DAYS  45  /* this many days with photos are a daily habit */
 
 /* These only bound the work. */
 #define MAX_OPEN        4  /* sessions that can be continued at a time */
-#define MAX_SAMPLES     12 /* shots that stand for the content of a session */
 #define HABIT_STEP_DAYS 15 /* the habit is estimated this often */
 
 #define NONE SIZE_MAX
@@ -34,56 +30,11 @@
 struct splitter {
     struct ica_sessions *out;
     struct ica_shot *const *shots;
-    size_t *previous;        /* per shot: the one before it in its session, or NONE */
-    size_t *latest;          /* per session: its last shot so far */
-    size_t *camera_sessions; /* per camera: one more than the session of its last shot */
-    size_t open[MAX_OPEN];   /* sessions, the most recent first */
+    size_t *previous;      /* per shot: the one before it in its session, or NONE */
+    size_t *latest;        /* per session: its last shot so far */
+    size_t open[MAX_OPEN]; /* sessions, the most recent first */
     size_t n_open;
 };
-
-/* The mean distance of each image to the closest one on the other side, divided by the typical
- * distance. */
-static double change_between(const struct ica_roll *roll, const size_t a[], size_t n_a,
-                             const size_t b[], size_t n_b)
-{
-    double nearest_to_b[MAX_SAMPLES];
-    double mean_a = 0;
-    double mean_b = 0;
-    if (roll->typical_distance <= 0) {
-        return 0;
-    }
-    for (size_t i = 0; i < n_a; i++) {
-        double distances[MAX_SAMPLES];
-        double nearest = HUGE_VAL;
-        ica_distance_block(&roll->rows->base, &a[i], 1, b, n_b, distances);
-        for (size_t k = 0; k < n_b; k++) {
-            nearest = fmin(nearest, distances[k]);
-            nearest_to_b[k] = i == 0 ? distances[k] : fmin(nearest_to_b[k], distances[k]);
-            mean_b += i + 1 == n_a ? nearest_to_b[k] / (double)n_b : 0;
-        }
-        mean_a += nearest / (double)n_a;
-    }
-    return (mean_a + mean_b) / 2 / roll->typical_distance;
-}
-
-static size_t sample_rows(const struct ica_session *session, size_t rows[MAX_SAMPLES])
-{
-    size_t n = ica_size_min(session->n, MAX_SAMPLES);
-    for (size_t i = 0; i < n; i++) {
-        rows[i] = session->shots[i * session->n / n]->row;
-    }
-    return n;
-}
-
-double ica_sessions_change(const struct ica_sessions *sessions, const struct ica_session *a,
-                           const struct ica_session *b)
-{
-    size_t rows_a[MAX_SAMPLES];
-    size_t rows_b[MAX_SAMPLES];
-    size_t n_a = sample_rows(a, rows_a);
-    size_t n_b = sample_rows(b, rows_b);
-    return change_between(sessions->roll, rows_a, n_a, rows_b, n_b);
-}
 
 /* ---- Where sessions end ---------------------------------------------------------------------- */
 
@@ -96,14 +47,8 @@ static bool continues(const struct splitter *splitter, size_t s, size_t next)
     return !has_left && shot->utc_s - session->last->utc_s <= MAX_PAUSE_S;
 }
 
-/* A shot without a position follows its camera. */
 static size_t choose_session(const struct splitter *splitter, size_t next)
 {
-    const struct ica_shot *shot = splitter->shots[next];
-    size_t own = splitter->camera_sessions[shot->camera];
-    if (own > 0 && !shot->capture->has_position && continues(splitter, own - 1, next)) {
-        return own - 1;
-    }
     for (size_t i = 0; i < splitter->n_open; i++) {
         if (continues(splitter, splitter->open[i], next)) {
             return splitter->open[i];
@@ -135,8 +80,6 @@ static void add_shot(struct splitter *splitter, size_t i)
         splitter->latest[s] = NONE;
     }
     struct ica_session *session = &splitter->out->items[s];
-    bool is_repeat = session->last && shot->utc_s - session->last->utc_s < REPEAT_S;
-    session->weight += is_repeat ? REPEAT_WEIGHT : 1;
     session->last = shot;
     session->n++;
     if (shot->capture->has_position) {
@@ -145,7 +88,6 @@ static void add_shot(struct splitter *splitter, size_t i)
     }
     splitter->previous[i] = splitter->latest[s];
     splitter->latest[s] = i;
-    splitter->camera_sessions[shot->camera] = s + 1;
     mark_most_recent(splitter, s);
 }
 
@@ -189,13 +131,13 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
     int64_t day = INT64_MIN;
     for (size_t s = 0; s < n; s++) {
         if (sessions[s].whereabouts != ICA_AWAY) {
-            weights[n_weights++] = sessions[s].weight;
+            weights[n_weights++] = (double)sessions[s].n;
             n_days += ica_shot_day(sessions[s].first) != day;
             day = ica_shot_day(sessions[s].first);
         }
     }
     *is_daily = n_days >= DAILY_DAYS;
-    if (n_days < OFTEN_DAYS) {
+    if (n_weights == 0) {
         return BUSY_FACTOR;
     }
     qsort(weights, n_weights, sizeof *weights, compare_weights);
@@ -209,7 +151,7 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
 static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, double least)
 {
     const struct ica_session *items = sessions->items;
-    if (items[s].whereabouts != ICA_WHEREVER || items[s].weight <= 1 + REPEAT_WEIGHT) {
+    if (items[s].whereabouts != ICA_WHEREVER || items[s].n == 1) {
         return false;
     }
     int64_t day = ica_shot_day(items[s].first);
@@ -225,7 +167,7 @@ static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, doub
             return false;
         }
         n_days += i == begin || ica_shot_day(items[i].first) != ica_shot_day(items[i - 1].first);
-        weight += items[i].weight;
+        weight += (double)items[i].n;
     }
     return n_days > SPELL_DAYS && weight >= SPELL_DAYS * least;
 }
@@ -247,10 +189,9 @@ static void mark_busy(struct ica_sessions *sessions, double weights[])
         double least = busy_weight(items + begin, end - begin, weights, &is_daily);
         for (; s < sessions->n && ica_shot_day(items[s].first) < day + HABIT_STEP_DAYS; s++) {
             items[s].is_sparse =
-                items[s].whereabouts != ICA_AT_HOME &&
                 ica_rhythm_is_sparse(&sessions->roll->rhythm, ica_shot_day(items[s].first));
-            items[s].is_busy = items[s].is_sparse || items[s].weight >= least ||
-                               (!is_daily && is_in_busy_spell(sessions, s, least));
+            items[s].is_busy =
+                (double)items[s].n >= least || (!is_daily && is_in_busy_spell(sessions, s, least));
         }
     }
 }
@@ -266,8 +207,6 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
         .shots = shots,
         .previous = ica_scratch_array(memory, n, sizeof *splitter.previous),
         .latest = ica_scratch_array(memory, n, sizeof *splitter.latest),
-        .camera_sessions =
-            ica_scratch_array(memory, roll->n_cameras, sizeof *splitter.camera_sessions),
     };
     struct ica_shot **listed = ica_scratch_array(memory, n, sizeof(struct ica_shot *));
     double *weights = ica_scratch_array(memory, n, sizeof *weights);

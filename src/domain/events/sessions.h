@@ -23,7 +23,6 @@ struct ica_session {
     const struct ica_position *to;   /* last position */
     enum ica_whereabouts whereabouts;
     double home_km; /* distance from home to the farther of the two; infinity without a home */
-    double weight;  /* number of shots, discounting repeats within a minute */
     bool is_busy;   /* it has clearly more shots than this photographer's everyday sessions */
     bool
         is_sparse; /* the library has no everyday photos then, so any session is part of an event */
@@ -44,11 +43,6 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
                                   struct ica_shot *const shots[], size_t n,
                                   const struct ica_homes *homes,
                                   struct ica_error *err) ICA_MUST_CHECK;
-
-/* How much the content changes between two sessions: about 0.5 for the same subjects, 0.9 for
- * unrelated ones, with any model. */
-double ica_sessions_change(const struct ica_sessions *sessions, const struct ica_session *a,
-                           const struct ica_session *b);
 
 void ica_sessions_clear(struct ica_sessions *sessions);
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins sessions (runs of shots without a long pause) into trips. A trip goes on until the
  * photographer is back home, or has taken no photo for longer than is plausible that far from home.
- * Where there are no positions, a run of busy days is a trip; in a sparse library, any run of days
- * is. */
+ * Where there are no positions, a run of busy days is a trip. In a sparse library any run of days
+ * is, even at home, since a place that is often visited can pass for a home there. */
 #include "domain/events/sessions.h"
 
 #include <math.h>
@@ -19,18 +19,17 @@
 #define NEARBY_DAYS          2 /* longest step between days with photos, by distance from home */
 #define ABROAD_DAYS          4
 #define OVERSEAS_DAYS        7
-#define LONG_DAYS_S          (8 * ICA_HOUR_S) /* total of two sessions: sightseeing, not a party */
-#define ALIKE                0.7 /* this and RELATED are limits on ica_sessions_change() */
-#define RELATED              0.8
 #define MIN_TRIP_SHOTS       3
 #define MAX_LOOK_AHEAD       16 /* sessions */
 #define MAX_CELEBRATION_DAYS 3
 /* camera alternations that imply two travellers; two may be one who switched cameras at a stop */
 #define MIN_TURNS 3
 
-/* For sparse libraries; chosen on the real ones of bench/quality.md. A gap is only a pause if the
- * time without photos around its event is SILENCE_FACTOR times longer. */
-#define SILENCE_FACTOR 7
+/* For sparse libraries; chosen on the real ones of bench/quality.md. A gap of up to
+ * MAX_PAUSE_DAYS is only a pause if it lies within ISOLATED_DAYS that have SILENT_DAYS without
+ * photos on either side. */
+#define MAX_PAUSE_DAYS 3
+#define SILENT_DAYS    21
 #define ISOLATED_DAYS  14
 #define MISSED_SHOTS   4 /* a gap that would normally hold more shots ends the event */
 
@@ -42,19 +41,14 @@ struct trip {
     size_t last;
     size_t n_shots;
     const struct ica_session *away; /* the last session known to be away from home, or NULL */
-    bool saw_home;                  /* any camera took a photo at home since the last session */
-    bool is_back;                   /* one of the trip's cameras did */
-    size_t *trip_of_camera;         /* per camera: 1 + `first` of its last trip */
+    bool is_at_home;                /* it has a session at home, as it can in a sparse library */
+    bool is_back;           /* one of its cameras took a photo at home since the last session */
+    size_t *trip_of_camera; /* per camera: 1 + `first` of its last trip */
 };
 
 static int64_t days_between(const struct ica_session *a, const struct ica_session *b)
 {
     return ica_shot_day(b->first) - ica_shot_day(a->last);
-}
-
-static int64_t duration_s(const struct ica_session *session)
-{
-    return session->last->utc_s - session->first->utc_s;
 }
 
 static bool lasts_days(const struct trip *trip)
@@ -68,22 +62,16 @@ static bool continues_by_place(const struct trip *trip, const struct ica_session
     int64_t days = days_between(&trip->sessions->items[trip->last], next);
     double km = ica_position_distance_km(*trip->away->to, *next->from);
     double nearer_km = fmin(trip->away->home_km, next->home_km);
-    double farther_km = fmax(trip->away->home_km, next->home_km);
+    if (!isfinite(nearer_km)) { /* no home is known, so the dates decide all else */
+        return days <= NEARBY_DAYS && km < SAME_REGION_KM;
+    }
     /* The photos from home are then those of someone else with the same model of phone. */
     if (days <= 1 && km < SAME_REGION_KM && nearer_km > FAR_KM) {
         return true;
     }
-    bool passes_home = km >= farther_km && days >= (farther_km < NEARBY_KM ? 1 : 3);
-    if (trip->is_back || passes_home) {
-        return false;
-    }
-    if (!isfinite(nearer_km)) { /* no home is known, so this place may be home */
-        return days <= (km < SAME_REGION_KM ? NEARBY_DAYS : 1) * (lasts_days(trip) ? 2 : 1);
-    }
-    if (nearer_km > OVERSEAS_KM && !trip->saw_home) {
-        return days <= OVERSEAS_DAYS;
-    }
-    return days <= (nearer_km < NEARBY_KM ? NEARBY_DAYS : ABROAD_DAYS);
+    return !trip->is_back && days <= (nearer_km < NEARBY_KM     ? NEARBY_DAYS
+                                      : nearer_km < OVERSEAS_KM ? ABROAD_DAYS
+                                                                : OVERSEAS_DAYS);
 }
 
 /* Whether a third busy day follows soon: two may be a weekend of parties, three are a trip. */
@@ -104,18 +92,16 @@ static bool has_sequel(const struct ica_sessions *sessions, const struct ica_ses
     return false;
 }
 
-/* Whether the trip and `next` lie within a short period with `silent_days` without photos on either
- * side. */
-static bool is_isolated(const struct trip *trip, const struct ica_session *next,
-                        int64_t silent_days)
+/* Whether the trip and `next` lie within a short period between silent weeks. */
+static bool is_isolated(const struct trip *trip, const struct ica_session *next)
 {
     const struct ica_session *first = &trip->sessions->items[trip->first];
     const struct ica_session *end = trip->sessions->items + trip->sessions->n;
-    if (trip->first > 0 && days_between(first - 1, first) < silent_days) {
+    if (trip->first > 0 && days_between(first - 1, first) < SILENT_DAYS) {
         return false;
     }
     for (; days_between(first, next) <= ISOLATED_DAYS; next++) {
-        if (next + 1 == end || days_between(next, next + 1) >= silent_days) {
+        if (next + 1 == end || days_between(next, next + 1) >= SILENT_DAYS) {
             return true;
         }
     }
@@ -133,8 +119,7 @@ static bool continues_sparsely(const struct trip *trip, const struct ica_session
         ica_shot_day(last->last) - ica_shot_day(first->first) + 2; /* `next` adds one */
     double daily_shots = fmax(1, (double)(trip->n_shots + next->n) / (double)n_days);
     return !trip->is_back && (gap_days <= 1 || gap_days * daily_shots <= MISSED_SHOTS ||
-                              (gap_days <= ABROAD_DAYS &&
-                               is_isolated(trip, next, (int64_t)(SILENCE_FACTOR * gap_days))));
+                              (gap_days <= MAX_PAUSE_DAYS && is_isolated(trip, next)));
 }
 
 /* Used when the trip or `next` has no position. */
@@ -145,19 +130,9 @@ static bool continues_by_pace(const struct trip *trip, const struct ica_session 
     int64_t days = days_between(last, next);
     bool is_far = placed->whereabouts == ICA_AWAY && placed->home_km > NEARBY_KM;
     bool is_under_way = is_far || lasts_days(trip);
-    bool are_long = duration_s(last) + duration_s(next) >= LONG_DAYS_S;
-    if (trip->is_back || days > (is_under_way ? ABROAD_DAYS : NEARBY_DAYS) ||
-        (days == 0 && !is_under_way)) {
-        return false;
-    }
-    if (!next->is_busy && next->whereabouts != ICA_AWAY) {
-        return is_under_way && days <= NEARBY_DAYS &&
-               ica_sessions_change(trip->sessions, last, next) <
-                   (next->n >= MIN_TRIP_SHOTS ? RELATED : ALIKE);
-    }
     /* Each day from one session to the next requires one more sign of a trip. */
-    int evidence = is_under_way + are_long + has_sequel(trip->sessions, next);
-    return evidence >= days || ica_sessions_change(trip->sessions, last, next) < ALIKE;
+    return !trip->is_back && (next->is_busy || next->whereabouts == ICA_AWAY) &&
+           (days > 0 || is_under_way) && days <= is_under_way + has_sequel(trip->sessions, next);
 }
 
 static bool has_camera(const struct ica_session *session, size_t camera)
@@ -197,7 +172,7 @@ static void split_travellers(const struct trip *trip)
     }
 }
 
-/* A trip also takes in the sessions without a position on its days. */
+/* A trip also takes in the sessions without a position between its own. */
 static void close_trip(struct trip *trip)
 {
     struct ica_session *items = trip->sessions->items;
@@ -205,23 +180,14 @@ static void close_trip(struct trip *trip)
         return;
     }
     trip->is_open = false;
-    if (!items[trip->first].is_sparse && !lasts_days(trip) && trip->n_shots < MIN_TRIP_SHOTS) {
+    bool may_be_snapshots = trip->is_at_home || !items[trip->first].is_sparse;
+    if (may_be_snapshots && !lasts_days(trip) && trip->n_shots < MIN_TRIP_SHOTS) {
         for (size_t s = trip->first; s <= trip->last; s++) {
             items[s].event = ICA_NO_EVENT;
         }
         return;
     }
-    size_t begin = trip->first;
-    size_t end = trip->last + 1;
-    while (lasts_days(trip) && begin > 0 &&
-           days_between(&items[begin - 1], &items[trip->first]) == 0) {
-        begin--;
-    }
-    while (lasts_days(trip) && end < trip->sessions->n &&
-           days_between(&items[trip->last], &items[end]) == 0) {
-        end++;
-    }
-    for (size_t s = begin; s < end; s++) {
+    for (size_t s = trip->first; s <= trip->last; s++) {
         bool is_free = items[s].event == ICA_NO_EVENT || items[s].event == s;
         if (items[s].whereabouts == ICA_WHEREVER && is_free) {
             items[s].event = trip->first;
@@ -237,7 +203,7 @@ static void extend(struct trip *trip, size_t s)
     trip->last = s;
     trip->n_shots += session->n;
     trip->away = session->whereabouts == ICA_AWAY ? session : trip->away;
-    trip->saw_home = false;
+    trip->is_at_home |= session->whereabouts == ICA_AT_HOME;
     trip->is_back = false;
     for (size_t i = 0; i < session->n; i++) {
         if (session->shots[i]->capture->has_position || !session->from) {
@@ -248,7 +214,6 @@ static void extend(struct trip *trip, size_t s)
 
 static void record_home_session(struct trip *trip, const struct ica_session *session)
 {
-    trip->saw_home = true;
     for (size_t i = 0; i < session->n; i++) {
         const struct ica_shot *shot = session->shots[i];
         trip->is_back |=
@@ -258,21 +223,39 @@ static void record_home_session(struct trip *trip, const struct ica_session *ses
 
 static bool continues(const struct trip *trip, const struct ica_session *next)
 {
+    if ((next->whereabouts == ICA_AWAY && trip->is_at_home) ||
+        (next->whereabouts == ICA_AT_HOME && trip->away)) {
+        return false;
+    }
     if (next->whereabouts == ICA_AWAY && trip->away) {
-        return continues_by_place(trip, next);
+        bool goes_on = continues_by_place(trip, next);
+        if (goes_on || isfinite(next->home_km)) {
+            return goes_on;
+        }
     }
     return next->is_sparse ? continues_sparsely(trip, next) : continues_by_pace(trip, next);
+}
+
+/* Whether a session at home is left to join_at_home(). In a sparse library, only those of someone
+ * who stays behind during a trip are. */
+static bool is_left_at_home(struct trip *trip, const struct ica_session *session)
+{
+    if (session->is_sparse && !trip->away) {
+        return false;
+    }
+    record_home_session(trip, session);
+    return !session->is_sparse || continues_sparsely(trip, session);
 }
 
 static void visit(struct trip *trip, size_t s)
 {
     const struct ica_session *session = &trip->sessions->items[s];
-    bool is_away = session->whereabouts == ICA_AWAY;
-    if (session->whereabouts == ICA_AT_HOME) {
-        record_home_session(trip, session);
-    } else if (trip->is_open && continues(trip, session)) {
+    if (session->whereabouts == ICA_AT_HOME && is_left_at_home(trip, session)) {
+        return;
+    }
+    if (trip->is_open && continues(trip, session)) {
         extend(trip, s);
-    } else if (is_away || session->is_busy) {
+    } else if (session->whereabouts == ICA_AWAY || session->is_sparse || session->is_busy) {
         close_trip(trip);
         *trip = (struct trip){.sessions = trip->sessions,
                               .is_open = true,
@@ -282,15 +265,14 @@ static void visit(struct trip *trip, size_t s)
     }
 }
 
-/* Christmas Eve and Christmas Day: the same place or the same subjects, a day apart at most. */
+/* Christmas Eve and Christmas Day: the same place, a day apart at most. */
 static bool continues_celebration(const struct ica_sessions *sessions,
                                   const struct ica_session *last, const struct ica_session *next)
 {
     const struct ica_session *first = &sessions->items[last->event];
-    bool is_same_spot = ica_position_distance_km(*last->to, *next->from) < ICA_SAME_SPOT_KM;
     return days_between(last, next) <= 1 &&
            ica_shot_day(next->first) - ica_shot_day(first->first) < MAX_CELEBRATION_DAYS &&
-           ica_sessions_change(sessions, last, next) < (is_same_spot ? RELATED : ALIKE);
+           ica_position_distance_km(*last->to, *next->from) < ICA_SAME_SPOT_KM;
 }
 
 static void join_at_home(struct ica_sessions *sessions)
@@ -298,7 +280,8 @@ static void join_at_home(struct ica_sessions *sessions)
     const struct ica_session *last = NULL;
     for (size_t s = 0; s < sessions->n; s++) {
         struct ica_session *session = &sessions->items[s];
-        if (session->whereabouts == ICA_AT_HOME && session->is_busy) {
+        if (session->whereabouts == ICA_AT_HOME && session->is_busy &&
+            session->event == ICA_NO_EVENT) {
             session->event =
                 last && continues_celebration(sessions, last, session) ? last->event : s;
             last = session;
