@@ -32,7 +32,7 @@ def paths_of(images: Iterable[Paths]) -> list[str]:
 
 @dataclass(frozen=True)
 class Mislabelled:
-    """An image that is nearer to the class `likely` than to its own, by the cosine distance `certainty`."""
+    """An image that looks like the class `likely`. `certainty` is the probability that its label is wrong."""
 
     path: str
     label: str
@@ -160,7 +160,7 @@ class Curation(ABC):
 
     @abstractmethod
     def label_errors(self) -> Records[Mislabelled]:
-        """The probably mislabelled images that are neither reviewed nor excluded, the most likely first."""
+        """The possibly mislabelled images that are neither reviewed nor excluded, the most likely first."""
 
     @abstractmethod
     def outliers(self, limit: int = 20) -> Records[Outlier]:

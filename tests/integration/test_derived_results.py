@@ -95,7 +95,11 @@ class DerivedResults(CollectionTest):
             self.command("split", "photos", "r/red-0.png", "b/blue-0.png")
             for route, name in routes.items():
                 server.get(address + route)
-                self.assertNotEqual(self.stored(name)[0][1], rows[name][0][1])
+                self.assertEqual(self.stored(name)[0][1] == rows[name][0][1], route == "/labels")  # it ignores groups
+            self.write([("r/1.jpg", SAMPLES[1])])
+            self.command("update", "photos")
+            server.get(address + "/labels")
+            self.assertNotEqual(self.stored("label-doubts")[0][1], rows["label-doubts"][0][1])
 
     def test_a_stored_list_notices_files(self):
         self.write([("a/0.jpg", SAMPLES[0]), ("z/0.jpg", SAMPLES[0])])

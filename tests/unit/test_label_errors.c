@@ -24,41 +24,32 @@ static const float vectors[][DIM] = {
 
 static const struct ica_features images = {.n = N, .dim = DIM, .embeddings = vectors[0]};
 
-static struct ica_label_errors find(const int64_t *labels, const int64_t *groups)
+static struct ica_label_errors find(const struct ica_features *set, const int64_t *labels)
 {
     struct ica_label_errors doubts;
-    assert_int_equal(ica_label_errors_find(&images, labels, groups, ICA_WORK_ALONE, &doubts, NULL),
-                     ICA_OK);
+    assert_int_equal(ica_label_errors_find(set, labels, ICA_WORK_ALONE, &doubts, NULL), ICA_OK);
     return doubts;
+}
+
+static size_t count_from(const struct ica_label_errors *doubts, double certainty)
+{
+    size_t n = 0;
+    while (n < doubts->n && doubts->items[n].certainty >= certainty) {
+        n++;
+    }
+    return n;
 }
 
 static void test_finds_the_wrong_one(void **state)
 {
     (void)state;
     const int64_t labels[N] = {3, 3, 8, 3, 8, 8, 8, 8, 8};
-    struct ica_label_errors doubts = find(labels, NULL);
-    assert_int_equal(doubts.n, 2);
+    struct ica_label_errors doubts = find(&images, labels);
+    assert_int_equal(doubts.n, N);
+    assert_int_equal(count_from(&doubts, ICA_LABEL_SUSPECT), 1);
     assert_int_equal(doubts.items[0].image, 2);
     assert_int_equal(doubts.items[0].label, 8);
     assert_int_equal(doubts.items[0].likely, 3);
-    assert_true(doubts.items[0].certainty > 0.5 && doubts.items[0].certainty < 1);
-    assert_int_equal(doubts.items[1].image, 8); /* a little nearer to the others */
-    assert_true(doubts.items[1].certainty < 0.2);
-    ica_label_errors_clear(&doubts);
-}
-
-static void test_groups_have_a_say(void **state)
-{
-    (void)state;
-    const int64_t labels[N] = {3, 3, 8, 3, 8, 8, 8, 8, 8};
-    const int64_t groups[N] = {0, 0, 0, 0, 1, 1, 1, 1, 1}; /* image 8 agrees with its group */
-    struct ica_label_errors doubts = find(labels, groups);
-    assert_int_equal(doubts.n, 1);
-    assert_int_equal(doubts.items[0].image, 2);
-    ica_label_errors_clear(&doubts);
-    const int64_t none[N] = {0, 0, NONE, 0, 1, 1, 1, 1, 1};
-    doubts = find(labels, none);
-    assert_int_equal(doubts.n, 0);
     ica_label_errors_clear(&doubts);
 }
 
@@ -66,27 +57,108 @@ static void test_what_cannot_be_told(void **state)
 {
     (void)state;
     const int64_t labels[N] = {3, 3, 5, 3, NONE, NONE, NONE, NONE, NONE}; /* 5: once */
-    struct ica_label_errors doubts = find(labels, NULL);
-    assert_int_equal(doubts.n, 0);
-    ica_label_errors_clear(&doubts);
-    for (size_t n = 0; n < 2; n++) {
+    for (size_t n = 0; n <= N; n++) {
         const struct ica_features few = {.n = n, .dim = DIM, .embeddings = vectors[0]};
-        assert_int_equal(ica_label_errors_find(&few, labels, NULL, ICA_WORK_ALONE, &doubts, NULL),
-                         ICA_OK);
+        struct ica_label_errors doubts = find(&few, labels);
         assert_int_equal(doubts.n, 0);
         ica_label_errors_clear(&doubts);
     }
 }
 
-/* Photos in another order give the same list. */
+enum { WIDE = 70, SET_SIZE = 1100 }; /* no multiples of the batches */
+
+/* Each image is noise around a direction of its class. */
+static struct ica_features draw_set(const int64_t classes[SET_SIZE], double noise)
+{
+    static float rows[SET_SIZE][WIDE];
+    struct test_random random = {7};
+    for (size_t i = 0; i < SET_SIZE; i++) {
+        struct test_random centre = {1000 + (uint64_t)classes[i]};
+        for (size_t k = 0; k < WIDE; k++) {
+            rows[i][k] = (float)(test_random_normal(&centre) + noise * test_random_normal(&random));
+        }
+    }
+    return (struct ica_features){.n = SET_SIZE, .dim = WIDE, .embeddings = rows[0]};
+}
+
+static void assert_finds_only(size_t wrong, int64_t labels[SET_SIZE], int64_t label)
+{
+    const struct ica_features set = draw_set(labels, 0.3);
+    int64_t truth = labels[wrong];
+    labels[wrong] = label;
+    struct ica_label_errors doubts = find(&set, labels);
+    assert_int_equal(count_from(&doubts, ICA_LABEL_SUSPECT), 1);
+    assert_int_equal(count_from(&doubts, ICA_LABEL_PROBABLY_WRONG), 1);
+    assert_int_equal(doubts.items[0].image, wrong);
+    assert_int_equal(doubts.items[0].likely, truth);
+    ica_label_errors_clear(&doubts);
+}
+
+static void test_hundreds_of_classes(void **state)
+{
+    (void)state;
+    int64_t labels[SET_SIZE];
+    for (size_t i = 0; i < SET_SIZE; i++) {
+        labels[i] = (int64_t)i / 5;
+    }
+    assert_finds_only(17, labels, 200);
+}
+
+static void test_tiny_classes_beside_large_ones(void **state)
+{
+    (void)state;
+    int64_t labels[SET_SIZE];
+    for (size_t i = 0; i < SET_SIZE; i++) {
+        labels[i] = (int64_t)(i < 12 ? 2 + i / 3 : i % 2);
+    }
+    assert_finds_only(500, labels, 1);
+}
+
+/* Folders need not be classes. */
+static void test_labels_that_say_nothing_have_no_suspects(void **state)
+{
+    (void)state;
+    int64_t labels[SET_SIZE] = {0};
+    for (int noise = 0; noise < 2; noise++) { /* at first, all images are the same */
+        memset(labels, 0, sizeof labels);
+        const struct ica_features set = draw_set(labels, noise);
+        for (size_t i = 0; i < SET_SIZE; i++) {
+            labels[i] = (int64_t)i % 6;
+        }
+        struct ica_label_errors doubts = find(&set, labels);
+        assert_int_equal(count_from(&doubts, ICA_LABEL_SUSPECT), 0);
+        ica_label_errors_clear(&doubts);
+    }
+}
+
+static bool stop(void *context, const char *stage, size_t done, size_t total)
+{
+    (void)context, (void)stage, (void)done, (void)total;
+    return false;
+}
+
+static void test_can_be_cancelled(void **state)
+{
+    (void)state;
+    const int64_t labels[N] = {3, 3, 8, 3, 8, 8, 8, 8, 8};
+    const struct ica_monitor monitor = {.step = stop};
+    struct ica_label_errors doubts;
+    assert_int_equal(ica_label_errors_find(&images, labels, (struct ica_work){.monitor = &monitor},
+                                           &doubts, NULL),
+                     ICA_ECANCELLED);
+    assert_null(doubts.items);
+}
+
+/* Photos in another order, on several threads, give the same list. */
 static void test_order_does_not_matter(void **state)
 {
-    enum { MANY = 700 }; /* more than one cell of the search */
+    enum { MANY = 700 }; /* more than one chunk of the fit */
     struct test_random random = {4};
     static float vectors_of[2][MANY][DIM];
     int64_t labels[2][MANY];
     size_t order[MANY];
     struct ica_label_errors doubts[2];
+    struct ica_parallel threads = test_threads(3);
     (void)state;
     test_random_shuffle(order, MANY, &random);
     for (size_t i = 0; i < MANY; i++) {
@@ -101,8 +173,8 @@ static void test_order_does_not_matter(void **state)
     }
     for (size_t s = 0; s < 2; s++) {
         const struct ica_features set = {.n = MANY, .dim = DIM, .embeddings = vectors_of[s][0]};
-        assert_int_equal(
-            ica_label_errors_find(&set, labels[s], NULL, ICA_WORK_ALONE, &doubts[s], NULL), ICA_OK);
+        const struct ica_work work = {.parallel = s ? &threads : NULL};
+        assert_int_equal(ica_label_errors_find(&set, labels[s], work, &doubts[s], NULL), ICA_OK);
     }
     assert_true(doubts[0].n > 20);
     assert_int_equal(doubts[0].n, doubts[1].n);
@@ -134,7 +206,7 @@ static double try_photos(const struct test_photos *photos, struct ica_parallel *
         size_t shift = 1 + test_random_below(&random, photos->n_kinds - 1);
         labels[order[i]] = (labels[order[i]] + (int64_t)shift) % (int64_t)photos->n_kinds;
     }
-    assert_int_equal(ica_label_errors_find(&photos->features, labels, NULL,
+    assert_int_equal(ica_label_errors_find(&photos->features, labels,
                                            (struct ica_work){.parallel = parallel}, &doubts, NULL),
                      ICA_OK);
     for (size_t i = 0; i < n_wrong && i < doubts.n; i++) {
@@ -175,8 +247,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_finds_the_wrong_one),
-        cmocka_unit_test(test_groups_have_a_say),
         cmocka_unit_test(test_what_cannot_be_told),
+        cmocka_unit_test(test_hundreds_of_classes),
+        cmocka_unit_test(test_tiny_classes_beside_large_ones),
+        cmocka_unit_test(test_labels_that_say_nothing_have_no_suspects),
+        cmocka_unit_test(test_can_be_cancelled),
         cmocka_unit_test(test_order_does_not_matter),
         cmocka_unit_test(test_photos_with_wrong_labels),
     };

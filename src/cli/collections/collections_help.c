@@ -145,7 +145,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "labels", .summary = "find mislabelled images",
      .usage = {"[OPTION]... COLLECTION"},
      .text = "Treats each image's folder as its label. Reports how well the groups agree with\n"
-             "the labels, and lists the probably mislabelled images still to be reviewed.\n",
+             "the labels, and lists the possibly mislabelled images still to be reviewed.\n",
      .examples = "  image-cluster-ai collections labels dataset\n"
                  "  image-cluster-ai collections labels dataset -f csv > mislabelled.csv\n",
      .options = {{.name = "limit"}, {.name = "grouping"},

@@ -166,10 +166,7 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
 /* ---- labels ---------------------------------------------------------------------------------- */
 
 #define LIST_HEADING                                                                               \
-    ", most likely first.\n"                                                                       \
-    "The margin is how much nearer an image is to the other class than to its own, in cosine\n"    \
-    "distance. It is no probability: near 0, the image lies between the two.\n\n"                  \
-    "margin  image"
+    "\nThe chance is the estimated probability that the label is wrong.\n\nchance  image\n"
 
 static enum ica_status append_labels(struct ica_buffer *out, const struct ica_snapshot *snapshot,
                                      const struct ica_folder_labels *labels, size_t limit,
@@ -180,13 +177,22 @@ static enum ica_status append_labels(struct ica_buffer *out, const struct ica_sn
             out, "No images are in subfolders, so there are no labels to compare with.\n", err);
     }
     const struct ica_agreement *agreement = &labels->agreement;
+    size_t n_probable = 0;
+    for (size_t i = 0; i < labels->doubts.n; i++) {
+        n_probable += labels->doubts.items[i].certainty >= ICA_LABEL_PROBABLY_WRONG;
+    }
     enum ica_status status = ica_buffer_printf(
         out, err,
         "%zu folders as labels. Agreement with the groups: adjusted Rand index %.3f, precision "
-        "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled%s\n",
+        "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled",
         labels->classes.n, agreement->rand_index, agreement->precision, agreement->recall,
-        agreement->purity, labels->doubts.n, labels->doubts.n == 1 ? " is" : "s are",
-        labels->doubts.n ? LIST_HEADING : ".");
+        agreement->purity, n_probable, n_probable == 1 ? " is" : "s are");
+    if (!status && labels->doubts.n > n_probable) {
+        status = ica_buffer_printf(out, err, ", and %zu may be", labels->doubts.n - n_probable);
+    }
+    if (!status) {
+        status = ica_buffer_append_text(out, labels->doubts.n ? "." LIST_HEADING : ".\n", err);
+    }
     for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
         const struct ica_label_error *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];

@@ -1,34 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds label errors with a k-nearest-neighbour graph. If an image's list has too few neighbours
- * with its own label, all images with that label are searched. So distances to its own label are
- * exact, and those to another label are slightly underestimated if the list has few of it. */
+/* Finds label errors with a classifier that has not seen the image that it judges (ridge.h). A
+ * softmax of its scores gives the probability of each true class. Some share of the labels is taken
+ * to be replaced at random. That share and the softmax's sharpness are fitted to the given labels,
+ * and Bayes' rule then says how likely each label is one of the replaced ones. */
 #include "domain/agreement/label_errors.h"
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/agreement/agreement.h"
+#include "base/scratch.h"
+#include "domain/agreement/ridge.h"
+#include "domain/clustering/cancellation.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
-#include "domain/clustering/neighbours/list_search.h"
-#include "domain/clustering/neighbours/neighbour_graph.h"
 
-#define NEIGHBOURS 15 /* neighbours that may suggest another label */
-#define NEAREST    5  /* neighbours per label whose distances are averaged */
+/* The sharpnesses that are tried, from 1/4 to 64 in quarter octaves. The least says that the
+ * classes cannot be told apart. */
+#define N_SHARPNESSES   33
+#define LEAST_SHARPNESS 0.25
 
-/* Rows are the images sorted by content, so that the input order does not matter. */
+/* The prior on the share of wrong labels, as if these had been seen before. */
+#define PRIOR_WRONG 0.3
+#define PRIOR_RIGHT 9.7
+#define EM_ROUNDS   50
+
+#define N_TASKS 32 /* batches between two progress reports */
+#define BATCH   ICA_RIDGE_BATCH
+
 struct search {
-    size_t n;
-    size_t *images;  /* per row: which image it is */
-    int64_t *labels; /* per row */
-    struct ica_cosine_distance rows;
-    struct ica_neighbour_lists near; /* neighbours with any label, nearest first */
-    /* neighbours with the row's label; empty if `near` has enough */
-    struct ica_neighbour_lists own;
-    uint32_t *order;      /* rows sorted by label */
-    size_t *n_same_label; /* per row: others that have its label */
+    struct ica_ridge ridge;        /* rows are sorted by label, then by content */
+    struct ica_label_error *items; /* per row */
+    int64_t *class_labels;         /* per class */
+    double *fits;   /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
+    size_t first;   /* the row at which the current tasks begin */
+    float *buffers; /* per task */
+    double *scores; /* per task */
 };
 
 static int compare_labels(const void *context, size_t a, size_t b)
@@ -37,133 +44,149 @@ static int compare_labels(const void *context, size_t a, size_t b)
     return (labels[a] > labels[b]) - (labels[a] < labels[b]);
 }
 
-/* Sum the distances to the first `most` neighbours with `label`; returns how many there are. */
-static size_t sum_distances(const struct search *search, const struct ica_neighbour_lists *lists,
-                            size_t row, int64_t label, size_t most, double *sum)
+/* Choose the rows in an order that does not depend on that of the input. */
+static enum ica_status choose_rows(struct search *search, const struct ica_features *images,
+                                   const int64_t *labels, struct ica_scratch *memory,
+                                   struct ica_error *err)
 {
-    const struct ica_neighbour *list = ica_neighbours_of(lists, row);
-    size_t n = 0;
-    *sum = 0;
-    for (size_t j = 0; j < lists->k && list[j].row != ICA_NO_NEIGHBOUR && n < most; j++) {
-        if (search->labels[list[j].row] == label) {
-            *sum += list[j].distance;
-            n++;
-        }
-    }
-    return n;
-}
-
-/* List the rows of `run`, which share a label, that have too few such neighbours in `near`. Returns
- * how many. */
-static size_t list_far(const struct search *search, const uint32_t *run, size_t n, uint32_t *far)
-{
-    size_t wanted = ica_size_min(NEAREST, n - 1);
-    size_t n_far = 0;
-    for (size_t i = 0; i < n; i++) {
-        double sum;
-        if (sum_distances(search, &search->near, run[i], search->labels[run[i]], wanted, &sum) <
-            wanted) {
-            far[n_far++] = run[i];
-        }
-    }
-    return n_far;
-}
-
-/* Compare the `far` rows with all rows of `run`. */
-static enum ica_status search_run(struct search *search, const uint32_t *run, size_t n,
-                                  const uint32_t *far, size_t n_far, struct ica_parallel *parallel,
-                                  struct ica_error *err)
-{
-    const struct ica_list_search lists = {
-        .rows = &search->rows,
-        .others = &search->rows,
-        .kernel = ica_product_kernel_best(),
-        .parallel = parallel,
-        .lists = &search->own,
-    };
-    size_t n_tasks = (n_far + ICA_PACK_ROWS - 1) / ICA_PACK_ROWS;
-    struct ica_list_task *tasks = ica_array_new(n_tasks, sizeof *tasks);
-    if (!tasks) {
+    const struct ica_features vectors = {
+        .n = images->n, .dim = images->dim, .embeddings = images->embeddings};
+    size_t *order = ica_scratch_array(memory, images->n, sizeof *order);
+    size_t *classes = ica_scratch_array(memory, images->n, sizeof *classes);
+    const float **rows = ica_scratch_array(memory, images->n, sizeof *rows);
+    search->class_labels = ica_scratch_array(memory, images->n, sizeof *search->class_labels);
+    if (memory->failed || !search->items || ica_canonical_order(&vectors, order, NULL) ||
+        !ica_index_sort(order, images->n, compare_labels, labels)) {
         return ica_error_nomem(err, "the search for wrong labels");
     }
-    for (size_t t = 0; t < n_tasks; t++) {
-        tasks[t] = (struct ica_list_task){
-            .rows = far + t * ICA_PACK_ROWS,
-            .n_rows = ica_size_min(n_far - t * ICA_PACK_ROWS, ICA_PACK_ROWS),
-            .others = run,
-            .n_others = n,
-        };
+    size_t n = 0;
+    size_t n_classes = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        int64_t label = labels[order[i]];
+        bool is_first = i == 0 || labels[order[i - 1]] != label;
+        bool is_last = i + 1 == images->n || labels[order[i + 1]] != label;
+        if (label >= 0 && !(is_first && is_last)) {
+            search->class_labels[n_classes] = label;
+            search->items[n] = (struct ica_label_error){.image = order[i], .label = label};
+            rows[n] = images->embeddings + order[i] * images->dim;
+            classes[n++] = n_classes;
+            n_classes += is_last;
+        }
     }
-    enum ica_status status = n_far > 0 ? ica_list_search_run(&lists, tasks, n_tasks, err) : ICA_OK;
-    free(tasks);
+    search->ridge = (struct ica_ridge){
+        .rows = rows, .classes = classes, .n = n, .dim = images->dim, .n_classes = n_classes};
+    return ICA_OK;
+}
+
+/* ---- What the classifier says ---- */
+
+static void judge_row(const struct search *search, size_t row, const double *scores)
+{
+    const struct ica_ridge *ridge = &search->ridge;
+    size_t own = ridge->classes[row];
+    size_t rival = own == 0;
+    double sums[N_SHARPNESSES] = {0};
+    for (size_t c = 0; c < ridge->n_classes; c++) {
+        rival = c != own && scores[c] > scores[rival] ? c : rival;
+        /* Twice the sharpness is the square, which saves most calls of exp(). */
+        for (size_t first = 0; first < 4; first++) {
+            double odds =
+                exp(LEAST_SHARPNESS * exp2((double)first / 4) * (scores[c] - scores[own]));
+            for (size_t s = first; s < N_SHARPNESSES; s += 4) {
+                sums[s] += odds;
+                odds *= odds;
+            }
+        }
+    }
+    search->items[row].likely = search->class_labels[rival];
+    for (size_t s = 0; s < N_SHARPNESSES; s++) {
+        search->fits[s * ridge->n + row] = 1 / sums[s];
+    }
+}
+
+static void judge_batch(void *context, size_t task)
+{
+    const struct search *search = context;
+    const struct ica_ridge *ridge = &search->ridge;
+    size_t first = search->first + task * BATCH;
+    size_t n = ica_size_min(BATCH, ridge->n - first);
+    double *scores = search->scores + task * BATCH * ridge->n_classes;
+    ica_ridge_score(ridge, first, n, search->buffers + task * BATCH * ridge->dim, scores);
+    for (size_t i = 0; i < n; i++) {
+        judge_row(search, first + i, scores + i * ridge->n_classes);
+    }
+}
+
+static enum ica_status judge_rows(struct search *search, struct ica_work work,
+                                  struct ica_scratch *memory, struct ica_error *err)
+{
+    const size_t n = search->ridge.n;
+    const size_t step = ica_size_min(n, (size_t)N_TASKS * BATCH);
+    search->fits = ica_scratch_array(memory, n, N_SHARPNESSES * sizeof *search->fits);
+    search->buffers = ica_scratch_array(memory, step, search->ridge.dim * sizeof *search->buffers);
+    search->scores =
+        ica_scratch_array(memory, step, search->ridge.n_classes * sizeof *search->scores);
+    enum ica_status status =
+        memory->failed ? ica_error_nomem(err, "the search for wrong labels") : ICA_OK;
+    for (; search->first < n && !status; search->first += step) {
+        size_t n_rows = ica_size_min(step, n - search->first);
+        ica_parallel_run(work.parallel, (n_rows + BATCH - 1) / BATCH, judge_batch, search);
+        status = ica_clustering_look(work.monitor, n + search->first + n_rows, 2 * n, err);
+    }
     return status;
 }
 
-/* Fill `own` and `n_same_label`, one label at a time. */
-static enum ica_status search_own(struct search *search, struct ica_parallel *parallel,
-                                  struct ica_error *err)
+/* ---- From that to probabilities ---- */
+
+struct noise {
+    const double *fits; /* per row, at one sharpness */
+    double n_other_classes;
+    double share; /* of wrong labels */
+    double log_likelihood;
+};
+
+/* The probability that the row has its label, and is of another class. */
+static double chance_if_wrong(const struct noise *noise, size_t row)
 {
-    uint32_t *far = ica_array_new(search->n, sizeof *far);
-    enum ica_status status = far ? ICA_OK : ica_error_nomem(err, "the search for wrong labels");
-    for (size_t begin = 0, end = 0; !status && begin < search->n; begin = end) {
-        const uint32_t *run = search->order + begin;
-        while (end < search->n && search->labels[search->order[end]] == search->labels[run[0]]) {
-            end++;
-        }
-        for (size_t i = begin; i < end && search->labels[run[0]] >= 0; i++) {
-            search->n_same_label[search->order[i]] = end - begin - 1;
-        }
-        if (search->labels[run[0]] >= 0) {
-            size_t n_far = list_far(search, run, end - begin, far);
-            status = search_run(search, run, end - begin, far, n_far, parallel, err);
-        }
-    }
-    for (size_t row = 0; !status && row < search->n; row++) {
-        ica_neighbours_sort(&search->own, row);
-    }
-    free(far);
-    return status;
+    return noise->share * (1 - noise->fits[row]) / noise->n_other_classes;
 }
 
-/* The mean distance to the nearest images with the image's own label. */
-static double own_distance(const struct search *search, size_t row, size_t wanted)
+static double chance_of_label(const struct noise *noise, size_t row)
 {
-    double sum;
-    if (sum_distances(search, &search->near, row, search->labels[row], wanted, &sum) < wanted) {
-        (void)sum_distances(search, &search->own, row, search->labels[row], wanted, &sum);
-    }
-    return sum / (double)wanted;
+    return chance_if_wrong(noise, row) + (1 - noise->share) * noise->fits[row];
 }
 
-/* Find the label whose images are nearer than those of the row's own by the largest margin. Both
- * use equally many neighbours, so that the size of a class gives no advantage. */
-static struct ica_label_error score_row(const struct search *search, size_t row)
+/* Estimate the share of wrong labels by expectation maximisation. */
+static struct noise fit_noise(const double *fits, size_t n, size_t n_classes)
 {
-    const struct ica_neighbour *list = ica_neighbours_of(&search->near, row);
-    struct ica_label_error suspect = {
-        .image = search->images[row], .label = search->labels[row], .likely = -1};
-    size_t n_near = 0;
-    while (n_near < search->near.k && list[n_near].row != ICA_NO_NEIGHBOUR) {
-        n_near++;
-    }
-    for (size_t j = 0; search->n_same_label[row] > 0 && j < n_near; j++) {
-        int64_t label = search->labels[list[j].row];
-        if (label < 0 || label == suspect.label) {
-            continue;
+    struct noise noise = {.fits = fits,
+                          .n_other_classes = (double)(n_classes - 1),
+                          .share = PRIOR_WRONG / (PRIOR_WRONG + PRIOR_RIGHT)};
+    for (size_t round = 0; round < EM_ROUNDS; round++) {
+        double n_wrong = PRIOR_WRONG;
+        for (size_t row = 0; row < n; row++) {
+            n_wrong += chance_if_wrong(&noise, row) / chance_of_label(&noise, row);
         }
-        double sum;
-        size_t wanted =
-            ica_size_min(search->n_same_label[row], search->n_same_label[list[j].row] + 1);
-        wanted = ica_size_min(wanted, NEAREST);
-        size_t n = sum_distances(search, &search->near, row, label, wanted, &sum);
-        sum += (double)(wanted - n) * list[n_near - 1].distance;
-        double certainty = own_distance(search, row, wanted) - sum / (double)wanted;
-        if (certainty > suspect.certainty) {
-            suspect.certainty = certainty;
-            suspect.likely = label;
-        }
+        noise.share = n_wrong / ((double)n + PRIOR_WRONG + PRIOR_RIGHT);
     }
-    return suspect;
+    noise.log_likelihood = PRIOR_WRONG * log(noise.share) + PRIOR_RIGHT * log(1 - noise.share);
+    for (size_t row = 0; row < n; row++) {
+        noise.log_likelihood += log(chance_of_label(&noise, row));
+    }
+    return noise;
+}
+
+static void set_certainties(const struct search *search)
+{
+    const struct ica_ridge *ridge = &search->ridge;
+    struct noise best = fit_noise(search->fits, ridge->n, ridge->n_classes);
+    for (size_t s = 1; s < N_SHARPNESSES; s++) {
+        struct noise noise = fit_noise(search->fits + s * ridge->n, ridge->n, ridge->n_classes);
+        best = noise.log_likelihood > best.log_likelihood ? noise : best;
+    }
+    for (size_t row = 0; row < ridge->n; row++) {
+        search->items[row].certainty = chance_if_wrong(&best, row) / chance_of_label(&best, row);
+    }
 }
 
 static int compare_errors(const void *context, size_t a, size_t b)
@@ -173,159 +196,45 @@ static int compare_errors(const void *context, size_t a, size_t b)
            (errors[a].certainty > errors[b].certainty);
 }
 
-static enum ica_status sort_errors(struct ica_label_errors *errors, struct ica_error *err)
+static enum ica_status list_sorted(const struct ica_label_error *items, size_t n,
+                                   struct ica_scratch *memory, struct ica_label_errors *errors,
+                                   struct ica_error *err)
 {
-    size_t *order = ica_array_new(errors->n, sizeof *order);
-    struct ica_label_error *sorted = ica_array_new(errors->n, sizeof *sorted);
-    bool done = order && sorted;
-    if (done) {
-        ica_index_fill(order, errors->n);
-        done = ica_index_sort(order, errors->n, compare_errors, errors->items);
+    size_t *order = ica_scratch_array(memory, n, sizeof *order);
+    errors->items = ica_array_new(n, sizeof *errors->items);
+    if (order) {
+        ica_index_fill(order, n);
     }
-    for (size_t i = 0; done && i < errors->n; i++) {
-        sorted[i] = errors->items[order[i]];
-    }
-    free(order);
-    if (!done) {
-        free(sorted);
+    if (!order || !errors->items || !ica_index_sort(order, n, compare_errors, items)) {
+        ica_label_errors_clear(errors);
         return ica_error_nomem(err, "a list of wrong labels");
     }
-    free(errors->items);
-    errors->items = sorted;
+    for (; errors->n < n; errors->n++) {
+        errors->items[errors->n] = items[order[errors->n]];
+    }
     return ICA_OK;
 }
 
-/* disagrees[i] = whether image i is in a group whose most frequent label differs from its own. */
-static enum ica_status find_disagreement(const int64_t *labels, const int64_t *groups, size_t n,
-                                         bool *disagrees, struct ica_error *err)
-{
-    struct ica_agreement agreement = {0};
-    enum ica_status status = ica_agreement_find(groups, labels, n, &agreement, err);
-    for (size_t i = 0; !status && i < n; i++) {
-        size_t low = 0;
-        for (size_t high = agreement.n_groups; low < high;) {
-            size_t middle = (low + high) / 2;
-            bool before = agreement.groups[middle].group < groups[i];
-            low = before ? middle + 1 : low;
-            high = before ? high : middle;
-        }
-        disagrees[i] = groups[i] >= 0 && agreement.groups[low].label != labels[i];
-    }
-    ica_agreement_clear(&agreement);
-    return status;
-}
-
-/* Sort the rows by label. Requires n < 2^32. */
-static enum ica_status sort_labels(struct search *search, struct ica_error *err)
-{
-    size_t *order = ica_array_new(search->n, sizeof *order);
-    bool done = order != NULL;
-    if (done) {
-        ica_index_fill(order, search->n);
-        done = ica_index_sort(order, search->n, compare_labels, search->labels);
-    }
-    for (size_t i = 0; done && i < search->n; i++) {
-        search->order[i] = (uint32_t)order[i];
-    }
-    free(order);
-    return done ? ICA_OK : ica_error_nomem(err, "the search for wrong labels");
-}
-
-static enum ica_status init(struct search *search, const struct ica_features *images,
-                            const int64_t *labels, struct ica_error *err)
-{
-    const struct ica_features vectors = {
-        .n = images->n, .dim = images->dim, .embeddings = images->embeddings};
-    *search = (struct search){
-        .n = images->n,
-        .images = ica_array_new(images->n, sizeof *search->images),
-        .labels = ica_array_new(images->n, sizeof *search->labels),
-        .order = ica_array_new(images->n, sizeof *search->order),
-        .n_same_label = ica_array_new(images->n, sizeof *search->n_same_label),
-    };
-    if (!search->images || !search->labels || !search->order || !search->n_same_label) {
-        return ica_error_nomem(err, "the search for wrong labels");
-    }
-    enum ica_status status = ica_canonical_order(&vectors, search->images, err);
-    for (size_t row = 0; !status && row < search->n; row++) {
-        search->labels[row] = labels[search->images[row]];
-    }
-    if (!status) {
-        status = sort_labels(search, err);
-    }
-    return status ? status
-                  : ica_cosine_distance_init(&search->rows, images->embeddings, search->n,
-                                             images->dim, search->images, err);
-}
-
-static enum ica_status find_neighbours(struct search *search, struct ica_work work,
-                                       struct ica_error *err)
-{
-    const struct ica_graph_options options = {
-        .k = ica_size_min(NEIGHBOURS, search->n - 1),
-        .n_homes = 2,
-        .max_rounds = 1,
-        .kernel = ica_product_kernel_best(),
-        .work = work,
-        .n_steps = 1,
-        .total_steps = 1,
-    };
-    enum ica_status status = ica_neighbour_graph(&search->rows, &options, &search->near, err);
-    for (size_t row = 0; !status && row < search->n; row++) {
-        ica_neighbours_sort(&search->near, row);
-    }
-    if (!status) {
-        status = ica_neighbour_lists_init(&search->own, search->n, NEAREST, err);
-    }
-    if (status == ICA_ECANCELLED) {
-        return ica_error_set(err, status, "The search for wrong labels was cancelled.");
-    }
-    return status ? status : search_own(search, work.parallel, err);
-}
-
-static void clear(struct search *search)
-{
-    ica_neighbour_lists_clear(&search->near);
-    ica_neighbour_lists_clear(&search->own);
-    ica_cosine_distance_clear(&search->rows);
-    free(search->images);
-    free(search->labels);
-    free(search->order);
-    free(search->n_same_label);
-}
-
 enum ica_status ica_label_errors_find(const struct ica_features *images, const int64_t *labels,
-                                      const int64_t *groups, struct ica_work work,
-                                      struct ica_label_errors *errors, struct ica_error *err)
+                                      struct ica_work work, struct ica_label_errors *errors,
+                                      struct ica_error *err)
 {
-    struct search search;
-    bool *disagrees = ica_array_new(images->n, sizeof *disagrees);
-    *errors = (struct ica_label_errors){.items = ica_array_new(images->n, sizeof *errors->items)};
-    enum ica_status status = init(&search, images, labels, err);
-    if (!status && (!disagrees || !errors->items)) {
-        status = ica_error_nomem(err, "the search for wrong labels");
-    }
-    if (!status && groups) {
-        status = find_disagreement(labels, groups, images->n, disagrees, err);
-    }
-    if (!status && search.n > 1) {
-        status = find_neighbours(&search, work, err);
-    }
-    for (size_t row = 0; !status && search.n > 1 && row < search.n; row++) {
-        struct ica_label_error suspect = score_row(&search, row);
-        if (suspect.certainty > 0 && (!groups || disagrees[suspect.image])) {
-            errors->items[errors->n++] = suspect;
+    struct ica_scratch memory = {0};
+    struct search search = {.items = ica_scratch_array(&memory, images->n, sizeof *search.items)};
+    *errors = (struct ica_label_errors){0};
+    enum ica_status status = choose_rows(&search, images, labels, &memory, err);
+    if (!status && search.ridge.n_classes >= 2) {
+        status = ica_ridge_fit(&search.ridge, work, &memory, err);
+        status = status ? status : judge_rows(&search, work, &memory, err);
+        if (!status) {
+            set_certainties(&search);
+            status = list_sorted(search.items, search.ridge.n, &memory, errors, err);
         }
     }
-    if (!status) {
-        status = sort_errors(errors, err);
-    }
-    if (status) {
-        ica_label_errors_clear(errors);
-    }
-    clear(&search);
-    free(disagrees);
-    return status;
+    ica_scratch_clear(&memory);
+    return status == ICA_ECANCELLED
+               ? ica_error_set(err, status, "The search for wrong labels was cancelled.")
+               : status;
 }
 
 void ica_label_errors_clear(struct ica_label_errors *errors)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds images whose label is probably wrong. */
+/* Estimates how likely each image's label is wrong. */
 #ifndef ICA_DOMAIN_AGREEMENT_LABEL_ERRORS_H
 #define ICA_DOMAIN_AGREEMENT_LABEL_ERRORS_H
 
@@ -10,13 +10,14 @@
 #include "base/parallel.h"
 #include "domain/features.h"
 
+#define ICA_LABEL_SUSPECT        0.05 /* from this certainty, a label is worth a look */
+#define ICA_LABEL_PROBABLY_WRONG 0.5
+
 struct ica_label_error {
     size_t image;
-    int64_t label;  /* current label */
-    int64_t likely; /* label of the nearest neighbours */
-    /* Mean cosine distance to the five nearest images with `label`, minus that to the five nearest
-     * with `likely` (fewer if `label` has fewer). Above 0. */
-    double certainty;
+    int64_t label;    /* current label */
+    int64_t likely;   /* the most likely of the other labels */
+    double certainty; /* the probability that `label` is wrong */
 };
 
 /* Starts all zero. */
@@ -25,13 +26,11 @@ struct ica_label_errors {
     struct ica_label_error *items; /* owned, most certain first */
 };
 
-/* List the images whose embedding is nearer to those of another label than to those of their own.
- * If `groups` is not NULL, skip ungrouped images and those with their group's majority label.
- * Negative numbers mean no label or no group. The only image of a label is never listed. Reports
- * progress as ICA_STAGE_CLUSTERING. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+/* List every image that can be judged. Those without a label (a negative one) and the only image of
+ * a label are ignored, and at least two labels must remain. Takes O(n dim (dim + labels) + dim^3).
+ * Reports progress as ICA_STAGE_CLUSTERING. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_label_errors_find(const struct ica_features *images, const int64_t *labels,
-                                      const int64_t *groups, struct ica_work work,
-                                      struct ica_label_errors *errors,
+                                      struct ica_work work, struct ica_label_errors *errors,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts an all-zero struct. */

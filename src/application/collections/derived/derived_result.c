@@ -23,27 +23,35 @@ struct ica_derived_result ica_derived_result_of(struct ica_collections *collecti
     return result;
 }
 
-struct ica_derived_result ica_derived_result_of_groups(struct ica_collections *collections,
+struct ica_derived_result ica_derived_result_of_images(struct ica_collections *collections,
                                                        const struct ica_snapshot *snapshot,
-                                                       size_t grouping, const char *name)
+                                                       const char *name)
 {
     const struct ica_collection *collection = &snapshot->collection;
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    char full_name[48];
-    (void)snprintf(full_name, sizeof full_name, "%s/%lld", name,
-                   (long long)snapshot->groupings->items[grouping].id);
-    struct ica_derived_result result =
-        ica_derived_result_of(collections, collection->id, full_name);
+    struct ica_derived_result result = ica_derived_result_of(collections, collection->id, name);
     if (collection->has_news) { /* images are changing under the same revision */
         result.store = NULL;
     }
     ica_sha256_add(&result.inputs, &collection->images_revision, sizeof(int64_t));
-    ica_sha256_add(&result.inputs, groups->groups, snapshot->images->n * sizeof *groups->groups);
     for (size_t i = 0; i < snapshot->images->n; i++) {
         if (snapshot->images->items[i].is_hidden) {
             ica_sha256_add(&result.inputs, &snapshot->images->numbers[i], sizeof(int64_t));
         }
     }
+    return result;
+}
+
+struct ica_derived_result ica_derived_result_of_groups(struct ica_collections *collections,
+                                                       const struct ica_snapshot *snapshot,
+                                                       size_t grouping, const char *name)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    char full_name[48];
+    (void)snprintf(full_name, sizeof full_name, "%s/%lld", name,
+                   (long long)snapshot->groupings->items[grouping].id);
+    struct ica_derived_result result =
+        ica_derived_result_of_images(collections, snapshot, full_name);
+    ica_sha256_add(&result.inputs, groups->groups, snapshot->images->n * sizeof *groups->groups);
     return result;
 }
 

@@ -17,7 +17,12 @@ struct ica_derived_result {
 struct ica_derived_result ica_derived_result_of(struct ica_collections *collections, const char *id,
                                                 const char *name);
 
-/* A handle whose inputs also include the snapshot's images and the groups of one grouping. */
+/* A handle whose inputs also include the snapshot's images, and which of them are hidden. */
+struct ica_derived_result ica_derived_result_of_images(struct ica_collections *collections,
+                                                       const struct ica_snapshot *snapshot,
+                                                       const char *name);
+
+/* A handle whose inputs include those, and the groups of one grouping. */
 struct ica_derived_result ica_derived_result_of_groups(struct ica_collections *collections,
                                                        const struct ica_snapshot *snapshot,
                                                        size_t grouping, const char *name);

@@ -43,10 +43,10 @@ static enum ica_status number_labels(struct ica_folder_labels *out, struct ica_e
     return status;
 }
 
-/* Find likely label errors among the embedded images. */
+/* Judge the labels of the embedded images that are not hidden. */
 static enum ica_status find_label_errors(struct ica_folder_labels *out,
                                          struct ica_collections *collections,
-                                         const struct ica_snapshot *snapshot, size_t grouping,
+                                         const struct ica_snapshot *snapshot,
                                          const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
@@ -56,18 +56,17 @@ static enum ica_status find_label_errors(struct ica_folder_labels *out,
         return status;
     }
     int64_t *labels = ica_array_new(table->n, sizeof *labels);
-    int64_t *groups = ica_array_new(table->n, sizeof *groups);
-    if (!labels || !groups) {
+    if (!labels) {
         status = ica_error_nomem(err, "the labels");
     }
     for (size_t i = 0; i < table->n && !status; i++) {
-        labels[i] = out->labels[table->images[i]];
-        groups[i] = snapshot->groups[grouping].groups[table->images[i]];
+        size_t image = table->images[i];
+        labels[i] = snapshot->images->items[image].is_hidden ? -1 : out->labels[image];
     }
     if (!status && table->n > 0) {
         const struct ica_features features = {
             .n = table->n, .dim = table->dim, .embeddings = table->rows};
-        status = ica_label_errors_find(&features, labels, groups,
+        status = ica_label_errors_find(&features, labels,
                                        (struct ica_work){&engine->executor->parallel, monitor},
                                        &out->doubts, err);
     }
@@ -75,7 +74,6 @@ static enum ica_status find_label_errors(struct ica_folder_labels *out,
         out->doubts.items[i].image = table->images[out->doubts.items[i].image];
     }
     free(labels);
-    free(groups);
     ica_vector_table_release(table);
     return status;
 }
@@ -94,11 +92,11 @@ static bool are_valid(const struct ica_folder_labels *labels, size_t n_images)
 /* Load the stored label errors, or compute them. */
 static enum ica_status get_label_errors(struct ica_folder_labels *out,
                                         struct ica_collections *collections,
-                                        const struct ica_snapshot *snapshot, size_t grouping,
+                                        const struct ica_snapshot *snapshot,
                                         const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_derived_result stored =
-        ica_derived_result_of_groups(collections, snapshot, grouping, "label-doubts");
+        ica_derived_result_of_images(collections, snapshot, "label-doubts");
     ica_sha256_add(&stored.inputs, out->labels, out->dataset.n * sizeof *out->labels);
     struct ica_label_errors *doubts = &out->doubts;
     void *items = NULL;
@@ -109,7 +107,7 @@ static enum ica_status get_label_errors(struct ica_folder_labels *out,
         return status;
     }
     ica_label_errors_clear(doubts);
-    status = find_label_errors(out, collections, snapshot, grouping, monitor, err);
+    status = find_label_errors(out, collections, snapshot, monitor, err);
     if (!status) {
         ica_derived_result_save(&stored, sizeof *doubts->items, doubts->items, doubts->n);
     }
@@ -127,13 +125,16 @@ enum ica_status ica_folder_labels_find(struct ica_folder_labels *out,
         status = ica_agreement_find(snapshot->groups[grouping].groups, out->labels,
                                     snapshot->images->n, &out->agreement, err);
     }
-    status = status ? status : get_label_errors(out, collections, snapshot, grouping, monitor, err);
+    status = status ? status : get_label_errors(out, collections, snapshot, monitor, err);
+    size_t n_suspects = 0;
     for (size_t i = 0; i < out->doubts.n && !status; i++) {
+        n_suspects += out->doubts.items[i].certainty >= ICA_LABEL_SUSPECT;
         struct ica_sample *sample = &out->dataset.samples[out->doubts.items[i].image];
         if (sample->verdict == ICA_VERDICT_WRONG) {
             sample->label = out->classes.names[out->doubts.items[i].likely];
         }
     }
+    out->doubts.n = n_suspects;
     return status;
 }
 

@@ -15,7 +15,7 @@ struct ica_folder_labels {
     struct ica_classes classes; /* the classes that the folders give, before corrections */
     int64_t *labels;            /* owned, per image: the index of its folder's class, or -1 */
     struct ica_agreement agreement;
-    struct ica_label_errors doubts; /* images are indices in the snapshot */
+    struct ica_label_errors doubts; /* the suspects; images are indices in the snapshot */
 };
 
 /* Compare the folders' classes with a grouping of the snapshot. Label errors ignore corrections, so
