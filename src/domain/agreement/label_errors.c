@@ -176,16 +176,29 @@ static struct noise fit_noise(const double *fits, size_t n, size_t n_classes)
     return noise;
 }
 
+/* A small set leaves the sharpness open, so each one counts by its likelihood. */
 static void set_certainties(const struct search *search)
 {
     const struct ica_ridge *ridge = &search->ridge;
-    struct noise best = fit_noise(search->fits, ridge->n, ridge->n_classes);
-    for (size_t s = 1; s < N_SHARPNESSES; s++) {
-        struct noise noise = fit_noise(search->fits + s * ridge->n, ridge->n, ridge->n_classes);
-        best = noise.log_likelihood > best.log_likelihood ? noise : best;
+    struct noise noises[N_SHARPNESSES];
+    double weights[N_SHARPNESSES];
+    double best = -HUGE_VAL;
+    double total = 0;
+    for (size_t s = 0; s < N_SHARPNESSES; s++) {
+        noises[s] = fit_noise(search->fits + s * ridge->n, ridge->n, ridge->n_classes);
+        best = fmax(best, noises[s].log_likelihood);
+    }
+    for (size_t s = 0; s < N_SHARPNESSES; s++) {
+        weights[s] = exp(noises[s].log_likelihood - best);
+        total += weights[s];
     }
     for (size_t row = 0; row < ridge->n; row++) {
-        search->items[row].certainty = chance_if_wrong(&best, row) / chance_of_label(&best, row);
+        double sum = 0;
+        for (size_t s = 0; s < N_SHARPNESSES; s++) {
+            sum +=
+                weights[s] * (chance_if_wrong(&noises[s], row) / chance_of_label(&noises[s], row));
+        }
+        search->items[row].certainty = sum / total;
     }
 }
 

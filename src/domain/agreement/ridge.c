@@ -11,8 +11,7 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/vectors/dot.h"
 
-/* The penalty, in mean squared lengths of the centred rows. Results are flat from 1 to 3
- * (bench/quality.md). */
+/* The penalty, in mean squared lengths of the centred rows. Results are flat from 1 to 3. */
 #define PENALTY 1.5
 #define CHUNK   512 /* rows that are added to the scatter matrix at a time */
 #define BATCH   ICA_RIDGE_BATCH
