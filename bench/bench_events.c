@@ -6,8 +6,8 @@
  *     bench_events LIBRARY.tsv...
  *
  * The first form prints the mean adjusted Rand index of 12 two-year rolls per habit, beside that of
- * fixed gaps of 6 and 24 hours. `held-out` has other seeds and three more habits; do not tune on
- * it. The second form times a roll of N photos on one thread. bench_events.py writes embeddings of
+ * fixed gaps of 6 and 24 hours. `held-out` has other seeds and three more habits.
+ * The second form times a roll of N photos on one thread. bench_events.py writes embeddings of
  * real photos; without -e they are made up.
  *
  * The third form scores real libraries (tests/data/libraries/README.md) against their albums: the

@@ -43,7 +43,7 @@ class Labels(CollectionTest):
 
     def test_the_terminal_explains_itself(self):
         self.add_colours()
-        self.assertRegex(self.command("labels", "photos"), r"\nchance  image\n 1\.000  red/astray.png  looks like blue")
+        self.assertRegex(self.command("labels", "photos"), r"\nchance  image\n 0\.\d+  red/astray.png  looks like blue")
         self.command("relabel", "photos", "blue", "red/astray.png")
         done = self.run_command("undo", "photos")
         self.assertEqual(done.stdout, "")

@@ -197,6 +197,20 @@ static void test_a_holiday_at_a_usual_place_is_one_event(void **state)
     assert_event(story, starts[3], story->n);
 }
 
+static void test_two_occasions_of_a_day_stay_apart_in_a_sparse_library(void **state)
+{
+    struct story *story = *state;
+    const struct ica_position suburb = {berlin.latitude + 0.1, berlin.longitude};
+    for (int day = 0; day < 200; day += 40) {
+        (void)shoot(story, PHONE, &berlin, at(day, 12), 4);
+    }
+    size_t match = shoot(story, PHONE, &suburb, at(200, 8), 4);
+    size_t party = shoot(story, PHONE, &berlin, at(200, 19), 4);
+    run(story, 0);
+    assert_event(story, match, party);
+    assert_event(story, party, story->n);
+}
+
 static void test_a_day_of_rest_does_not_end_a_holiday_without_a_home(void **state)
 {
     struct story *story = *state;
@@ -517,6 +531,7 @@ int main(void)
         STORY(test_a_few_days_between_silent_weeks_are_one_event),
         STORY(test_a_holiday_at_a_usual_place_is_one_event),
         STORY(test_a_day_of_rest_does_not_end_a_holiday_without_a_home),
+        STORY(test_two_occasions_of_a_day_stay_apart_in_a_sparse_library),
         STORY(test_two_people_in_different_places_have_a_trip_each),
         cmocka_unit_test(test_real_libraries_fall_into_their_albums),
         STORY(test_a_partner_at_home_does_not_end_a_trip),

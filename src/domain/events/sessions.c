@@ -15,11 +15,13 @@
 
 /* A session is busy if it has clearly more shots than the library's everyday ones. These values
  * were chosen on the simulated rolls. */
-#define HABIT_DAYS  60  /* everyday sessions are taken from this many days on either side */
-#define BUSY_FACTOR 3.0 /* threshold, as a multiple of an everyday session's shots */
-#define MAX_BUSY    8.0 /* cap on that threshold, unless photos are a daily habit */
-#define SPELL_DAYS  3   /* a lazy holiday shows within this many days on either side */
-#define DAILY_DAYS  45  /* this many days with photos are a daily habit */
+#define REPEAT_S      60  /* a shot this soon after the previous one is a repeat */
+#define REPEAT_WEIGHT 0.4 /* weight of a repeat; other shots weigh 1 */
+#define HABIT_DAYS    60  /* everyday sessions are taken from this many days on either side */
+#define BUSY_FACTOR   3.0 /* threshold, as a multiple of an everyday session's weight */
+#define MAX_BUSY      8.0 /* cap on that threshold, unless photos are a daily habit */
+#define SPELL_DAYS    3   /* a lazy holiday shows within this many days on either side */
+#define DAILY_DAYS    45  /* this many days with photos are a daily habit */
 
 /* These only bound the work. */
 #define MAX_OPEN        4  /* sessions that can be continued at a time */
@@ -80,6 +82,8 @@ static void add_shot(struct splitter *splitter, size_t i)
         splitter->latest[s] = NONE;
     }
     struct ica_session *session = &splitter->out->items[s];
+    bool is_repeat = session->last && shot->utc_s - session->last->utc_s < REPEAT_S;
+    session->weight += is_repeat ? REPEAT_WEIGHT : 1;
     session->last = shot;
     session->n++;
     if (shot->capture->has_position) {
@@ -131,7 +135,7 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
     int64_t day = INT64_MIN;
     for (size_t s = 0; s < n; s++) {
         if (sessions[s].whereabouts != ICA_AWAY) {
-            weights[n_weights++] = (double)sessions[s].n;
+            weights[n_weights++] = sessions[s].weight;
             n_days += ica_shot_day(sessions[s].first) != day;
             day = ica_shot_day(sessions[s].first);
         }
@@ -151,7 +155,7 @@ static double busy_weight(const struct ica_session sessions[], size_t n, double 
 static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, double least)
 {
     const struct ica_session *items = sessions->items;
-    if (items[s].whereabouts != ICA_WHEREVER || items[s].n == 1) {
+    if (items[s].whereabouts != ICA_WHEREVER || items[s].weight <= 1 + REPEAT_WEIGHT) {
         return false;
     }
     int64_t day = ica_shot_day(items[s].first);
@@ -167,7 +171,7 @@ static bool is_in_busy_spell(const struct ica_sessions *sessions, size_t s, doub
             return false;
         }
         n_days += i == begin || ica_shot_day(items[i].first) != ica_shot_day(items[i - 1].first);
-        weight += (double)items[i].n;
+        weight += items[i].weight;
     }
     return n_days > SPELL_DAYS && weight >= SPELL_DAYS * least;
 }
@@ -191,7 +195,7 @@ static void mark_busy(struct ica_sessions *sessions, double weights[])
             items[s].is_sparse =
                 ica_rhythm_is_sparse(&sessions->roll->rhythm, ica_shot_day(items[s].first));
             items[s].is_busy =
-                (double)items[s].n >= least || (!is_daily && is_in_busy_spell(sessions, s, least));
+                items[s].weight >= least || (!is_daily && is_in_busy_spell(sessions, s, least));
         }
     }
 }

@@ -23,6 +23,7 @@ struct ica_session {
     const struct ica_position *to;   /* last position */
     enum ica_whereabouts whereabouts;
     double home_km; /* distance from home to the farther of the two; infinity without a home */
+    double weight;  /* number of shots, discounting repeats within a minute */
     bool is_busy;   /* it has clearly more shots than this photographer's everyday sessions */
     bool
         is_sparse; /* the library has no everyday photos then, so any session is part of an event */

@@ -221,10 +221,19 @@ static void record_home_session(struct trip *trip, const struct ica_session *ses
     }
 }
 
+/* A match in the morning and a party in the evening. */
+static bool is_second_occasion(const struct trip *trip, const struct ica_session *next)
+{
+    const struct ica_session *last = &trip->sessions->items[trip->last];
+    return last->whereabouts == ICA_AT_HOME && next->whereabouts == ICA_AT_HOME &&
+           !lasts_days(trip) && days_between(last, next) == 0 &&
+           ica_position_distance_km(*last->to, *next->from) >= ICA_SAME_SPOT_KM;
+}
+
 static bool continues(const struct trip *trip, const struct ica_session *next)
 {
     if ((next->whereabouts == ICA_AWAY && trip->is_at_home) ||
-        (next->whereabouts == ICA_AT_HOME && trip->away)) {
+        (next->whereabouts == ICA_AT_HOME && trip->away) || is_second_occasion(trip, next)) {
         return false;
     }
     if (next->whereabouts == ICA_AWAY && trip->away) {
