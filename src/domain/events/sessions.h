@@ -45,11 +45,6 @@ enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_rol
                                   const struct ica_homes *homes,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* How much the content changes between two sessions: about 0.5 for the same subjects, 0.9 for
- * unrelated ones, with any model. */
-double ica_sessions_change(const struct ica_sessions *sessions, const struct ica_session *a,
-                           const struct ica_session *b);
-
 void ica_sessions_clear(struct ica_sessions *sessions);
 
 /* ---- Joining sessions into events that may last for days (trips.c) ---- */
