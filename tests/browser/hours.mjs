@@ -162,7 +162,7 @@ pageTest("a data team's hour", () => server.url, HOW, async (page) => {
     await page.locator(".doubt-picture").first().focus();
     for (let i = 0; i < 30; i++) {
       const name = await page.locator(".doubt:focus-within .doubt-name").textContent();
-      await page.keyboard.press(isWrong(parseInt(name, 10)) ? "w" : "r");
+      await page.keyboard.press(isWrong(parseInt(name.split(" · ")[1], 10)) ? "w" : "r");
     }
     await page.locator("ic-labels [role=status]", { hasText: /^30 / }).waitFor();
   });

@@ -82,7 +82,7 @@ class CleanUp(CollectionTest):
         for place, status in ((self.photos / "aside", 409), ("aside", 422), (self.photos / OTHER / ".." / "aside", 409),
                               (self.roll / OTHER / "below a file", 409)):
             self.assertEqual(self.move(place).status, status, place)
-        self.assertEqual(self.move(self.aside, back=True).status, 409)
+        self.assertEqual(self.move(self.aside, back=True).json["detail"], f"No file of this collection was moved to {self.aside}.")
         self.assertEqual(self.server.send_json("POST", self.path + "/clean-up/moves", {"place": str(self.aside)}).status, 428)
 
         outcome = self.move(self.aside).json

@@ -448,14 +448,13 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
         return ica_error_set(err, ICA_ENOTFOUND, "The folder %.300s is missing.", home);
     }
     struct ica_move_journal journal;
+    size_t n_own = 0;
     status = ica_move_journal_open(&journal, moves->folder, false, err);
-    if (!status) {
-        size_t n_own = 0;
-        size_t n_left = undo_all(moves, &journal, &n_own);
-        status = n_own > 0
-                     ? ica_move_journal_replace(moves->folder, journal.moves, n_left, err)
-                     : ica_error_set(err, ICA_ENOTFOUND,
-                                     "No file of this collection was moved to %.300s.", moves->folder);
+    size_t n_left = status ? 0 : undo_all(moves, &journal, &n_own);
+    if (n_own > 0) {
+        status = ica_move_journal_replace(moves->folder, journal.moves, n_left, err);
+    } else if (!status || status == ICA_ENOTFOUND) {
+        status = ica_error_set(err, ICA_ENOTFOUND, "No file of this collection was moved to %.300s.", moves->folder);
     }
     ica_move_journal_close(&journal);
     return status ? status : check_goes_on(moves, err);

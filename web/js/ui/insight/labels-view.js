@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // <ic-labels>: compares folder names with groups, and lists images that may be mislabelled.
 
-import { plural, t } from "../../i18n.js";
+import { formatNumber, plural, t } from "../../i18n.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -11,7 +11,7 @@ import { listenForKeys } from "../shortcuts.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { showExport, showLeaks } from "./dataset-dialogs.js";
 
-/** @typedef {{image: number, path: string, label: string, likely: string, decided: string|null, excluded: boolean}} Row */
+/** @typedef {{image: number, path: string, label: string, likely: string, certainty: number, decided: string|null, excluded: boolean}} Row */
 
 const MAX_IMAGES = 2000; // suspect images to show
 const NARROW = matchMedia("(max-width: 44rem)"); // as in views.css
@@ -105,6 +105,7 @@ export class LabelsView extends CollectionView {
   #card(row) {
     const { image, path, label, likely, excluded } = row;
     const decided = excluded ? null : row.decided;
+    const chance = formatNumber(Math.min(row.certainty, 0.99), { style: "percent" }); // An estimate is never 100 %.
     const isOther = decided !== null && decided !== label && decided !== likely;
     /** @type {(text: string, isPressed: boolean, act: () => unknown) => HTMLElement} */
     const choice = (text, isPressed, act) => button("button small", element("span", {}, text), act,
@@ -126,7 +127,7 @@ export class LabelsView extends CollectionView {
     return element("div", { className: "doubt with-examples" },
       button("doubt-picture", this.photo({ id: image, name: "" }), enlarge(image), { "aria-label": path }),
       element("div", { className: "doubt-words" },
-        element("p", { className: "doubt-name", title: path }, path.slice(path.lastIndexOf("/") + 1)),
+        element("p", { className: "doubt-name", title: path }, t("labels.chance", { chance }), " · ", path.slice(path.lastIndexOf("/") + 1)),
         element("p", { className: "doubt-groups" }, t("labels.doubt", { label, likely }))),
       typical(label), typical(likely),
       element("div", { className: "doubt-choices edits" },
