@@ -280,6 +280,9 @@ void ica_output_warn(const struct ica_output *output, const struct ica_result *r
     warn_of_errors(result, took_videos, &skipped);
     warn_of_missing_ends(result);
     warn_of_descriptions(result);
+    if (output->report && result->warning_start > 0) { /* the table ends with the whole reason */
+        ica_complain("%s", result->reason + result->warning_start);
+    }
     ica_skipped_tell(&skipped);
     if (n_repeated > 0) {
         ica_complain("%zu %s ignored: symbolic or hard links to images that are already included",

@@ -46,6 +46,7 @@ enum phrase {
     BY_NAMES,
     EMPTY_CATEGORIES,
     GUESSED_CATEGORIES,
+    POOR_NAMES,
     /* Parameters and results of the other strategies */
     HDBSCAN,
     MOST_NEIGHBOURS,
@@ -141,6 +142,10 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
 
     [EMPTY_CATEGORIES] = IN(" No image fits:", " Nenhuma imagem para:", " Ninguna imagen para:"),
     [GUESSED_CATEGORIES] = IN(" Only guessed:", " Apenas palpites:", " Solo conjeturas:"),
+    [POOR_NAMES] = IN(" The names fit these images poorly, so many may be in the wrong group.",
+                      " Os nomes descrevem mal estas imagens; muitas podem estar no grupo errado.",
+                      " Los nombres describen mal estas imágenes; muchas pueden estar en el grupo "
+                      "equivocado."),
 
     [HDBSCAN] =
         IN("HDBSCAN ({selection}, groups of {min_size} or more, density from {neighbours}): of "
@@ -437,6 +442,12 @@ void ica_reason_add_categories(enum ica_category_doubt doubt, const char *const 
         (void)snprintf(text + used, ICA_MAX_REASON - used, "%s %s%s", before,
                        fits ? names[i] : "...", fits && i + 1 == n ? "." : "");
     }
+}
+
+void ica_reason_add_poor_names(enum ica_language language, char text[ICA_MAX_REASON])
+{
+    size_t used = strlen(text);
+    (void)snprintf(text + used, ICA_MAX_REASON - used, "%s", phrases[POOR_NAMES][language]);
 }
 
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,

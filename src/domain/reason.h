@@ -24,4 +24,7 @@ enum ica_category_doubt { ICA_CATEGORY_EMPTY, ICA_CATEGORY_GUESSED };
 void ica_reason_add_categories(enum ica_category_doubt doubt, const char *const names[], size_t n,
                                enum ica_language language, char text[ICA_MAX_REASON]);
 
+/* Append a sentence that says that the user's names as a whole do not suit the images. */
+void ica_reason_add_poor_names(enum ica_language language, char text[ICA_MAX_REASON]);
+
 #endif

@@ -90,10 +90,11 @@ struct ica_result {
     size_t n_errors;
     struct ica_result_error *errors; /* in the order they were added */
     size_t n_skipped;
-    struct ica_result_skipped *skipped;        /* in the order they were found */
-    struct ica_clustering clustering;          /* rows are images[] */
-    char reason[ICA_MAX_REASON];               /* explanation of the groups, in `language` */
-    struct ica_image_tags *tags;               /* one per image; NULL without classes */
+    struct ica_result_skipped *skipped; /* in the order they were found */
+    struct ica_clustering clustering;   /* rows are images[] */
+    char reason[ICA_MAX_REASON];        /* explanation of the groups, in `language` */
+    size_t warning_start;        /* from this byte on, `reason` is a warning; 0 if it has none */
+    struct ica_image_tags *tags; /* one per image; NULL without classes */
     struct ica_description *descriptions;      /* one per cluster */
     struct ica_description *node_descriptions; /* one per node of clustering.hierarchy */
     /* For a collection: the id of each cluster's group, negative for ungrouped images. Else

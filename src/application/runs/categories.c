@@ -25,6 +25,7 @@ struct reader {
     const struct ica_name_tree *tree;
     const struct ica_search_tables *tables;
     struct ica_text_embedder *encoder; /* NULL without SigLIP */
+    const char *subject;               /* English; follows each name, unless it is NULL */
 };
 
 /* The known phrase that is spelt most like `word`, other than the forms of the `n` found so far. */
@@ -81,6 +82,9 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
                      ? ica_buffer_append_text(&prompt, categories->items[index].name, err)
                      : ica_query_write_english(terms, vocabulary, &prompt, err);
     }
+    if (!status && reader->subject) {
+        status = ica_buffer_printf(&prompt, err, " %s", reader->subject);
+    }
     for (size_t i = 0; i < prompt.size; i++) { /* datasets call their classes "sea_lion" */
         prompt.data[i] = prompt.data[i] == '_' ? ' ' : prompt.data[i];
     }
@@ -108,8 +112,8 @@ static enum ica_status resolve_name(const struct reader *reader, struct ica_cate
     for (size_t i = 0; i < terms->n_terms; i++) {
         const struct ica_query_term *term = &terms->terms[i];
         bool is_known = term->entry != ICA_NO_TERM && !term->is_corrected;
-        if (reader->encoder &&
-            (!is_known || term->is_modifier || (i > 0 && !term->is_alternative))) {
+        if (reader->encoder && (reader->subject || !is_known || term->is_modifier ||
+                                (i > 0 && !term->is_alternative))) {
             return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
         }
         if (!is_known) {
@@ -278,6 +282,22 @@ enum ica_status ica_category_levels_read(struct ica_category_levels *out,
 {
     struct reader reader = {.options = options, .monitor = monitor};
     return read_levels(&reader, engine, out, err);
+}
+
+enum ica_status ica_categories_read_kinds(struct ica_categories *out,
+                                          const struct ica_engine *engine,
+                                          const struct ica_grouping_options *options,
+                                          const char *subject, const struct ica_monitor *monitor,
+                                          struct ica_error *err)
+{
+    struct reader reader = {.options = options, .monitor = monitor, .subject = subject};
+    struct ica_category_levels levels = {0};
+    enum ica_status status = open_tables(&reader, engine, err);
+    if (!status && reader.encoder) {
+        status = add_level(&reader, ICA_ASPECT_SUBJECT, &levels, err);
+    }
+    *out = levels.items[0];
+    return status;
 }
 
 void ica_category_levels_clear(struct ica_category_levels *levels)

@@ -28,6 +28,15 @@ enum ica_status ica_category_levels_read(struct ica_category_levels *out,
                                          const struct ica_monitor *monitor,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
+/* Read the names of `into` as kinds of a subject: "pie" as "pie chart". They keep their text and
+ * their order. `*out` starts all zero, and stays so without SigLIP's text encoder; its `memory` is
+ * to be cleared whatever is returned. The errors are those above. */
+enum ica_status ica_categories_read_kinds(struct ica_categories *out,
+                                          const struct ica_engine *engine,
+                                          const struct ica_grouping_options *options,
+                                          const char *subject, const struct ica_monitor *monitor,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
 void ica_category_levels_clear(struct ica_category_levels *levels);
 
 /* Find the same errors without running a network. Options without categories pass. */

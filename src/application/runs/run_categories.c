@@ -10,6 +10,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/themes/classification.h"
+#include "domain/themes/shared_subject.h"
 
 #define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 
@@ -32,6 +33,7 @@ struct job {
     size_t n_levels;
     int32_t *groups; /* per row, the labels of all levels as one number */
     size_t n_groups;
+    struct ica_categories kinds; /* a second reading of the user's names; see try_kinds() */
 };
 
 /* The category that a group's text begins with at the outer level, or ends with at the inner. */
@@ -134,8 +136,77 @@ static enum ica_status classify(const struct job *job, struct ica_error *err)
     return status;
 }
 
+static bool has_own_names(const struct job *job)
+{
+    return *job->grouping->options->into && !job->levels[0].theme_labels;
+}
+
+/* Collect the user's names that this doubt applies to, and return how many there are. */
+static size_t find_doubts(const struct job *job, enum ica_category_doubt doubt,
+                          const char *names[ICA_MAX_CATEGORIES])
+{
+    const struct level *level = &job->levels[0];
+    size_t sizes[1 + ICA_MAX_CATEGORIES] = {0};
+    double surplus[1 + ICA_MAX_CATEGORIES] = {0};
+    size_t n = 0;
+    for (size_t row = 0; row < job->n; row++) {
+        sizes[level->labels[row]]++;
+        surplus[level->labels[row]] += (double)level->confidences[row] - GUESS_CONFIDENCE;
+    }
+    for (size_t c = 1; c < level->n_labels; c++) {
+        names[n] = level->categories->items[c].name;
+        n += *names[n] && (doubt == ICA_CATEGORY_EMPTY ? sizes[c] == 0 : surplus[c] < 0);
+    }
+    return n;
+}
+
+/* Whether the names as a whole are guesses, so that the fault is not with a few of them. */
+static bool is_mostly_guessed(const struct job *job)
+{
+    const struct level *level = &job->levels[0];
+    double surplus = 0;
+    for (size_t row = 0; row < job->n; row++) {
+        if (level->labels[row] != ICA_OTHER_CATEGORY) {
+            surplus += (double)level->confidences[row] - GUESS_CONFIDENCE;
+        }
+    }
+    return surplus < 0;
+}
+
+/* If some of the user's names are in doubt, they may mean kinds of what all images show. Names that
+ * work as typed are left alone, which also spares loading the text encoder. */
+static enum ica_status try_kinds(struct job *job, struct ica_error *err)
+{
+    struct ica_run_scores *scores = job->grouping->scores;
+    const struct ica_categories *typed = job->levels[0].categories;
+    const char *names[ICA_MAX_CATEGORIES];
+    if (!has_own_names(job) || typed->aspect != ICA_ASPECT_SUBJECT ||
+        ica_run_scores_count_seen(scores) == 0 ||
+        (find_doubts(job, ICA_CATEGORY_EMPTY, names) == 0 &&
+         find_doubts(job, ICA_CATEGORY_GUESSED, names) == 0)) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_run_scores_update(scores, err);
+    if (status) {
+        return status;
+    }
+    const struct ica_scoring images = ica_run_scores_images(scores);
+    uint16_t subject = ica_shared_subject(&images, scores->scores, &scores->scratch);
+    if (subject == ICA_NO_NAME) {
+        return scores->scratch.failed ? ica_error_nomem(err, "the categories") : ICA_OK;
+    }
+    status = ica_categories_read_kinds(&job->kinds, scores->engine, job->grouping->options,
+                                       images.tree->vocabulary->entries[subject].english,
+                                       scores->work.monitor, err);
+    if (status || !ica_kinds_fit_better(&images, &job->kinds, typed, subject)) {
+        return status;
+    }
+    job->levels[0].categories = &job->kinds;
+    return classify(job, err);
+}
+
 /* In a large set, a first classification shows which images SigLIP should embed. */
-static enum ica_status find_groups(const struct job *job, struct ica_clustering *out,
+static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
                                    struct ica_error *err)
 {
     struct ica_run_scores *scores = job->grouping->scores;
@@ -150,6 +221,7 @@ static enum ica_status find_groups(const struct job *job, struct ica_clustering 
     if (!status && ica_run_scores_count_seen(scores) > n_embedded) {
         status = classify(job, err);
     }
+    status = status ? status : try_kinds(job, err);
     const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}, NULL};
     options.hierarchy = false; /* finer or coarser groups would not be the categories */
     return status ? status
@@ -199,23 +271,22 @@ static void describe(const struct job *job, const struct ica_cluster *cluster,
     }
 }
 
-static void report_doubts(const struct job *job, enum ica_category_doubt doubt,
-                          char reason[ICA_MAX_REASON])
+static void report_doubts(const struct job *job, struct ica_result *result)
 {
-    const struct level *level = &job->levels[0];
-    size_t sizes[1 + ICA_MAX_CATEGORIES] = {0};
-    double surplus[1 + ICA_MAX_CATEGORIES] = {0};
+    const struct ica_grouping_options *options = job->grouping->options;
     const char *names[ICA_MAX_CATEGORIES];
-    size_t n = 0;
-    for (size_t row = 0; row < job->n; row++) {
-        sizes[level->labels[row]]++;
-        surplus[level->labels[row]] += (double)level->confidences[row] - GUESS_CONFIDENCE;
+    ica_reason_write(&options->clustering, &result->clustering, options->language, result->reason);
+    size_t start = strlen(result->reason);
+    size_t n = find_doubts(job, ICA_CATEGORY_EMPTY, names);
+    ica_reason_add_categories(ICA_CATEGORY_EMPTY, names, n, options->language, result->reason);
+    if (is_mostly_guessed(job)) {
+        ica_reason_add_poor_names(options->language, result->reason);
+    } else {
+        n = find_doubts(job, ICA_CATEGORY_GUESSED, names);
+        ica_reason_add_categories(ICA_CATEGORY_GUESSED, names, n, options->language,
+                                  result->reason);
     }
-    for (size_t c = 1; c < level->n_labels; c++) {
-        names[n] = level->categories->items[c].name;
-        n += *names[n] && (doubt == ICA_CATEGORY_EMPTY ? sizes[c] == 0 : surplus[c] < 0);
-    }
-    ica_reason_add_categories(doubt, names, n, job->grouping->options->language, reason);
+    result->warning_start = result->reason[start] ? start + strlen(" ") : 0;
 }
 
 enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
@@ -243,12 +314,10 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
     for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
         describe(&job, &result->clustering.clusters[c], &result->descriptions[c]);
     }
-    if (!status && *grouping->options->into && !job.levels[0].theme_labels) {
-        ica_reason_write(&grouping->options->clustering, &result->clustering,
-                         grouping->options->language, result->reason);
-        report_doubts(&job, ICA_CATEGORY_EMPTY, result->reason);
-        report_doubts(&job, ICA_CATEGORY_GUESSED, result->reason);
+    if (!status && has_own_names(&job)) {
+        report_doubts(&job, result);
     }
+    ica_scratch_clear(&job.kinds.memory);
     ica_category_levels_clear(&levels);
     return status;
 }
