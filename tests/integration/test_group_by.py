@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """`--by` and `--into` in a single run, without SigLIP."""
+import collections
 import json
+import os
 import pathlib
 import subprocess
 import tempfile
@@ -10,6 +12,7 @@ import server as support
 
 OTHER = "Other photos"
 FILES = sorted(str(path) for path in pathlib.Path(support.SAMPLES).glob("*.jpg"))
+CONCEPTS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS") or pathlib.Path(support.HERE, "../../deps/photos")) / "concepts/photos"
 
 
 def run(*flags, files=FILES):
@@ -46,6 +49,19 @@ class GroupBy(unittest.TestCase):
         self.assertIn("No image fits: receipts, zebras.", self.result("--into", "receipts, clocks, zebras")["reason"])
         self.assertNotIn("No image", self.result("--into", "clocks, mugs")["reason"])
 
+    def test_doubts_are_a_notice_where_the_output_has_no_place_for_them(self):
+        def notices(names, *flags):
+            return subprocess.run([support.PROGRAM, "cluster", "--into", names, *flags, *FILES], capture_output=True, text=True, check=True).stderr
+
+        self.assertIn(": No image fits: zebras.\n", notices("clocks, zebras", "-f", "csv"))
+        self.assertNotIn("No image", notices("clocks, mugs", "-f", "csv"))
+        self.assertNotIn("No image", notices("clocks, zebras"))
+        self.assertEqual(notices("clocks, zebras", "-f", "csv", "-q"), "")
+
+    def test_names_that_do_not_tell_the_images_apart_are_called_poor(self):
+        self.assertIn("The names fit these images poorly", self.result("--into", "lamps, toys, tools, bottles")["reason"])
+        self.assertNotIn("poorly", self.result("--into", "mugs, clocks, zebras")["reason"])
+
     def test_a_name_may_have_alternatives(self):
         self.assertEqual(self.groups("--into", "clocks or mugs")["clocks or mugs"], shots("clock", "mug"))
 
@@ -72,6 +88,19 @@ class GroupBy(unittest.TestCase):
         for aspect in ("colour", "setting", "style", "time-of-day", "subject,colour"):
             with self.subTest(aspect):
                 self.assertEqual(self.groups("--by", aspect), self.groups("--by", aspect, files=FILES[::-1]))
+
+    @unittest.skipUnless(CONCEPTS.is_dir(), "no reference data at ICA_TEST_PHOTOS")
+    def test_most_real_photos_get_their_value(self):
+        for aspect, values in (("setting", {"beach": "on the beach", "snowboarder": "in the snow", "kitchen": "in the kitchen", "receipt": OTHER}),
+                               ("style", {"cat": "photos", "receipt": "documents", "line?drawing": "drawings"}),
+                               ("time-of-day", {"snowboarder": "by day", "sunset": "at sunrise or sunset", "night": "at night", "kitchen": OTHER})):
+            files = {kind: sorted(map(str, CONCEPTS.glob(f"{kind}/*")))[:8] for kind in values}
+            result = self.result("--by", aspect, files=[path for paths in files.values() for path in paths])
+            found = {image: group["description"] for group in result["clusters"] for image in group["image_ids"]}
+            for kind, value in values.items():
+                with self.subTest(aspect, kind=kind):
+                    counts = collections.Counter(found[path] for path in files[kind])
+                    self.assertGreater(counts[value], len(files[kind]) / 2, counts)
 
     def test_things_have_no_activity(self):
         self.assertEqual(list(self.groups("--by", "activity")), [OTHER])
