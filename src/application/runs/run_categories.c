@@ -198,8 +198,11 @@ static enum ica_status try_kinds(struct job *job, struct ica_error *err)
     status = ica_categories_read_kinds(&job->kinds, scores->engine, job->grouping->options,
                                        images.tree->vocabulary->entries[subject].english,
                                        scores->work.monitor, err);
-    if (status || !ica_kinds_fit_better(&images, &job->kinds, typed, subject)) {
+    if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
         return status;
+    }
+    if (status || !ica_kinds_fit_better(&images, &job->kinds, typed, subject)) {
+        return ICA_OK; /* if the text encoder fails, the first reading is still a result */
     }
     job->levels[0].categories = &job->kinds;
     return classify(job, err);
