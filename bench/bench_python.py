@@ -5,7 +5,7 @@ usage: bench_python.py calls FOLDER [ROUNDS]
        bench_python.py hdbscan ROWS ...
 
 `calls` groups the images of FOLDER from Python and on the command line in turn. `hdbscan` gives each the same vectors: directions
-of 128 numbers around 100 centres, and a tenth anywhere. All go by cosine distance but hdbscan, whose fast way knows only Euclid's,
+of 384 numbers around ROWS / 40 centres, and a tenth anywhere. All go by cosine distance but hdbscan, whose fast way knows only Euclid's,
 which puts pairs of directions into the same order. Each runs in a process of its own, which may take 8 GB and two minutes of
 processor time. Memory is that of the process, with Python.
 
@@ -23,15 +23,15 @@ from typing import Any
 import numpy as np
 from measure import MB, clean_environment, machine, run, spread
 
-DIM, N_CENTRES, MIN_CLUSTER_SIZE = 128, 100, 25
-KINDS = ("image-cluster-ai", "hdbscan", "scikit-learn")
+DIM, GROUP_SIZE, MIN_CLUSTER_SIZE = 384, 40, 10
+KINDS = ("image-cluster-ai", "AutoCluster", "hdbscan", "scikit-learn")
 MAX_BYTES, MAX_SECONDS = 8 << 30, 120
 
 
 def make_vectors(n: int) -> Any:
     random = np.random.default_rng(0)
-    centres = random.normal(size=(N_CENTRES, DIM))
-    rows = centres[random.integers(N_CENTRES, size=n)] + 0.5 * random.normal(size=(n, DIM))
+    centres = random.normal(size=(n // GROUP_SIZE, DIM))
+    rows = centres[random.integers(len(centres), size=n)] + 0.5 * random.normal(size=(n, DIM))
     rows[:n // 10] = random.normal(size=(n // 10, DIM))
     return (rows / np.linalg.norm(rows, axis=1, keepdims=True)).astype(np.float32)
 
@@ -44,6 +44,8 @@ def make_estimator(kind: str) -> Any:
         from sklearn.cluster import HDBSCAN
         return HDBSCAN(min_cluster_size=MIN_CLUSTER_SIZE, metric="cosine", copy=True, n_jobs=-1)
     import image_cluster_ai
+    if kind == "AutoCluster":
+        return image_cluster_ai.AutoCluster()
     return image_cluster_ai.HDBSCAN(min_cluster_size=MIN_CLUSTER_SIZE, neighbours="exact")
 
 
