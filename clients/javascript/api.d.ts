@@ -121,7 +121,7 @@ export interface components {
             classes: string[];
             /** @description Whether the top-level folders are splits, such as `train` and `test`. */
             has_splits: boolean;
-            /** @description The number of images that are probably mislabelled. */
+            /** @description The number of images whose label may be wrong: those with a `certainty` of at least 0.05. */
             doubtful: number;
             /** @description Most confident first. */
             doubts: {
@@ -135,9 +135,9 @@ export interface components {
                 decided: string | null;
                 /** @description Whether it is set aside. */
                 excluded: boolean;
-                /** @description The label of its nearest neighbours. */
+                /** @description The most likely of the other classes. */
                 likely: string | null;
-                /** @description How much nearer those neighbours are. */
+                /** @description The estimated probability that the label is wrong. */
                 certainty: number;
             }[];
         };
@@ -1103,7 +1103,7 @@ export interface components {
              */
             duplicate_threshold?: number;
             /**
-             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if installed, caption a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm`, `florence`, `blip` and `openai` take a second or more for each group.
+             * @description How to name groups: `concepts` is fast and uses a few words; `cascade` improves those names with SigLIP, as far as the effort allows; `zero-shot` uses the model's own text encoder; `auto` is `zero-shot` if the model has one, else `cascade` if SigLIP is installed, else `concepts`; `smolvlm`, `florence` and `blip`, if installed, caption a few images per group in English; `openai` uses a captioning server; `none` skips naming. `smolvlm`, `florence`, `blip` and `openai` take a second or more for each group. `florence` and `blip` are deprecated.
              * @default auto
              * @enum {string}
              */
