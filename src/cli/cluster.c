@@ -10,11 +10,11 @@
 #include "cli/cluster_run.h"
 #include "cli/commands.h"
 #include "cli/console.h"
-#include "exports/copy_inspection.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
+#include "exports/copy_inspection.h"
 #include "exports/sidecars.h"
 
 struct job {

@@ -17,11 +17,11 @@
 
 #include "base/file_io.h"
 #include "cli/console.h"
-#include "exports/copy_file.h"
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
 #include "cli/interrupt.h"
 #include "exports/confined_path.h"
+#include "exports/copy_file.h"
 #include "support/files/system_folder.h"
 
 #define MAX_NAMED 10
@@ -180,9 +180,10 @@ static enum ica_status place_file(struct filling *filling, const struct ica_copy
                                   const char *path, const char *name, struct ica_error *err)
 {
     struct ica_error failure = {0};
-    enum ica_status status = has_room(filling, path) ? ica_copy_file(path, filling->folders->link,
-                                                                     folder->fd, name, &ica_interrupt_monitor, &failure)
-                                                     : ica_error_set_errno(&failure, ENOSPC);
+    enum ica_status status = has_room(filling, path)
+                                 ? ica_copy_file(path, filling->folders->link, folder->fd, name,
+                                                 &ica_interrupt_monitor, &failure)
+                                 : ica_error_set_errno(&failure, ENOSPC);
     filling->is_wary = filling->is_wary || status == ICA_EIO || status == ICA_EFULL;
     if (status == ICA_ECANCELLED) {
         return ica_error_set(err, status, "%s", failure.text);

@@ -35,7 +35,7 @@ struct ica_models {
 /* Dependencies of the `collections` command. */
 struct ica_collection_tools {
     struct ica_collection_client *client;
-    struct ica_collections *collections;        /* NULL with --server */
+    struct ica_collections *collections; /* NULL with --server */
 
     struct ica_clock *clock;
     /* Download the API `path` from --server and append it to `out`; NULL without that option. */

@@ -18,7 +18,8 @@
 #define CHUNK_BYTES (64 * 1024)
 #define FAT_TIME_S  2 /* FAT's timestamp resolution */
 
-static enum ica_status copy_bytes(int from, int to, const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status copy_bytes(int from, int to, const struct ica_monitor *monitor,
+                                  struct ica_error *err)
 {
     uint8_t chunk[CHUNK_BYTES];
     enum ica_status status = ICA_OK;
@@ -49,8 +50,8 @@ static int open_source(const char *path, struct stat *st)
 }
 
 /* Write the content to the temporary file. Some file systems report a full disk only on close(). */
-static enum ica_status write_temporary(int from, const struct stat *st, int folder, const struct ica_monitor *monitor, 
-                                       struct ica_error *err)
+static enum ica_status write_temporary(int from, const struct stat *st, int folder,
+                                       const struct ica_monitor *monitor, struct ica_error *err)
 {
     int to = openat(folder, TEMPORARY, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0666);
     if (to < 0) {
@@ -84,7 +85,8 @@ static enum ica_status rename_temporary(int folder, const char *name, struct ica
     return failure ? ica_error_set_errno(err, failure) : ICA_OK;
 }
 
-static enum ica_status copy(const char *path, int folder, const char *name, const struct ica_monitor *monitor, struct ica_error *err)
+static enum ica_status copy(const char *path, int folder, const char *name,
+                            const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct stat st;
     int from = open_source(path, &st);
@@ -121,8 +123,8 @@ static enum ica_status link_to(const char *path, int folder, const char *name,
     return status;
 }
 
-enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name, const struct ica_monitor *monitor, 
-                              struct ica_error *err)
+enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name,
+                              const struct ica_monitor *monitor, struct ica_error *err)
 {
     return link ? link_to(path, folder, name, err) : copy(path, folder, name, monitor, err);
 }
@@ -201,8 +203,8 @@ static enum ica_status sync_copy(int folder, const char *name, struct ica_error 
 }
 
 /* Move across file systems: the original is deleted only once the copy is complete. */
-static enum ica_status move_across(const char *from, const char *folder, const char *name, const struct ica_monitor *monitor, 
-                                   struct ica_error *err)
+static enum ica_status move_across(const char *from, const char *folder, const char *name,
+                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
     int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) {
@@ -222,7 +224,8 @@ static enum ica_status move_across(const char *from, const char *folder, const c
     return status;
 }
 
-enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor, struct ica_error *err)
+enum ica_status ica_move_file(const char *from, const char *to, const struct ica_monitor *monitor,
+                              struct ica_error *err)
 {
     char *folder = strdup(to);
     char *slash = folder ? strrchr(folder, '/') : NULL;

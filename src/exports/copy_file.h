@@ -12,7 +12,9 @@
 /* Put a copy of the file `path`, with its date, into the open folder, or an absolute symbolic link
  * to it. Messages do not name the file. ICA_ECANCELLED (by `monitor`), ICA_EIO and
  * others. */
-enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name, const struct ica_monitor *monitor, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_copy_file(const char *path, bool link, int folder, const char *name,
+                              const struct ica_monitor *monitor,
+                              struct ica_error *err) ICA_MUST_CHECK;
 
 /* Whether `name` in the open folder is such a copy of, or link to, `path`. */
 bool ica_is_copy_of(const char *path, bool link, int folder, const char *name);

@@ -15,10 +15,10 @@
 #include "application/videos/video_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "exports/annotations.h"
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"
+#include "exports/annotations.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"
 

@@ -211,7 +211,6 @@ enum ica_status ica_program_open_library(struct program *program,
 enum ica_status ica_program_open_jobs(struct program *program, const struct ica_settings *settings,
                                       const struct ica_engine *engine, struct ica_error *err);
 
-
 /* Build the server's config from the settings and the parts that are open. */
 struct ica_http_config ica_program_server_config(const struct program *program,
                                                  const struct ica_settings *settings);

@@ -11,10 +11,10 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "exports/copy_file.h"
 #include "cli/copies/copy_folder.h"
 #include "domain/file_names/file_names.h"
 #include "exports/companions.h"
+#include "exports/copy_file.h"
 #include "support/test_random.h"
 
 #define MAX_PATH 256
@@ -82,7 +82,8 @@ static void copy_all(const char *const paths[], char names[MAX_PATH * 4])
                            found.names[j]);
             if (!found.is_there[j]) {
                 assert_int_equal(
-                    ica_copy_file(set.paths[j], false, folder.fd, found.names[j], NULL, &err), ICA_OK);
+                    ica_copy_file(set.paths[j], false, folder.fd, found.names[j], NULL, &err),
+                    ICA_OK);
             }
         }
     }

@@ -32,7 +32,8 @@ enum ica_status ica_collection_check_copies(const struct ica_collection_command 
         return ica_error_set(err, ICA_EINVALID,
                              "--link-to cannot link to images in a bucket: use --copy-to.");
     }
-    return ica_target_check(command->tools.collections, &snapshot->collection, *settings->link_to ? settings->link_to : settings->copy_to, err);
+    return ica_target_check(command->tools.collections, &snapshot->collection,
+                            *settings->link_to ? settings->link_to : settings->copy_to, err);
 }
 
 /* ---- Finding a collection -------------------------------------------------------------------- */

@@ -29,7 +29,8 @@ enum ica_status ica_collection_require_local(const struct ica_collection_command
                                              const char *what,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* Check the target of --copy-to or --link-to with ica_target_check(). Links also need local files. */
+/* Check the target of --copy-to or --link-to with ica_target_check(). Links also need local files.
+ */
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot,
                                             struct ica_error *err) ICA_MUST_CHECK;

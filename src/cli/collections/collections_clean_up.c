@@ -205,10 +205,10 @@ enum ica_status ica_collections_clean_up_verb(const struct ica_collection_comman
     if (status) {
         return status;
     }
-    status = accepted ? accept_suggestions(command, snapshot, accepted, err)
-             : *settings->move_to ? move_aside(command, snapshot, err)
+    status = accepted               ? accept_suggestions(command, snapshot, accepted, err)
+             : *settings->move_to   ? move_aside(command, snapshot, err)
              : *settings->move_back ? ica_moves_undo(command, snapshot, err)
-             : summarize(command, snapshot, err);
+                                    : summarize(command, snapshot, err);
     ica_snapshot_release(snapshot);
     return status;
 }

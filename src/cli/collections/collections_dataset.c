@@ -11,10 +11,10 @@
 #include "base/file_io.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
-#include "cli/interrupt.h"
-#include "exports/copy_file.h"
 #include "cli/folders.h"
+#include "cli/interrupt.h"
 #include "cli/listing.h"
+#include "exports/copy_file.h"
 #include "support/json/listing_rows.h"
 
 #define MAX_TEXT_BYTES ((size_t)1 << 30)
@@ -39,9 +39,9 @@ static enum ica_status put_file(const char *source, const struct ica_folders *fo
     char *slash = strrchr(path, '/');
     *slash = 0;
     int folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    enum ica_status status = folder < 0
-                                 ? ica_error_set_errno(err, errno)
-                                 : ica_copy_file(source, folders->link, folder, slash + 1, &ica_interrupt_monitor, err);
+    enum ica_status status = folder < 0 ? ica_error_set_errno(err, errno)
+                                        : ica_copy_file(source, folders->link, folder, slash + 1,
+                                                        &ica_interrupt_monitor, err);
     if (folder >= 0) {
         (void)close(folder);
     }

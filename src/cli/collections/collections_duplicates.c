@@ -270,7 +270,9 @@ static enum ica_status check_options(const struct ica_collection_command *comman
     enum ica_status status = ica_format_check(
         settings, *settings->move_rest ? "duplicates --move-rest" : "duplicates --move-back",
         ICA_TABLE_ONLY, err);
-    return status ? status : ica_target_check(command->tools.collections, &snapshot->collection, settings->move_rest, err);
+    return status ? status
+                  : ica_target_check(command->tools.collections, &snapshot->collection,
+                                     settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
@@ -285,7 +287,7 @@ enum ica_status ica_collections_duplicates_verb(const struct ica_collection_comm
     status = check_options(command, snapshot, err);
     if (!status) {
         status = *command->settings->move_back ? ica_moves_undo(command, snapshot, err)
-                         : judge(command, snapshot, grouping, err);
+                                               : judge(command, snapshot, grouping, err);
     }
     ica_snapshot_release(snapshot);
     return status;

@@ -46,7 +46,8 @@ enum ica_status ica_desktop_bin_prepare(struct ica_desktop_bin *bin,
     ica_buffer_init(&text, MAX_RECORD_BYTES);
     enum ica_status status = ica_buffer_append_text(&text, "[Trash Info]\nPath=", err);
     status = status ? status : ica_percent_encode(&text, collection->folder, true, err);
-    status = status ? status : ica_buffer_printf(&text, err, "/Set%%20aside\nDeletionDate=%s\n", date);
+    status =
+        status ? status : ica_buffer_printf(&text, err, "/Set%%20aside\nDeletionDate=%s\n", date);
     ica_file_make_folders(bin->record);
     status = status ? status : ica_file_replace_private(bin->record, text.data, text.size, err);
     ica_buffer_clear(&text);

@@ -17,8 +17,9 @@
 #include "exports/copy_inspection.h"
 #include "exports/moves/move_journal.h"
 
-enum ica_status ica_target_check(const struct ica_collections *collections, const struct ica_collection *collection,
-                                 const char *target, struct ica_error *err)
+enum ica_status ica_target_check(const struct ica_collections *collections,
+                                 const struct ica_collection *collection, const char *target,
+                                 struct ica_error *err)
 {
     const char *store_folder = ica_collections_config(collections)->store_folder;
     if (*target && ica_path_is_within(target, collection->folder)) {
@@ -122,8 +123,7 @@ static enum ica_status check_pair(const struct mover *mover, struct ica_spare_ph
 static enum ica_status check_marks(const struct mover *mover, struct ica_spare_photo spare,
                                    const struct ica_photo_set *set, struct ica_error *err)
 {
-    const struct ica_collections_config *config =
-        ica_collections_config(mover->moves->collections);
+    const struct ica_collections_config *config = ica_collections_config(mover->moves->collections);
     const struct ica_fact_readers readers = {config->sidecar, config->takeout};
     int64_t known_ns =
         ica_clean_up_marks_known_until_ns(mover->snapshot, spare.image, spare.keeper);
@@ -267,7 +267,8 @@ static enum ica_status find_files(struct mover *mover, struct ica_error *err)
     const struct ica_snapshot_images *images = mover->snapshot->images;
     mover->folder = realpath(mover->snapshot->collection.folder, NULL);
     if (!mover->folder) {
-        return ica_error_prefix(err, ica_error_set_errno(err, errno), "%.300s: ", mover->snapshot->collection.folder);
+        return ica_error_prefix(err, ica_error_set_errno(err, errno),
+                                "%.300s: ", mover->snapshot->collection.folder);
     }
     mover->paths = ica_array_new(images->n, sizeof *mover->paths);
     bool has_all = mover->paths != NULL;
@@ -296,7 +297,8 @@ static enum ica_status check_move_out(const struct ica_photo_moves *moves, struc
 {
     enum ica_status status = check_has_folder(moves, err);
     return status ? status
-                  : ica_target_check(moves->collections, &moves->snapshot->collection, moves->folder, err);
+                  : ica_target_check(moves->collections, &moves->snapshot->collection,
+                                     moves->folder, err);
 }
 
 enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
@@ -419,15 +421,16 @@ static bool belongs_to(const struct ica_move *move, const struct ica_collection 
 
 /* Undo this collection's moves. Failed moves and those of other collections are gathered at the
  * front of the journal's list; returns their count. */
-static size_t undo_all(struct ica_photo_moves *moves, struct ica_move_journal *journal, size_t *n_own)
+static size_t undo_all(struct ica_photo_moves *moves, struct ica_move_journal *journal,
+                       size_t *n_own)
 {
     size_t n_left = 0;
     bool is_photo_back = true; /* related files must not turn up beside another photo */
     for (size_t i = 0; i < journal->n_moves; i++) {
         const struct ica_move move = journal->moves[i];
         bool is_own = belongs_to(&move, &moves->snapshot->collection);
-        bool is_back = is_own && !check_goes_on(moves, NULL) && (!move.is_related || is_photo_back) &&
-                       undo(moves, &move);
+        bool is_back = is_own && !check_goes_on(moves, NULL) &&
+                       (!move.is_related || is_photo_back) && undo(moves, &move);
         is_photo_back = move.is_related ? is_photo_back : is_back;
         *n_own += is_own;
         if (!is_back) {
@@ -454,7 +457,8 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
     if (n_own > 0) {
         status = ica_move_journal_replace(moves->folder, journal.moves, n_left, err);
     } else if (!status || status == ICA_ENOTFOUND) {
-        status = ica_error_set(err, ICA_ENOTFOUND, "No file of this collection was moved to %.300s.", moves->folder);
+        status = ica_error_set(err, ICA_ENOTFOUND,
+                               "No file of this collection was moved to %.300s.", moves->folder);
     }
     ica_move_journal_close(&journal);
     return status ? status : check_goes_on(moves, err);

@@ -11,7 +11,7 @@
 struct ica_photo_moves {
     struct ica_collections *collections;
     const struct ica_snapshot *snapshot;
-    const char *folder;       /* where the photos go, or come back from */
+    const char *folder; /* where the photos go, or come back from */
     const struct ica_monitor *monitor;
     /* Called for each file that stays where it is. */
     void (*report)(void *context, const char *path, const struct ica_error *failure);
@@ -31,8 +31,9 @@ struct ica_spare_photo {
 
 /* ICA_EINVALID if `target` lies in the collection's folder, the store, or another program's
  * library. "" passes. */
-enum ica_status ica_target_check(const struct ica_collections *collections, const struct ica_collection *collection,
-                                 const char *target, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_target_check(const struct ica_collections *collections,
+                                 const struct ica_collection *collection, const char *target,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* The next three fail only if no further file can be moved either: ICA_EINVALID (the collection has
  * no folder, or ica_target_check() fails), ICA_ECANCELLED, and the errors of the journal. */

@@ -70,7 +70,8 @@ static json_t *label_error_json(const struct ica_folder_labels *labels,
 }
 
 /* `examples` may be NULL. */
-static json_t *examples_json(const struct ica_folder_labels *labels, const struct ica_class_examples examples[])
+static json_t *examples_json(const struct ica_folder_labels *labels,
+                             const struct ica_class_examples examples[])
 {
     json_t *list = json_array();
     for (size_t label = 0; examples && label < labels->classes.n; label++) {
@@ -79,12 +80,15 @@ static json_t *examples_json(const struct ica_folder_labels *labels, const struc
             const struct ica_sample *sample = &labels->dataset.samples[examples[label].images[i]];
             images = ica_http_json_append(images, json_integer(sample->image->number));
         }
-        list = ica_http_json_append(list, json_pack("{s:o, s:o}", "label", label_name(labels, (int64_t)label), "images", images));
+        list = ica_http_json_append(
+            list,
+            json_pack("{s:o, s:o}", "label", label_name(labels, (int64_t)label), "images", images));
     }
     return list;
 }
 
-static json_t *labels_json(const struct ica_folder_labels *labels, const struct ica_class_examples examples[], size_t limit)
+static json_t *labels_json(const struct ica_folder_labels *labels,
+                           const struct ica_class_examples examples[], size_t limit)
 {
     json_t *groups = json_array();
     json_t *doubts = json_array();
@@ -98,10 +102,11 @@ static json_t *labels_json(const struct ica_folder_labels *labels, const struct 
     for (size_t i = 0; i < labels->doubts.n && i < limit; i++) {
         doubts = ica_http_json_append(doubts, label_error_json(labels, &labels->doubts.items[i]));
     }
-    return json_pack("{s:I, s:o, s:o, s:I, s:o, s:o, s:b, s:o}", "labels", (json_int_t)labels->classes.n,
-                     "agreement", ica_json_agreement(&labels->agreement), "groups", groups,
-                     "doubtful", (json_int_t)labels->doubts.n, "doubts", doubts, "classes",
-                     classes_json(&labels->dataset), "has_splits", labels->dataset.has_splits, "examples", examples_json(labels, examples));
+    return json_pack(
+        "{s:I, s:o, s:o, s:I, s:o, s:o, s:b, s:o}", "labels", (json_int_t)labels->classes.n,
+        "agreement", ica_json_agreement(&labels->agreement), "groups", groups, "doubtful",
+        (json_int_t)labels->doubts.n, "doubts", doubts, "classes", classes_json(&labels->dataset),
+        "has_splits", labels->dataset.has_splits, "examples", examples_json(labels, examples));
 }
 
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
@@ -124,7 +129,8 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
                                                     snapshot, grouping, &monitor, &error);
     struct ica_class_examples *examples = NULL;
     if (!status && labels.doubts.n > 0) {
-        status = ica_class_examples_find(&examples, &labels, request->service->config.collections, snapshot, &error);
+        status = ica_class_examples_find(&examples, &labels, request->service->config.collections,
+                                         snapshot, &error);
     }
     json_t *answer = status ? NULL : labels_json(&labels, examples, (size_t)wanted.limit);
     free(examples);

@@ -62,8 +62,9 @@ static bool read_order(struct ica_http_request *request, struct order *out)
 static void list_failure(void *failures, const char *path, const struct ica_error *failure)
 {
     if (json_array_size(failures) < MAX_LISTED_FAILURES) {
-        (void)json_array_append_new(failures, json_pack("{s:o, s:o}", "path", ica_listing_text(path),
-                                                        "reason", ica_listing_text(failure->text)));
+        (void)json_array_append_new(failures,
+                                    json_pack("{s:o, s:o}", "path", ica_listing_text(path),
+                                              "reason", ica_listing_text(failure->text)));
     }
 }
 
@@ -79,7 +80,8 @@ static enum ica_status move(struct ica_photo_moves *moves, const struct order *o
     enum ica_status status =
         uses_bin && !order->is_back ? ica_desktop_bin_prepare(bin, collection, err) : ICA_OK;
     if (!status) {
-        status = order->is_back ? ica_photos_move_back(moves, err) : ica_photos_move_aside(moves, err);
+        status =
+            order->is_back ? ica_photos_move_back(moves, err) : ica_photos_move_aside(moves, err);
     }
     if (uses_bin) {
         ica_desktop_bin_tidy(bin);
@@ -90,7 +92,8 @@ static enum ica_status move(struct ica_photo_moves *moves, const struct order *o
 enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
 {
     struct order order = {0};
-    struct ica_snapshot *snapshot = read_order(request, &order) ? ica_http_find_snapshot(request) : NULL;
+    struct ica_snapshot *snapshot =
+        read_order(request, &order) ? ica_http_find_snapshot(request) : NULL;
     if (!snapshot || !ica_http_may_change_collection(request, &snapshot->collection, true)) {
         ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
@@ -111,8 +114,9 @@ enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
     /* The files have moved even if this fails; the next scan of the folder then notices. */
     struct ica_job job;
     struct ica_error ignored = {0};
-    bool updates = moves.n_photos > 0 && !ica_jobs_request(request->service->config.jobs,
-                                                           snapshot->collection.id, false, &job, &ignored);
+    bool updates =
+        moves.n_photos > 0 && !ica_jobs_request(request->service->config.jobs,
+                                                snapshot->collection.id, false, &job, &ignored);
     ica_snapshot_release(snapshot);
     if (status) {
         json_decref(failures);
@@ -122,7 +126,8 @@ enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
         ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, error.text);
         return ica_http_reply_problem(request);
     }
-    return ica_http_reply_value(
-        request, json_pack("{s:I, s:I, s:o, s:s?}", "photos", (json_int_t)moves.n_photos, "failed",
-                           (json_int_t)moves.n_failed, "failures", failures, "job", updates ? job.id : NULL));
+    return ica_http_reply_value(request, json_pack("{s:I, s:I, s:o, s:s?}", "photos",
+                                                   (json_int_t)moves.n_photos, "failed",
+                                                   (json_int_t)moves.n_failed, "failures", failures,
+                                                   "job", updates ? job.id : NULL));
 }

@@ -12,9 +12,9 @@
 #include <unistd.h>
 
 #include "adapters/stores/s3/s3_credentials.h"
-#include "base/percent_encoding.h"
 #include "base/base64.h"
 #include "base/log.h"
+#include "base/percent_encoding.h"
 #include "support/curl/defaults.h"
 #include "support/curl/retry.h"
 
@@ -102,7 +102,8 @@ static void release_handle(struct ica_s3_client *client, CURL *curl)
 /* Append `lead`, then `text` percent-encoded as Signature Version 4 requires. */
 static bool append_encoded(struct ica_buffer *url, const char *lead, const char *text, bool is_path)
 {
-    return !ica_buffer_append_text(url, lead, NULL) && !ica_percent_encode(url, text, is_path, NULL);
+    return !ica_buffer_append_text(url, lead, NULL) &&
+           !ica_percent_encode(url, text, is_path, NULL);
 }
 
 /* libcurl before 8.3 signs the query as it stands, so the parameters are in canonical order. */

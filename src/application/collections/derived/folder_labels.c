@@ -182,7 +182,8 @@ static void find_trusted(int64_t trusted[], const struct ica_folder_labels *labe
 {
     for (size_t i = 0; i < labels->dataset.n; i++) {
         const struct ica_sample *sample = &labels->dataset.samples[i];
-        bool is_trusted = !sample->omission && (!sample->verdict || sample->verdict == ICA_VERDICT_RIGHT);
+        bool is_trusted =
+            !sample->omission && (!sample->verdict || sample->verdict == ICA_VERDICT_RIGHT);
         trusted[i] = is_trusted ? labels->labels[i] : -1;
     }
     for (size_t i = 0; i < labels->doubts.n; i++) {
@@ -215,8 +216,9 @@ enum ica_status ica_class_examples_find(struct ica_class_examples **out,
         for (size_t row = 0; row < table->n; row++) {
             int64_t label = trusted[table->images[row]];
             if (label >= 0) {
-                offer_example(&(*out)[label], table->images[row],
-                              ica_dot_mixed(sums + (size_t)label * dim, table->rows + row * dim, dim));
+                offer_example(
+                    &(*out)[label], table->images[row],
+                    ica_dot_mixed(sums + (size_t)label * dim, table->rows + row * dim, dim));
             }
         }
     } else {

@@ -44,7 +44,8 @@ struct ica_class_examples {
 };
 
 /* For each of `labels->classes`, the images nearest to its mean, leaving out those that are
- * suspected, relabelled or omitted. The caller frees `*out`. Fails like ica_collections_vectors(). */
+ * suspected, relabelled or omitted. The caller frees `*out`. Fails like ica_collections_vectors().
+ */
 enum ica_status ica_class_examples_find(struct ica_class_examples **out,
                                         const struct ica_folder_labels *labels,
                                         struct ica_collections *collections,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Titles the groups of a collection's grouping by events, from the dates and places of all members. */
+/* Titles the groups of a collection's grouping by events, from the dates and places of all members.
+ */
 #include "application/collections/naming/event_titles.h"
 
 #include <stdlib.h>
@@ -137,9 +138,8 @@ void ica_event_titles_check(const struct ica_event_titles *titles, struct ica_gr
 }
 
 enum ica_status ica_event_titles_write(const struct ica_event_titles *titles,
-                                          const int64_t groups[], size_t n,
-                                          struct ica_description descriptions[],
-                                          struct ica_error *err)
+                                       const int64_t groups[], size_t n,
+                                       struct ica_description descriptions[], struct ica_error *err)
 {
     struct ica_cluster *events = ica_array_new(n, sizeof *events);
     if (!events) {

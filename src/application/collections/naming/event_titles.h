@@ -20,8 +20,10 @@ enum ica_status ica_event_titles_load(struct ica_event_titles **out,
 void ica_event_titles_check(const struct ica_event_titles *titles, struct ica_group_states *states);
 
 /* Turn the descriptions of the `n` groups with these ids into titles. Fails with ICA_ENOMEM. */
-enum ica_status ica_event_titles_write(const struct ica_event_titles *titles, const int64_t groups[], size_t n,
-                                       struct ica_description descriptions[], struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_event_titles_write(const struct ica_event_titles *titles,
+                                       const int64_t groups[], size_t n,
+                                       struct ica_description descriptions[],
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts NULL. */
 void ica_event_titles_free(struct ica_event_titles *titles);

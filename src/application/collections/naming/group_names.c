@@ -87,7 +87,7 @@ static bool has_quick_texts(const struct ica_group_states *states)
 }
 
 static enum ica_status name_groups_of(struct pass *pass, struct ica_naming *naming,
-                                     struct ica_error *err)
+                                      struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_grouping_options *options = &naming->run.options;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the groups whose generated names (texts) no longer fit their members. Groups that kept their
- * size in an edit are skipped. */
+/* Finds the groups whose generated names (texts) no longer fit their members. Groups that kept
+ * their size in an edit are skipped. */
 #include "application/collections/naming/group_states.h"
 
 #include <stdio.h>
@@ -47,7 +47,7 @@ static bool group_counts_has(const struct ica_group_counts *sizes, struct ica_gr
 {
     const struct ica_group_count *known =
         sizes->counts ? bsearch(&count, sizes->counts, sizes->n, sizeof count, compare_groups)
-                       : NULL;
+                      : NULL;
     return known && known->n_images == count.n_images;
 }
 
@@ -263,10 +263,10 @@ enum ica_status ica_group_states_load(struct ica_group_states *states,
     }
     states->last_membership_edit = history.last_membership_edit;
     struct loader loader = {.states = states,
-                                .queries = queries,
-                                .before = before,
-                                .id = grouping,
-                                .n_ids = (size_t)queries->reader.collection.next_group};
+                            .queries = queries,
+                            .before = before,
+                            .id = grouping,
+                            .n_ids = (size_t)queries->reader.collection.next_group};
     loader.tallies = ica_array_new(loader.n_ids, sizeof *loader.tallies);
     if (!loader.tallies) {
         return ica_error_nomem(err, "the groups");
@@ -281,8 +281,8 @@ enum ica_status ica_group_states_load(struct ica_group_states *states,
 }
 
 enum ica_status ica_group_state_sample(struct ica_group_state *group,
-                                          struct ica_collections *collections, const char *id,
-                                          int64_t grouping, struct ica_error *err)
+                                       struct ica_collections *collections, const char *id,
+                                       int64_t grouping, struct ica_error *err)
 {
     struct ica_collection_queries *queries = NULL;
     struct ica_number_list members = {0};

@@ -44,9 +44,9 @@ struct ica_group_state {
 /* Starts all zero. */
 struct ica_group_states {
     char settings[ICA_MAX_GROUPING_SETTINGS + 1];
-    int64_t last_membership_edit; /* number of the last merge, split or move that is not undone */
+    int64_t last_membership_edit;   /* number of the last merge, split or move that is not undone */
     struct ica_group_state *groups; /* owned; the largest first */
-    size_t n; /* also 0 if the grouping is missing or awaits recomputation */
+    size_t n;                       /* also 0 if the grouping is missing or awaits recomputation */
 };
 
 /* Only the members of groups that differ from `before` are read; the others count as up to date.
@@ -58,8 +58,8 @@ enum ica_status ica_group_states_load(struct ica_group_states *states,
 
 /* Give a group that was not examined its sample of members. Fails like the queries. */
 enum ica_status ica_group_state_sample(struct ica_group_state *group,
-                                          struct ica_collections *collections, const char *id,
-                                          int64_t grouping, struct ica_error *err) ICA_MUST_CHECK;
+                                       struct ica_collections *collections, const char *id,
+                                       int64_t grouping, struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_group_states_clear(struct ica_group_states *states);
 

@@ -43,8 +43,9 @@ static enum ica_status list_images(struct images *images, const struct ica_membe
 }
 
 static enum ica_status describe_run(const struct ica_sample_run *self,
-                              const struct ica_collection_run *run, const struct images *images,
-                              size_t n_samples, struct ica_description out[], struct ica_error *err)
+                                    const struct ica_collection_run *run,
+                                    const struct images *images, size_t n_samples,
+                                    struct ica_description out[], struct ica_error *err)
 {
     struct ica_grouping_options options = self->options;
     struct ica_result result = {0};
@@ -103,7 +104,8 @@ static enum ica_status describe_by_samples(const struct ica_sample_run *self,
 
 #define CAPACITY (2 * ICA_MAX_NAMING_BATCH)
 
-/* The groups that need a new text, then the conflicting ones, which already have one of the new texts. */
+/* The groups that need a new text, then the conflicting ones, which already have one of the new
+ * texts. */
 struct batch {
     struct ica_naming *naming;
     size_t n_due;
@@ -164,7 +166,7 @@ static enum ica_status add_conflicting_groups(struct batch *batch, struct ica_er
         if (!ica_naming_is_due(group, naming->origin) &&
             clashes_with_new_text(batch, group->description.text)) {
             status = ica_group_state_sample(group, naming->run.collections, naming->run.id,
-                                               naming->grouping, err);
+                                            naming->grouping, err);
             add(batch, g);
         }
     }
@@ -178,8 +180,8 @@ static bool has_permanent_text(const struct ica_group_state *group)
            (group->origin != ICA_TEXT_QUICK && group->is_unedited);
 }
 
-/* A conflicting group keeps its text unless a group being named still needs it. Its new text is then
- * tied to the last merge, split or move, so that undo restores the old one. */
+/* A conflicting group keeps its text unless a group being named still needs it. Its new text is
+ * then tied to the last merge, split or move, so that undo restores the old one. */
 static void keep_conflicting_texts(struct batch *batch)
 {
     int64_t last_membership_edit = batch->naming->states.last_membership_edit;

@@ -27,9 +27,10 @@ struct ica_naming {
 /* Whether the group is to get a text of this origin. */
 bool ica_naming_is_due(const struct ica_group_state *group, enum ica_text_origin origin);
 
-/* Describe the `n` groups with the indices `which` in `naming->states`, up to ICA_MAX_NAMING_BATCH, and
- * put their texts into the store and the states. Where a text is that of another group, both are
- * described side by side, and the other one may get a new text too. Fails like a run and the store.
+/* Describe the `n` groups with the indices `which` in `naming->states`, up to ICA_MAX_NAMING_BATCH,
+ * and put their texts into the store and the states. Where a text is that of another group, both
+ * are described side by side, and the other one may get a new text too. Fails like a run and the
+ * store.
  */
 enum ica_status ica_naming_batch_run(struct ica_naming *naming, const size_t which[], size_t n,
                                      struct ica_error *err) ICA_MUST_CHECK;

@@ -27,8 +27,9 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
                                              &image->info, err);
 }
 
-enum ica_status ica_catalogue_cache_refresh(struct ica_catalogue_cache *cache, struct ica_collection_reader *reader,
-                               struct ica_error *err)
+enum ica_status ica_catalogue_cache_refresh(struct ica_catalogue_cache *cache,
+                                            struct ica_collection_reader *reader,
+                                            struct ica_error *err)
 {
     const struct ica_collection *now = &reader->collection;
     const struct ica_collection *cached = cache->last ? &cache->last->collection : NULL;

@@ -6,8 +6,8 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#include "application/search/text_search.h"
 #include "application/collections/lookups.h"
+#include "application/search/text_search.h"
 #include "ports/collection_reader.h"
 
 struct ica_shared_catalogue {
@@ -22,9 +22,10 @@ struct ica_catalogue_cache {
     struct ica_shared_catalogue *last;
 };
 
-/* Make `cache->last` the catalogue of the reader's collection; hold the mutex. Fails with ICA_ENOMEM
- * or an error of the store. */
-enum ica_status ica_catalogue_cache_refresh(struct ica_catalogue_cache *cache, struct ica_collection_reader *reader,
+/* Make `cache->last` the catalogue of the reader's collection; hold the mutex. Fails with
+ * ICA_ENOMEM or an error of the store. */
+enum ica_status ica_catalogue_cache_refresh(struct ica_catalogue_cache *cache,
+                                            struct ica_collection_reader *reader,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Accepts NULL. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives text search access to a collection: its catalogue, the names of its groups, and its embeddings. */
+/* Gives text search access to a collection: its catalogue, the names of its groups, and its
+ * embeddings. */
 #include "application/collections/search/collection_source.h"
 
 #include <stdatomic.h>
