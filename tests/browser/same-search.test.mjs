@@ -82,6 +82,7 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
     await untilShown(page, all); // fewer than five match, so the weaker ones follow
   }
   await page.getByText(t("find.closest")).waitFor();
+  assert.equal(await page.locator(".view-empty:visible").count(), 0, "a page with images does not look empty");
 
   for (const filters of [{ place: "Portugal" }, { name: "ZOE" }, { taken_to: "2024-12-31" }, { copies: true }]) {
     const listed = (await get(`collections/${id}/images`, filters)).images.map(({ name }) => name);

@@ -787,6 +787,7 @@ export default {
     empty: "No results for “{words}”. Try different or fewer words.",
     more: "Show more",
     weaker: "Weaker matches",
+    unsure: "No confident match for “{words}”.",
     closest: "The closest images",
     unfiltered: "Not known to be from that date or place",
     emptyYet: "No results for “{words}” yet. Still checking the most likely images.",

@@ -800,6 +800,7 @@ export default {
     empty: "Sin resultados para «{words}». Prueba con otras palabras o con menos.",
     more: "Mostrar más",
     weaker: "Coincidencias menos seguras",
+    unsure: "Ningún resultado seguro para «{words}».",
     closest: "Las imágenes más parecidas",
     unfiltered: "No consta que sean de esa fecha o lugar",
     emptyYet: "Aún no hay nada para «{words}». Se están comprobando las imágenes más probables.",

@@ -800,6 +800,7 @@ export default {
     empty: "Nenhum resultado para “{words}”. Tente outras palavras ou menos palavras.",
     more: "Mostrar mais",
     weaker: "Resultados menos seguros",
+    unsure: "Nenhum resultado certo para “{words}”.",
     closest: "As imagens mais próximas",
     unfiltered: "Não consta que sejam dessa data ou lugar",
     emptyYet: "Ainda nada para “{words}”. As imagens mais prováveis estão sendo verificadas.",

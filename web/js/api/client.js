@@ -68,7 +68,7 @@ export const info = (how) => read("v1/info", how);
 
 /**
  * Whether the server asks this browser for a key, and the name of the one that it was shown.
- * @returns {Promise<{needs_key: boolean, name: string|null}>}
+ * @returns {Promise<{needs_key: boolean, name: string|null, rights: string|null}>}
  */
 export const session = (how) => read("v1/session", how);
 

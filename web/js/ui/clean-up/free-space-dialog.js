@@ -44,7 +44,7 @@ export function showFailures({ failed, failures }) {
  *   restore: () => void}} how count: the set-aside photos that are still in the collection
  */
 export function showFreeSpace({ id, folder }, { summary, count, places, move, attempt, save, restore }) {
-  /** @type {(sign: string, text: string, act: () => unknown, more?: string) => HTMLElement} */
+  /** @type {(sign: Parameters<typeof icon>[0], text: string, act: () => unknown, more?: string) => HTMLElement} */
   const action = (sign, text, act, more = "") => button(`button small ${more}`, [icon(sign, 18), text], () => {
     dialog.close();
     act();
@@ -78,8 +78,9 @@ export function showFreeSpace({ id, folder }, { summary, count, places, move, at
   const advice = () => (folder === null ? [element("p", {}, t("cleanUp.freeSent"))]
     : [...command("cleanUp.freeMove", "--move-to"), ...command("cleanUp.freeBack", "--move-back")]);
 
+  const hasMoved = Boolean(places?.in_bin || places?.in_folder);
   const dialog = openSheet(t("cleanUp.free"), [
-    element("p", {}, element("b", {}, count > 0 ? summary : t("cleanUp.nothingAside"))),
+    !(count === 0 && hasMoved) && element("p", {}, element("b", {}, count > 0 ? summary : t("cleanUp.nothingAside"))),
     ...places ? moving(places) : advice(),
     count > 0 && row(action("download", t("copies.text"), () => save("txt")),
       action("download", t("copies.csv"), () => save("csv")),

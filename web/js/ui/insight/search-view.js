@@ -496,9 +496,11 @@ export class SearchView extends CollectionView {
     this.#count.classList.toggle("visually-hidden", !this.#empty.hidden);
     const unmatched = understood.filter(({ images }) => images === 0);
     const labels = (unmatched.length > 0 ? unmatched : understood).map(({ label }) => label).join(" + ");
+    const hasClosest = this.#page.images.length > 0;
+    const none = !isEmpty(this.#filters.values) ? "find.emptyFiltered" : hasClosest ? "find.unsure" : "find.empty";
+    this.#empty.className = hasClosest ? "hint" : "view-empty";
     this.#empty.textContent = labels && matching === 0 ? t("find.emptyThere", { labels })
-      : t(pending > 0 ? "find.emptyYet" : isEmpty(this.#filters.values) ? "find.empty" : "find.emptyFiltered",
-        { words: this.#words });
+      : t(pending > 0 ? "find.emptyYet" : none, { words: this.#words });
   }
 
   /** @param {Image} image */
