@@ -16,7 +16,7 @@ struct ica_companions {
         bool is_image;           /* one of the images themselves */
         bool has_left;           /* moved away; set by ica_companions_forget() */
         struct ica_beside *json; /* an image's JSON file from Takeout, or NULL */
-        size_t n_users;          /* of such a file: its images that have not left */
+        size_t n_users;          /* how many remaining images share this JSON file */
     } * items;                   /* sorted bytewise by path, so equal stems are adjacent */
     size_t n;
     size_t capacity;

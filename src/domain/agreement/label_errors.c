@@ -141,7 +141,7 @@ static enum ica_status judge_rows(struct search *search, struct ica_work work,
 struct noise {
     const double *fits; /* per row, at one sharpness */
     double n_other_classes;
-    double share; /* of wrong labels */
+    double share; /* the fraction of all labels that are wrong */
     double log_likelihood;
 };
 

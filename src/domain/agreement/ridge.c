@@ -20,7 +20,7 @@ struct fit {
     struct ica_ridge *ridge;
     float *centred;  /* one row */
     float **columns; /* dim x CHUNK: the current chunk, transposed */
-    size_t n_rows;   /* in that chunk */
+    size_t n_rows;   /* how many rows the current chunk has */
     double *scatter; /* dim x dim, lower triangle */
     double *sums;    /* n_classes x dim */
 };

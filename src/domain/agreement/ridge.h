@@ -21,7 +21,7 @@ struct ica_ridge {
     size_t n_classes;
 
     /* Set by the fit. */
-    double *mean;  /* of the rows at unit length */
+    double *mean;  /* the mean of the normalised rows */
     float *factor; /* dim x dim: the Cholesky factor of their scatter matrix plus the penalty */
     float **sums;  /* per class: the sum of its whitened rows */
     size_t *sizes; /* per class */

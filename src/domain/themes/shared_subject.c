@@ -9,7 +9,7 @@
 
 #define TRUE_SUPPORT 0.5F /* a name with this share of an image's evidence is true of it */
 #define NEARLY_ALL   0.8
-#define CLEAR_LEAD   1.0 /* in logits */
+#define CLEAR_LEAD   1.0 /* the margin, in logits, by which a reading must win */
 
 uint16_t ica_shared_subject(const struct ica_scoring *images, const struct ica_name_scores scores[],
                             struct ica_scratch *scratch)

@@ -77,7 +77,8 @@ static json_t *examples_json(const struct ica_folder_labels *labels,
     for (size_t label = 0; examples && label < labels->classes.n; label++) {
         json_t *images = json_array();
         for (size_t i = 0; i < examples[label].n; i++) {
-            const struct ica_sample *sample = &labels->dataset.samples[examples[label].images[i]];
+            const struct ica_sample *sample =
+                &labels->dataset.samples[examples[label].items[i].image];
             images = ica_http_json_append(images, json_integer(sample->image->number));
         }
         list = ica_http_json_append(

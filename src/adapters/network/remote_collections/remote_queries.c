@@ -9,6 +9,7 @@
 
 #include "adapters/network/remote_collections/remote_json.h"
 #include "base/memory.h"
+#include "base/percent_encoding.h"
 #include "base/text.h"
 #include "domain/image/photo_date.h"
 #include "support/json/domain_json.h"
@@ -307,10 +308,7 @@ static enum ica_status append_escaped(struct ica_buffer *path, const char *name,
                                       struct ica_error *err)
 {
     enum ica_status status = text ? ica_buffer_printf(path, err, "&%s=", name) : ICA_OK;
-    for (const char *at = text; at && *at && !status; at++) {
-        status = ica_buffer_printf(path, err, "%%%02X", (unsigned char)*at);
-    }
-    return status;
+    return status || !text ? status : ica_percent_encode(path, text, false, err);
 }
 
 static enum ica_status write_path(struct ica_buffer *path, const char *id,

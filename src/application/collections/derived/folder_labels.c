@@ -7,6 +7,7 @@
 
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
+#include "base/top_k.h"
 #include "domain/vectors/dot.h"
 
 static enum ica_status make_dataset(struct ica_dataset *out, const struct ica_snapshot *snapshot,
@@ -161,20 +162,25 @@ enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
     return status;
 }
 
+static int compare_examples(const void *left, const void *right)
+{
+    const struct ica_class_example *a = left;
+    const struct ica_class_example *b = right;
+    return a->similarity != b->similarity ? (a->similarity < b->similarity ? 1 : -1)
+                                          : (a->image > b->image) - (a->image < b->image);
+}
+
+static struct ica_top_k top_of(struct ica_class_examples *examples)
+{
+    return (struct ica_top_k){examples->items, examples->n, ICA_MAX_CLASS_EXAMPLES,
+                              sizeof *examples->items, compare_examples};
+}
+
 static void offer_example(struct ica_class_examples *examples, size_t image, double similarity)
 {
-    size_t at = examples->n;
-    for (; at > 0 && examples->similarities[at - 1] < similarity; at--) {
-        if (at < ICA_MAX_CLASS_EXAMPLES) {
-            examples->images[at] = examples->images[at - 1];
-            examples->similarities[at] = examples->similarities[at - 1];
-        }
-    }
-    if (at < ICA_MAX_CLASS_EXAMPLES) {
-        examples->images[at] = image;
-        examples->similarities[at] = similarity;
-        examples->n = ica_size_min(examples->n + 1, ICA_MAX_CLASS_EXAMPLES);
-    }
+    struct ica_top_k top = top_of(examples);
+    ica_top_k_offer(&top, &(struct ica_class_example){image, similarity});
+    examples->n = top.n;
 }
 
 /* `trusted` gets each image's class, or -1 if it cannot serve as an example. */
@@ -220,6 +226,10 @@ enum ica_status ica_class_examples_find(struct ica_class_examples **out,
                     &(*out)[label], table->images[row],
                     ica_dot_mixed(sums + (size_t)label * dim, table->rows + row * dim, dim));
             }
+        }
+        for (size_t label = 0; label < labels->classes.n; label++) {
+            struct ica_top_k top = top_of(&(*out)[label]);
+            ica_top_k_sort(&top);
         }
     } else {
         status = ica_error_nomem(err, "the classes' examples");

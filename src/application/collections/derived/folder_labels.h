@@ -39,8 +39,10 @@ enum ica_status ica_corrected_labels_find(struct ica_dataset *out,
 
 struct ica_class_examples {
     size_t n;
-    size_t images[ICA_MAX_CLASS_EXAMPLES]; /* indices in the snapshot, the most typical first */
-    double similarities[ICA_MAX_CLASS_EXAMPLES];
+    struct ica_class_example {
+        size_t image; /* index in the snapshot */
+        double similarity;
+    } items[ICA_MAX_CLASS_EXAMPLES]; /* the most typical first */
 };
 
 /* For each of `labels->classes`, the images nearest to its mean, leaving out those that are
