@@ -45,10 +45,10 @@ ica_adapter(decoding/ffmpeg ica_pkg_jansson)
 ica_adapter(metadata/xmp ica_support_xmp)
 ica_adapter(metadata/takeout ica_pkg_jansson)
 ica_adapter(inference/openvino ica_pkg_openvino)
-ica_adapter(inference/vnni ica_pkg_expat)
-if(ICA_SANITIZE) # instrumented kernels would slow every test down; contract/vnni has its own copy
-  set_source_files_properties(adapters/inference/vnni/kernels.c PROPERTIES COMPILE_OPTIONS
-    "-O2;-fno-sanitize=all;-Wno-unused-command-line-argument")
+ica_adapter(inference/int8 ica_pkg_expat)
+if(ICA_SANITIZE) # instrumented kernels would slow every test down; contract/int8 has its own copy
+  set_source_files_properties(adapters/inference/int8/kernels_avx2.c adapters/inference/int8/kernels_vnni.c
+    PROPERTIES COMPILE_OPTIONS "-O2;-fno-sanitize=all;-Wno-unused-command-line-argument")
 endif()
 ica_adapter(model_formats/manifest ica_support_json)
 ica_adapter(model_formats/onnx ica_support_onnx)
@@ -80,7 +80,7 @@ ica_adapter(reports/gallery)
 include(${PROJECT_SOURCE_DIR}/cmake/GalleryStyle.cmake)
 ica_gallery_style(ica_adapter_gallery)
 ica_adapter(model_formats/tokenizer_json ica_support_json ica_pkg_utf8proc)
-ica_layer(engines program/engines ica_ports ica_adapter_openvino ica_adapter_vnni)
+ica_layer(engines program/engines ica_ports ica_adapter_openvino ica_adapter_int8)
 list(APPEND ICA_ADAPTERS ica_codecs ica_engines)
 set(ICA_ADAPTERS ${ICA_ADAPTERS} PARENT_SCOPE)
 

@@ -110,7 +110,8 @@ add_custom_command(OUTPUT ${ICA_TEST_FLORENCE}/manifest.json
   COMMAND Python3::Interpreter -B ${florence_tool} ${ICA_TEST_FLORENCE}
   DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/setup/onnx_file.py)
 add_custom_target(tiny_florence DEPENDS ${ICA_TEST_FLORENCE}/manifest.json)
-target_sources(contract_vnni PRIVATE ${PROJECT_SOURCE_DIR}/src/adapters/inference/vnni/kernels.c) # with the sanitizers
+file(GLOB kernels ${PROJECT_SOURCE_DIR}/src/adapters/inference/int8/kernels_*.c)
+target_sources(contract_int8 PRIVATE ${kernels}) # with the sanitizers
 add_dependencies(contract_florence tiny_florence)
 target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
 

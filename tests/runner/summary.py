@@ -20,7 +20,7 @@ from xml.etree import ElementTree
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 EXPECTED_SKIPS = ROOT / "tests/expected-skips.txt"
 # Ordinary runs may lack the model hub and a processor with VNNI; a release run must have both.
-REQUIRED_FOR_RELEASE = ("published/", "contract/vnni")
+REQUIRED_FOR_RELEASE = ("published/", "contract/int8")
 N_SLOWEST = 20
 NO_REASON = "no reason given"
 

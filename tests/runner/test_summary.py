@@ -113,7 +113,7 @@ class Totals(unittest.TestCase):
 
     def test_a_release_needs_published_models_and_vnni(self) -> None:
         reasons = {"published/embeddings": "the model hub cannot be reached",
-                   "contract/vnni": "this processor has no AVX-512 VNNI",
+                   "contract/int8": "this processor has no AVX-512 VNNI",
                    "contract/fetcher": "no IPv6 loopback address"}
         cases = "".join(case(name, "notrun", f"skipped: {reason}", "SKIP_RETURN_CODE=77") for name, reason in reasons.items())
         with tempfile.TemporaryDirectory() as folder:

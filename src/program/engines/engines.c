@@ -6,15 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/inference/int8/int8_inference.h"
 #include "adapters/inference/openvino/openvino_inference.h"
-#include "adapters/inference/vnni/vnni_inference.h"
 #include "base/memory.h"
 
 /* OpenVINO, with the built-in kernels in front of it for the graphs that they run faster. */
 static enum ica_status open_openvino(struct ica_inference **out, struct ica_error *err)
 {
     enum ica_status status = ica_openvino_inference_open(out, err);
-    return status ? status : ica_vnni_inference_open(out, *out, err);
+    return status ? status : ica_int8_inference_open(out, *out, err);
 }
 
 ica_open_inference *const ica_engines[] = {open_openvino};

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Matches one convolution of an IR graph together with the layers that are fused into it:
  * Convolution, Add (bias), then optionally Add (residual), Clamp (ReLU6) and FakeQuantize. */
-#ifndef ICA_ADAPTERS_INFERENCE_VNNI_CONVOLUTION_H
-#define ICA_ADAPTERS_INFERENCE_VNNI_CONVOLUTION_H
+#ifndef ICA_ADAPTERS_INFERENCE_INT8_CONVOLUTION_H
+#define ICA_ADAPTERS_INFERENCE_INT8_CONVOLUTION_H
 
-#include "adapters/inference/vnni/ir_graph.h"
+#include "adapters/inference/int8/ir_graph.h"
 
 #define ICA_RELU6_MAX 6.0F
 

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs supported graphs on the built-in VNNI kernels, and passes all others to a general engine.
+/* Runs supported graphs on the built-in kernels, and passes all others to a general engine.
  * That engine also gets missing or damaged files, and reports their errors. */
-#include "adapters/inference/vnni/vnni_inference.h"
+#include "adapters/inference/int8/int8_inference.h"
 
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/inference/vnni/kernels.h"
-#include "adapters/inference/vnni/vnni_network.h"
+#include "adapters/inference/int8/int8_network.h"
+#include "adapters/inference/int8/kernels.h"
 #include "base/file_io.h"
 #include "base/hash_cache.h"
 #include "base/log.h"
@@ -17,7 +17,7 @@
 #define MAX_XML_BYTES      ((size_t)4 << 20)
 #define MAX_CONSTANT_BYTES ((size_t)64 << 20)
 
-struct vnni_inference {
+struct int8_inference {
     struct ica_inference base;
     struct ica_inference *general; /* owned */
 };
@@ -50,7 +50,9 @@ static bool find_constants(const char *graph_path, char path[PATH_MAX])
 static struct ica_network *load(const struct ica_network_config *config)
 {
     char constants_path[PATH_MAX];
-    if (!ica_vnni_kernels() || strcmp(config->device, "cpu") != 0 || !config->int8_graph_path ||
+    const struct ica_int8_kernels *kernels = ica_int8_vnni_kernels();
+    kernels = kernels ? kernels : ica_int8_avx2_kernels();
+    if (!kernels || strcmp(config->device, "cpu") != 0 || !config->int8_graph_path ||
         !ica_precision_prefers_int8(config->precision, config->device) ||
         !find_constants(config->int8_graph_path, constants_path)) {
         return NULL;
@@ -63,7 +65,8 @@ static struct ica_network *load(const struct ica_network_config *config)
     bool is_read = read_file(config, config->int8_graph_path, &xml) &&
                    read_file(config, constants_path, &constants) &&
                    ica_ir_graph_read(&graph, &xml, &constants);
-    struct ica_network *network = is_read ? ica_vnni_network_open(&graph, config->n_streams) : NULL;
+    struct ica_network *network =
+        is_read ? ica_int8_network_open(&graph, kernels, config->n_streams) : NULL;
     ica_ir_graph_clear(&graph);
     ica_buffer_clear(&constants);
     ica_buffer_clear(&xml);
@@ -72,7 +75,7 @@ static struct ica_network *load(const struct ica_network_config *config)
 
 static struct ica_inference *general_of(struct ica_inference *self)
 {
-    return ((struct vnni_inference *)self)->general;
+    return ((struct int8_inference *)self)->general;
 }
 
 static enum ica_status open_network(struct ica_inference *self,
@@ -83,7 +86,7 @@ static enum ica_status open_network(struct ica_inference *self,
     if (!*out) {
         return ica_inference_open(general_of(self), config, out, err);
     }
-    ica_log(ICA_LOG_INFO, "vnni", "%s runs on the built-in kernels", config->int8_graph_path);
+    ica_log(ICA_LOG_INFO, "int8", "%s runs on the built-in kernels", config->int8_graph_path);
     return ICA_OK;
 }
 
@@ -105,15 +108,15 @@ static void destroy(struct ica_inference *self)
     free(self);
 }
 
-enum ica_status ica_vnni_inference_open(struct ica_inference **out, struct ica_inference *general,
+enum ica_status ica_int8_inference_open(struct ica_inference **out, struct ica_inference *general,
                                         struct ica_error *err)
 {
-    static const struct ica_inference_ops ops = {.name = "vnni",
+    static const struct ica_inference_ops ops = {.name = "int8",
                                                  .devices = devices,
                                                  .inspect = inspect,
                                                  .open = open_network,
                                                  .destroy = destroy};
-    struct vnni_inference *engine = calloc(1, sizeof *engine);
+    struct int8_inference *engine = calloc(1, sizeof *engine);
     *out = NULL;
     if (!engine) {
         ica_inference_destroy(general);

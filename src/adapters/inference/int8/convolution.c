@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Matches a convolution in an OpenVINO IR graph, with the layers that are fused into it: bias,
  * residual, ReLU6 and quantization. */
-#include "adapters/inference/vnni/convolution.h"
+#include "adapters/inference/int8/convolution.h"
 
 #include <math.h>
 #include <stdint.h>

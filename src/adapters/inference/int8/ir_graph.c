@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Parses a graph in OpenVINO IR: the layers in NAME.xml, and their constants in NAME.bin. */
-#include "adapters/inference/vnni/ir_graph.h"
+#include "adapters/inference/int8/ir_graph.h"
 
 #include <expat.h>
 #include <limits.h>

@@ -10,10 +10,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "adapters/inference/int8/int8_inference.h"
+#include "adapters/inference/int8/int8_network.h"
+#include "adapters/inference/int8/kernels.h"
 #include "adapters/inference/openvino/openvino_inference.h"
-#include "adapters/inference/vnni/kernels.h"
-#include "adapters/inference/vnni/vnni_inference.h"
-#include "adapters/inference/vnni/vnni_network.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "domain/model_fingerprint.h"
@@ -28,6 +28,7 @@
 #define N_CLASSES  1000
 #define MIN_COSINE 0.999 /* a level that is rounded the other way spreads through later layers */
 
+static const struct ica_int8_kernels *kernels; /* those under test */
 static struct ica_buffer xml;
 static struct ica_buffer constants;
 
@@ -69,7 +70,7 @@ static struct ica_network *open_kernels(void)
 {
     struct ica_ir_graph graph;
     bool is_read = ica_ir_graph_read(&graph, &xml, &constants);
-    struct ica_network *network = is_read ? ica_vnni_network_open(&graph, 1) : NULL;
+    struct ica_network *network = is_read ? ica_int8_network_open(&graph, kernels, 1) : NULL;
     ica_ir_graph_clear(&graph);
     return network;
 }
@@ -87,7 +88,7 @@ static struct ica_network_config config_of(const char *path)
 /* Run `xml` in OpenVINO. */
 static void run_reference(uint32_t side, struct result *out)
 {
-    char folder[] = "/tmp/ica-vnni-XXXXXX";
+    char folder[] = "/tmp/ica-int8-XXXXXX";
     assert_non_null(mkdtemp(folder));
     char *graph = ica_file_path(folder, "int8.xml");
     char *link = ica_file_path(folder, "int8.bin");
@@ -131,6 +132,23 @@ static void test_results_match_openvino(void **state)
         assert_close(found.logits, expected.logits, N_CLASSES);
         ica_network_destroy(network);
     }
+}
+
+static void test_vnni_and_avx2_give_the_same_embedding(void **state)
+{
+    const struct ica_int8_kernels *sets[] = {ica_int8_avx2_kernels(), ica_int8_vnni_kernels()};
+    struct result results[2];
+    (void)state;
+    if (!sets[1]) {
+        skip_because("this processor has no AVX-512 VNNI");
+    }
+    for (size_t i = 0; i < 2; i++) {
+        kernels = sets[i];
+        struct ica_network *network = open_kernels();
+        assert_int_equal(run(network, SIDE, &results[i]), ICA_OK);
+        ica_network_destroy(network);
+    }
+    assert_memory_equal(results[0].embedding, results[1].embedding, sizeof results[0].embedding);
 }
 
 static void test_an_image_does_not_depend_on_the_one_before(void **state)
@@ -237,7 +255,7 @@ static bool is_passed_on(const struct ica_network_config *config)
     struct ica_inference general = {&ops};
     struct ica_inference *engine;
     struct ica_network *network;
-    assert_int_equal(ica_vnni_inference_open(&engine, &general, NULL), ICA_OK);
+    assert_int_equal(ica_int8_inference_open(&engine, &general, NULL), ICA_OK);
     enum ica_status status = ica_inference_open(engine, config, &network, NULL);
     ica_network_destroy(network);
     ica_inference_destroy(engine);
@@ -296,9 +314,14 @@ int main(void)
         TEST(test_mutated_graphs_are_refused_or_run),
         TEST(test_everything_else_is_passed_on),
     };
-    if (!ica_vnni_kernels()) {
-        puts("skipped: this processor has no AVX-512 VNNI");
+    const struct CMUnitTest both[] = {TEST(test_vnni_and_avx2_give_the_same_embedding)};
+    kernels = ica_int8_avx2_kernels();
+    if (!kernels) {
+        puts("skipped: this processor has no AVX2");
         return 77;
     }
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    int n_failed = cmocka_run_group_tests_name("AVX2", tests, NULL, NULL);
+    kernels = ica_int8_vnni_kernels();
+    n_failed += kernels ? cmocka_run_group_tests_name("VNNI", tests, NULL, NULL) : 0;
+    return n_failed + cmocka_run_group_tests(both, NULL, NULL);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads a graph in OpenVINO IR: the layers of NAME.xml, and their constants in NAME.bin. */
-#ifndef ICA_ADAPTERS_INFERENCE_VNNI_IR_GRAPH_H
-#define ICA_ADAPTERS_INFERENCE_VNNI_IR_GRAPH_H
+#ifndef ICA_ADAPTERS_INFERENCE_INT8_IR_GRAPH_H
+#define ICA_ADAPTERS_INFERENCE_INT8_IR_GRAPH_H
 
 #include <stdbool.h>
 #include <stddef.h>
