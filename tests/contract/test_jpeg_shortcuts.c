@@ -173,7 +173,7 @@ static uint32_t preview_width(struct file file, uint32_t wanted, uint32_t least)
 static const struct recipe photo = {
     .width = 2400, .height = 1800, .across = 2, .down = 1, .quality = 80};
 
-static void test_eighth_scale_stands_in_if_large_enough_and_intact(void **state)
+static void test_a_smaller_scale_stands_in_if_large_enough_and_intact(void **state)
 {
     (void)state;
     for (int is_progressive = 0; is_progressive < 2; is_progressive++) {
@@ -183,6 +183,8 @@ static void test_eighth_scale_stands_in_if_large_enough_and_intact(void **state)
         assert_int_equal(preview_width(file, 300, 100), 300);
         assert_int_equal(preview_width(file, 300, 226), 0);
         assert_int_equal(preview_width(file, 450, 100), 0);
+        assert_int_equal(preview_width(file, 594, 222), 600);
+        assert_int_equal(preview_width(file, 594, 451), 0);
         file.size -= file.size / 8;
         assert_int_equal(preview_width(file, 300, 100), 0);
         assert_false(decode_eighth(file).is_whole);
@@ -272,7 +274,7 @@ int main(void)
         cmocka_unit_test(test_eighth_scale_equals_the_library),
         cmocka_unit_test(test_unusual_sampling_is_left_to_the_library),
         cmocka_unit_test(test_damaged_files_equal_the_library),
-        cmocka_unit_test(test_eighth_scale_stands_in_if_large_enough_and_intact),
+        cmocka_unit_test(test_a_smaller_scale_stands_in_if_large_enough_and_intact),
         cmocka_unit_test(test_mpf_preview_is_used_only_if_it_shows_the_image),
         cmocka_unit_test(test_a_damaged_mpf_index_gives_the_right_preview_or_none),
     };

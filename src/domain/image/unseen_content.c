@@ -55,6 +55,13 @@ static bool is_jpeg_metadata(struct span segment)
            (has_at(segment, 4, "http://ns.adobe.com/xap/") && !contains(segment, ":Data"));
 }
 
+/* The distance to the next byte that may start a marker. */
+static size_t bytes_before_marker(struct span rest)
+{
+    const uint8_t *next = memchr(rest.bytes + 1, 0xFF, rest.size - 1);
+    return next ? (size_t)(next - rest.bytes) : rest.size;
+}
+
 static bool is_plain_jpeg(struct span rest)
 {
     enum {
@@ -70,7 +77,8 @@ static bool is_plain_jpeg(struct span rest)
     while (rest.size >= 2 && (rest.bytes[0] != FILL || rest.bytes[1] != EOI)) {
         unsigned marker = rest.bytes[0] == FILL ? rest.bytes[1] : 0;
         bool has_length = marker >= SOF0 && marker != FILL && (marker < RST0 || marker > SOI);
-        const struct span segment = take(&rest, has_length ? 2 + number_at(rest, 2, 2) : 1);
+        const struct span segment =
+            take(&rest, has_length ? 2 + number_at(rest, 2, 2) : bytes_before_marker(rest));
         unknown +=
             marker >= APP0 && marker <= APP15 && !is_jpeg_metadata(segment) ? segment.size : 0;
     }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/vector_units.h"
 
 static struct ica_luma_plane new_plane(size_t width, size_t height, struct ica_scratch *scratch)
 {
@@ -20,6 +21,7 @@ void ica_pixel_rgb(const uint8_t *pixel, enum ica_pixel_layout layout, int rgb[3
     }
 }
 
+EVERY_VECTOR_UNIT
 static void read_row(const struct ica_pixels *picture, size_t y, int16_t *restrict out)
 {
     const uint8_t *pixel = ica_pixels_row(picture, (uint32_t)y);

@@ -6,6 +6,8 @@
 #include <float.h>
 #include <string.h>
 
+#include "base/vector_units.h"
+
 #define LANES 8
 #define HALF  (LANES / 2)
 
@@ -23,17 +25,6 @@ struct lanes {
 #define FAST_COLUMNS 2
 
 typedef float fast_lanes __attribute__((vector_size(FAST_LANES * sizeof(float))));
-
-/* One body, compiled for several vector units and chosen when the program is loaded. Sanitizers
- * cannot run in the code that does the choosing. The thread sanitizer would look at each access to
- * the rows, which nobody writes, and take a hundred times as long as the sums. */
-#if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_THREAD__) &&              \
-    !defined(__SANITIZE_ADDRESS__) && !defined(__clang__)
-#define EVERY_VECTOR_UNIT                                                                          \
-    __attribute__((target_clones("default", "arch=x86-64-v3", "arch=x86-64-v4")))
-#else
-#define EVERY_VECTOR_UNIT __attribute__((no_sanitize("thread")))
-#endif
 
 #define INLINE static inline __attribute__((always_inline))
 

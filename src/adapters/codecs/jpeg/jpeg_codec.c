@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Codec for JPEG (libjpeg-turbo): every colour space, baseline and progressive.
  *
- * A JPEG has up to two kinds of preview: an image that the camera appended (MPF), and its own DC
- * coefficients, which are the picture at 1/8 scale and cannot be stale. */
+ * A JPEG has up to two kinds of preview: an image that the camera appended (MPF), and the picture
+ * itself at a smaller scale of the inverse DCT, which cannot be stale. */
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 
 #include <stddef.h>
@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "adapters/codecs/jpeg/jpeg_reader.h"
-#include "base/memory.h"
 #include "domain/image/embedded_preview.h"
 #include "domain/image/tiff_block.h"
 
@@ -117,6 +116,7 @@ static struct span find_mpf_preview(struct span file, unsigned i)
 /* ---- The codec ---- */
 
 #define BLOCK_SIDE       8
+#define MAX_HALVINGS     3
 #define MIN_PIXELS       4000000 /* smaller images decode quickly enough */
 #define MAX_MPF_PREVIEWS 3       /* cameras write one or two */
 #define CHECKED_SHARE    16 /* an MPF preview is compared with this fraction of the main image */
@@ -205,9 +205,10 @@ static bool decode_preview(const uint8_t *bytes, size_t size, const struct ica_i
         return true;
     }
     ica_raster_sink_clear(sink);
-    size_t eighth = ica_size_min(info->width, info->height) / BLOCK_SIDE;
-    bool decode_does_the_same = eighth >= sink->wanted_short_side;
-    return eighth >= extent.short_side && !decode_does_the_same && read_intact(file, extent, sink);
+    uint32_t wanted = ica_shrink_factor(info->width, info->height, sink->wanted_short_side);
+    uint32_t allowed = ica_shrink_factor(info->width, info->height, extent.short_side);
+    return ica_halvings(allowed, MAX_HALVINGS) > ica_halvings(wanted, MAX_HALVINGS) &&
+           read_intact(file, extent, sink);
 }
 
 const struct ica_codec ica_jpeg_codec = {.name = ICA_JPEG_NAME,

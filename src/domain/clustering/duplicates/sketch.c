@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/vector_units.h"
 #include "domain/vectors/dot.h"
 
 #define AXES         (ICA_SKETCH_WIDTH - 1)
@@ -166,15 +167,6 @@ enum ica_status ica_sketch_init(struct ica_sketch *sketch, const struct ica_cosi
 #define LANES ICA_SKETCH_LANES
 
 typedef float lanes __attribute__((vector_size(LANES * sizeof(float))));
-
-/* Compiled for several vector units, as in dot.c and for the reasons given there. */
-#if defined(__x86_64__) && defined(__gnu_linux__) && !defined(__SANITIZE_THREAD__) &&              \
-    !defined(__SANITIZE_ADDRESS__) && !defined(__clang__)
-#define EVERY_VECTOR_UNIT                                                                          \
-    __attribute__((target_clones("default", "arch=x86-64-v3", "arch=x86-64-v4")))
-#else
-#define EVERY_VECTOR_UNIT __attribute__((no_sanitize("thread")))
-#endif
 
 #define INLINE static inline __attribute__((always_inline))
 
