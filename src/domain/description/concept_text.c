@@ -3,6 +3,8 @@
  * its members or else from their classes. Then equal names (namesakes) are disambiguated. */
 #include "domain/description/concept_text.h"
 
+#include <assert.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,8 +14,83 @@
 #include "domain/description/distinct_texts.h"
 #include "domain/description/draft.h"
 #include "domain/description/zero_shot/true_names.h"
-#include "domain/events/occasion_finder.h"
+#include "domain/events/occasions.h"
 #include "domain/stages.h"
+
+/* ---- Occasions ----
+ * Recognises a group's occasion, such as a wedding, from zero-shot scores. An event's photos are
+ * mixed (the couple, the cake, the guests), so unlike a name it need not fit most of them. */
+
+/* A photo shows an occasion for sure if the occasion's signs (names that indicate it) have this
+ * share of the evidence; with less it counts in proportion. The values are heuristics, which
+ * bench/bench_titles.py checks. */
+#define SURE          0.35
+#define SURE_ESTIMATE 0.2 /* an estimate spreads its evidence over more names */
+#define CEREMONY_GAIN 1.5 /* a wedding is a party too */
+
+#define MAX_OCCASIONS 48
+
+/* Per occasion, the tree's index of each sign (a name that is evidence for it), or ICA_NO_NAME. */
+struct occasion_finder {
+    const struct ica_name_tree *tree;
+    uint16_t names[MAX_OCCASIONS][ICA_MAX_OCCASION_SIGNS];
+};
+
+static void occasion_finder_init(struct occasion_finder *finder, const struct ica_name_tree *tree)
+{
+    assert(ica_n_occasions <= MAX_OCCASIONS);
+    finder->tree = tree;
+    for (size_t o = 0; o < ica_n_occasions; o++) {
+        for (size_t s = 0; s < ICA_MAX_OCCASION_SIGNS; s++) {
+            const char *sign = ica_occasions[o].signs[s];
+            finder->names[o][s] = sign ? ica_name_find(tree, sign, "") : ICA_NO_NAME;
+        }
+    }
+}
+
+/* A scene is a sign if it implies one: "people at a party". */
+static bool is_sign(const struct occasion_finder *finder, size_t occasion, uint16_t index)
+{
+    const struct ica_name *name = &finder->tree->names[index];
+    bool found = false;
+    for (size_t s = 0; s < ICA_MAX_OCCASION_SIGNS && !found; s++) {
+        uint16_t sign = finder->names[occasion][s];
+        found = *name->phrases[0] ? ica_name_implies(name, sign) : index == sign;
+    }
+    return found;
+}
+
+static double occasion_score(const struct occasion_finder *finder, size_t occasion,
+                             const struct ica_name_scores *photo)
+{
+    double share = 0;
+    for (size_t i = 0; i < photo->n; i++) {
+        share += is_sign(finder, occasion, photo->names[i]) ? (double)photo->shares[i] : 0;
+    }
+    return fmin(1, share / (photo->is_estimate ? SURE_ESTIMATE : SURE));
+}
+
+static struct ica_occasion_guess find_occasion(const struct occasion_finder *finder,
+                                               const struct ica_tested_members *members)
+{
+    struct ica_occasion_guess best = {0};
+    double most = 0;
+    for (size_t o = 0; o < ica_n_occasions; o++) {
+        double share = 0;
+        for (size_t m = 0; m < members->n; m++) {
+            share += occasion_score(finder, o, members->scores[m]) / (double)members->n;
+        }
+        bool is_activity = ica_occasions[o].kind == ICA_OCCASION_ACTIVITY;
+        double rank = share * (is_activity ? 1 : CEREMONY_GAIN);
+        if (rank > most) {
+            best = (struct ica_occasion_guess){&ica_occasions[o], share};
+            most = rank;
+        }
+    }
+    return best;
+}
+
+/* ---- Names ---- */
 
 /* These thresholds are heuristics, not fitted to data. */
 #define MONITOR_STEP        64
@@ -29,7 +106,7 @@ struct namer {
     struct ica_draft *drafts;
     struct ica_name_tester tester;
     struct ica_concept_pool pool;
-    struct ica_occasion_finder occasions;
+    struct occasion_finder occasions;
 };
 
 static void list_evidence(struct ica_description *out, const char *singular, const char *phrase,
@@ -105,7 +182,7 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
         list_evidence(out, term.noun->singular, term.phrase, term.support);
     }
     if (input->features->captures) {
-        out->occasion = ica_occasion_find(&namer->occasions, &members);
+        out->occasion = find_occasion(&namer->occasions, &members);
     }
     uint16_t depicted = best && best->is_artwork && !out->is_broad
                             ? ica_depicted_name(&namer->tester, &members)
@@ -202,7 +279,7 @@ static enum ica_status make_drafts(struct namer *namer, const struct ica_monitor
         namer->wording = &tree->wordings[input->language];
         namer->tester = ica_name_tester_new(tree, &namer->scratch);
         if (input->features->captures) {
-            ica_occasion_finder_init(&namer->occasions, tree);
+            occasion_finder_init(&namer->occasions, tree);
         }
     } else if (input->features->n_classes > input->lexicon->taxonomy.n_classes) {
         return ica_error_set(err, ICA_EMODEL,
