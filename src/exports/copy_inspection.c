@@ -4,7 +4,9 @@
 #include "exports/copy_inspection.h"
 
 #include <dirent.h>
+#include <glob.h>
 #include <limits.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,9 +20,119 @@
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"
-#include "exports/annotations.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"
+
+/* ---- Annotations ----
+ * The files in which a dataset keeps an image's boxes, masks or captions: a file with the image's
+ * stem, beside it or in a parallel folder (YOLO, VOC), or a list nearby that mentions the image
+ * (COCO). None is parsed. Names are tried rather than folders listed, because a dataset's folders
+ * are huge. */
+
+#define ANNOTATION_LEVELS 4 /* reaches the top of images/SPLIT/CLASS/ */
+#define MAX_LIST_BYTES    ((size_t)1 << 20)
+#define MAX_LISTS         32 /* more than these are files of single images */
+
+#define SUFFIXES                                                                                   \
+    ".txt,.TXT,.xml,.XML,.csv,.yaml,.yml,.caption,.pts,.mat,.npy,.npz,.geojson,_mask.png"
+#define FOLDERS                                                                                    \
+    "{labels,Labels,label,label_2,labelTxt,annotations,Annotations,annotation,ann,masks,Masks,"    \
+    "mask,gt,SegmentationClass}/"
+#define LISTS                                                                                      \
+    "{{annotations,_annotations,_annotations.coco,coco,instances,labels,via_region_data}.{json,"   \
+    "csv,xml},metadata.{csv,jsonl},{annotations,Annotations}/*.json}"
+
+/* The first `length` bytes of a path, as a pattern that matches only them. */
+static const char *quote_for_glob(char out[2 * PATH_MAX], const char *path, size_t length)
+{
+    char *end = out;
+    for (size_t i = 0; i < length; i++) {
+        if (strchr("\\*?[]{},", path[i])) {
+            *end++ = '\\';
+        }
+        *end++ = path[i];
+    }
+    *end = 0;
+    return out;
+}
+
+/* A list that is too long or cannot be read may mention any image. */
+static bool may_mention(const char *list, const char *name)
+{
+    struct ica_buffer text;
+    ica_buffer_init(&text, MAX_LIST_BYTES);
+    bool found =
+        ica_file_read(list, &text, NULL) || memmem(text.data, text.size, name, strlen(name));
+    ica_buffer_clear(&text);
+    return found;
+}
+
+/* The existing paths that begin with `length` bytes of `path` and end with the pattern `ending`. */
+static glob_t find_paths(const char *path, size_t length, const char *ending)
+{
+    char quoted[2 * PATH_MAX];
+    char pattern[3 * PATH_MAX];
+    glob_t found = {0};
+    (void)snprintf(pattern, sizeof pattern, "%s%s", quote_for_glob(quoted, path, length), ending);
+    (void)glob(pattern, GLOB_BRACE | GLOB_NOSORT, NULL, &found);
+    return found;
+}
+
+/* Raise `*latest_ns` by the files, or with a `name` by those that mention it. Frees `files`. */
+static void note_times(glob_t files, const char *name, int64_t *latest_ns)
+{
+    for (size_t i = 0; i < files.gl_pathc && i < MAX_LISTS; i++) {
+        int64_t time_ns = ica_file_stamp(files.gl_pathv[i]).ctime_ns;
+        if (time_ns > *latest_ns && (!name || may_mention(files.gl_pathv[i], name))) {
+            *latest_ns = time_ns;
+        }
+    }
+    globfree(&files);
+}
+
+/* For the `rest` "a/b/c.jpg", try a/b/c, b/c and c below `folder`, with and without ".jpg". */
+static void note_namesakes(const char *folder, const char *rest, const char *suffixes,
+                           int64_t *latest_ns)
+{
+    const char *dot = strrchr(ica_photo_name(rest), '.');
+    for (const char *slash = rest; slash; rest = slash ? slash + 1 : rest) {
+        char path[PATH_MAX];
+        if (snprintf(path, sizeof path, "%s%s", folder, rest) < PATH_MAX) {
+            note_times(find_paths(path, strlen(path), suffixes), NULL, latest_ns);
+            note_times(find_paths(path, strlen(path) - (dot ? strlen(dot) : 0), suffixes), NULL,
+                       latest_ns);
+        }
+        slash = strchr(rest, '/');
+    }
+}
+
+/* When an annotation of the image at `path` last changed (its ctime, in nanoseconds since the
+ * epoch); 0 if it has none. */
+static int64_t annotation_time_ns(const char *path)
+{
+    const char *name = ica_photo_name(path);
+    char folder[PATH_MAX];
+    int64_t latest_ns = 0;
+    (void)snprintf(folder, sizeof folder, "%.*s", (int)(name - path), path);
+    note_namesakes(folder, name, "{" SUFFIXES "}", &latest_ns);
+    for (size_t length = strlen(folder) + 1, level = 0;
+         level < ANNOTATION_LEVELS && length-- > 0;) {
+        if (length > 0 ? path[length - 1] != '/' : *path == '/') {
+            continue;
+        }
+        glob_t parallel = find_paths(path, length, FOLDERS);
+        for (size_t i = 0; i < parallel.gl_pathc; i++) {
+            note_namesakes(parallel.gl_pathv[i], path + length, "{" SUFFIXES ",.json,.png,.tif}",
+                           &latest_ns);
+        }
+        globfree(&parallel);
+        note_times(find_paths(path, length, LISTS), name, &latest_ns);
+        level++;
+    }
+    return latest_ns;
+}
+
+/* ---- Copies ---- */
 
 #define MAX_FILE_BYTES ((size_t)256 << 20)
 
@@ -121,7 +233,7 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
             struct ica_photo_set set = ica_related_files_of(&companions, images[row]);
             ica_copy_inspect(images[row], verifies ? image->sha256 : NULL, &image->copy);
             image->copy.is_annotated =
-                ica_annotation_time_ns(images[row]) || settings_time_ns(images[row]);
+                annotation_time_ns(images[row]) || settings_time_ns(images[row]);
             image->copy.is_in_library = ica_path_check_outside_library(images[row], NULL) != ICA_OK;
             if (!verifies && image->info.duration_ms) { /* equal fingerprints prove nothing */
                 image->copy.is_changed = ica_file_hash(images[row], image->sha256, NULL) != ICA_OK;
@@ -167,7 +279,7 @@ static unsigned traits_of_set(const struct ica_fact_readers *readers,
 {
     unsigned traits =
         (settings_time_ns(set->paths[0]) ? ICA_TRAIT_EDITED : 0U) |
-        (ica_annotation_time_ns(set->paths[0]) ? ICA_TRAIT_DESCRIBED : 0U) |
+        (annotation_time_ns(set->paths[0]) ? ICA_TRAIT_DESCRIBED : 0U) |
         (ica_path_check_outside_library(set->paths[0], NULL) ? ICA_TRAIT_IN_LIBRARY : 0U);
     for (size_t i = 1; i < set->n; i++) {
         const char *suffix = strrchr(set->paths[i], '.');
@@ -201,7 +313,7 @@ bool ica_photo_is_marked_since(const struct ica_fact_readers *readers,
                                int64_t since_ns)
 {
     const char *photo = set->paths[0];
-    bool is_marked = settings_time_ns(photo) > since_ns || ica_annotation_time_ns(photo) > since_ns;
+    bool is_marked = settings_time_ns(photo) > since_ns || annotation_time_ns(photo) > since_ns;
     for (size_t i = 0; i < set->n && !is_marked; i++) {
         const char *suffix = strrchr(set->paths[i], '.');
         unsigned traits = i == 0 ? own_traits
