@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Helper: converts a JPEG XL to a TIFF, or reconstructs its original JPEG if it has one. That takes
  * a fifth of the time, and a JPEG can be decoded at a reduced size. */
+#include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,10 +10,11 @@
 #include <jxl/version.h>
 
 #include "domain/image/cicp_profile.h"
+#include "domain/image/exif.h"
 #include "domain/image/frame_choice.h"
+#include "domain/image/image.h"
 #include "domain/image/raster_sink.h"
 #include "helpers/limits.h"
-#include "helpers/tiff_out.h"
 
 #define MAX_SECONDS          60
 #define MAX_EXIF_BYTES       ((size_t)1 << 16) /* the tags that we need are near the start */
@@ -147,6 +150,111 @@ static void write_jpeg(const struct ica_helper_input *input)
 out:
     free(jpeg);
     JxlDecoderDestroy(decoder);
+}
+
+/* ---- TIFF ----
+ * An uncompressed TIFF 6.0 on standard output: one directory, its out-of-line values, one strip. */
+
+#define MAX_ENTRIES 13
+#define ENTRY_BYTES 12
+#define FIRST_BYTES 10 /* the header and the number of entries */
+
+struct tiff_header {
+    uint32_t width;
+    uint32_t height;
+    uint32_t samples; /* per pixel, 8 bits each: RGB, RGBA or CMYK */
+    bool inks;
+    bool premultiplied;
+    const uint8_t *icc; /* borrowed; NULL without one */
+    size_t icc_bytes;
+    const uint8_t *exif; /* the source's EXIF block, borrowed; NULL if none */
+    size_t exif_bytes;
+    const uint8_t *xmp; /* the source's XMP packet, borrowed; NULL if none */
+    size_t xmp_bytes;
+};
+
+enum type { BYTE = 1, SHORT = 3, LONG = 4, UNDEFINED = 7 };
+
+struct entry {
+    uint16_t tag;
+    uint16_t type;
+    uint32_t count;
+    uint32_t value; /* the value, or its offset */
+};
+
+struct directory {
+    struct entry entries[MAX_ENTRIES]; /* in the order of their tags */
+    uint16_t n;
+    uint32_t end; /* offset after the last out-of-line value */
+};
+
+static void add_entry(struct directory *directory, uint16_t tag, enum type type, uint32_t count,
+                      uint32_t value)
+{
+    directory->entries[directory->n++] = (struct entry){tag, (uint16_t)type, count, value};
+}
+
+/* Add an entry with an out-of-line value. These values must be written in the same order. */
+static void add_out_of_line(struct directory *directory, uint16_t tag, enum type type, size_t count,
+                            size_t bytes)
+{
+    add_entry(directory, tag, type, (uint32_t)count, directory->end);
+    directory->end += (uint32_t)(bytes + bytes % 2);
+}
+
+static void write_out_of_line(const void *bytes, size_t size)
+{
+    (void)fwrite(bytes, 1, size, stdout);
+    if (size % 2) {
+        (void)putchar(0);
+    }
+}
+
+/* Write everything before the pixels. They follow row by row, and may end early. */
+static void write_tiff_header(const struct tiff_header *tiff)
+{
+    static const uint16_t bits[] = {8, 8, 8, 8};
+    enum { RGB = 2, SEPARATED = 5, PREMULTIPLIED = 1, STRAIGHT = 2 };
+    struct directory directory = {.end = FIRST_BYTES + MAX_ENTRIES * ENTRY_BYTES + 4};
+    uint32_t pixels = (uint32_t)((uint64_t)tiff->width * tiff->height * tiff->samples);
+    add_entry(&directory, 256, LONG, 1, tiff->width);
+    add_entry(&directory, 257, LONG, 1, tiff->height);
+    add_out_of_line(&directory, 258, SHORT, tiff->samples, tiff->samples * sizeof *bits);
+    add_entry(&directory, 259, SHORT, 1, 1); /* uncompressed */
+    add_entry(&directory, 262, SHORT, 1, tiff->inks ? SEPARATED : RGB);
+    add_entry(&directory, 273, LONG, 1, 0);
+    struct entry *strip = &directory.entries[directory.n - 1];
+    add_entry(&directory, 277, SHORT, 1, tiff->samples);
+    add_entry(&directory, 279, LONG, 1, pixels);
+    if (tiff->samples == 4 && !tiff->inks) {
+        add_entry(&directory, 338, SHORT, 1, tiff->premultiplied ? PREMULTIPLIED : STRAIGHT);
+    }
+    if (tiff->xmp) {
+        add_out_of_line(&directory, 700, BYTE, tiff->xmp_bytes, tiff->xmp_bytes);
+    }
+    if (tiff->icc) {
+        add_out_of_line(&directory, 34675, UNDEFINED, tiff->icc_bytes, tiff->icc_bytes);
+    }
+    if (tiff->exif) {
+        add_out_of_line(&directory, ICA_EXIF_BLOCK_TAG, UNDEFINED, tiff->exif_bytes,
+                        tiff->exif_bytes);
+    }
+    strip->value = directory.end;
+    static const uint8_t nothing[MAX_ENTRIES * ENTRY_BYTES + 4];
+    (void)fwrite("II*\0\10\0\0\0", 1, 8, stdout);
+    (void)fwrite(&directory.n, sizeof directory.n, 1, stdout);
+    (void)fwrite(directory.entries, ENTRY_BYTES, directory.n, stdout);
+    (void)fwrite(nothing, 1, sizeof nothing - directory.n * ENTRY_BYTES, stdout);
+    write_out_of_line(bits, tiff->samples * sizeof *bits);
+    if (tiff->xmp) {
+        write_out_of_line(tiff->xmp, tiff->xmp_bytes);
+    }
+    if (tiff->icc) {
+        write_out_of_line(tiff->icc, tiff->icc_bytes);
+    }
+    if (tiff->exif) {
+        write_out_of_line(tiff->exif, tiff->exif_bytes);
+    }
 }
 
 /* ---- Pixels ---- */
@@ -331,7 +439,7 @@ static void write_picture(const struct picture *picture, const struct jxl_profil
     uint32_t rows = count_rows(picture);
     /* Some programs leave the offset out. */
     size_t skipped = exif->size > EXIF_OFFSET_BYTES && exif->bytes[0] == 0 ? EXIF_OFFSET_BYTES : 0;
-    const struct ica_tiff_out tiff = {
+    const struct tiff_header tiff = {
         .width = picture->basics.xsize,
         .height = picture->basics.ysize,
         .samples = picture->black ? 4 : picture->format.num_channels,
@@ -344,7 +452,7 @@ static void write_picture(const struct picture *picture, const struct jxl_profil
         .xmp = xmp->bytes,
         .xmp_bytes = xmp->size,
     };
-    ica_tiff_out_begin(&tiff);
+    write_tiff_header(&tiff);
     if (picture->black) {
         write_cmyk(picture, rows);
     } else {

@@ -90,7 +90,6 @@ void ica_helper_end(void)
 #define main                       decode_jxl
 int decode_jxl(void);
 #include "helpers/decode_jxl.c"
-#include "helpers/tiff_out.c"
 #undef free
 #undef JxlDecoderDestroy
 
