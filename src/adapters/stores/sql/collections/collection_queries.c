@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
-#include "adapters/stores/sql/collections/image_filter.h"
 #include "base/memory.h"
 #include "domain/image/photo_date.h"
 

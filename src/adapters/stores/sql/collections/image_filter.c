@@ -2,7 +2,7 @@
 /* Turns an image filter into a SQL query. Users' texts are bound as parameters; only fixed
  * conditions go into the SQL. What SQL cannot test (distances, place names, folded paths, a long
  * list of exceptions) is tested in a first pass over the index. */
-#include "adapters/stores/sql/collections/image_filter.h"
+#include "adapters/stores/sql/collections/store_parts.h"
 
 #include <stdio.h>
 #include <stdlib.h>

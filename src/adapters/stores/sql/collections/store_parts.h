@@ -11,6 +11,7 @@
 #include "ports/embedding_queue.h"
 #include "ports/vector_store.h"
 #include "support/sql/pool.h"
+#include "support/sql/rows.h"
 
 /* ---- Queries (collection_queries.c) ---------------------------------------------------------- */
 
@@ -83,5 +84,25 @@ enum ica_status ica_sql_annotations(const struct ica_database *database, const c
 enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
                                     const char *phrase, ica_visit_number *visit, void *context,
                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- An image query as SQL (image_filter.c) ---- */
+
+/* Whether every image matches. */
+bool ica_image_filter_is_empty(const struct ica_image_filter *filter);
+
+/* Visit the rows of a page, by number. `select` is "SELECT ... FROM images ...", in which ?1 is the
+ * collection and ?2 the grouping. Fails like the store. */
+enum ica_status ica_image_filter_run(const struct ica_database *database, const char *collection,
+                                     const char *select, const struct ica_image_query *query,
+                                     ica_visit_row *visit, void *context,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Nearest neighbours (vector_search.c) ---- */
+
+/* The vector store's `nearest`: among the candidates of its index, or else by an exact scan. */
+enum ica_status ica_vector_search(struct ica_vector_store *store, const char *id,
+                                  const struct ica_model *model,
+                                  const struct ica_vector_query *query,
+                                  struct ica_vector_hit hits[], size_t *n, struct ica_error *err);
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the nearest embeddings by reranking an index's candidates, or else by an exact scan. */
-#include "adapters/stores/sql/collections/vector_search.h"
+#include "adapters/stores/sql/collections/store_parts.h"
 
 #include <stdlib.h>
 

@@ -8,7 +8,6 @@
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/store_parts.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
-#include "adapters/stores/sql/collections/vector_search.h"
 #include "base/memory.h"
 #include "ports/vector_index.h"
 #include "support/sql/lookups.h"
