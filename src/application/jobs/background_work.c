@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The work that a job runner does besides jobs: analyses, embedding and vector indexing. */
-#include "application/jobs/background_work.h"
+#include "application/jobs/runner_parts.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Identifies the process that owns a job by host, PID and start time, and detects dead owners. */
-#include "application/jobs/job_owner.h"
+#include "application/jobs/runner_parts.h"
 
 #include <stdio.h>
 #include <string.h>

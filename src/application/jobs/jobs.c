@@ -11,9 +11,8 @@
 #include <time.h>
 
 #include "application/ingest/scheduler.h"
-#include "application/jobs/background_work.h"
-#include "application/jobs/job_owner.h"
 #include "application/jobs/maintenance.h"
+#include "application/jobs/runner_parts.h"
 #include "application/jobs/shared_batches.h"
 #include "base/deadline.h"
 #include "base/log.h"

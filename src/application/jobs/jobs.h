@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Asynchronous work on collections: a thread runs jobs one at a time, and periodically scans the
  * collections' folders for new images. When there is no job, it runs the background pass
- * (background_work.h). */
+ * (background_work.c). */
 #ifndef ICA_APPLICATION_JOBS_JOBS_H
 #define ICA_APPLICATION_JOBS_JOBS_H
 

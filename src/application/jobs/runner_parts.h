@@ -1,14 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The work that a job runner does besides jobs: background embedding and vector indexing. */
-#ifndef ICA_APPLICATION_JOBS_BACKGROUND_WORK_H
-#define ICA_APPLICATION_JOBS_BACKGROUND_WORK_H
+/* The parts of the job runner (jobs.c): its identity, and the work that it does besides jobs. */
+#ifndef ICA_APPLICATION_JOBS_RUNNER_PARTS_H
+#define ICA_APPLICATION_JOBS_RUNNER_PARTS_H
 
 #include <stdatomic.h>
+#include <stdbool.h>
 
 #include "application/collections/collections.h"
 #include "application/ingest/scheduler.h"
+#include "ports/job_store.h"
 
-/* ---- Background embedding ----
+/* ---- Processes as owners of jobs (job_owner.c) ---- */
+
+/* The name of this process: "HOST/SCOPE PID START". SCOPE stands for boot and PID namespace. */
+void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER]);
+
+/* Whether the process of that name ran in this scope and has ended. For other scopes, only lease
+ * expiry can show that. */
+bool ica_job_owner_is_gone(const char *name);
+
+/* ---- Background embedding (background_work.c) ----
  * The work with the lowest priority: running analysers, and embedding the images of all collections
  * with the background model, one small batch of the embedding queue at a time. It is not a job, so
  * nobody who waits for a collection's jobs waits for it. */
@@ -34,7 +45,7 @@ enum ica_background_step {
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop);
 
-/* ---- Indexer ----
+/* ---- Indexer (background_work.c) ----
  * Keeps the vector index up to date. It has its own thread, because it mostly waits for the
  * database, for minutes at times, and jobs should not wait with it. */
 
