@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Each piece is inserted and removed together with the blanks before it, so that exporting again
  * gives the same bytes. */
-#include "adapters/metadata/xmp/face_regions.h"
+#include "adapters/metadata/xmp/sidecar_parts.h"
 
 #include <ctype.h>
 #include <math.h>

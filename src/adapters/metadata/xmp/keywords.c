@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Merges XMP keyword lists. The bar-separated list ("animals|dogs") is built first, from all
  * keywords; the others are derived from it. */
-#include "adapters/metadata/xmp/keywords.h"
+#include "adapters/metadata/xmp/sidecar_parts.h"
 
 #include <stdbool.h>
 #include <string.h>

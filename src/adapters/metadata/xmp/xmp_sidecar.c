@@ -10,9 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/metadata/xmp/face_regions.h"
-#include "adapters/metadata/xmp/keywords.h"
 #include "adapters/metadata/xmp/properties.h"
+#include "adapters/metadata/xmp/sidecar_parts.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
 #include "domain/image/image.h"
