@@ -10,7 +10,6 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/themes/classification.h"
-#include "domain/themes/shared_subject.h"
 
 #define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
 

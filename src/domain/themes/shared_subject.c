@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds what all images of a set show, and compares two readings of the user's names. Images vote,
  * so that no sum depends on their order. */
-#include "domain/themes/shared_subject.h"
+#include "domain/themes/classification.h"
 
 #include <math.h>
 
