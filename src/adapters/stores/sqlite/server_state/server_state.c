@@ -116,7 +116,7 @@ static enum ica_status open_in_memory(struct pool *pool, struct ica_error *err)
     return open_as(&pool->database, ":memory:", err);
 }
 
-/* Move to memory if `cause` is a full, read-only or damaged file; else fail with it. Such a disk
+/* Move to memory if `cause` is a full, read-only or damaged file; else fail with it. A full disk
  * must not lock users out: they may have come to free space. */
 static enum ica_status fall_back(struct ica_sql_pool *self, const struct ica_error *cause,
                                  struct ica_error *err)
