@@ -201,7 +201,7 @@ static bool share_folder(const char *a, const char *b)
 bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return (are_identical(a, b) || has_picture_of(a, b)) && copy_has_metadata_of(a, b) &&
-           copy_has_companions_of(a, b) &&
+           copy_has_companions_of(a, b) && !b->copy.is_favourite &&
            (!b->copy.is_held_out || share_folder(path_of(a), path_of(b)));
 }
 
@@ -433,7 +433,9 @@ static void suggest(const struct copy_set *set, size_t best)
 {
     for (size_t m = 0; m < set->n; m++) {
         bool is_version = ica_copies_are_versions(&set->images[best], member(set, m));
+        bool is_favourite = member(set, m)->copy.is_favourite;
         set->fates[m] = (struct ica_copy_fate){.verdict = set->rows[m] == best ? ICA_COPY_BEST
+                                                          : is_favourite       ? ICA_COPY_CHOSEN
                                                           : is_version         ? ICA_COPY_VERSION
                                                                                : ICA_COPY_UNIQUE};
     }

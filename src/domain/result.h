@@ -26,8 +26,9 @@ struct ica_copy_facts {
     bool is_chosen;  /* a user has decided that it stays */
     unsigned unseen; /* enum ica_unseen_content */
     /* Only in collections: */
-    size_t colouring; /* equal for the images of a set that are not colour variants */
-    bool is_held_out; /* in a validation or test split */
+    size_t colouring;  /* equal for the images of a set that are not colour variants */
+    bool is_held_out;  /* in a validation or test split */
+    bool is_favourite; /* never spare, unless a later decision sets it aside */
     /* Only for files on disk: */
     bool is_annotated;  /* a label or settings file that cannot move with it refers to it */
     bool is_in_library; /* another program's library owns it */

@@ -178,6 +178,18 @@ class CleanUp(CollectionTest):
         self.assertEqual(self.exported(), {BURST[0], COPY, BLACK, OTHER})
         self.assertIn(self.server.decide(self.path, kind="favourite").status, (400, 422))
 
+    def test_identical_favourites_both_stay(self):
+        plain = "IMG_1002 (2).jpg"
+        shutil.copy(self.photos / SHARP, self.photos / plain)
+        self.start()
+        self.assertEqual(self.server.decide(self.path, kind="favourite", images=[self.ids[SHARP], self.ids[COPY]]).status, 200)
+        self.assertEqual(self.command("duplicates", "photos", "--rest"), f"{plain}\n")
+        self.assertEqual({row["path"]: row["verdict"] for row in self.ask("duplicates")["images"] if "1002" in row["path"]},
+                         {SHARP: "best", COPY: "chosen", plain: "spare"})
+        self.assertEqual([row["path"] for row in self.ask("changes", "--drop-duplicates")["images"]], [plain])
+        self.command("duplicates", "photos", "--move-rest", self.aside)
+        self.assertEqual(self.moved(), {plain})
+
     def test_a_larger_preview_is_made_from_the_file(self):
         self.start()
         path = f"{self.path}/images/{self.ids[OTHER]}/preview"

@@ -113,6 +113,7 @@ static void test_what_stays_has_everything(void **state)
     assert_fates(plain, CHANGED(large, copy.copy.is_link = true), "BU");
     assert_fates(CHANGED(plain, copy.copy.is_in_library = true), large, "IB");
     assert_fates(CHANGED(plain, copy.copy.unseen = ICA_UNSEEN_ALPHA), large, "UB");
+    assert_fates(CHANGED(plain, copy.copy.is_favourite = true), large, "CB");
     assert_fates(CHANGED(plain, copy.copy.is_chosen = true), large, "C-");
     assert_fates(CHANGED(plain, copy.copy.is_chosen = copy.copy.is_changed = true), large, "X?");
 }

@@ -205,6 +205,7 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_snap
         struct ica_result_image *image = &out->result.images[set->members[m]];
         const struct ica_cull_mark mark = ica_snapshot_mark(snapshot, numbers[m]);
         image->info.facts.traits |= mark.is_favourite ? ICA_TRAIT_CHOSEN : 0U;
+        image->copy.is_favourite = mark.is_favourite;
         image->copy.is_chosen =
             is_culled ? !mark.is_aside
                       : choice && (mark.is_favourite || ica_decision_names(choice, numbers[m]));
