@@ -240,6 +240,17 @@ class CollectionTest(unittest.TestCase):
             return TwoServers(store or self.store, *flags)
         return Keeper("--collections", str(store or self.store), *SMALL_MODEL, *flags)
 
+    def favourites(self, *flags, add=None):
+        """The names of the only collection's favourites, after marking the image `add`. No command does either."""
+        with self.serve("--library-interval", "86400", *flags) as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            if add:
+                server.wait()
+                images = [number for number, name in server.names(path).items() if name == add]
+                self.assertEqual(server.decide(path, kind="favourite", images=images).status, 200)
+                server.wait()
+            return [image["name"] for image in server.get(path + "/images?favourite=true")["images"]]
+
     def run_command(self, *arguments, store=None, variables=None, **options):
         return subprocess.run(
             [support.PROGRAM, "collections", *map(str, arguments), "--collections",

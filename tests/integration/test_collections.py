@@ -242,6 +242,7 @@ class Collections(CollectionTest):
         if "ICA_TEST_UPDATE" in os.environ:
             self.write([*photos(("red", 2), ("blue", 2)), ("bad.png", b"no image")])
             self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")
+            self.favourites(add="red-1.png")
             database = sqlite3.connect(self.store / "collections.db")
             database.executescript(ADD_THEME)
             database.close()
@@ -269,8 +270,11 @@ class Collections(CollectionTest):
                 self.assertEqual(len(self.command("search", "photos", re.search(r"red-\d.png", table)[0])
                                      .splitlines()), 4)
                 self.assertRegex(self.command("redo", "photos"), r" 4  (Sea|Anna's birthday) ")
-                self.assertEqual("Holidays" in self.command("undo", "photos"), int(path.stem.split("-")[1]) >= 11)
+                version = int(path.stem.split("-")[1])
+                self.assertEqual("Holidays" in self.command("undo", "photos"), version >= 11)
                 self.assertRegex(self.command(), r"photos +5 ")
+                if version >= 16:
+                    self.assertEqual(self.favourites(), ["red-1.png"])
                 shutil.rmtree(self.store)
 
 

@@ -100,6 +100,7 @@ class Migrations(PostgresTest):
     def record_format(self):
         self.write(photos(("red", 2), ("blue", 2)))
         self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2", *self.blobs)
+        self.favourites(*self.blobs, add="red-1.png")
         self.sql(ADD_THEME)
         table = self.command("show", "photos", *self.blobs)
         red, blue = (re.search(rf"(\d+) .* {hue}-0", table)[1] for hue in ("red", "blue"))
@@ -124,6 +125,8 @@ class Migrations(PostgresTest):
                 self.assertEqual(len(self.command("search", "photos", "red-0.png", *self.blobs).splitlines()), 4)
                 self.assertRegex(self.command("redo", "photos", *self.blobs), r" 4  Sea ")
                 self.assertEqual("Holidays" in self.command("themes", "photos", *self.blobs), path.stem != "postgres-1")
+                if int(path.stem.split("-")[1]) >= 7:
+                    self.assertEqual(self.favourites(*self.blobs), ["red-1.png"])
 
     def test_no_superuser_is_needed(self):
         self.sql(f"CREATE USER plain PASSWORD '{SECRET}'; GRANT CREATE ON SCHEMA public TO plain")

@@ -448,79 +448,83 @@ COPY public.access_keys (id, name, sha256, rights, max_requests, max_images, cre
 COPY public.annotations (image, model, cell, cluster, box, time_ms, text, score, vector, words) FROM stdin;
 \.
 COPY public.assignments (collection, "grouping", image, group_id, "position", found_position) FROM stdin;
-d841bf2c8638aabe	1	2	0	0	0
-d841bf2c8638aabe	1	1	0	1	1
-d841bf2c8638aabe	1	3	1	1	1
-d841bf2c8638aabe	1	4	1	0	0
+8045f2ba28e3d813	1	2	0	0	0
+8045f2ba28e3d813	1	1	0	1	1
+8045f2ba28e3d813	1	3	1	1	1
+8045f2ba28e3d813	1	4	1	0	0
 \.
 COPY public.collection_models (collection, model, revision) FROM stdin;
-d841bf2c8638aabe	1	1
+8045f2ba28e3d813	1	1
 \.
 COPY public.collections (id, name, folder, created, next_image, next_group, revision, images_revision, groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions, has_videos) FROM stdin;
-d841bf2c8638aabe	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d34353966706574382f70686f746f73	1798501463	5	2	9	2	3	9	4	f		0	t
+8045f2ba28e3d813	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d6e3672716d6669682f70686f746f73	1798527798	5	2	10	2	3	10	4	f		0	t
 \.
 COPY public.decisions (collection, number, kind, is_undone, decided, group_id, last_image, group_size, witnesses, images, text, scope, theme) FROM stdin;
-d841bf2c8638aabe	1	theme	0	1798501465	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N
-d841bf2c8638aabe	2	theme	0	1798501465	-1	4	0	\\x	\\x	Holidays	0	Water
-d841bf2c8638aabe	3	name	0	1798501465	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N
-d841bf2c8638aabe	4	gather	1	1798501466	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N
+8045f2ba28e3d813	1	favourite	0	1798527799	-1	4	0	\\x	\\x0400000000000000	yes	0	\N
+8045f2ba28e3d813	2	theme	0	1798527799	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N
+8045f2ba28e3d813	3	theme	0	1798527799	-1	4	0	\\x	\\x	Holidays	0	Water
+8045f2ba28e3d813	4	name	0	1798527799	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N
+8045f2ba28e3d813	5	gather	1	1798527799	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N
 \.
 COPY public.derived_results (id, collection, name, inputs, content) FROM stdin;
-1	d841bf2c8638aabe	flags/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x02000000000000000400000000000000
-2	d841bf2c8638aabe	duplicate-sets/0.20000000000000001/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x010000000000000001000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000200000000000000040000000000000004000000000000000200000000000000000000000000000002000000000000000000000000000000
+1	8045f2ba28e3d813	flags/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x02000000000000000400000000000000
+2	8045f2ba28e3d813	duplicate-sets/0.20000000000000001/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x010000000000000001000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000200000000000000040000000000000004000000000000000200000000000000000000000000000002000000000000000000000000000000
 \.
 COPY public.embedding_passes (collection, model, not_before_ms, logged_ms, is_shared, is_selective) FROM stdin;
 \.
 COPY public.embedding_queue (image, model, collection, priority, not_before_ms, attempts) FROM stdin;
 \.
 COPY public.events (id, kind, collection, revision, job, state, stage, done, total, message, created_ms, changed_ms, failed, rowid) FROM stdin;
-1	changed	d841bf2c8638aabe	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
-2	job	d841bf2c8638aabe	\N	6b8fce5540dfb89d	running		0	0		1798501463386	1798501463397	\N	2
-3	changed	d841bf2c8638aabe	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
-4	job	d841bf2c8638aabe	\N	6b8fce5540dfb89d	running	embedding	4	4		1798501463386	1798501463902	\N	4
-5	changed	d841bf2c8638aabe	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
-6	changed	d841bf2c8638aabe	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	6
-7	job	d841bf2c8638aabe	\N	6b8fce5540dfb89d	done	clustering	4	4		1798501463386	1798501464308	\N	7
-8	changed	d841bf2c8638aabe	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	8
-9	changed	d841bf2c8638aabe	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
-10	changed	d841bf2c8638aabe	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	10
-11	changed	d841bf2c8638aabe	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	11
-12	changed	d841bf2c8638aabe	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
+1	changed	8045f2ba28e3d813	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
+2	job	8045f2ba28e3d813	\N	7448eee291d66802	running		0	0		1798527798749	1798527798752	\N	2
+3	changed	8045f2ba28e3d813	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
+4	changed	8045f2ba28e3d813	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	4
+5	changed	8045f2ba28e3d813	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
+6	job	8045f2ba28e3d813	\N	7448eee291d66802	done	clustering	4	4		1798527798749	1798527798906	\N	6
+7	job	8045f2ba28e3d813	\N	ea796ed22f01441a	running		0	0		1798527799138	1798527799144	\N	7
+8	job	8045f2ba28e3d813	\N	ea796ed22f01441a	done	finding	3	0		1798527799138	1798527799184	\N	8
+9	changed	8045f2ba28e3d813	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
+10	changed	8045f2ba28e3d813	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	10
+11	changed	8045f2ba28e3d813	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	11
+12	changed	8045f2ba28e3d813	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
+13	changed	8045f2ba28e3d813	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	13
+14	changed	8045f2ba28e3d813	10	\N	\N	\N	\N	\N	\N	\N	\N	\N	14
 \.
 COPY public.grants (collection, key, can_write) FROM stdin;
 \.
 COPY public.group_texts (collection, "grouping", group_id, text, score, origin, decision, n_members, members, theme, label, is_broad) FROM stdin;
-d841bf2c8638aabe	1	0		0	1	0	0	\\x	Colours		f
-d841bf2c8638aabe	1	1		0	1	0	0	\\x	Colours		f
+8045f2ba28e3d813	1	0		0	1	0	0	\\x	Colours		f
+8045f2ba28e3d813	1	1		0	1	0	0	\\x	Colours		f
 \.
 COPY public.groupings (collection, id, name, settings, reason, is_due, places, captures_stamp) FROM stdin;
-d841bf2c8638aabe	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0
+8045f2ba28e3d813	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0
 \.
 COPY public.groups (collection, "grouping", id, size, last_taken_at, name, description, cover, is_hidden, is_pinned, first_taken_at, theme) FROM stdin;
-d841bf2c8638aabe	1	0	2		Sea	\N	0	f	f		Holidays
-d841bf2c8638aabe	1	1	2		\N	\N	0	f	f		Colours
+8045f2ba28e3d813	1	0	2		Sea	\N	0	f	f		Holidays
+8045f2ba28e3d813	1	1	2		\N	\N	0	f	f		Colours
 \.
 COPY public.hidden_images (collection, image) FROM stdin;
 \.
 COPY public.ica_migrations (format, applied) FROM stdin;
-1	2026-12-28 23:44:22.895562+00
-2	2026-12-28 23:44:22.895562+00
-3	2026-12-28 23:44:22.895562+00
-4	2026-12-28 23:44:22.895562+00
-5	2026-12-28 23:44:22.895562+00
-6	2026-12-28 23:44:22.895562+00
-7	2026-12-28 23:44:22.895562+00
+1	2026-12-29 07:03:18.509337+00
+2	2026-12-29 07:03:18.509337+00
+3	2026-12-29 07:03:18.509337+00
+4	2026-12-29 07:03:18.509337+00
+5	2026-12-29 07:03:18.509337+00
+6	2026-12-29 07:03:18.509337+00
+7	2026-12-29 07:03:18.509337+00
 \.
 COPY public.images (id, collection, number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset, camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen, colours, sidecar, sidecar_naming, ctime_ns, facts_stamp, quality, flags, traits, own_taken_at, own_date_kind, own_utc_offset, own_latitude, own_longitude, is_placed, duration_ms) FROM stdin;
-1	d841bf2c8638aabe	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1798501462338025780	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798501462338025780	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-2	d841bf2c8638aabe	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1798501462338113625	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798501462338113625	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-3	d841bf2c8638aabe	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1798501462337851203	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798501462337851203	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-4	d841bf2c8638aabe	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1798501462337948174	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798501462337948174	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+1	8045f2ba28e3d813	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1798527798341056361	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798527798341056361	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+2	8045f2ba28e3d813	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1798527798341232411	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798527798341232411	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+3	8045f2ba28e3d813	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1798527798340747332	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798527798340747332	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+4	8045f2ba28e3d813	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1798527798340921969	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798527798340921969	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
 \.
 COPY public.job_batches (id, job, model, n_tasks, owner, lease_ms, is_done, n_embedded, n_failed, failure, tasks) FROM stdin;
 \.
 COPY public.jobs (id, collection, state, forgets_missing, created_ms, changed_ms, owner, lease_ms, stage, done, total, message, rowid) FROM stdin;
-6b8fce5540dfb89d	d841bf2c8638aabe	done	f	1798501463386	1798501464308	vm/f4930b659b5e 8023 369399	1798501479308	clustering	4	4		1
+7448eee291d66802	8045f2ba28e3d813	done	f	1798527798749	1798527798906	vm/f4930b659b5e 14247 3002999	1798527813906	clustering	4	4		1
+ea796ed22f01441a	8045f2ba28e3d813	done	f	1798527799138	1798527799184	vm/f4930b659b5e 14259 3003059	1798527814184	finding	3	0		2
 \.
 COPY public.locks (name, owner, lease_ms) FROM stdin;
 \.
@@ -533,7 +537,7 @@ COPY public.looks (image, model, classes, colours) FROM stdin;
 4	1	\\x	\\x0000000000000000000000000000803f00000000000000000000000000000000000000000000000000000000
 \.
 COPY public.maps (collection, places) FROM stdin;
-d841bf2c8638aabe	\\x0100000000000000dd72411e3cffef3f10c83a8d71735bbf0200000000000000062b097728efee3f5f0f6d3e224aa03f0300000000000000000000000000f0bf0fc83a8d71735b3f040000000000000072640b45a18befbf8a9ecc7b08d9afbf
+8045f2ba28e3d813	\\x0100000000000000dd72411e3cffef3f10c83a8d71735bbf0200000000000000062b097728efee3f5f0f6d3e224aa03f0300000000000000000000000000f0bf0fc83a8d71735b3f040000000000000072640b45a18befbf8a9ecc7b08d9afbf
 \.
 COPY public.miniatures (image, width, height, colours, samples) FROM stdin;
 1	8	8	\\x6f6f6f6f6f6f6f6f6f6f6f6f6f6f6f6ff2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2	\\x1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c
@@ -553,29 +557,29 @@ COPY public.previews (image, jpeg) FROM stdin;
 COPY public.quotas (key, unit, refilled) FROM stdin;
 \.
 COPY public.realm (id) FROM stdin;
-4d98c36dfca8f56a
+9fbc682b01351b6c
 \.
 COPY public.replays (collection, "grouping", has_followers) FROM stdin;
-d841bf2c8638aabe	1	f
+8045f2ba28e3d813	1	f
 \.
 COPY public.responses (id, key, request, owner, expires, status, location, etag, body) FROM stdin;
 \.
 COPY public.vector_indexes (id, collection, model, n_numbers, last_vector, revision) FROM stdin;
 \.
 COPY public.vectors (id, image, model, n_numbers, vector, in_collection) FROM stdin;
-1	1	1	24	\\x800e15bf4bb4d93f9e158cbfa508c23f7fa446bf20ea303e139f6ebfefbfbbbd7b4eadbec3a2813c5cfd01c0a04000bd31727bbe23df993f86db103ff5b58dbf9e7ef0beb49ec63f1d66044060824f3e82d54fbf57ca86be51b5803e4a5227be	d841bf2c8638aabe
-2	2	1	24	\\x27f014bfc286d93f0b0a8cbf7a29c23f988946bf0b60313ed9c06ebfba2fbbbd0c1caebec92f8e3c02ef01c0576d07bdb6e47bbe72b7993f4155103fb4848dbf0777f1be56cbc63ff28a04407de64c3e30664fbf5e1287be2afa813e400928be	d841bf2c8638aabe
-3	3	1	24	\\xf1c508406817c63e6176f53d0dac963f3907d1bebe2bb7beb9dc23c08a022ebef964ec3efe62c5ba1339a0bf2f25743fec76643f030fa9be50da643ef1bea43d0187433d147b6c3e00de00be21250e40ab35ebbf6ebf99bf7cc3e8be054cc03e	d841bf2c8638aabe
-4	4	1	24	\\x27d70840c19ecb3e810eda3d06e3993f7c0fd5be9b32b7be6bbf23c0572f2abe0c40e73ec33ac8bbbfbaa1bf221f743fb77f633f066ca5bef8985f3e23ea933daf4f293d42906c3e3d50d9bd90850d4093e5eabf03c898bf1027e4be09fabb3e	d841bf2c8638aabe
+1	1	1	24	\\x800e15bf4bb4d93f9e158cbfa508c23f7fa446bf20ea303e139f6ebfefbfbbbd7b4eadbec3a2813c5cfd01c0a04000bd31727bbe23df993f86db103ff5b58dbf9e7ef0beb49ec63f1d66044060824f3e82d54fbf57ca86be51b5803e4a5227be	8045f2ba28e3d813
+2	2	1	24	\\x27f014bfc286d93f0b0a8cbf7a29c23f988946bf0b60313ed9c06ebfba2fbbbd0c1caebec92f8e3c02ef01c0576d07bdb6e47bbe72b7993f4155103fb4848dbf0777f1be56cbc63ff28a04407de64c3e30664fbf5e1287be2afa813e400928be	8045f2ba28e3d813
+3	3	1	24	\\xf1c508406817c63e6176f53d0dac963f3907d1bebe2bb7beb9dc23c08a022ebef964ec3efe62c5ba1339a0bf2f25743fec76643f030fa9be50da643ef1bea43d0187433d147b6c3e00de00be21250e40ab35ebbf6ebf99bf7cc3e8be054cc03e	8045f2ba28e3d813
+4	4	1	24	\\x27d70840c19ecb3e810eda3d06e3993f7c0fd5be9b32b7be6bbf23c0572f2abe0c40e73ec33ac8bbbfbaa1bf221f743fb77f633f066ca5bef8985f3e23ea933daf4f293d42906c3e3d50d9bd90850d4093e5eabf03c898bf1027e4be09fabb3e	8045f2ba28e3d813
 \.
 COPY public.void_decisions (collection, number) FROM stdin;
 \.
 SELECT pg_catalog.setval('public.access_keys_rowid_seq', 1, false);
 SELECT pg_catalog.setval('public.derived_results_id_seq', 2, true);
-SELECT pg_catalog.setval('public.events_rowid_seq', 12, true);
+SELECT pg_catalog.setval('public.events_rowid_seq', 14, true);
 SELECT pg_catalog.setval('public.images_id_seq', 4, true);
 SELECT pg_catalog.setval('public.job_batches_id_seq', 1, false);
-SELECT pg_catalog.setval('public.jobs_rowid_seq', 1, true);
+SELECT pg_catalog.setval('public.jobs_rowid_seq', 2, true);
 SELECT pg_catalog.setval('public.logins_rowid_seq', 1, false);
 SELECT pg_catalog.setval('public.models_id_seq', 1, true);
 SELECT pg_catalog.setval('public.responses_id_seq', 1, false);
