@@ -172,13 +172,25 @@ INLINE void prepare_taps(const struct ica_int8_step *step, const uint8_t *levels
     }
 }
 
+/* A row of the kernel has parts of TAPS weights; only the first may have fewer. */
+INLINE void add_kernel_row(ints sums[PACKED], const ints *taps, const ints *weights, size_t kernel,
+                           size_t stride)
+{
+    UNROLLED
+    for (size_t end = (kernel - 1) % TAPS; end < kernel; end += TAPS, weights++) {
+        UNROLLED
+        for (size_t p = 0; p < PACKED; p++) {
+            sums[p] = add_taps(sums[p], taps[p * stride + end], *weights);
+        }
+    }
+}
+
 INLINE void depthwise_plane(const struct ica_int8_step *shared, size_t group, const uint8_t *plane,
                             uint8_t *out, ints *ring, size_t kernel, size_t stride)
 {
     const struct ica_int8_step copy = *shared; /* the stores below cannot alias a local copy */
     const struct ica_int8_step *step = &copy;
-    const size_t n_parts = (kernel + TAPS - 1) / TAPS; /* of a row of the kernel */
-    const size_t first = (kernel - 1) % TAPS;          /* the column where the first part ends */
+    const size_t n_parts = (kernel + TAPS - 1) / TAPS;
     const ints *weights = (const ints *)step->weights + group * kernel * n_parts;
     size_t n_prepared = 0;
     for (size_t y = 0; y < step->side; y++, out += step->side * LANES) {
@@ -188,19 +200,15 @@ INLINE void depthwise_plane(const struct ica_int8_step *shared, size_t group, co
                          ring_row(step, ring, n_prepared, kernel), kernel);
         }
         for (size_t x = 0; x < step->side; x += PACKED) {
+            ints sums[PACKED] = {0};
             floats values[PACKED];
             UNROLLED
+            for (size_t i = 0; i < kernel; i++) {
+                add_kernel_row(sums, rows[i] + x * stride, weights + i * n_parts, kernel, stride);
+            }
+            UNROLLED
             for (size_t p = 0; p < PACKED; p++) {
-                ints sum = {0};
-                UNROLLED
-                for (size_t i = 0; i < kernel; i++) {
-                    const ints *taps = rows[i] + (x + p) * stride + first;
-                    UNROLLED
-                    for (size_t part = 0; part < n_parts; part++) {
-                        sum = add_taps(sum, taps[part * TAPS], weights[i * n_parts + part]);
-                    }
-                }
-                values[p] = rescale(step, group, V(cvtepi32_ps)(sum));
+                values[p] = rescale(step, group, V(cvtepi32_ps)(sums[p]));
             }
             store_levels(out + x * LANES, values);
         }
