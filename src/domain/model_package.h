@@ -34,6 +34,9 @@ struct ica_question_graphs {
     char memory[ICA_MAX_MODEL_FILE_NAME];    /* the decoder's cross-attention keys and values */
 };
 
+/* Rises when the graphs that the program builds from a checkpoint become faster. */
+#define ICA_GRAPH_VERSION 1
+
 struct ica_model_package {
     char title[128];
     char use[128];         /* recommended use, for display */
@@ -52,11 +55,12 @@ struct ica_model_package {
     char tokenizer[ICA_MAX_MODEL_FILE_NAME];  /* one of `files`; for a captioner, its vocabulary */
     char int8_text_graph[ICA_MAX_MODEL_FILE_NAME]; /* `text_graph` quantized; "" for none */
     struct ica_question_graphs question;           /* only for captioners that take a prompt */
-    bool is_unverified; /* the manifest's author never checked the URLs or hashes */
-    bool is_untested;   /* has never run with its published weights, so it is not recommended */
-    bool is_complete;   /* tensors, dimension and hashes are known; else a pull finds them */
-    bool needs_convert; /* converted from a Python package by tools/setup.sh */
-    bool merges_tokens; /* the int8 image graph of a checkpoint trades accuracy for speed */
+    bool is_unverified;     /* the manifest's author never checked the URLs or hashes */
+    bool is_untested;       /* has never run with its published weights, so it is not recommended */
+    bool is_complete;       /* tensors, dimension and hashes are known; else a pull finds them */
+    bool needs_convert;     /* converted from a Python package by tools/setup.sh */
+    bool merges_tokens;     /* the int8 image graph of a checkpoint trades accuracy for speed */
+    uint64_t graph_version; /* of the graphs that were built from a checkpoint; else 0 */
     size_t n_files;
     struct ica_model_file files[ICA_MAX_MODEL_FILES];
 };

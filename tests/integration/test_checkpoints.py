@@ -267,6 +267,15 @@ class TokenMerging(Case):
         self.assertEqual(sorted(path.name for path in self.store.iterdir()), [".lock", "tiny"])
         self.assertNotIn("rebuilt", self.verify())
 
+    def test_verify_rebuilds_the_graphs_of_an_earlier_release(self):
+        edit_json(self.entry, token_merging=True)
+        self.verify()
+        current = self.manifest("tiny")
+        earlier = {key: value for key, value in current.items() if key != "graph_version"}
+        (self.store / "tiny" / "manifest.json").write_text(json.dumps(earlier))
+        self.assertIn("was rebuilt", self.verify())
+        self.assertEqual(self.manifest("tiny"), current)
+
     def test_a_model_that_cannot_be_rebuilt_stays_as_it_is(self):
         self.verify()
         before = self.manifest("tiny")

@@ -299,6 +299,7 @@ static enum ica_status prepare_package(struct job *job, struct ica_error *err)
     }
     (void)snprintf(package->architecture, sizeof package->architecture, "%s",
                    job->architecture.name);
+    package->graph_version = ICA_GRAPH_VERSION;
     (void)snprintf(package->weights, sizeof package->weights, ICA_CHECKPOINT_WEIGHTS);
     (void)snprintf(package->tokenizer, sizeof package->tokenizer, "%s",
                    needs_tokenizer ? ICA_CHECKPOINT_TOKENIZER : "");

@@ -155,18 +155,31 @@ struct ica_linear_input ica_linear_prepare(struct ica_graph_builder *graph, ica_
     return (struct ica_linear_input){ICA_NODE(graph, "DequantizeLinear", x, step, zero), scale};
 }
 
+/* The product as a 1 x 1 convolution over a row of tokens. Without VNNI, OpenVINO computes that
+ * twice as fast as an int8 MatMul, and the transpositions cost nothing. */
+static ica_value multiply_int8(struct ica_graph_builder *graph, const struct ica_weight *weight,
+                               struct ica_linear_input input)
+{
+    int64_t n_outputs = weight->shape[0];
+    int64_t width = weight->shape[1];
+    ica_value kernels =
+        dequantize(graph, quantize(graph, weight, block_size(width), WEIGHT_LEVELS));
+    kernels = ica_graph_reshape(graph, kernels, ICA_SHAPE(n_outputs, width, 1, 1));
+    ica_value x = ica_graph_reshape(graph, input.value, ICA_SHAPE(0, 1, -1, width));
+    x = ICA_NODE(graph, "Conv", ica_graph_transpose(graph, x, ICA_SHAPE(0, 3, 1, 2)), kernels);
+    x = ica_graph_transpose(graph, x, ICA_SHAPE(0, 2, 3, 1));
+    return ICA_NODE(graph, "Mul", ica_graph_reshape(graph, x, ICA_SHAPE(0, -1, n_outputs)),
+                    input.scale);
+}
+
 ica_value ica_linear_apply(struct ica_graph_builder *graph, struct ica_linear linear,
                            struct ica_linear_input input)
 {
-    size_t block = block_size(linear.weight.shape[1]);
-    ica_value weight =
-        graph->is_int8 ? dequantize(graph, quantize(graph, &linear.weight, block, WEIGHT_LEVELS))
-                       : ica_graph_weight(graph, linear.weight);
-    ica_value y =
-        ICA_NODE(graph, "MatMul", input.value, ica_graph_transpose(graph, weight, ICA_SHAPE(1, 0)));
-    if (input.scale) {
-        y = ICA_NODE(graph, "Mul", y, input.scale);
-    }
+    ica_value y = graph->is_int8
+                      ? multiply_int8(graph, &linear.weight, input)
+                      : ICA_NODE(graph, "MatMul", input.value,
+                                 ica_graph_transpose(graph, ica_graph_weight(graph, linear.weight),
+                                                     ICA_SHAPE(1, 0)));
     return linear.bias.count ? ICA_NODE(graph, "Add", y, ica_graph_weight(graph, linear.bias)) : y;
 }
 

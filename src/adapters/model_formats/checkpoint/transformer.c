@@ -131,9 +131,23 @@ static struct ica_attention self_attention(struct ica_graph_builder *graph,
 
 /* ---- MLPs ---- */
 
+/* The tanh approximation of GELU, written with a sigmoid, which OpenVINO computes twice as fast. */
+static ica_value sigmoid_gelu(struct ica_graph_builder *graph, ica_value x)
+{
+    const float linear = 1.5957691F; /* the root of 8 / pi */
+    const float cubic = 0.044715F * linear;
+    ica_value gate = ICA_NODE(graph, "Mul", x, x);
+    gate = ICA_NODE(graph, "Mul", gate, ica_graph_scalar(graph, cubic));
+    gate = ICA_NODE(graph, "Add", gate, ica_graph_scalar(graph, linear));
+    return ICA_NODE(graph, "Mul", x, ICA_NODE(graph, "Sigmoid", ICA_NODE(graph, "Mul", x, gate)));
+}
+
 static ica_value activate(struct ica_graph_builder *graph, enum ica_activation activation,
                           ica_value x)
 {
+    if (activation == ICA_GELU_TANH && graph->is_int8) {
+        return sigmoid_gelu(graph, x);
+    }
     const struct ica_attribute approximate = {
         "approximate", .text = activation == ICA_GELU_TANH ? "tanh" : "none"};
     return activation == ICA_SILU ? ICA_NODE(graph, "Mul", x, ICA_NODE(graph, "Sigmoid", x))

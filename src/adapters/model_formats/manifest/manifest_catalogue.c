@@ -311,7 +311,9 @@ static enum ica_status read_folder(const struct reading *reading, const char *ro
     entry->folder = folder;
     entry->manifest_path = manifest_path;
     status = read_own(reading, name, entry);
-    entry->is_outdated = entry->in_store && entry->installed && !entry->package.merges_tokens &&
+    bool is_slower =
+        !entry->package.merges_tokens || entry->package.graph_version < ICA_GRAPH_VERSION;
+    entry->is_outdated = entry->in_store && entry->installed && is_slower &&
                          strcmp(entry->model.weights_sha256, merging.sha256) == 0;
     return status;
 }

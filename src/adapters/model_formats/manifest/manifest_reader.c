@@ -330,6 +330,10 @@ static enum ica_status read_identity(const struct ica_json_document *manifest,
         status =
             ica_member_bool(manifest, manifest->root, "token_merging", &package->merges_tokens);
     }
+    if (!status && json_object_get(manifest->root, "graph_version")) {
+        status = ica_member_size(manifest, manifest->root, "graph_version", 1, UINT32_MAX,
+                                 &package->graph_version);
+    }
     return status ? status : read_source(manifest, package);
 }
 

@@ -31,6 +31,8 @@ static int put_identity(json_t *root, const struct ica_model *model,
            put_text(root, "choice", package->choice) | put_text(root, "source", package->source) |
            put_text(root, "preset", package->preset) |
            put_text(root, "architecture", package->architecture) |
+           (package->graph_version ? put_number(root, "graph_version", package->graph_version)
+                                   : 0) |
            (package->merges_tokens ? json_object_set_new(root, "token_merging", json_true()) : 0);
 }
 
