@@ -138,7 +138,11 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.backToWall();
   await client.waitForCards(countGroups(clusters));
   await client.button("themes.show").click();
-  await client.link(name).waitFor();
+
+  await page.goto(await client.link(name).evaluate((link) => link.href)); // as if typed: the page adds no state
+  await client.waitForTheme(name);
+  await page.reload();
+  await client.waitForTheme(name);
 });
 
 pageTest("themes are edited in a result, exported, saved, and edited in the collection", () => server.url,

@@ -453,12 +453,16 @@ function showResults() {
   results.querySelector("h2")?.focus();
 }
 
+/** An entry of the history that was typed in, or opened in a new tab, has only its address to go by. */
+const isInResults = () => (history.state?.view ? history.state.view === "results"
+  : !["", "#shared"].includes(location.hash));
+
 /** Back and forward in the browser's history go between the views, as one expects. */
-function onHistory({ state }) {
+function onHistory() {
   if (abort) {
     return;
   }
-  const toResults = shown && (state ? state.view === "results" : location.hash.length > 1);
+  const toResults = shown && isInResults();
   if (keptPlace()) {
     showKept();
   } else if (!toResults) {
@@ -488,13 +492,13 @@ async function begin() {
   const { view, top = 0 } = history.state ?? {};
   const isShared = location.hash === "#shared";
   const lastId = !view && !location.hash && remembered(LAST_COLLECTION, "", null);
-  chooser.hidden = Boolean(view === "results" || lastId || keptPlace());
+  chooser.hidden = Boolean(isInResults() || lastId || keptPlace());
   if (lastId && await canReturnTo(lastId).catch(() => false)) {
     history.replaceState({ view: "kept" }, "", `#/c/${lastId}`);
   }
   if (keptPlace()) {
     await showKept();
-  } else if (view === "results" && await restore(await last.find()).catch(() => false)) {
+  } else if (isInResults() && await restore(await last.find()).catch(() => false)) {
     showResults();
     requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, top))); // the wall has its height
   } else {
