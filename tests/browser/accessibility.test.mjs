@@ -40,7 +40,7 @@ async function visitChoosing(client, page, check) {
 }
 
 async function visitWorking(client, page, check) {
-  proxy.fault = { bytesPerSecond: 30_000 };
+  proxy.fault = { stallRequestAfter: 10_000 };
   await client.start();
   await client.button("work.cancel").waitFor();
   await check("working");
@@ -123,10 +123,11 @@ pageTest("nothing moves for those who want it still", () => proxy.url,
       .filter(({ playState, effect }) => playState === "running"
         && effect.getComputedTiming().duration > 100).length);
     await client.choose(samples());
-    proxy.fault = { bytesPerSecond: 400_000 };
+    proxy.fault = { pauseServerAt: /"embedded":/ };
     await client.start();
-    await client.button("work.cancel").waitFor();
+    await client.waitForStage("embedding");
     assert.equal(await moving(), 0);
+    server.resume();
     await client.waitForResults();
     await client.setLevel(0);
     assert.equal(await moving(), 0);

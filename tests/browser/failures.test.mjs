@@ -91,8 +91,10 @@ failureTest("a server that is gone before the start", NETWORK, async (client, pa
 });
 
 failureTest("a server that dies within the upload", NETWORK, async (client, page) => {
-  proxy.fault = { bytesPerSecond: 120_000 };
+  proxy.fault = { stallRequestAfter: 120_000 };
+  proxy.sent = 0;
   await client.start();
+  await eventually(() => assert.equal(proxy.sent, 120_000));
   await client.waitForStage("sending");
   await server.kill();
   await client.progress.getByText(t("error.title.connection")).waitFor();

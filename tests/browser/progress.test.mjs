@@ -61,7 +61,7 @@ progressTest("a slow upload is shown as it goes", async (client, page) => {
 });
 
 progressTest("cancelling frees the server's place", async (client) => {
-  proxy.fault = { bytesPerSecond: 200_000 };
+  proxy.fault = { stallRequestAfter: 100_000 };
   await client.start();
   await client.button("work.cancel").click();
   await client.startButton.waitFor();

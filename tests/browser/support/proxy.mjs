@@ -3,7 +3,6 @@
 
 import { createServer, connect } from "node:net";
 import { once } from "node:events";
-import { setTimeout as sleep } from "node:timers/promises";
 
 const SLICE = 8192;
 const A_LITTLE = 40; // bytes
@@ -11,8 +10,8 @@ const A_LITTLE = 40; // bytes
 /**
  * What is wrong with the connection, from the next `POST` on; page loads are never disturbed:
  * @typedef {object} Fault
- * @property {number} [bytesPerSecond]     how fast requests are passed on
  * @property {number} [cutRequestAfter]    bytes of a request after which the connection is cut
+ * @property {number} [stallRequestAfter]  bytes of a request after which nothing more of it is passed on
  * @property {string} [cutAnswerAt]        the connection is cut a little after this text of the answer
  * @property {string} [stallAnswerAt]      nothing more of the answer is passed on after this text
  * @property {RegExp} [pauseServerAt]      the server stands still from such text on, until resume()
@@ -73,7 +72,7 @@ export class Proxy {
     for await (const chunk of from) {
       for (let at = 0; at < chunk.length; at += SLICE) {
         const slice = chunk.subarray(at, at + SLICE);
-        const { pass = slice.length, cut = false, wait = 0, resumed } = limit(slice);
+        const { pass = slice.length, cut = false, resumed } = limit(slice);
         if (pass > 0 && !to.write(slice.subarray(0, pass))) {
           await once(to, "drain");
         }
@@ -81,9 +80,6 @@ export class Proxy {
           return;
         }
         at -= resumed ? SLICE - pass : 0; // the rest of the slice is next
-        if (wait > 0) {
-          await sleep(wait);
-        }
       }
     }
   }
@@ -97,12 +93,11 @@ export class Proxy {
     if (!state.posting) {
       return {};
     }
-    const { bytesPerSecond, cutRequestAfter = Infinity } = this.fault;
-    const pass = Math.min(chunk.length, cutRequestAfter - state.request);
+    const { cutRequestAfter = Infinity, stallRequestAfter = Infinity } = this.fault;
+    const pass = Math.min(chunk.length, cutRequestAfter - state.request, stallRequestAfter - state.request);
     state.request += pass;
     this.sent = state.request;
-    return { pass, cut: state.request >= cutRequestAfter,
-      wait: bytesPerSecond ? 1000 * pass / bytesPerSecond : 0 };
+    return { pass, cut: state.request >= cutRequestAfter };
   }
 
   #onAnswer(state, chunk) {
