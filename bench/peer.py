@@ -10,8 +10,14 @@ tuned        the same with one request per thread and a static shape; it also ta
 onnxruntime  the published weights, in float32; likewise torch
 imagededup   its own MobileNetV3, without the weights, which do not change the work
 
-siglip and siglip-bf16 run the checkpoint in MODEL_FOLDER with transformers and PyTorch. "engine" is the default network alone, and "decoder" the least
-decoding that Pillow offers. "export" writes lite2.onnx to WORK_FOLDER for onnxruntime.
+These run the SigLIP checkpoint in MODEL_FOLDER, the last two with one image per thread:
+
+siglip              transformers and PyTorch; siglip-bf16 is the same in bfloat16
+siglip-onnxruntime  PyTorch's export, with ONNX Runtime's transformer fusions and dynamic int8
+siglip-openvino     that export in OpenVINO, which picks bfloat16 where the processor has it
+
+"engine" is the default network alone, and "decoder" the least decoding that Pillow offers.
+"export" writes lite2.onnx to WORK_FOLDER for onnxruntime.
 
 The last line is JSON: seconds until the first photo (start_up_s), for the photos (work_s), and processor seconds for them (worked_s).
 Runs in the environment that bench/run makes of peers.txt.
@@ -36,6 +42,7 @@ SIGLIP_SIDE = 224
 THUMBNAIL_SIDE = 222  # the least that the program accepts
 MEAN, SCALE = 127, 128
 THREADS = len(os.sched_getaffinity(0))
+ONE_THREAD_PER_STREAM = {"NUM_STREAMS": str(THREADS), "INFERENCE_NUM_THREADS": str(THREADS)}
 
 Embed = Callable[[list[str]], Any]
 
@@ -115,23 +122,64 @@ def siglip(folder: pathlib.Path, is_bf16: bool) -> Callable[[Any], Any]:
     return forward
 
 
+def per_thread(compiled: Any) -> Callable[[Any], Any]:
+    """Runs an OpenVINO model with a request for each calling thread."""
+    local = threading.local()
+
+    def infer(pixels: Any) -> Any:
+        if not hasattr(local, "request"):
+            local.request = compiled.create_infer_request()
+        return local.request.infer([pixels])[0]
+    return infer
+
+
+def one_by_one(embed_one: Callable[[str], Any]) -> Embed:
+    def embed(paths: list[str]) -> Any:
+        with concurrent.futures.ThreadPoolExecutor(THREADS) as pool:
+            return numpy.concatenate(list(pool.map(embed_one, paths)))
+    return embed
+
+
 def tuned(models: pathlib.Path) -> Embed:
     import openvino
     core = openvino.Core()
     model = core.read_model(models / "int8.xml")
     model.reshape([1, SIDE, SIDE, 3])
-    compiled = core.compile_model(model, "CPU", {"NUM_STREAMS": str(THREADS), "INFERENCE_NUM_THREADS": str(THREADS)})
-    local = threading.local()
+    compiled = core.compile_model(model, "CPU", ONE_THREAD_PER_STREAM)
+    infer = per_thread(compiled)
+    return one_by_one(lambda path: infer(read(path, takes_thumbnail=True)[None]))
 
-    def embed_one(path: str) -> Any:
-        if not hasattr(local, "request"):
-            local.request = compiled.create_infer_request()
-        return local.request.infer([read(path, takes_thumbnail=True)[None]])[0]
 
-    def embed(paths: list[str]) -> Any:
-        with concurrent.futures.ThreadPoolExecutor(THREADS) as pool:
-            return numpy.concatenate(list(pool.map(embed_one, paths)))
-    return embed
+def export_siglip(folder: pathlib.Path, exact: pathlib.Path, quantized: pathlib.Path) -> None:
+    import onnxruntime.quantization
+    import onnxruntime.transformers.optimizer
+    import torch
+    import transformers
+    model = transformers.SiglipVisionModel.from_pretrained(folder, attn_implementation="eager")
+    pixels = torch.zeros(1, 3, SIGLIP_SIDE, SIGLIP_SIDE)
+    torch.onnx.export(model.eval(), (pixels,), str(exact), input_names=["image"], dynamo=False)
+    fused = onnxruntime.transformers.optimizer.optimize_model(str(exact), "vit", opt_level=1)
+    onnxruntime.quantization.quantize_dynamic(
+        fused.model, quantized, op_types_to_quantize=["MatMul", "Attention"], per_channel=True,
+        reduce_range=True, extra_options={"DefaultTensorType": 1})
+
+
+def exported_siglip(kind: str, folder: pathlib.Path, work: pathlib.Path) -> Embed:
+    exact, quantized = work / "siglip.onnx", work / "siglip.int8.onnx"
+    if not quantized.exists():
+        export_siglip(folder, exact, quantized)
+    if kind == "siglip-openvino":
+        import openvino
+        infer = per_thread(openvino.Core().compile_model(exact, "CPU", ONE_THREAD_PER_STREAM))
+    else:
+        import onnxruntime
+        options = onnxruntime.SessionOptions()
+        options.intra_op_num_threads = 1
+        session = onnxruntime.InferenceSession(quantized, options)
+
+        def infer(pixels: Any) -> Any:
+            return session.run(None, {"image": pixels})[-1]
+    return one_by_one(lambda path: infer(normalised(read_for_siglip(path)[None])))
 
 
 def in_batches(compute: Callable[[Any], Any], reader: Callable[[str], Any] = read) -> Embed:
@@ -181,6 +229,8 @@ def decoder(paths: list[str]) -> None:
 
 def prepare(kind: str, models: pathlib.Path, work: pathlib.Path) -> Embed:
     pillow_heif.register_heif_opener()
+    if kind in ("siglip-onnxruntime", "siglip-openvino"):
+        return exported_siglip(kind, models, work)
     if kind.startswith("siglip"):
         return in_batches(siglip(models, kind == "siglip-bf16"), read_for_siglip)
     if kind == "imagededup":
