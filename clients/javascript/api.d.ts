@@ -1138,7 +1138,7 @@ export interface components {
              */
             by?: string;
             /**
-             * @description Sort into your own groups, such as `receipts, pets, whiteboards`. Names are separated by commas or by line breaks. On the command line, a value that ends in `.txt` or `.csv` is a file of names.
+             * @description Sort into your own groups, such as `receipts, pets, whiteboards`. Names are separated by commas or by line breaks. On the command line, a value that names a file, such as `names.txt` or `classes.csv`, is read from it.
              * @default
              */
             into?: string;

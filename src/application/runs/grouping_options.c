@@ -89,7 +89,7 @@ static const struct ica_option options[] = {
      .group = "Model and descriptions", .argument = "NAMES",
      .help = "sort into your own groups, such as `receipts, pets, whiteboards`",
      .details = "Names are separated by commas or by line breaks. On the command line, a value "
-                "that ends in `.txt` or `.csv` is a file of names."},
+                "that names a file, such as `names.txt` or `classes.csv`, is read from it."},
 };
 /* clang-format on */
 

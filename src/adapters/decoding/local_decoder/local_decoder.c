@@ -27,7 +27,7 @@
 #define WHOLE  UINT32_MAX /* a shorter side that no picture has: nothing is shrunk */
 
 /* Of the side that the model's picture is resized to. This admits the 320 x 240 thumbnails of
- * iPhones and the 512 x 236 of wide Galaxy photos; ADR 3 has the cost. */
+ * iPhones; ADR 3 has the cost. */
 #define MIN_PREVIEW_PERCENT 75
 
 #define FAST_TAKES_LESS " Decoding in fast mode instead of exact mode may need less."
