@@ -42,8 +42,10 @@ if(NOT ICA_SANITIZE)
   install(FILES ${ica_texts}/image-cluster-ai.fish DESTINATION ${ica_data}/fish/vendor_completions.d)
 endif()
 install(FILES LICENSE NOTICE DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(DIRECTORY ${ica_heif}/lib/ DESTINATION ${ica_lib})
-install(DIRECTORY ${ica_heif}/licenses/ DESTINATION ${CMAKE_INSTALL_DOCDIR}/libheif)
+if(EXISTS ${ica_heif}/lib)
+  install(DIRECTORY ${ica_heif}/lib/ DESTINATION ${ica_lib})
+  install(DIRECTORY ${ica_heif}/licenses/ DESTINATION ${CMAKE_INSTALL_DOCDIR}/libheif)
+endif()
 if(NOT DEFINED ENV{OpenVINO_DIR})
   # libopenvino_c.so without a version is for the linker.
   install(DIRECTORY ${ICA_DEPS_DIR}/openvino/lib/ DESTINATION ${ica_lib}

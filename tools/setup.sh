@@ -255,6 +255,10 @@ download() {
 
 libheif() {
     local pin=$root/tools/setup/libheif.txt build=$root/tools/setup/build_libheif.sh name version sha256
+    if pkg-config --exists "$(awk '!/^#/ { printf "%s >= %s ", $1, $2 }' "$pin")"; then
+        rm -rf "$deps/libheif" # the system's is as new, and gets its security updates
+        return
+    fi
     if cat "$pin" "$build" | cmp -s - "$deps/libheif/.pin"; then
         return
     fi
