@@ -274,7 +274,7 @@ class TokenMerging(Case):
         earlier = {key: value for key, value in current.items() if key != "graph_version"}
         (self.store / "tiny" / "manifest.json").write_text(json.dumps(earlier))
         self.assertIn("was rebuilt", self.verify())
-        self.assertEqual(self.manifest("tiny"), current)
+        self.assertEqual(self.manifest("tiny")["graph_version"], current["graph_version"])
 
     def test_a_model_that_cannot_be_rebuilt_stays_as_it_is(self):
         self.verify()

@@ -175,7 +175,7 @@ static ica_value multiply_int8(struct ica_graph_builder *graph, const struct ica
 ica_value ica_linear_apply(struct ica_graph_builder *graph, struct ica_linear linear,
                            struct ica_linear_input input)
 {
-    ica_value y = graph->is_int8
+    ica_value y = input.scale
                       ? multiply_int8(graph, &linear.weight, input)
                       : ICA_NODE(graph, "MatMul", input.value,
                                  ica_graph_transpose(graph, ica_graph_weight(graph, linear.weight),

@@ -19,7 +19,7 @@ struct ica_linear {
 /* Activations that are ready for linear layers; several layers may share them. */
 struct ica_linear_input {
     ica_value value;
-    ica_value scale; /* per-token quantization scale, in an int8 graph */
+    ica_value scale; /* per-token quantization scale; 0 keeps the layer in float */
 };
 
 /* NAME.weight and, if there is one, NAME.bias. `n_outputs` may be ICA_ANY_SIDE. */

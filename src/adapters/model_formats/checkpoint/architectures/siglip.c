@@ -72,7 +72,10 @@ static ica_value pool(struct ica_graph_builder *graph, const struct ica_transfor
     ica_value probe = ica_graph_weight(
         graph, ica_checkpoint_weight(checkpoint, "head.probe", "", ICA_SHAPE(1, 1, width)));
     struct ica_linear_input input = ica_linear_prepare(graph, patches.values, width);
-    ica_value query = ica_linear(graph, ica_linear_part(stacked, 0, 3), probe);
+    /* In float, the query becomes a true constant. OpenVINO 2026.4 computes a convolution of
+     * constants only once, and then lets its fused attention overwrite the result. */
+    ica_value query = ica_linear_apply(graph, ica_linear_part(stacked, 0, 3),
+                                       (struct ica_linear_input){.value = probe});
     ica_value key = ica_linear_apply(graph, ica_linear_part(stacked, 1, 3), input);
     ica_value value = ica_linear_apply(graph, ica_linear_part(stacked, 2, 3), input);
     ica_value x = ica_attention(graph, config, query, key, value, patches.sizes).output;
