@@ -205,6 +205,8 @@ class Root:
             call("mount", "--bind", f"/dev/{device}", path / "dev" / device)
         (path / "dev/shm").mkdir()
         (path / "dev/fd").symlink_to("/proc/self/fd")
+        for number, stream in enumerate(("stdin", "stdout", "stderr")):
+            (path / "dev" / stream).symlink_to(f"/proc/self/fd/{number}")
         (path / "dev/pts").mkdir()
         call("mount", "-t", "devpts", "-o", "newinstance,ptmxmode=0666,mode=0620", "devpts",
              path / "dev/pts")
