@@ -60,7 +60,7 @@ struct ica_model_package {
     bool is_complete;       /* tensors, dimension and hashes are known; else a pull finds them */
     bool needs_convert;     /* converted from a Python package by tools/setup.sh */
     bool merges_tokens;     /* the int8 image graph of a checkpoint trades accuracy for speed */
-    uint64_t graph_version; /* of the graphs that were built from a checkpoint; else 0 */
+    uint64_t graph_version; /* 0 if the manifest records no version for its graphs */
     size_t n_files;
     struct ica_model_file files[ICA_MAX_MODEL_FILES];
 };
