@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The JPEG codec's ways of decoding less: 1/8 scale, fewer scans, and MPF previews. */
+/* The JPEG codec's ways of decoding less: small scales, fewer scans, and MPF previews. */
 #include "support/cmocka_all.h"
+
+#include <math.h>
 
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/codecs/jpeg/jpeg_reader.h"
@@ -157,6 +159,73 @@ static void test_damaged_files_equal_the_library(void **state)
     assert_in_range(n_shortcuts, 1, n_rounds - 1);
 }
 
+/* A sample at 1/4 scale, from the 2 x 2 lowest frequencies that the library has decoded. */
+static double lowest_sample(struct jpeg_decompress_struct *jpeg, jvirt_barray_ptr planes[],
+                            int plane, uint32_t x, uint32_t y)
+{
+    const double half_wave = 0.9061; /* the first basis function's mean over half a block */
+    const jpeg_component_info *component = &jpeg->comp_info[plane];
+    x /= (uint32_t)(jpeg->max_h_samp_factor / component->h_samp_factor);
+    y /= (uint32_t)(jpeg->max_v_samp_factor / component->v_samp_factor);
+    const JCOEF *block =
+        jpeg->mem->access_virt_barray((j_common_ptr)jpeg, planes[plane], y / 2, 1, FALSE)[0][x / 2];
+    const UINT16 *steps = component->quant_table->quantval;
+    double across = x % 2 ? -half_wave : half_wave;
+    double down = y % 2 ? -half_wave : half_wave;
+    double sum = block[0] * steps[0] + across * block[1] * steps[1] +
+                 down * (block[8] * steps[8] + across * block[9] * steps[9]);
+    return fmin(fmax(sum / 8, -128), 127);
+}
+
+static void assert_lowest_frequencies(struct file file, const struct ica_pixels *pixels)
+{
+    struct jpeg_decompress_struct jpeg;
+    struct jpeg_error_mgr errors;
+    jpeg.err = jpeg_std_error(&errors);
+    jpeg_create_decompress(&jpeg);
+    jpeg_mem_src(&jpeg, file.bytes, file.size);
+    (void)jpeg_read_header(&jpeg, TRUE);
+    jvirt_barray_ptr *planes = jpeg_read_coefficients(&jpeg);
+    assert_int_equal(pixels->width, (jpeg.image_width + 3) / 4);
+    assert_int_equal(pixels->height, (jpeg.image_height + 3) / 4);
+    for (uint32_t y = 0; y < pixels->height; y++) {
+        for (uint32_t x = 0; x < pixels->width; x++) {
+            double ycc[3] = {0};
+            for (int plane = 0; plane < jpeg.num_components; plane++) {
+                ycc[plane] = lowest_sample(&jpeg, planes, plane, x, y);
+            }
+            const double colour[3] = {1.402 * ycc[2], -0.344 * ycc[1] - 0.714 * ycc[2],
+                                      1.772 * ycc[1]};
+            for (size_t c = 0; c < 3; c++) {
+                double expected = fmin(fmax(128 + ycc[0] + colour[c], 0), 255);
+                assert_true(fabs(ica_pixels_row(pixels, y)[(size_t)3 * x + c] - expected) < 2);
+            }
+        }
+    }
+    jpeg_destroy_decompress(&jpeg);
+}
+
+static void test_a_preview_at_quarter_scale_has_the_lowest_frequencies(void **state)
+{
+    (void)state;
+    struct test_random random = {3};
+    for (size_t i = 0; i < test_rounds(200); i++) {
+        struct recipe recipe = random_recipe(&random);
+        uint32_t shorter = recipe.width < recipe.height ? recipe.width : recipe.height;
+        if (shorter < 8) { /* too small to ask for 1/4 */
+            continue;
+        }
+        struct file file = encode(recipe);
+        struct ica_raster_sink sink;
+        ica_raster_sink_init(&sink, UINT32_MAX);
+        const struct ica_jpeg_extent extent = {.short_side = shorter / 4, .is_preview = true};
+        assert_int_equal(ica_jpeg_read_pixels(file.bytes, file.size, extent, &sink, NULL), ICA_OK);
+        assert_lowest_frequencies(file, &sink.raster);
+        ica_raster_sink_clear(&sink);
+        free(file.bytes);
+    }
+}
+
 /* The width of what stands in for the image; 0 if nothing does. */
 static uint32_t preview_width(struct file file, uint32_t wanted, uint32_t least)
 {
@@ -181,8 +250,9 @@ static void test_a_smaller_scale_stands_in_if_large_enough_and_intact(void **sta
         recipe.is_progressive = is_progressive;
         struct file file = encode(recipe);
         assert_int_equal(preview_width(file, 300, 100), 300);
-        assert_int_equal(preview_width(file, 300, 226), 0);
-        assert_int_equal(preview_width(file, 450, 100), 0);
+        assert_int_equal(preview_width(file, 300, 226), 600);
+        assert_int_equal(preview_width(file, 450, 100), 600);
+        assert_int_equal(preview_width(file, 200, 100), 0);
         assert_int_equal(preview_width(file, 594, 222), 600);
         assert_int_equal(preview_width(file, 594, 451), 0);
         file.size -= file.size / 8;
@@ -244,7 +314,8 @@ static void test_mpf_preview_is_used_only_if_it_shows_the_image(void **state)
         preview.is_negative = cases[i].is_negative;
         struct file file = join(primary, preview, cases[i].type, cases[i].gap);
         file.size -= cases[i].missing;
-        assert_int_equal(preview_width(file, 450, 200), cases[i].is_used ? preview.width : 0);
+        assert_int_equal(preview_width(file, 450, 200),
+                         cases[i].is_used ? preview.width : photo.width / 4);
         free(file.bytes);
     }
     free(primary.bytes);
@@ -261,7 +332,7 @@ static void test_a_damaged_mpf_index_gives_the_right_preview_or_none(void **stat
     for (size_t bit = 48; bit < 544; bit += 9) { /* the bits of the preview index */
         file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
         uint32_t width = preview_width(file, 450, 200);
-        assert_true(width == 0 || width == recipe.width);
+        assert_true(width == photo.width / 4 || width == recipe.width);
         file.bytes[bit / 8] ^= (uint8_t)(1U << bit % 8);
     }
     free(file.bytes);
@@ -274,6 +345,7 @@ int main(void)
         cmocka_unit_test(test_eighth_scale_equals_the_library),
         cmocka_unit_test(test_unusual_sampling_is_left_to_the_library),
         cmocka_unit_test(test_damaged_files_equal_the_library),
+        cmocka_unit_test(test_a_preview_at_quarter_scale_has_the_lowest_frequencies),
         cmocka_unit_test(test_a_smaller_scale_stands_in_if_large_enough_and_intact),
         cmocka_unit_test(test_mpf_preview_is_used_only_if_it_shows_the_image),
         cmocka_unit_test(test_a_damaged_mpf_index_gives_the_right_preview_or_none),

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: JPEG files at 1/8 scale, and their previews. Whatever the codec's own entropy
- * decoder accepts has the pixels that libjpeg-turbo gives. */
+/* Fuzz target: JPEG files at 1/8 and 1/4 scale, and their previews. Whatever the codec's own
+ * entropy decoder accepts at 1/8 has the pixels that libjpeg-turbo gives. */
 #include "../support/test_jpeg.h"
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/codecs/jpeg/jpeg_reader.h"
@@ -22,6 +22,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         struct test_jpeg test;
         test_jpeg_compare(&test, data, size, &sink.raster);
         ica_fuzz_check(!test.took_shortcut || test.is_equal);
+    }
+    ica_raster_sink_clear(&sink);
+    ica_raster_sink_init(&sink, UINT32_MAX);
+    uint32_t shorter = info.width < info.height ? info.width : info.height;
+    const struct ica_jpeg_extent quarter = {.short_side = shorter / 4, .is_preview = true};
+    if (!ica_jpeg_read_pixels(data, size, quarter, &sink, NULL)) {
+        ica_fuzz_check(sink.raster.samples);
     }
     ica_raster_sink_clear(&sink);
     ica_raster_sink_init(&sink, SHORT_SIDE);

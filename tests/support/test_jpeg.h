@@ -10,13 +10,13 @@
 
 #include <jpeglib.h>
 
-#include "adapters/codecs/jpeg/eighth_scale.h"
+#include "adapters/codecs/jpeg/small_scale.h"
 
 struct test_jpeg {
     struct jpeg_decompress_struct jpeg;
     struct jpeg_error_mgr errors;
     jmp_buf escape;
-    bool took_shortcut; /* ica_jpeg_decode_eighth() accepts the file */
+    bool took_shortcut; /* ica_jpeg_decode_small() accepts the file */
     bool is_equal;
 };
 
@@ -61,7 +61,7 @@ static inline void test_jpeg_compare(struct test_jpeg *test, const uint8_t *byte
         (void)jpeg_read_header(&test->jpeg, TRUE);
         struct ica_raster_sink sink;
         ica_raster_sink_init(&sink, UINT32_MAX);
-        test->took_shortcut = ica_jpeg_decode_eighth(&test->jpeg, &sink);
+        test->took_shortcut = ica_jpeg_decode_small(&test->jpeg, 1, &sink);
         ica_raster_sink_clear(&sink);
         test->is_equal = test_jpeg_rows_equal(&test->jpeg, pixels);
     }

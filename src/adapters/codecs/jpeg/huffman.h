@@ -151,11 +151,12 @@ ICA_HOT bool ica_huffman_skip_symbols(const struct ica_huffman_skips *skips, str
     return true;
 }
 
-/* Move past the AC coefficients of one block. False at an invalid code. */
+/* Move past a block's AC coefficients from `position` on. False at an invalid code. */
 ICA_HOT bool ica_huffman_skip_block(const struct ica_huffman *table,
-                                    const struct ica_huffman_skips *skips, struct ica_bits *bits)
+                                    const struct ica_huffman_skips *skips, struct ica_bits *bits,
+                                    unsigned position)
 {
-    for (unsigned position = 1; position < ICA_BLOCK_COEFFICIENTS;) {
+    while (position < ICA_BLOCK_COEFFICIENTS) {
         ica_bits_refill(bits);
         if (ica_huffman_skip_symbols(skips, bits, &position)) {
             if (ica_huffman_skip_symbols(skips, bits, &position)) {

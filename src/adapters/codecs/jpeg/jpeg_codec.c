@@ -200,14 +200,17 @@ static bool decode_preview(const uint8_t *bytes, size_t size, const struct ica_i
     }
     const struct span file = {bytes, size};
     uint32_t side = (uint32_t)((uint64_t)sink->wanted_short_side * MIN_WANTED_PERCENT / 100);
-    const struct ica_jpeg_extent extent = {side > min_short_side ? side : min_short_side, 0};
+    const struct ica_jpeg_extent extent = {
+        .short_side = side > min_short_side ? side : min_short_side, .is_preview = true};
     if (decode_mpf_preview(file, info, extent, sink)) {
         return true;
     }
     ica_raster_sink_clear(sink);
     uint32_t wanted = ica_shrink_factor(info->width, info->height, sink->wanted_short_side);
     uint32_t allowed = ica_shrink_factor(info->width, info->height, extent.short_side);
-    return ica_halvings(allowed, MAX_HALVINGS) > ica_halvings(wanted, MAX_HALVINGS) &&
+    unsigned halvings = ica_halvings(allowed, MAX_HALVINGS);
+    /* At 1/4, a preview is cheaper than the main image even at the same scale. */
+    return (halvings == 2 || halvings > ica_halvings(wanted, MAX_HALVINGS)) &&
            read_intact(file, extent, sink);
 }
 

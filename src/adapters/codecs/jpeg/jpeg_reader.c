@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads one JPEG through libjpeg-turbo. The picture is scaled inside the inverse DCT: only as many
  * frequencies are computed as the wanted size can show, which saves most of the time of a large
- * photo. At 1/8, entropy decoding is nearly all that is left, and eighth_scale.h and filter_scans()
- * avoid most of that.
+ * photo. At small scales, entropy decoding is nearly all that is left, and small_scale.h and
+ * filter_scans() avoid most of that.
  *
  * The library reports errors by calling back; the callbacks jump out of it to `read_guarded`, the
  * only place that sets the jump's target. Everything that must be released lives in
@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "adapters/codecs/jpeg/eighth_scale.h"
+#include "adapters/codecs/jpeg/small_scale.h"
 #include "base/buffer.h"
 #include "base/log.h"
 #include "domain/image/exif.h"
@@ -311,7 +311,9 @@ static void read_pixels(struct session *session)
     jpeg->scale_num = choose_scale(jpeg, session->extent.short_side);
     jpeg->scale_denom = DCTSIZE;
     bool is_eighth = jpeg->scale_num == 1;
-    bool is_decoded = is_eighth && !session->extent.n_rows && ica_jpeg_decode_eighth(jpeg, sink);
+    bool is_small = is_eighth || (jpeg->scale_num == 2 && session->extent.is_preview);
+    bool is_decoded =
+        is_small && !session->extent.n_rows && ica_jpeg_decode_small(jpeg, jpeg->scale_num, sink);
     read_profile(session);
     if (is_decoded) {
         session->status = ica_raster_sink_end(sink, session->err);

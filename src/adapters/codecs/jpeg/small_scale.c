@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decodes JPEG at 1/8 scale. The arithmetic and its constants are those of libjpeg-turbo's reduced
- * inverse DCT and colour conversion. Like the library, this gets 2 x 2 pixels from each chroma
- * block of a 4:2:0 file, and repeats chroma pixels for other kinds of subsampling. */
-#include "adapters/codecs/jpeg/eighth_scale.h"
+/* Decodes JPEG at 1/8 or 1/4 scale. The arithmetic and its constants are those of libjpeg-turbo's
+ * reduced inverse DCT and colour conversion. Like the library at 1/8, this gets 2 x 2 pixels from
+ * each chroma block of a 4:2:0 file. Where chroma has fewer pixels than luma, they are repeated. */
+#include "adapters/codecs/jpeg/small_scale.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +17,7 @@
 #define MAX_SAMPLING    2
 #define MAX_DC_SIZE     15
 #define MAX_COEFFICIENT 2047 /* dequantised; no 8-bit picture has more, and nothing overflows */
+#define MAX_MCU_SIDE    4    /* pixels: two blocks at 1/4 */
 #define CENTRE          128
 
 struct plane {
@@ -33,7 +34,9 @@ struct decoder {
     struct ica_scan_reader reader;
     struct plane planes[MAX_PLANES];
     size_t n_planes;
-    size_t mcu_width; /* in output pixels, which are luma blocks */
+    size_t luma_side; /* pixels along a block's side */
+    size_t chroma_side;
+    size_t mcu_width; /* in output pixels */
     size_t mcu_height;
     size_t stride; /* bytes per row of each plane */
     unsigned restart_interval;
@@ -53,6 +56,7 @@ static const int16_t half_weights[DCTSIZE] = {0, 29692, 0, -10426, 0, 6967, 0, -
 #define DC_WEIGHT   32768
 #define COLUMN_BITS 13
 #define ROW_BITS    20
+#define SUM_BITS    18 /* of DC_WEIGHT, and the DCT's factor of 8 */
 
 static int32_t descale(int32_t value, unsigned bits)
 {
@@ -63,6 +67,12 @@ static uint8_t clamp(int32_t value)
 {
     value = value < 0 ? 0 : value;
     return (uint8_t)(value > UINT8_MAX ? UINT8_MAX : value);
+}
+
+/* The pixel for a sum of weighted coefficients. */
+static uint8_t level_of(int64_t sum)
+{
+    return clamp(CENTRE + (int32_t)((sum + (1 << (SUM_BITS - 1))) >> SUM_BITS));
 }
 
 ICA_HOT bool read_dc(struct plane *plane, struct ica_bits *bits, int32_t *coefficient)
@@ -82,7 +92,48 @@ ICA_HOT bool read_mean(struct plane *plane, struct ica_bits *bits, uint8_t *pixe
         return false;
     }
     *pixel = clamp(CENTRE + descale(dc, 3));
-    return ica_huffman_skip_block(&plane->ac_codes, &plane->skips, bits);
+    return ica_huffman_skip_block(&plane->ac_codes, &plane->skips, bits, 1);
+}
+
+/* One block as 2 x 2 pixels, from the 2 x 2 lowest frequencies. */
+ICA_HOT bool read_slopes(struct plane *plane, struct ica_bits *bits, uint8_t *pixels, size_t stride)
+{
+    enum { ACROSS = 1, DOWN = 2, DIAGONAL = 4, MAX_RUN = 15 }; /* positions in zigzag order */
+    int16_t values[DIAGONAL + MAX_RUN + 1] = {0};
+    int32_t dc;
+    if (!read_dc(plane, bits, &dc)) {
+        return false;
+    }
+    unsigned k = 1;
+    while (k <= DIAGONAL) {
+        int32_t value;
+        struct ica_huffman_code code = ica_huffman_read(&plane->ac_codes, bits, &value);
+        if (ica_huffman_ends_block(code.symbol)) {
+            if (!code.length) {
+                return false;
+            }
+            k = DCTSIZE2;
+            break;
+        }
+        k += code.symbol >> 4;
+        values[k++] = (int16_t)value;
+    }
+    const int64_t weight = half_weights[1];
+    int64_t mean = (int64_t)dc * DC_WEIGHT;
+    int64_t across = weight * values[ACROSS] * plane->quantisers[ACROSS];
+    int64_t down = weight * values[DOWN] * plane->quantisers[DOWN];
+    int64_t diagonal = weight * weight / DC_WEIGHT * values[DIAGONAL] * plane->quantisers[DIAGONAL];
+    pixels[0] = level_of(mean + down + across + diagonal);
+    pixels[1] = level_of(mean + down - across - diagonal);
+    pixels[stride] = level_of(mean - down + across - diagonal);
+    pixels[stride + 1] = level_of(mean - down - across + diagonal);
+    return ica_huffman_skip_block(&plane->ac_codes, &plane->skips, bits, k);
+}
+
+ICA_HOT bool read_lowest(struct plane *plane, struct ica_bits *bits, size_t side, uint8_t *pixels,
+                         size_t stride)
+{
+    return side == 1 ? read_mean(plane, bits, pixels) : read_slopes(plane, bits, pixels, stride);
 }
 
 /* The inverse DCT of a row to two pixels. */
@@ -137,23 +188,22 @@ ICA_HOT bool read_block(struct plane *plane, struct ica_bits *bits, int16_t bloc
     return true;
 }
 
-static bool has_chroma_quarters(const struct decoder *decoder)
+/* At 1/8, the chroma of a 4:2:0 file equals the library's only with all its frequencies. */
+static bool needs_all_chroma(const struct decoder *decoder)
 {
-    return decoder->mcu_width == 2 && decoder->mcu_height == 2;
+    return decoder->chroma_side > decoder->luma_side;
 }
 
 ICA_HOT bool read_chroma(const struct decoder *decoder, struct plane *plane, struct ica_bits *bits,
-                         size_t left)
+                         size_t mcu)
 {
-    uint8_t *pixels = plane->rows + left;
-    if (has_chroma_quarters(decoder)) {
+    uint8_t *pixels = plane->rows + mcu * decoder->chroma_side;
+    if (needs_all_chroma(decoder)) {
         bool is_read = read_block(plane, bits, plane->block);
         put_quarters(plane->block, pixels, decoder->stride);
         return is_read;
     }
-    bool is_read = read_mean(plane, bits, pixels);
-    pixels[(decoder->mcu_height - 1) * decoder->stride + decoder->mcu_width - 1] = pixels[0];
-    return is_read;
+    return read_lowest(plane, bits, decoder->chroma_side, pixels, decoder->stride);
 }
 
 static bool restart_if_due(struct decoder *decoder)
@@ -168,7 +218,7 @@ static bool restart_if_due(struct decoder *decoder)
     return ica_scan_restart(&decoder->reader, decoder->n_restarts++);
 }
 
-static bool read_mcu(struct decoder *decoder, size_t left)
+static bool read_mcu(struct decoder *decoder, size_t mcu)
 {
     if (!restart_if_due(decoder)) {
         return false;
@@ -176,15 +226,18 @@ static bool read_mcu(struct decoder *decoder, size_t left)
     ica_scan_prepare(&decoder->reader);
     struct ica_bits bits = decoder->reader.bits;
     struct plane *luma = &decoder->planes[0];
-    for (size_t y = 0; y < decoder->mcu_height; y++) {
-        for (size_t x = left; x < left + decoder->mcu_width; x++) {
-            if (!read_mean(luma, &bits, luma->rows + y * decoder->stride + x)) {
+    const size_t side = decoder->luma_side;
+    const size_t stride = decoder->stride;
+    const size_t left = mcu * decoder->mcu_width;
+    for (size_t y = 0; y < decoder->mcu_height; y += side) {
+        for (size_t x = left; x < left + decoder->mcu_width; x += side) {
+            if (!read_lowest(luma, &bits, side, luma->rows + y * stride + x, stride)) {
                 return false;
             }
         }
     }
     for (size_t i = 1; i < decoder->n_planes; i++) {
-        if (!read_chroma(decoder, &decoder->planes[i], &bits, left)) {
+        if (!read_chroma(decoder, &decoder->planes[i], &bits, mcu)) {
             return false;
         }
     }
@@ -195,16 +248,18 @@ static bool read_mcu(struct decoder *decoder, size_t left)
 /* Row `y` of the current MCUs, by JFIF's matrix in 16-bit fixed point. */
 static void put_row(const struct decoder *decoder, size_t y, struct ica_raster_sink *sink)
 {
+    const size_t chroma_y = y * decoder->chroma_side / decoder->mcu_height;
+    const unsigned shift = decoder->mcu_width > decoder->chroma_side;
     const uint8_t *luma = decoder->planes[0].rows + y * decoder->stride;
-    const uint8_t *blue = decoder->planes[1].rows + y * decoder->stride;
-    const uint8_t *red = decoder->planes[2].rows + y * decoder->stride;
+    const uint8_t *blue = decoder->planes[1].rows + chroma_y * decoder->stride;
+    const uint8_t *red = decoder->planes[2].rows + chroma_y * decoder->stride;
     uint8_t *row = ica_raster_sink_next(sink);
     size_t width = sink->width;
     bool is_grey = decoder->n_planes == 1;
     for (size_t x = 0; x < width; x++) {
         int32_t value = luma[x];
-        int32_t cb = is_grey ? 0 : blue[x] - CENTRE;
-        int32_t cr = is_grey ? 0 : red[x] - CENTRE;
+        int32_t cb = is_grey ? 0 : blue[x >> shift] - CENTRE;
+        int32_t cr = is_grey ? 0 : red[x >> shift] - CENTRE;
         row[3 * x] = clamp(value + descale(91881 * cr, 16));
         row[3 * x + 1] = clamp(value + descale(-22554 * cb - 46802 * cr, 16));
         row[3 * x + 2] = clamp(value + descale(116130 * cb, 16));
@@ -215,8 +270,8 @@ static void put_row(const struct decoder *decoder, size_t y, struct ica_raster_s
 static bool read_rows(struct decoder *decoder, struct ica_raster_sink *sink)
 {
     for (size_t top = 0; top < sink->height; top += decoder->mcu_height) {
-        for (size_t left = 0; left < sink->width; left += decoder->mcu_width) {
-            if (!read_mcu(decoder, left)) {
+        for (size_t mcu = 0; mcu * decoder->mcu_width < sink->width; mcu++) {
+            if (!read_mcu(decoder, mcu)) {
                 return false;
             }
         }
@@ -271,18 +326,19 @@ static bool read_tables(const struct jpeg_decompress_struct *jpeg, size_t i, str
 static bool prepare(struct decoder *decoder, const struct jpeg_decompress_struct *jpeg)
 {
     decoder->n_planes = (size_t)jpeg->num_components;
-    decoder->mcu_width = (size_t)jpeg->comp_info[0].h_samp_factor;
-    decoder->mcu_height = (size_t)jpeg->comp_info[0].v_samp_factor;
+    decoder->mcu_width = (size_t)jpeg->comp_info[0].h_samp_factor * decoder->luma_side;
+    decoder->mcu_height = (size_t)jpeg->comp_info[0].v_samp_factor * decoder->luma_side;
+    decoder->chroma_side = decoder->mcu_width > 1 && decoder->mcu_height > 1 ? 2 : 1;
     decoder->restart_interval = jpeg->restart_interval;
     for (size_t i = 0; i < MAX_PLANES; i++) {
-        decoder->planes[i].rows = decoder->pixels + i * MAX_SAMPLING * decoder->stride;
+        decoder->planes[i].rows = decoder->pixels + i * MAX_MCU_SIDE * decoder->stride;
     }
     for (size_t i = 0; i < decoder->n_planes; i++) {
         struct plane *plane = &decoder->planes[i];
         if (!read_tables(jpeg, i, plane)) {
             return false;
         }
-        if (i == 0 || !has_chroma_quarters(decoder)) {
+        if (i == 0 || !needs_all_chroma(decoder)) {
             ica_huffman_skips_init(&plane->skips, &plane->ac_codes);
         }
     }
@@ -290,16 +346,18 @@ static bool prepare(struct decoder *decoder, const struct jpeg_decompress_struct
     return true;
 }
 
-bool ica_jpeg_decode_eighth(const struct jpeg_decompress_struct *jpeg, struct ica_raster_sink *sink)
+bool ica_jpeg_decode_small(const struct jpeg_decompress_struct *jpeg, unsigned block_side,
+                           struct ica_raster_sink *sink)
 {
-    uint32_t width = (jpeg->image_width + DCTSIZE - 1) / DCTSIZE;
-    uint32_t height = (jpeg->image_height + DCTSIZE - 1) / DCTSIZE;
-    size_t stride = (size_t)width + 1; /* the last MCU may overhang */
+    uint32_t width = (jpeg->image_width * block_side + DCTSIZE - 1) / DCTSIZE;
+    uint32_t height = (jpeg->image_height * block_side + DCTSIZE - 1) / DCTSIZE;
+    size_t stride = (size_t)width + MAX_MCU_SIDE; /* the last MCU may overhang */
     struct decoder *decoder =
-        is_supported(jpeg) ? ica_array_new(1, sizeof *decoder + stride * MAX_SAMPLING * MAX_PLANES)
+        is_supported(jpeg) ? ica_array_new(1, sizeof *decoder + stride * MAX_MCU_SIDE * MAX_PLANES)
                            : NULL;
     bool is_decoded = false;
     if (decoder) {
+        decoder->luma_side = block_side;
         decoder->stride = stride;
         is_decoded = prepare(decoder, jpeg) &&
                      ica_raster_sink_begin(sink, width, height, ICA_PIXELS_RGB, NULL) == ICA_OK &&
