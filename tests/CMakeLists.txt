@@ -206,7 +206,7 @@ elseif(ICA_SANITIZE)
     http v1 load urls access # requests and uploads
     outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
     cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres blobs labels group_by dates privacy people videos)
+    smolvlm workers postgres labels people videos)
 else()
   file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
   list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")

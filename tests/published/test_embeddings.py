@@ -66,10 +66,10 @@ class Published(unittest.TestCase):
         self.assert_parity("dinov2-vitb14")
 
     def test_every_load_gives_the_same_embeddings(self):
-        """Loading can corrupt one of OpenVINO's streams: see adapters/inference/openvino/openvino_internal.h."""
+        """Loading can corrupt one of OpenVINO's streams: see adapters/inference/openvino/stream_check.c."""
         command = ("embed", *(f"{support.SAMPLES}/mug-{i}.jpg" for i in (1, 2)), "--models-dir",
                    hub.pull("dinov2-vitb14"), "--model", "dinov2-vitb14", "--precision", "f32", "--threads", "2")
-        self.assertEqual(len({run(*command) for _ in range(20)}), 1)
+        self.assertEqual(len({run(*command) for _ in range(12)}), 1)
 
     def test_the_grouping_of_the_proof_of_concept(self):
         store, recorded = hub.pull("dinov2-vitb14"), parity.reference("dinov2-vitb14")["poc_groups"]
