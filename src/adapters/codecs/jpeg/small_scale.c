@@ -36,7 +36,7 @@ struct decoder {
     size_t n_planes;
     size_t luma_side; /* pixels along a block's side */
     size_t chroma_side;
-    size_t mcu_width; /* in output pixels */
+    size_t mcu_width; /* an MCU's size is counted in output pixels */
     size_t mcu_height;
     size_t stride; /* bytes per row of each plane */
     unsigned restart_interval;
@@ -56,7 +56,7 @@ static const int16_t half_weights[DCTSIZE] = {0, 29692, 0, -10426, 0, 6967, 0, -
 #define DC_WEIGHT   32768
 #define COLUMN_BITS 13
 #define ROW_BITS    20
-#define SUM_BITS    18 /* of DC_WEIGHT, and the DCT's factor of 8 */
+#define SUM_BITS    18 /* a weighted sum is scaled by DC_WEIGHT and by the DCT's factor of 8 */
 
 static int32_t descale(int32_t value, unsigned bits)
 {
