@@ -10,7 +10,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
-option(ICA_WERROR "Treat warnings as errors" ON)
+# Off unless asked for, so that the warnings of a newer compiler or library never stop a user's build.
+option(ICA_WERROR "Treat warnings as errors" $ENV{ICA_WERROR})
 set(ICA_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")
 set(ICA_DEPS_DIR ${PROJECT_SOURCE_DIR}/deps CACHE PATH "Where tools/setup.sh put OpenVINO and the models")
 

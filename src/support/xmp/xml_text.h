@@ -1,10 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* XML escaping. */
+/* XML escaping, and the parser. */
 #ifndef ICA_SUPPORT_XMP_XML_TEXT_H
 #define ICA_SUPPORT_XMP_XML_TEXT_H
 
+#include <expat.h>
+
 #include "base/buffer.h"
 #include "base/error.h"
+
+/* Expat 2.9 deprecates the only functions for positions that older versions have. */
+#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
+#define XML_GetCurrentByteIndex XML_GetCurrentByteIndex64
+#define XML_GetCurrentByteCount XML_GetCurrentByteCount64
+#endif
 
 #define ICA_XMLNS_RDF "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\""
 

@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <expat.h>
+#include "support/xmp/xml_text.h"
 
 #define SEPARATOR ' ' /* between namespace and name; never occurs in a namespace */
 #define RDF       "http://www.w3.org/1999/02/22-rdf-syntax-ns#"

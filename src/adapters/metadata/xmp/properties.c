@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <expat.h>
-
 #include "support/xmp/xml_text.h"
 
 #define SEPARATOR      ' '
