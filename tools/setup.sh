@@ -8,7 +8,7 @@
 #   tools/setup.sh node                 only the pinned Node.js, which tests and linters use
 #   tools/setup.sh models NAME...|all   further models
 #
-# Versions and SHA-256 are pinned (tools/setup/{openvino,libheif,node}.txt, models/*.json). What is there
+# Versions and SHA-256 are pinned (tools/setup/*.txt, models/*.json). What is there
 # already is left alone, in some hundredths of a second and without a network; after an interruption
 # start again. Everything fetched goes to deps/. OpenVINO_DIR names an installed OpenVINO to use
 # instead; ICA_SKIP_PACKAGES=1 leaves the system packages to you.
@@ -217,7 +217,7 @@ openvino() {
     mv "$scratch/openvino" "$deps/openvino"
 }
 
-# ---- libheif -------------------------------------------------------------------------------------
+# ---- libraries from source -----------------------------------------------------------------------
 
 # The Debian archive that apt is configured with; nothing on other distributions.
 debian_mirror() {
@@ -225,13 +225,12 @@ debian_mirror() {
     apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' 2>/dev/null | sed -n 1p || true
 }
 
-# unpack_release NAME VERSION SHA256: the makers' source release goes to $scratch/NAME. Debian has
+# unpack_release NAME VERSION SHA256 URL: the makers' source release goes to $scratch/NAME. Debian has
 # the same file while it ships that version, and its mirror is reachable wherever apt works.
 unpack_release() {
     local name=$1 version=$2 sha256=$3 mirror url file=$scratch/$1.tar.gz
     mirror=$(debian_mirror)
-    for url in ${mirror:+"${mirror}pool/main/${name:0:4}/$name/${name}_$version.orig.tar.gz"} \
-        "https://github.com/strukturag/$name/releases/download/v$version/$name-$version.tar.gz"; do
+    for url in ${mirror:+"${mirror}pool/main/${name:0:4}/$name/${name}_$version.orig.tar.gz"} "$4"; do
         if download "$url" "$file" >>"$log" 2>&1 && sha256sum --check <<<"$sha256  $file" >>"$log" 2>&1; then
             mkdir "$scratch/$name"
             tar -xzf "$file" -C "$scratch/$name" --strip-components 1 --no-same-owner
@@ -265,7 +264,8 @@ libheif() {
     check_space
     say "Fetching and building libheif (3 MB, a minute or two) ..."
     while read -r name version sha256; do
-        unpack_release "$name" "$version" "$sha256" </dev/null
+        unpack_release "$name" "$version" "$sha256" \
+            "https://github.com/strukturag/$name/releases/download/v$version/$name-$version.tar.gz" </dev/null
     done < <(grep -v '^#' "$pin")
     if ! "$build" "$scratch" "$scratch/built" >"$log" 2>&1; then
         tail -n 15 "$log" >&2
@@ -274,6 +274,20 @@ libheif() {
     cat "$pin" "$build" >"$scratch/built/.pin"
     rm -rf "$deps/libheif"
     mv "$scratch/built" "$deps/libheif"
+}
+
+# Ubuntu 22.04 has no libspng. It is a single source file, which the project's build compiles.
+libspng() {
+    local pin=$root/tools/setup/libspng.txt name version sha256
+    if pkg-config --exists 'spng >= 0.7' || cmp -s "$pin" "$deps/libspng/.pin"; then
+        return
+    fi
+    say "Fetching libspng ..."
+    read -r name version sha256 < <(grep -v '^#' "$pin")
+    unpack_release "$name" "$version" "$sha256" "https://github.com/randy408/$name/archive/refs/tags/v$version.tar.gz"
+    cp "$pin" "$scratch/$name/.pin"
+    rm -rf "$deps/libspng"
+    mv "$scratch/$name" "$deps/libspng"
 }
 
 # ---- models --------------------------------------------------------------------------------------
@@ -416,6 +430,7 @@ main() {
             system_packages build
             openvino
             libheif
+            libspng
             models "$default_model"
             ;;
         test)
@@ -426,6 +441,7 @@ main() {
             esac
             openvino
             libheif
+            libspng
             models "$default_model"
             node_runtime
             node_tools browser tests/browser "what drives the browser in tests (5 MB)"
@@ -434,6 +450,8 @@ main() {
                 ray_packages
                 conda_programs servers "PostgreSQL with pgvector, and SeaweedFS"
                 conda_programs deploy-tools "docker-compose, kubectl and Caddy"
+                conda_programs oldest-tools "the oldest supported FFmpeg and Tesseract"
+                conda_programs newest-tools "the newest FFmpeg and Tesseract"
             fi
             ;;
         node) node_runtime ;;
