@@ -70,6 +70,7 @@ COPY --from=build /opt/image-cluster-ai/ /usr/local/
 # cannot be made again, so they have a folder of their own, with the models that the page installs.
 ENV ICA_LISTEN=0.0.0.0 \
     ICA_CACHE_DIR=/var/cache/image-cluster-ai \
+    ICA_INDEX=/var/cache/image-cluster-ai/index.db \
     ICA_COLLECTIONS=/var/lib/image-cluster-ai/collections \
     ICA_MODELS_DIR=/var/lib/image-cluster-ai/models \
     ICA_KEYS=/var/lib/image-cluster-ai/keys.json

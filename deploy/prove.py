@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Proves the deployment on this machine, without a container engine:
+"""Proves the deployment on this machine:
 
   - builds the image on clean Debian roots by carrying out what Dockerfile says, starts it as
-    docker-compose.yml says (read-only, without privileges, offline), and uses it;
+    docker-compose.yml says (read-only, without privileges, offline), and uses it, also in podman;
   - builds the packages, installs the .deb on a clean Debian, where systemd starts the service in
     its sandbox, and unpacks the tar.gz on one that has none of the libraries;
   - types the README's two commands, run.sh and test.sh, on a clean Debian that has nothing but the
@@ -12,12 +12,16 @@
     without a compiler, and uses it.
 
     sudo deploy/prove.py [image | packages | wheel]...
-    sudo deploy/prove.py commands [options of test.sh, such as: all, or -R web]
+    sudo deploy/prove.py [--release 12 | 13] commands [options of test.sh, such as: all, or -R web]
+
+--release chooses the Debian for `commands`, which otherwise runs on each supported one. The image, the
+packages and the wheel are built on the oldest.
 
 Layers and downloads stay in build/deploy, so that a second run takes a minute or two; but `commands`
 installs, builds and tests from scratch each time. Exit status 77: something is missing here, and
 nothing was proved. ICA_DEBIAN_MIRROR names a mirror where apt does not.
 """
+import argparse
 import os
 import pathlib
 import shutil
@@ -26,7 +30,7 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.fspath(pathlib.Path(__file__).resolve().parent))
-from proof import (commands, compose, container, dockerfile, image, packages,  # noqa: E402
+from proof import (commands, compose, container, dockerfile, engine, image, packages,  # noqa: E402
                    roots, service, wheel)
 from proof.report import ROOT, Report  # noqa: E402
 
@@ -43,7 +47,7 @@ def check_machine():
             raise roots.CannotProve(f"{tool} is missing")
 
 
-def prove(log: Report, what: list[str], test_options: list[str]) -> None:
+def prove(log: Report, what: list[str], releases: list[str], test_options: list[str]) -> None:
     check_machine()
     store = roots.Store(ROOT / "build/deploy")
     if set(what) & {"image", "packages"}:
@@ -52,8 +56,9 @@ def prove(log: Report, what: list[str], test_options: list[str]) -> None:
         log.title("the Python package")
         wheel.prove_wheel(log, store)
     if "commands" in what:
-        log.title("the README's commands")
-        commands.prove_commands(log, store, test_options)
+        for release in releases:
+            log.title(f"the README's commands on Debian {release}")
+            commands.prove_commands(log, store, release, test_options)
     if set(what) == set(PARTS):
         store.tidy()
 
@@ -79,6 +84,7 @@ def prove_deployment(log: Report, store: roots.Store, what: list[str]) -> None:
         if "image" in what:
             log.title("the image")
             container.prove_image(log, store, stages, layers)
+            engine.prove_engine(log, store, stages[-1], layers)
         if "packages" in what:
             log.title("the .deb")
             packages.prove_deb(log, store, plain, deb)
@@ -89,7 +95,10 @@ def prove_deployment(log: Report, store: roots.Store, what: list[str]) -> None:
 
 
 def main():
-    what, test_options = sys.argv[1:] or PARTS, []
+    parser = argparse.ArgumentParser(usage=__doc__, allow_abbrev=False)
+    parser.add_argument("--release", action="append", choices=roots.SUITES)
+    options, words = parser.parse_known_args()
+    what, test_options = words or PARTS, []
     if what[0] == "commands":
         what, test_options = what[:1], what[1:]
     if set(what) - set(PARTS):
@@ -100,7 +109,7 @@ def main():
                               *sys.argv])
     log = Report()
     try:
-        prove(log, what, test_options)
+        prove(log, what, options.release or list(roots.SUITES), test_options)
     except roots.CannotProve as reason:
         print(f"skipped: {reason}")
         sys.exit(77)

@@ -16,6 +16,7 @@ DEBIAN = "12"  # the oldest supported release
 CHECKOUT = "/root/image-cluster-ai"
 PORTS = (8001, 8082)  # the README's ports
 ENVIRONMENT = {"HOME": "/root"}
+PHOTO_SETS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS", ROOT / "deps/photos"), "data")
 SUMMARY = re.compile(r"^(\d+) passed, (\d+) failed, (\d+) skipped$", re.MULTILINE)
 SECTIONS = re.compile(r"^(Skipped|Unexpected skips|Failed)\b.*:\n((?:  .*\n)+)", re.MULTILINE)
 
@@ -87,12 +88,25 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
         report.say(test)
 
 
-def prove_commands(report: Report, store: roots.Store, options: Sequence[str]) -> None:
+def prove_real_files(report: Report, root: roots.Root) -> None:
+    """Runs after test.sh, which installs the release's FFmpeg."""
+    for name, command in ("clothing", ["cluster"]), ("phone-clips", ["collections", "add"]):
+        check = f"`./run.sh {' '.join(command)}` reads all of the photo set {name}"
+        if not (PHOTO_SETS / name).is_dir():
+            report.skip(check, f"`bench/photo_sets.py {name}` fetches it")
+            continue
+        folder = shutil.copytree(PHOTO_SETS / name, root.path / "srv" / name)
+        output = root.run(["./run.sh", *command, f"/srv/{name}"], ENVIRONMENT, folder=CHECKOUT)
+        report.check(check, groups_of(output)[0] == sum(path.is_file() for path in folder.rglob("*")), f"\n{output}")
+
+
+def prove_commands(report: Report, store: roots.Store, release: str, options: Sequence[str]) -> None:
     """Run all steps in one root file system; `options` are passed to test.sh."""
     with tempfile.TemporaryDirectory(dir=store.folder) as upper:
         os.chmod(upper, 0o755)
-        with store.mounted(store.debian(DEBIAN), upper) as root:
+        with store.mounted(store.debian(release), upper) as root:
             copy_checkout(root.path / CHECKOUT.lstrip("/"))
             prove_cluster(report, root)
             prove_serve(report, root)
-            prove_tests(report, root, options, store.folder / "test.log")
+            prove_tests(report, root, options, store.folder / f"test-{release}.log")
+            prove_real_files(report, root)

@@ -29,12 +29,15 @@ class Report:
         self.failed += not good
         print(f"{'ok  ' if good else 'FAIL'}   {what}{': ' if detail else ''}{detail}", flush=True)
 
+    def skip(self, what: str, reason: str) -> None:
+        self.skipped += 1
+        print(f"skip   {what}: {reason}", flush=True)
+
     def timing(self, what, good, detail):
         """A check that a machine with more work than processors cannot fail."""
         load = os.getloadavg()[0]
         if not good and load > os.cpu_count():
-            self.skipped += 1
-            print(f"skip   {what}: {detail}; not to be judged at load {load:.1f}", flush=True)
+            self.skip(what, f"{detail}; not to be judged at load {load:.1f}")
         else:
             self.check(what, good, f"{detail}, load {load:.1f}")
 
@@ -89,5 +92,5 @@ def use_server(report, ports, where):
 
 def groups_of(output):
     """N of "... in N groups" in what `cluster` printed."""
-    found = re.search(r"(\d+) images in (\d+) groups", output)
+    found = re.search(r"(\d+) images in (\d+) groups?", output)
     return (int(found[1]), int(found[2])) if found else (0, 0)
