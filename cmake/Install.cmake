@@ -19,7 +19,7 @@ install(TARGETS image_cluster_ai LIBRARY DESTINATION lib
         COMPONENT library NAMELINK_COMPONENT development)
 install(FILES include/image_cluster_ai.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 install(DIRECTORY models/ DESTINATION ${ica_share}/models FILES_MATCHING PATTERN "*.json")
-install(DIRECTORY data/concepts DESTINATION ${ica_share})
+install(DIRECTORY data/concepts data/doctor DESTINATION ${ica_share})
 install(PROGRAMS tools/export_blip.py DESTINATION ${ica_share}/tools) # for --describer blip
 
 # The program generates its own man page and shell completions.

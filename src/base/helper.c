@@ -18,15 +18,20 @@
 #include "base/file_io.h"
 #include "base/locations.h"
 
-#define FOLDER         "../libexec/image-cluster-ai" /* relative to the program's folder */
-#define CHUNK_BYTES    65536
-#define READ_TIMEOUT_S 120 /* seconds; a helper's own CPU time limit is far lower */
-#define MS_PER_S       1000
-#define MAX_ARGUMENTS  64
+#define FOLDER           "../libexec/image-cluster-ai" /* relative to the program's folder */
+#define CHUNK_BYTES      65536
+#define READ_TIMEOUT_S   120 /* seconds; a helper's own CPU time limit is far lower */
+#define MS_PER_S         1000
+#define MAX_ARGUMENTS    64
+#define MAX_LOG_BYTES    4096
+#define MAX_REASON_BYTES 240
 
-/* Helpers inherit no variables, and run single-threaded because callers provide the parallelism. */
-static char *const environment[] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"OMP_THREAD_LIMIT=1"},
-                                    (char[]){"RAYON_NUM_THREADS=1"}, NULL};
+/* The descriptors that become a child's standard streams. A negative `log` discards its stderr. */
+struct streams {
+    int input;
+    int output;
+    int log;
+};
 
 static bool find_helper(const char *name, char path[PATH_MAX])
 {
@@ -60,7 +65,7 @@ static int make_memfd(const uint8_t *bytes, size_t size)
 
 /* Start the program in a process group of its own, so that Ctrl+C reaches the main program alone.
  * Returns an errno. */
-static int spawn(char *const arguments[], char *const variables[], int input, int output,
+static int spawn(char *const arguments[], char *const variables[], struct streams streams,
                  pid_t *pid)
 {
     posix_spawn_file_actions_t files;
@@ -80,10 +85,12 @@ static int spawn(char *const arguments[], char *const variables[], int input, in
     (void)posix_spawnattr_setsigdefault(&attributes, &signals);
     (void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK |
                                                     POSIX_SPAWN_SETSIGDEF);
-    if (!(failed = posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO)) &&
-        !(failed = posix_spawn_file_actions_adddup2(&files, output, STDOUT_FILENO)) &&
-        !(failed =
-              posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0))) {
+    if (!(failed = posix_spawn_file_actions_adddup2(&files, streams.input, STDIN_FILENO)) &&
+        !(failed = posix_spawn_file_actions_adddup2(&files, streams.output, STDOUT_FILENO)) &&
+        !(failed = streams.log >= 0
+                       ? posix_spawn_file_actions_adddup2(&files, streams.log, STDERR_FILENO)
+                       : posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null",
+                                                          O_WRONLY, 0))) {
         failed = posix_spawn(pid, arguments[0], &files, &attributes, arguments, variables);
     }
     (void)posix_spawnattr_destroy(&attributes);
@@ -91,10 +98,27 @@ static int spawn(char *const arguments[], char *const variables[], int input, in
     return failed;
 }
 
-/* `arguments[0]` is the helper's name. */
-static enum ica_status start(const char *const arguments[], int input, int output, pid_t *pid,
+/* Our own "NAME=value" that begins with `prefix`, or NULL. */
+static char *find_variable(const char *prefix)
+{
+    char **each = environ;
+    while (*each && strncmp(*each, prefix, strlen(prefix)) != 0) {
+        each++;
+    }
+    return *each;
+}
+
+/* `arguments[0]` is the helper's name. Helpers run single-threaded, because callers provide the
+ * parallelism. They inherit no variables, except those that locate a tool's own files. */
+static enum ica_status start(const char *const arguments[], struct streams streams, pid_t *pid,
                              struct ica_error *err)
 {
+    char *environment[6] = {(char[]){"OMP_NUM_THREADS=1"}, (char[]){"OMP_THREAD_LIMIT=1"},
+                            (char[]){"RAYON_NUM_THREADS=1"}};
+    if (strcmp(arguments[0], "run-tool") == 0) {
+        environment[3] = find_variable("LD_LIBRARY_PATH=");
+        environment[environment[3] ? 4 : 3] = find_variable("TESSDATA_PREFIX=");
+    }
     char path[PATH_MAX];
     char *all[MAX_ARGUMENTS + 1] = {path};
     if (!find_helper(arguments[0], path)) {
@@ -105,14 +129,14 @@ static enum ica_status start(const char *const arguments[], int input, int outpu
     for (size_t i = 1; i < MAX_ARGUMENTS && arguments[i]; i++) {
         all[i] = (char *)(uintptr_t)arguments[i];
     }
-    int failed = spawn(all, environment, input, output, pid);
+    int failed = spawn(all, environment, streams, pid);
     return failed ? ica_error_set_errno(err, failed) : ICA_OK;
 }
 
 enum ica_status ica_helper_start(const char *name, int input, int output, pid_t *pid,
                                  struct ica_error *err)
 {
-    return start((const char *const[]){name, NULL}, input, output, pid, err);
+    return start((const char *const[]){name, NULL}, (struct streams){input, output, -1}, pid, err);
 }
 
 static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *output,
@@ -164,15 +188,16 @@ static enum ica_status check_exit_status(int end, const struct ica_buffer *outpu
 }
 
 /* Run the helper that the call names to its end. `*end` gets its wait status. */
-static enum ica_status run(const struct ica_tool_call *call, struct ica_buffer *output, int *end,
-                           struct ica_error *err)
+static enum ica_status run(const struct ica_tool_call *call, int log, struct ica_buffer *output,
+                           int *end, struct ica_error *err)
 {
     int pipe_fds[2] = {-1, -1};
     pid_t pid = 0;
     int file = call->bytes ? make_memfd(call->bytes, call->size) : call->file;
-    enum ica_status started = file < 0 || pipe2(pipe_fds, O_CLOEXEC)
-                                  ? ica_error_set_errno(err, errno)
-                                  : start(call->arguments, file, pipe_fds[1], &pid, err);
+    enum ica_status started =
+        file < 0 || pipe2(pipe_fds, O_CLOEXEC)
+            ? ica_error_set_errno(err, errno)
+            : start(call->arguments, (struct streams){file, pipe_fds[1], log}, &pid, err);
     if (call->bytes && file >= 0) {
         (void)close(file);
     }
@@ -202,7 +227,7 @@ enum ica_status ica_helper_run(const char *name, const uint8_t *input, size_t si
                                        .size = size,
                                        .seconds = READ_TIMEOUT_S};
     int end = 0;
-    enum ica_status status = run(&call, output, &end, err);
+    enum ica_status status = run(&call, -1, output, &end, err);
     return status ? status : check_exit_status(end, output, err);
 }
 
@@ -218,6 +243,44 @@ bool ica_tool_find(const char *name, char path[PATH_MAX])
         folder += size + (folder[size] == ':');
     }
     return false;
+}
+
+/* Join the first lines of a tool's log. They may quote an untrusted file, so only printable ASCII
+ * is kept. FFmpeg's prefixes, "[mov @ 0x55d0] ", are dropped because they differ in each run. */
+static void read_reason(int log, char reason[MAX_REASON_BYTES])
+{
+    char text[MAX_LOG_BYTES + 1] = "";
+    char *rest = pread(log, text, MAX_LOG_BYTES, 0) > 0 ? text : NULL;
+    size_t used = 0;
+    while (rest && used < MAX_REASON_BYTES) {
+        const char *line = strsep(&rest, "\r\n");
+        for (const char *end; *line == '[' && (end = strstr(line, "] "));) {
+            line = end + 2;
+        }
+        if (*line && !strstr(reason, line)) {
+            used += (size_t)snprintf(reason + used, MAX_REASON_BYTES - used, "%s%s",
+                                     used ? "; " : "", line);
+        }
+    }
+    for (char *at = reason; *at; at++) {
+        if (*at < ' ' || *at > '~') {
+            *at = '?';
+        }
+    }
+}
+
+static enum ica_status explain_tool_failure(const char *name, int end, int log,
+                                            struct ica_error *err)
+{
+    char reason[MAX_REASON_BYTES] = "";
+    if (WIFSIGNALED(end) && ica_helper_explain_signal(end, NULL) == ICA_ETOOLARGE) {
+        return ica_error_set(err, ICA_ETOOLARGE, "%s took too long, or was killed.", name);
+    }
+    read_reason(log, reason);
+    return ica_error_set(err, ICA_EUNAVAILABLE, "%s failed (%s %d): %s", name,
+                         WIFSIGNALED(end) ? "signal" : "exit status",
+                         WIFSIGNALED(end) ? WTERMSIG(end) : WEXITSTATUS(end),
+                         *reason ? reason : "it printed no result and no reason.");
 }
 
 enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer *output,
@@ -237,17 +300,19 @@ enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer
     struct ica_tool_call confined = *call;
     confined.arguments = arguments;
     int end = 0;
-    enum ica_status status = run(&confined, output, &end, err);
-    if (status || end == 0) {
-        return status;
+    /* The log cannot grow, so a talkative tool neither blocks nor fills the memory. */
+    int log = memfd_create("log", MFD_CLOEXEC | MFD_ALLOW_SEALING);
+    enum ica_status status =
+        log < 0 || ftruncate(log, MAX_LOG_BYTES) || fcntl(log, F_ADD_SEALS, F_SEAL_GROW)
+            ? ica_error_set_errno(err, errno)
+            : run(&confined, log, output, &end, err);
+    if (!status && (end != 0 || output->size == 0)) {
+        status = explain_tool_failure(name, end, log, err);
     }
-    if (WIFSIGNALED(end)) {
-        return ica_helper_explain_signal(end, err);
+    if (log >= 0) {
+        (void)close(log);
     }
-    return WEXITSTATUS(end) == ICA_TOOL_NOT_STARTED
-               ? ica_error_set(err, ICA_EUNAVAILABLE, "%.300s cannot run in the sandbox.", path)
-               : ica_error_set(err, ICA_ECORRUPT, "The file is damaged, or %s cannot read it.",
-                               name);
+    return status;
 }
 
 enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct ica_buffer *output,
@@ -262,7 +327,8 @@ enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct 
         return ica_error_set_errno(err, errno);
     }
     int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
-    bool is_started = input >= 0 && !spawn(arguments, environ, input, pipe_fds[1], &pid);
+    bool is_started =
+        input >= 0 && !spawn(arguments, environ, (struct streams){input, pipe_fds[1], -1}, &pid);
     if (input >= 0) {
         (void)close(input);
     }

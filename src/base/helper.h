@@ -38,8 +38,6 @@ bool ica_helper_exists(const char *name);
 
 /* ---- Tools: optional programs of the system, such as ffmpeg ---- */
 
-#define ICA_TOOL_NOT_STARTED 127 /* exit status, as in shells */
-
 /* Find a tool in the absolute folders of PATH. */
 bool ica_tool_find(const char *name, char path[PATH_MAX]);
 
@@ -53,9 +51,10 @@ struct ica_tool_call {
     unsigned seconds; /* it ends after this much processor time, or this long without output */
 };
 
-/* Run a tool with the limits and in the sandbox of a helper, and append its standard output. Fails
- * with ICA_EUNAVAILABLE if it is missing or cannot start, ICA_ETOOLARGE on timeout or if `output`
- * is full, and ICA_ECORRUPT if it fails. */
+/* Run a tool with the limits and in the sandbox of a helper, and fill the empty `output` with its
+ * standard output. ICA_ETOOLARGE on timeout or if `output` is full. ICA_EUNAVAILABLE, with the
+ * tool's own reason, if it is missing, fails or prints nothing: that says nothing about its input.
+ */
 enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer *output,
                              struct ica_error *err) ICA_MUST_CHECK;
 

@@ -6,7 +6,8 @@
 #include "domain/image/image.h"
 #include "domain/video/storyboard.h"
 
-#define ICA_INSTALL_FFMPEG "Videos need ffmpeg: install it with `sudo apt install ffmpeg`."
+#define ICA_INSTALL_FFMPEG                                                                         \
+    "Videos need ffmpeg and ffprobe: install them with `sudo apt install ffmpeg`."
 
 struct ica_video_facts {
     struct ica_image_info info; /* the size as it is shown; no format */
@@ -21,14 +22,15 @@ struct ica_frame_request {
     uint32_t side; /* the frame's longer side is at most this */
 };
 
-/* Both fail with ICA_EUNAVAILABLE, ICA_ECORRUPT, ICA_ETOOLARGE (it takes too long), ICA_ENOMEM. */
+/* Both fail with ICA_EUNAVAILABLE, ICA_ECORRUPT, ICA_ETOOLARGE (it takes too long), ICA_ENOMEM. No
+ * failure is final: a repaired or newer reader may succeed. */
 struct ica_video_reader {
     bool (*is_installed)(void);
 
     /* Fill the all-zero `out`. */
     enum ica_status (*probe)(int file, struct ica_video_facts *out, struct ica_error *err);
 
-    /* Fill the all-zero `out`. ICA_ECORRUPT also if the video has no frame from that time on. */
+    /* Fill the all-zero `out`. Fails also if the video has no frame from that time on. */
     enum ica_status (*frame)(int file, const struct ica_video_facts *facts,
                              struct ica_frame_request request, struct ica_video_frame *out,
                              struct ica_error *err);

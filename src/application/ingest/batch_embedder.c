@@ -149,11 +149,11 @@ static enum ica_status forward_result(void *context, const struct ica_run_findin
         result.failure = finding->failure;
     }
     if (!finding->features && result.item->file && result.item->file->is_video) {
-        /* A worker reads a video, so only the status tells whether its content is at fault. */
+        /* A worker reads a video, so only the status tells whether the file could be opened. */
         enum ica_status why = finding->failure->status;
-        bool is_final =
-            why == ICA_ECORRUPT || why == ICA_ETOOLARGE || ica_batch_failure_is_fatal(why);
-        result.outcome = is_final ? ICA_BATCH_FAILED : ICA_BATCH_UNREADABLE;
+        bool is_opened = why == ICA_ECORRUPT || why == ICA_ETOOLARGE || why == ICA_EUNAVAILABLE;
+        result.outcome =
+            is_opened || ica_batch_failure_is_fatal(why) ? ICA_BATCH_FAILED : ICA_BATCH_UNREADABLE;
     }
     return embedding->batch->sink(embedding->batch->context, &result, err);
 }

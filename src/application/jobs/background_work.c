@@ -47,14 +47,15 @@ static enum ica_status run_batch(const struct task *task, const struct ica_queue
                                               .embedder = config->background,
                                               .is_background = true,
                                               .monitor = task->monitor};
-    struct ica_number_list failed = {0};
+    struct ica_analysis_failures failed = {0};
     enum ica_status status =
-        task->analyser ? ica_analysis_run(collections, batch->collection, task->analyser,
-                                          batch->images, batch->n, &failed, err)
-                       : ica_second_embedding_run(&work, batch->images, batch->n, &failed, err);
-    enum ica_status finished =
-        queue->ops->finish(queue, &task->model, batch, failed.items, failed.n, status ? NULL : err);
-    free(failed.items);
+        task->analyser
+            ? ica_analysis_run(collections, batch->collection, task->analyser, batch->images,
+                               batch->n, &failed, err)
+            : ica_second_embedding_run(&work, batch->images, batch->n, &failed.images, err);
+    enum ica_status finished = queue->ops->finish(queue, &task->model, batch, failed.images.items,
+                                                  failed.images.n, status ? NULL : err);
+    ica_analysis_failures_report(&failed, task->model.name);
     status = status ? status : finished;
     if (!status && !task->analyser) {
         status = ica_groupings_review(collections, batch->collection, task->monitor, err);

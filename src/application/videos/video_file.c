@@ -58,20 +58,18 @@ static enum ica_status probe(const struct ica_video_reader *reader, const struct
                : ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
 }
 
-/* A missing frame is no error: the readable part of a truncated video is used. */
-static enum ica_status add_frame(const struct ica_video_reader *reader, int file,
-                                 const struct ica_video_facts *facts,
-                                 struct ica_frame_request request, struct ica_storyboard *out,
-                                 struct ica_error *err)
+/* Whether to go on. A missing frame is no reason to stop: the readable part of a truncated video is
+ * used. */
+static bool add_frame(const struct ica_video_reader *reader, int file,
+                      const struct ica_video_facts *facts, struct ica_frame_request request,
+                      struct ica_storyboard *out, struct ica_error *failure)
 {
     struct ica_video_frame frame = {0};
-    struct ica_error failure = {0};
-    enum ica_status status = reader->frame(file, facts, request, &frame, &failure);
+    enum ica_status status = reader->frame(file, facts, request, &frame, failure);
     if (!status) {
         ica_storyboard_add(out, &frame);
     }
-    return status && status != ICA_ECORRUPT ? ica_error_set(err, status, "%s", failure.text)
-                                            : ICA_OK;
+    return !status || status == ICA_ECORRUPT || status == ICA_EUNAVAILABLE;
 }
 
 static enum ica_status take_frames(const struct ica_video_reader *reader, int file,
@@ -80,19 +78,18 @@ static enum ica_status take_frames(const struct ica_video_reader *reader, int fi
 {
     int64_t times_ms[ICA_MAX_VIDEO_FRAMES];
     size_t n = ica_storyboard_plan(facts->info.duration_ms, times_ms);
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
+    struct ica_error failure = {0};
+    bool goes_on = true;
+    for (size_t i = 0; i < n && goes_on; i++) {
         const struct ica_frame_request request = {times_ms[i], USUAL_PIXELS, side};
-        status = add_frame(reader, file, facts, request, out, err);
+        goes_on = add_frame(reader, file, facts, request, out, &failure);
     }
-    if (!status && (out->n == 0 || ica_frame_is_blank(&out->frames[0].pixels))) {
+    if (goes_on && (out->n == 0 || ica_frame_is_blank(&out->frames[0].pixels))) {
         const struct ica_frame_request request = {out->n ? facts->info.duration_ms / 2 : 0,
                                                   FALLBACK_PIXELS, side};
-        status = add_frame(reader, file, facts, request, out, err);
+        goes_on = add_frame(reader, file, facts, request, out, &failure);
     }
-    return status || out->n > 0
-               ? status
-               : ica_error_set(err, ICA_ECORRUPT, "The video is damaged: no frame can be decoded.");
+    return goes_on && out->n > 0 ? ICA_OK : ica_error_set(err, failure.status, "%s", failure.text);
 }
 
 enum ica_status ica_video_storyboard(const struct ica_video_reader *reader,

@@ -16,6 +16,9 @@ void ica_check_models(struct program *program, const struct ica_settings *settin
 /* Image formats, helper programs and the sandbox, in which a test image is decoded. */
 void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup *checkup);
 
+/* FFmpeg and Tesseract: in the sandbox, they decode a clip and read a word. */
+void ica_check_tools(struct ica_checkup *checkup);
+
 /* Folders that are written to, and the databases in them, which are read from end to end. */
 void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *checkup);
 

@@ -47,17 +47,6 @@ static void check_helpers(struct ica_checkup *checkup)
     }
 }
 
-static void check_ffmpeg(struct ica_checkup *checkup)
-{
-    char path[PATH_MAX];
-    if (ica_tool_find("ffmpeg", path)) {
-        ica_checkup_add(checkup, "videos", ICA_CHECK_OK, "read with %s", path);
-    } else {
-        ica_checkup_add(checkup, "videos", ICA_CHECK_OK,
-                        "Optional. Reading videos needs FFmpeg: install ffmpeg.");
-    }
-}
-
 /* Generate a small test JPEG in memory. */
 static enum ica_status make_jpeg(struct ica_buffer *jpeg, struct ica_error *err)
 {
@@ -124,6 +113,5 @@ void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup 
 {
     check_formats(checkup);
     check_helpers(checkup);
-    check_ffmpeg(checkup);
     check_sandbox(settings, checkup);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs the checks of the `doctor` command. Those of storage and decoders have their own files. */
+/* Runs the checks of the `doctor` command. Storage, decoders and tools have their own files. */
 #include <unistd.h>
 
 #include "adapters/system/threads/thread_executor.h"
@@ -108,25 +108,20 @@ static void check_siglip(const struct program *program, struct ica_checkup *chec
     }
 }
 
-/* Most users never ask for faces or text, so what they lack is nothing to warn of. */
-static void check_analysers(struct program *program, const struct ica_settings *settings,
-                            struct ica_checkup *checkup)
+/* Most users never ask for faces, so missing models are nothing to warn of. */
+static void check_faces(struct program *program, const struct ica_settings *settings,
+                        struct ica_checkup *checkup)
 {
     if (!program->models || ica_program_open_analysers(program, settings, NULL)) {
         return;
     }
-    for (struct ica_analyser **each = program->analysers; *each; each++) {
-        struct ica_error err = {0};
-        enum ica_status status = (*each)->prepare(*each, false, NULL, &err);
-        bool is_missing = status == ICA_EUNAVAILABLE;
-        ica_checkup_add(checkup, (*each)->name,
-                        status && !is_missing ? ICA_CHECK_PROBLEM : ICA_CHECK_OK, "%s%s",
-                        is_missing ? "Optional. " : "",
-                        status ? err.text
-                        : strcmp((*each)->name, ICA_FACES) == 0
-                            ? "the models are installed and load"
-                            : "Tesseract is installed and reads the text in images");
-    }
+    struct ica_analyser *faces = program->analysers[0];
+    struct ica_error err = {0};
+    enum ica_status status = faces->prepare(faces, false, NULL, &err);
+    bool is_missing = status == ICA_EUNAVAILABLE;
+    ica_checkup_add(checkup, faces->name, status && !is_missing ? ICA_CHECK_PROBLEM : ICA_CHECK_OK,
+                    "%s%s", is_missing ? "Optional. " : "",
+                    status ? err.text : "the models are installed and load");
 }
 
 void ica_check_models(struct program *program, const struct ica_settings *settings,
@@ -135,7 +130,7 @@ void ica_check_models(struct program *program, const struct ica_settings *settin
     check_engine(program, checkup);
     check_default(program, settings, checkup);
     check_siglip(program, checkup);
-    check_analysers(program, settings, checkup);
+    check_faces(program, settings, checkup);
     for (size_t i = 0; program->catalogue && i < program->catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &program->catalogue->entries[i];
         if (entry->problem) {
@@ -226,6 +221,7 @@ void ica_program_examine(struct ica_program *self, const struct ica_settings *se
     ica_check_machine(checkup);
     ica_check_models(program, settings, checkup);
     ica_check_decoders(settings, checkup);
+    ica_check_tools(checkup);
     ica_check_storage(settings, checkup);
     ica_check_network(program, settings, checkup);
 }

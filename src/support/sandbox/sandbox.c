@@ -112,6 +112,7 @@ static const struct rule reading[] = {
 static const struct rule starting[] = {
     ANY(execve),     ANY(set_tid_address),
     ANY(sysinfo),    IF(prlimit64, 0, UINT32_MAX, 0), /* only the process's own limits */
+    ANY(dup), /* FFmpeg 6 and newer open their output pipe with it */
 #ifdef SYS_arch_prctl
     ANY(arch_prctl),
 #endif

@@ -92,7 +92,13 @@ static enum ica_status prepare(struct ica_analyser *base, bool downloads,
     if (!*self->languages && ica_tool_find("tesseract", path)) {
         status = run((const char *const[]){"tesseract", "--list-langs", NULL},
                      &(struct ica_buffer){0}, &list, err);
-        choose_languages(ica_buffer_text(&list), self->languages, sizeof self->languages);
+        choose_languages(status ? "" : ica_buffer_text(&list), self->languages,
+                         sizeof self->languages);
+        if (!status && !*self->languages) {
+            status = ica_error_set(
+                err, ICA_EUNAVAILABLE,
+                "It finds no language: install tesseract-ocr-eng, or set TESSDATA_PREFIX.");
+        }
     }
     bool is_ready = *self->languages;
     (void)pthread_mutex_unlock(&self->mutex);
@@ -100,11 +106,7 @@ static enum ica_status prepare(struct ica_analyser *base, bool downloads,
     if (status) {
         return ica_error_prefix(err, ICA_EUNAVAILABLE, "Tesseract does not work. ");
     }
-    return is_ready
-               ? ICA_OK
-               : ica_error_set(err, ICA_EUNAVAILABLE,
-                               "Reading text in images needs Tesseract: install tesseract-ocr, "
-                               "tesseract-ocr-por and tesseract-ocr-spa.");
+    return is_ready ? ICA_OK : ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_TESSERACT);
 }
 
 /* ---- Reading ---- */

@@ -5,6 +5,10 @@
 
 #include "ports/analyser.h"
 
+#define ICA_INSTALL_TESSERACT                                                                      \
+    "Reading text in images needs Tesseract: install tesseract-ocr, tesseract-ocr-por and "        \
+    "tesseract-ocr-spa."
+
 /* Succeeds also without Tesseract, which `prepare` looks for. ICA_ENOMEM. */
 enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out,
                                             struct ica_error *err) ICA_MUST_CHECK;

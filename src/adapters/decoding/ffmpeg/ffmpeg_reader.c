@@ -18,13 +18,14 @@
 #define MAX_TIME_BYTES  256 /* the text before a frame's pixels */
 #define MAX_MS          2e9 /* 23 days */
 #define MIN_FRAMES      8   /* fewer frames beyond a key frame show nothing new */
+#define INVALID_DATA    "Invalid data found when processing input"
 #define TIME_KEY        "pts_time:"
 #define TIME_END        "\nchosen=1\n"
 
 /* The video is the standard input. Playlists and other formats that name further files are not
  * among the allowed ones. */
 #define INPUT                                                                                      \
-    "-threads", "1", "-protocol_whitelist", "file", "-format_whitelist",                           \
+    "-v", "error", "-threads", "1", "-protocol_whitelist", "file", "-format_whitelist",            \
         "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,ogg", "-i", "/dev/stdin"
 
 /* Without this, HDR frames are washed out. */
@@ -43,7 +44,14 @@ static enum ica_status run(const char *const arguments[], int file, struct ica_b
 {
     const struct ica_tool_call call = {
         .arguments = arguments, .file = file, .seconds = MAX_SECONDS};
-    return ica_tool_run(&call, output, err);
+    struct ica_error failure = {0};
+    enum ica_status status = ica_tool_run(&call, output, &failure);
+    if (strstr(failure.text, INVALID_DATA)) {
+        return ica_error_set(err, ICA_ECORRUPT,
+                             "The file is damaged, or this FFmpeg cannot read it. %s",
+                             failure.text);
+    }
+    return status ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
 }
 
 /* ---- Metadata ---- */
@@ -107,6 +115,10 @@ static enum ica_status read_facts(const json_t *json, struct ica_video_facts *ou
 {
     const json_t *stream = json_array_get(json_object_get(json, "streams"), 0);
     const json_t *format = json_object_get(json, "format");
+    if (!format) {
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "ffprobe failed: its output is not understood.");
+    }
     if (!read_size(stream, &out->info)) {
         return ica_error_set(err, ICA_ECORRUPT, "The video has no picture.");
     }
@@ -144,7 +156,8 @@ static enum ica_status read_frame(const struct ica_buffer *output, int64_t reque
     const char *time = strstr(text, TIME_KEY);
     const char *end = strstr(text, TIME_END);
     if (!time || !end || (size_t)(end - text) + strlen(TIME_END) + size != output->size) {
-        return ica_error_set(err, ICA_ECORRUPT, "The video is damaged or truncated.");
+        return ica_error_set(err, ICA_EUNAVAILABLE,
+                             "ffmpeg failed: its output is not a whole frame.");
     }
     double time_ms = (double)requested_ms + 1000 * strtod(time + strlen(TIME_KEY), NULL);
     out->time_ms = (int64_t)fmin(fmax(ceil(time_ms), 0), MAX_MS);
@@ -158,18 +171,19 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
     char time[32];
     char filters[512];
     (void)snprintf(time, sizeof time, "%" PRId64 "ms", request.time_ms);
-    /* After the seek, the frames before the requested time have negative times. */
+    /* After the seek, the frames before the requested time have negative times. FFmpeg would drop
+     * such a frame, and no option against that exists in every version, so its time is reset. */
     (void)snprintf(filters, sizeof filters,
                    "select='gte(t,0)+gte(n,%" PRIu64 ")',trim=end_frame=1,"
                    "metadata=add:key=chosen:value=1,metadata=print:key=chosen:file=-:direct=1,"
-                   "scale=%u:%u%s",
+                   "setpts=0,scale=%u:%u%s",
                    n_frames, out->pixels.width, out->pixels.height,
                    maps_tones ? ",format=yuv444p16le" TONE_MAPPING : "");
     /* clang-format off */
     const char *const arguments[] = {
         "ffmpeg", "-nostdin", "-filter_threads", "1", "-skip_loop_filter", "all",
         "-noaccurate_seek", "-ss", time, INPUT,
-        "-map", "0:V:0", "-vf", filters, "-frames:v", "1", "-vsync", "passthrough", "-threads", "1",
+        "-map", "0:V:0", "-vf", filters, "-frames:v", "1", "-threads", "1",
         "-pix_fmt", "rgb24", "-f", "rawvideo", "-", NULL};
     /* clang-format on */
     struct ica_buffer output;
@@ -194,7 +208,7 @@ static enum ica_status frame(int file, const struct ica_video_facts *facts,
         ica_pixels_init(&out->pixels, (uint32_t)fmax(1, round(width * scale)),
                         (uint32_t)fmax(1, round(height * scale)), ICA_PIXELS_RGB, err);
     status = status ? status : decode(file, request, n_frames, facts->is_hdr, out, err);
-    if (status == ICA_ECORRUPT && facts->is_hdr) { /* not every ffmpeg has the filter zscale */
+    if (status == ICA_EUNAVAILABLE && facts->is_hdr) { /* not every ffmpeg has the filter zscale */
         status = decode(file, request, n_frames, false, out, err);
     }
     if (status) {

@@ -38,6 +38,7 @@ struct batch {
     struct ica_original_files files;
     struct ica_snapshot *snapshot;
     struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
+    struct ica_error errors[ICA_MAX_QUEUE_BATCH];
 };
 
 struct findings {
@@ -73,20 +74,20 @@ static bool is_repeat(const struct ica_annotations *all, const struct ica_annota
 
 static enum ica_status analyse_frames(const struct batch *batch,
                                       const struct ica_collection_image *image,
-                                      struct ica_annotations *out)
+                                      struct ica_annotations *out, struct ica_error *err)
 {
     struct ica_analyser *analyser = batch->analyser;
     struct ica_storyboard board = {0};
     struct findings found = {0};
     enum ica_status status =
-        ica_original_files_frames(&batch->files, image, analyser->side, &board, NULL);
+        ica_original_files_frames(&batch->files, image, analyser->side, &board, err);
     for (size_t i = 0; i < board.n && !status; i++) {
         found.time_ms = board.frames[i].time_ms;
-        status = analyser->analyse(analyser, &board.frames[i].pixels, add_at_time, &found, NULL);
+        status = analyser->analyse(analyser, &board.frames[i].pixels, add_at_time, &found, err);
     }
     for (size_t i = 0; i < found.all.n && !status; i++) {
         const struct ica_annotation *one = &found.all.items[i].annotation;
-        status = is_repeat(&found.all, one) ? ICA_OK : ica_annotations_add(out, one, NULL);
+        status = is_repeat(&found.all, one) ? ICA_OK : ica_annotations_add(out, one, err);
     }
     ica_annotations_clear(&found.all);
     ica_storyboard_clear(&board);
@@ -101,14 +102,36 @@ static void analyse_image(void *context, size_t i)
     bool is_skipped =
         (image->info.duration_ms && batch->analyser->skips_videos) ||
         (batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image));
-    bool is_done = is_skipped || !analyse_frames(batch, image, &result->annotations);
+    bool is_done =
+        is_skipped || !analyse_frames(batch, image, &result->annotations, &batch->errors[i]);
     result->number = image->number;
     result->sha256 = is_done ? image->sha256 : "";
 }
 
+static enum ica_status add_failure(const struct batch *batch, size_t i,
+                                   struct ica_analysis_failures *failed, struct ica_error *err)
+{
+    const struct ica_error *why = &batch->errors[i];
+    if (!failed->first.status && why->status != ICA_ENOTFOUND) {
+        (void)ica_error_set(&failed->first, why->status, "%.200s: %s",
+                            batch->snapshot->images->items[i].path, why->text);
+    }
+    return ica_number_list_add(&failed->images, batch->results[i].number, err);
+}
+
+void ica_analysis_failures_report(struct ica_analysis_failures *failed, const char *name)
+{
+    if (failed->first.status) {
+        ica_log(ICA_LOG_WARNING, "collections",
+                "%zu image%s could not be searched for %s, and will be tried again. %s",
+                failed->images.n, failed->images.n == 1 ? "" : "s", name, failed->first.text);
+    }
+    free(failed->images.items);
+}
+
 enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
                                  struct ica_analyser *analyser, const int64_t images[], size_t n,
-                                 struct ica_number_list *failed, struct ica_error *err)
+                                 struct ica_analysis_failures *failed, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_annotation_store *store = config->store->annotations;
@@ -129,9 +152,7 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
         status = store->ops->put(store, (struct ica_analysis){id, analyser}, batch.results, n, err);
     }
     for (size_t i = 0; i < n; i++) {
-        status = status || *batch.results[i].sha256
-                     ? status
-                     : ica_number_list_add(failed, batch.results[i].number, err);
+        status = status || *batch.results[i].sha256 ? status : add_failure(&batch, i, failed, err);
         ica_annotations_clear(&batch.results[i].annotations);
     }
     ica_original_files_close(&batch.files);
@@ -146,7 +167,7 @@ static enum ica_status complete(struct ica_collections *collections, const char 
     const struct ica_image_query query = {.filter.awaits = analyser->name, .limit = SIZE_MAX};
     struct ica_collection_queries *queries = NULL;
     struct ica_number_list waiting = {0};
-    struct ica_number_list failed = {0}; /* they stay in the queue */
+    struct ica_analysis_failures failed = {0};
     enum ica_analysis_state state = ICA_ANALYSIS_OFF;
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
     status = status ? status : queries->ops->analysis_state(queries, analyser->name, &state, err);
@@ -162,7 +183,7 @@ static enum ica_status complete(struct ica_collections *collections, const char 
                      : ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
     }
     free(waiting.items);
-    free(failed.items);
+    ica_analysis_failures_report(&failed, analyser->name);
     return status;
 }
 

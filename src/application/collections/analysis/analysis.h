@@ -19,13 +19,22 @@ enum ica_status ica_analysis_switch(struct ica_collections *collections, const c
                                     const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Analyse and store `n` <= ICA_MAX_QUEUE_BATCH images. Those whose files cannot be read or have
- * changed are appended to `failed`. ICA_ENOTFOUND (the collection or its folder), and fails like
- * the analyser and the store. */
+/* The images that could not be analysed. They stay in the queue. Starts all zero. */
+struct ica_analysis_failures {
+    struct ica_number_list images;
+    struct ica_error first; /* names the file; ignores those that have merely changed or gone */
+};
+
+/* Analyse and store `n` <= ICA_MAX_QUEUE_BATCH images, and append those that fail to `failed`.
+ * ICA_ENOTFOUND (the collection or its folder), and fails like the analyser's `prepare` and the
+ * store. */
 enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
                                  struct ica_analyser *analyser, const int64_t images[], size_t n,
-                                 struct ica_number_list *failed,
+                                 struct ica_analysis_failures *failed,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Log one warning for all the failures of the analyser `name`, and release them. */
+void ica_analysis_failures_report(struct ica_analysis_failures *failed, const char *name);
 
 /* Do at once what the background would do for this collection, with all analysers that are on. */
 enum ica_status ica_analyses_complete(struct ica_collections *collections, const char *id,

@@ -34,6 +34,7 @@ struct update {
     struct ica_folder_files files;
     struct ica_snapshot_images *images; /* includes missing files and non-images */
     struct ica_image_work work;
+    bool has_stored;
 };
 
 static enum ica_status open_folder(struct update *update, struct ica_error *err)
@@ -96,6 +97,7 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
                      ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
                      : ica_image_chunks_take(&intake, work->tasks, work->n_tasks, err);
     }
+    update->has_stored = work->n_tasks > intake.n_unchanged;
     update->summary->n_seen = intake.n_seen;
     update->summary->n_failed = intake.n_failed;
     memcpy(update->summary->failure, intake.failure, sizeof intake.failure);
@@ -128,7 +130,7 @@ static enum ica_status record_missing_files(struct update *update, struct ica_er
     update->summary->n_gone += seems_unmounted ? 0 : n_lost;
     update->summary->n_missing = seems_unmounted ? n_lost : 0;
     /* Include the unannounced changes of an earlier update that was killed. */
-    bool has_news = change.n_images > 0 || work->n_tasks > 0 || update->collection.has_news;
+    bool has_news = change.n_images > 0 || update->has_stored || update->collection.has_news;
     enum ica_status status =
         has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err) : ICA_OK;
     free(entries);

@@ -137,6 +137,13 @@ static enum ica_status fill_entry(struct chunk *chunk, struct slot *slot,
     return status;
 }
 
+static bool fails_as_before(const struct slot *slot)
+{
+    const struct ica_collection_image *known = slot->task->known;
+    return slot->task->is_same && !known->is_gone && known->problem &&
+           strcmp(known->problem, slot->problem) == 0;
+}
+
 static enum ica_status on_result(void *context, const struct ica_batch_result *result,
                                  struct ica_error *err)
 {
@@ -157,6 +164,8 @@ static enum ica_status on_result(void *context, const struct ica_batch_result *r
     /* A folder that cannot be listed is stored like a damaged file, so that every view names it. */
     bool is_unlisted = slot->task->file && slot->task->file->failure;
     slot->is_unreadable = result->outcome == ICA_BATCH_UNREADABLE && !is_unlisted;
+    slot->is_unreadable |= fails_as_before(slot);
+    chunk->intake->n_unchanged += slot->is_unreadable;
     return ICA_OK;
 }
 
@@ -229,12 +238,6 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
         entry->image.ctime_ns = task->file->ctime_ns;
     }
     return entry;
-}
-
-static bool can_skip_embedding(const struct ica_image_task *task)
-{
-    return task->is_same && !task->changes_kind &&
-           (ica_image_is_given_up(task->known) || task->known->is_embedded);
 }
 
 /* Reread the file's own metadata, which is not stored if a sidecar overrode it. False if the file
@@ -311,7 +314,7 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        if (can_skip_embedding(&tasks[i])) {
+        if (ica_image_task_is_done(&tasks[i])) {
             status = add_unchanged(chunk, &tasks[i], err);
         } else {
             add_to_batch(chunk, &batch, &tasks[i]);

@@ -39,8 +39,9 @@ static inline bool ica_image_counts(const struct ica_collection_image *image)
     return !image->is_gone && (!image->problem || *image->problem);
 }
 
-/* Whether its file could not be read, and is not tried again until it changes. */
-bool ica_image_is_given_up(const struct ica_collection_image *image);
+/* Whether the file need not be decoded: it is embedded, or failed and has not changed since. A
+ * failed video is always tried again, because the fault may have been FFmpeg's. */
+bool ica_image_task_is_done(const struct ica_image_task *task);
 
 /* Compare all `images` of a collection with the `files` of its `folder`, by their paths; both are
  * NULL for uploads. To be cleared even on failure. Fails with ICA_ENOMEM. */
@@ -69,6 +70,7 @@ struct ica_image_intake {
     size_t total;
     size_t n_seen;                    /* images embedded */
     size_t n_failed;                  /* unreadable files */
+    size_t n_unchanged;               /* unreadable files for which nothing new was stored */
     char failure[ICA_MAX_ERROR_TEXT]; /* the first unreadable file, and the reason */
 };
 

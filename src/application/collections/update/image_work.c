@@ -15,14 +15,17 @@
  * photos. */
 #define OLD_HEIF_PROBLEM "The HEIC or AVIF data is damaged or truncated."
 
-bool ica_image_is_given_up(const struct ica_collection_image *image)
+bool ica_image_task_is_done(const struct ica_image_task *task)
 {
-    return image->problem && strcmp(image->problem, OLD_HEIF_PROBLEM) != 0;
-}
-
-static bool is_done(const struct ica_collection_image *image)
-{
-    return image->is_embedded || ica_image_is_given_up(image);
+    if (!task->is_same || task->changes_kind) {
+        return false;
+    }
+    const char *problem = task->known->problem;
+    if (!problem) {
+        return task->known->is_embedded;
+    }
+    bool is_failed_video = *problem && task->file && task->file->is_video;
+    return !is_failed_video && strcmp(problem, OLD_HEIF_PROBLEM) != 0;
 }
 
 /* Order by path; for equal paths, present images come before missing ones. */
@@ -43,7 +46,7 @@ struct comparison {
 static void add_task(struct ica_image_work *work, const struct ica_image_task *task)
 {
     const struct ica_collection_image *image = task->known;
-    if (!task->is_same || task->changes_kind || !is_done(image) || image->is_gone ||
+    if (!ica_image_task_is_done(task) || image->is_gone ||
         (task->file && image->ctime_ns != task->file->ctime_ns) ||
         (!image->problem && image->facts_stamp != task->facts_stamp)) {
         work->tasks[work->n_tasks++] = *task;
