@@ -110,9 +110,17 @@ static const struct rule reading[] = {
 
 /* Becoming another program, which inherits the sandbox. */
 static const struct rule starting[] = {
-    ANY(execve),     ANY(set_tid_address),
-    ANY(sysinfo),    IF(prlimit64, 0, UINT32_MAX, 0), /* only the process's own limits */
-    ANY(dup), /* FFmpeg 6 and newer open their output pipe with it */
+    ANY(execve),
+    ANY(set_tid_address),
+    ANY(sysinfo),
+    IF(prlimit64, 0, UINT32_MAX, 0), /* only the process's own limits */
+    /* FFmpeg 6 and newer duplicate their output pipe, and wrapper scripts redirect streams. */
+    ANY(dup),
+    ANY(dup3),
+#ifdef SYS_dup2
+    ANY(dup2),
+#endif
+    ANY(getcwd),
 #ifdef SYS_arch_prctl
     ANY(arch_prctl),
 #endif
