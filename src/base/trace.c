@@ -48,10 +48,10 @@ void ica_trace_begin(struct ica_trace *trace, const char *traceparent)
     *trace = (struct ica_trace){0};
     if (!traceparent || !read_header(trace, traceparent)) {
         *trace = (struct ica_trace){.is_sampled = true};
-        ica_random_id(trace->trace_id);
-        ica_random_id(trace->trace_id + ICA_RANDOM_ID_SIZE - 1);
+        ica_unique_id(trace->trace_id);
+        ica_unique_id(trace->trace_id + ICA_RANDOM_ID_SIZE - 1);
     }
-    ica_random_id(trace->span_id);
+    ica_unique_id(trace->span_id);
 }
 
 void ica_trace_header(const struct ica_trace *trace, char traceparent[ICA_TRACEPARENT_SIZE])

@@ -334,9 +334,9 @@ static enum ica_status claim_location(const struct ica_blobs_request *request,
 {
     char own_id[ICA_RANDOM_ID_SIZE];
     char sha256[ICA_SHA256_TEXT_SIZE];
-    struct ica_blob_store *markers;
-    ica_random_id(own_id);
-    enum ica_status status = open_part(request->place, own_id, MARKER, &markers, err);
+    struct ica_blob_store *markers = NULL;
+    enum ica_status status = ica_random_id(own_id, err);
+    status = status ? status : open_part(request->place, own_id, MARKER, &markers, err);
     status = status ? status : blob_markers_add(markers, request->database, sha256, err);
     status = status ? status : ica_sql_record_blob_store(request->database, own_id, err);
     status = status ? status : ica_sql_blob_store_id(request->database, id, err);
@@ -407,7 +407,7 @@ enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err
     char id[ICA_RANDOM_ID_SIZE];
     char sha256[ICA_SHA256_TEXT_SIZE];
     struct ica_blob_store *markers;
-    ica_random_id(id);
+    ica_unique_id(id);
     enum ica_status status = open_part(place, id, MARKER, &markers, err);
     if (!status) {
         status = markers->ops->put(markers, text, strlen(text), sha256, err);

@@ -18,16 +18,20 @@ static bool is_valid_name(const char *name)
     return clean;
 }
 
-static void generate_secret(char secret[ICA_KEY_SECRET_SIZE], char sha256[ICA_SHA256_TEXT_SIZE])
+static enum ica_status generate_secret(char secret[ICA_KEY_SECRET_SIZE],
+                                       char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
 {
-    char halves[2][ICA_RANDOM_ID_SIZE];
+    char digits[ICA_RANDOM_SECRET_SIZE];
     struct ica_sha256 hash;
-    ica_random_id(halves[0]);
-    ica_random_id(halves[1]);
-    (void)snprintf(secret, ICA_KEY_SECRET_SIZE, "ica_%s%s", halves[0], halves[1]);
+    enum ica_status status = ica_random_secret(digits, err);
+    if (status) {
+        return status;
+    }
+    (void)snprintf(secret, ICA_KEY_SECRET_SIZE, "ica_%s", digits);
     ica_sha256_init(&hash);
     ica_sha256_add(&hash, secret, strlen(secret));
     ica_sha256_text(&hash, sha256);
+    return ICA_OK;
 }
 
 enum ica_status ica_access_new_key(struct ica_key_store *store, const struct ica_access_key *wanted,
@@ -39,18 +43,18 @@ enum ica_status ica_access_new_key(struct ica_key_store *store, const struct ica
                              "An API key's name must have 1 to %d bytes and no control characters.",
                              ICA_MAX_ACCESS_KEY_NAME - 1);
     }
-    ica_random_id(key.id);
-    generate_secret(secret, key.sha256);
+    enum ica_status status = ica_random_id(key.id, err);
+    status = status ? status : generate_secret(secret, key.sha256, err);
     key.created_s = (int64_t)time(NULL);
-    return store->ops->add(store, &key, err);
+    return status ? status : store->ops->add(store, &key, err);
 }
 
 enum ica_status ica_access_rotate_key(struct ica_key_store *store, const char *id,
                                       char secret[ICA_KEY_SECRET_SIZE], struct ica_error *err)
 {
     char sha256[ICA_SHA256_TEXT_SIZE];
-    generate_secret(secret, sha256);
-    return store->ops->set_secret(store, id, sha256, err);
+    enum ica_status status = generate_secret(secret, sha256, err);
+    return status ? status : store->ops->set_secret(store, id, sha256, err);
 }
 
 /* Fill in the id of the key that the grant names. */

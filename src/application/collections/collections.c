@@ -144,10 +144,10 @@ enum ica_status ica_collections_create(struct ica_collections *self, const char 
     if (!status && *path) {
         status = resolve_folder(self, path, out->folder, err);
     }
+    status = status ? status : ica_random_id(out->id, err);
     if (status) {
         return status;
     }
-    ica_random_id(out->id);
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->owner, sizeof out->owner, "%s", owner);
     const struct ica_grouping grouping = {

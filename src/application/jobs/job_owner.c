@@ -50,7 +50,7 @@ static void find_scope(char scope[ICA_SHA256_TEXT_SIZE])
         (void)fclose(file);
     }
     if (!is_known) {
-        ica_random_id(scope);
+        ica_unique_id(scope);
         return;
     }
     ica_sha256_init(&hash);

@@ -117,5 +117,5 @@ const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *
         found =
             constant_time_equal(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;
     }
-    return found;
+    return ica_secret_is_blank(secret) ? NULL : found;
 }

@@ -19,13 +19,10 @@ static void hash_token(const char *token, char text[ICA_SHA256_TEXT_SIZE])
 enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const char *key,
                                         char token[ICA_HTTP_SESSION_SIZE], struct ica_error *err)
 {
-    char halves[2][ICA_RANDOM_ID_SIZE];
     char hash[ICA_SHA256_TEXT_SIZE];
-    ica_random_id(halves[0]);
-    ica_random_id(halves[1]);
-    (void)snprintf(token, ICA_HTTP_SESSION_SIZE, "%s%s", halves[0], halves[1]);
+    enum ica_status status = ica_random_secret(token, err);
     hash_token(token, hash);
-    return logins->ops->add(logins, hash, key, err);
+    return status ? status : logins->ops->add(logins, hash, key, err);
 }
 
 enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const char *token,
@@ -33,6 +30,10 @@ enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const cha
 {
     char hash[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};
+    if (ica_secret_is_blank(token)) {
+        *key = 0;
+        return ICA_OK;
+    }
     hash_token(token, hash);
     enum ica_status status = logins->ops->find(logins, hash, key, &error);
     if (status) {

@@ -6,7 +6,7 @@
 
 #include "ports/server_state.h"
 
-#define ICA_HTTP_SESSION_SIZE (2 * ICA_RANDOM_ID_SIZE - 1) /* 32 hex digits and the final 0 */
+#define ICA_HTTP_SESSION_SIZE ICA_RANDOM_SECRET_SIZE
 
 #define ICA_HTTP_COOKIE_NAME_SIZE 40
 

@@ -119,7 +119,7 @@ static enum ica_status otlp_append_span(struct ica_buffer *out, const struct ica
 {
     const struct ica_trace *trace = span->trace;
     char id[ICA_RANDOM_ID_SIZE];
-    ica_random_id(id);
+    ica_unique_id(id);
     enum ica_status status = ica_buffer_printf(
         out, NULL,
         "{\"traceId\":\"%s\",\"spanId\":\"%s\",\"parentSpanId\":\"%s\","

@@ -56,7 +56,7 @@ static void write_new_key(char key[KEY_SIZE], const char *sha256)
 {
     char random[ICA_RANDOM_ID_SIZE];
     struct timespec now;
-    ica_random_id(random);
+    ica_unique_id(random);
     (void)clock_gettime(CLOCK_REALTIME, &now);
     (void)snprintf(key, KEY_SIZE, "%.2s/%.64s.%08" PRIx32 "%08" PRIx32 "%s", sha256, sha256,
                    (uint32_t)now.tv_sec, (uint32_t)now.tv_nsec, random);

@@ -85,7 +85,6 @@ static enum ica_status insert_job(const struct ica_database *database,
                                   const struct add_args *add_args, struct ica_error *err)
 {
     char id[ICA_RANDOM_ID_SIZE];
-    ica_random_id(id);
     const struct ica_job_query insert = {
         .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                " SELECT ?1, ?2, 'waiting', ?6 <> 0, ?9, ?9"
@@ -103,7 +102,8 @@ static enum ica_status insert_job(const struct ica_database *database,
                                "FOR UPDATE SKIP LOCKED", ")"),
         .numbers = {MAX_KEPT},
     };
-    enum ica_status status = run_now(database, insert, err);
+    enum ica_status status = ica_random_id(id, err);
+    status = status ? status : run_now(database, insert, err);
     if (!status && !*add_args->out->id) {
         return ica_error_set(err, ICA_EBUSY, "%zu jobs are waiting: try again later.",
                              add_args->max_waiting);

@@ -198,7 +198,7 @@ enum ica_status ica_sql_idempotency_store_open(struct ica_idempotency_store **ou
         return ica_error_nomem(err, "the idempotency keys");
     }
     store->base.ops = &ops;
-    ica_random_id(store->owner);
+    ica_unique_id(store->owner);
     *out = &store->base;
     store->state = ica_state_keep(state);
     return ICA_OK;
