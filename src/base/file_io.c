@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +14,7 @@
 
 #include "base/locations.h"
 #include "base/locked_files.h"
+#include "base/random_id.h"
 
 #define CHUNK_BYTES (64 * 1024)
 
@@ -237,56 +239,66 @@ enum ica_status ica_file_write_all(int fd, const void *bytes, size_t size, struc
     return ICA_OK;
 }
 
-/* Write to the temporary file and give it its name. */
-static enum ica_status write_and_rename(int fd, const char *temporary, const char *path,
-                                        mode_t mode, const void *bytes, size_t size,
-                                        struct ica_error *err)
+enum ica_status ica_file_close(int fd, enum ica_status status, struct ica_error *err)
 {
-    enum ica_status status = ica_file_write_all(fd, bytes, size, err);
-    mode_t mask = umask(0);
-    (void)umask(mask);
-    if (!status && (fchmod(fd, mode & ~mask) || rename(temporary, path))) {
-        status = ica_error_set_errno(err, errno);
-    }
-    return status;
+    return close(fd) && !status ? ica_error_set_errno(err, errno) : status;
 }
 
-static enum ica_status replace(const char *path, mode_t mode, const void *bytes, size_t size,
+enum ica_status ica_file_sync(int fd, struct ica_error *err)
+{
+    return fsync(fd) && errno != EINVAL && errno != ENOTSUP ? ica_error_set_errno(err, errno)
+                                                            : ICA_OK;
+}
+
+/* Unlike mkstemp(), this lets the kernel apply the umask, which threads cannot read safely. */
+static int create_beside(const char *path, mode_t mode, char temporary[PATH_MAX])
+{
+    int fd;
+    do {
+        char id[ICA_RANDOM_ID_SIZE];
+        ica_unique_id(id);
+        if (snprintf(temporary, PATH_MAX, "%s.%.6s", path, id) >= PATH_MAX) {
+            errno = ENAMETOOLONG;
+            return -1;
+        }
+        fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    } while (fd < 0 && errno == EEXIST);
+    return fd;
+}
+
+static enum ica_status replace(const char *path, bool is_private, const void *bytes, size_t size,
                                struct ica_error *err)
 {
-    static const char suffix[] = ".XXXXXX";
-    size_t length = strlen(path);
-    char *temporary = malloc(length + sizeof suffix);
-    if (!temporary) {
-        return ica_error_nomem(err, "a file name");
-    }
-    memcpy(temporary, path, length);
-    memcpy(temporary + length, suffix, sizeof suffix);
-    enum ica_status status;
-    int fd = mkostemp(temporary, O_CLOEXEC);
+    char temporary[PATH_MAX];
+    int fd = create_beside(path, is_private ? 0600 : 0666, temporary);
     if (fd < 0) {
-        status = ica_error_set_errno(err, errno);
-    } else {
-        status = write_and_rename(fd, temporary, path, mode, bytes, size, err);
-        if (status) {
-            (void)unlink(temporary);
-        }
-        (void)close(fd);
+        return ica_error_set_errno(err, errno);
     }
-    free(temporary);
+    enum ica_status status = ica_file_write_all(fd, bytes, size, err);
+    /* Old contents go only once the new ones are on disk. An export of new files need not wait. */
+    if (!status && (is_private || access(path, F_OK) == 0)) {
+        status = ica_file_sync(fd, err);
+    }
+    status = ica_file_close(fd, status, err);
+    if (!status && rename(temporary, path)) {
+        status = ica_error_set_errno(err, errno);
+    }
+    if (status) {
+        (void)unlink(temporary);
+    }
     return status;
 }
 
 enum ica_status ica_file_replace(const char *path, const void *bytes, size_t size,
                                  struct ica_error *err)
 {
-    return replace(path, 0666, bytes, size, err);
+    return replace(path, false, bytes, size, err);
 }
 
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err)
 {
-    return replace(path, 0600, bytes, size, err);
+    return replace(path, true, bytes, size, err);
 }
 
 char *ica_file_path(const char *folder, const char *name)

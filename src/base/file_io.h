@@ -64,6 +64,14 @@ bool ica_files_have_same_bytes(const char *a, const char *b);
 enum ica_status ica_file_write_all(int fd, const void *bytes, size_t size,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* Close a file that was written. Returns `status`, or else the error of close(), where network file
+ * systems report a full disk. */
+enum ica_status ica_file_close(int fd, enum ica_status status,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* fsync() a file or folder. Succeeds if the file system does not support that. */
+enum ica_status ica_file_sync(int fd, struct ica_error *err) ICA_MUST_CHECK;
+
 /* Owned "folder/name"; NULL when memory is short. */
 char *ica_file_path(const char *folder, const char *name);
 

@@ -66,8 +66,7 @@ static enum ica_status write_file(const char *folder, const char *path, const vo
     if (fd < 0) {
         return path_error(err, errno, folder);
     }
-    enum ica_status status = ica_file_write_all(fd, bytes, size, err);
-    (void)close(fd);
+    enum ica_status status = ica_file_close(fd, ica_file_write_all(fd, bytes, size, err), err);
     if (!status && rename(fresh, path)) {
         status = path_error(err, errno, path);
     }

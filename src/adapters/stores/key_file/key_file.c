@@ -59,8 +59,11 @@ static void change_owner(const char *path, uid_t owner)
     if (fd < 0) {
         return;
     }
-    if (!fstat(fd, &info) && S_ISREG(info.st_mode) && info.st_nlink == 1) {
-        (void)!fchown(fd, owner, (gid_t)-1);
+    if (!fstat(fd, &info) && S_ISREG(info.st_mode) && info.st_nlink == 1 &&
+        fchown(fd, owner, (gid_t)-1)) {
+        ica_log(ICA_LOG_WARNING, "keys",
+                "%.200s cannot be given to user %u, whose server may not see changes to the keys",
+                path, (unsigned)owner);
     }
     (void)close(fd);
 }
@@ -262,6 +265,9 @@ static enum ica_status change(struct ica_key_store *self, struct edit edit, stru
     }
     if (!status) {
         status = save(file, &keys, err);
+    }
+    if (!status && ica_file_sync(fd, err)) { /* else a power cut could bring a revoked key back */
+        status = ica_error_prefix(err, ICA_EIO, "Cannot save the API keys to %.200s: ", file->path);
     }
     ica_access_keys_clear(&keys);
     if (fd >= 0) {

@@ -16,6 +16,7 @@
 #include "adapters/stores/sqlite/reserve.h"
 #include "adapters/stores/sqlite/schema.h"
 #include "base/buffer.h"
+#include "base/log.h"
 #include "base/memory.h"
 
 #define MAX_NAME_BYTES  ((size_t)16 << 10)
@@ -98,8 +99,10 @@ static void make_private(const struct ica_database *database)
         char path[PATH_MAX];
         struct stat st;
         (void)snprintf(path, sizeof path, "%s%s", database->path, suffixes[i]);
-        if (stat(path, &st) == 0 && (st.st_mode & ACCESSPERMS) == 0644) {
-            (void)chmod(path, 0600);
+        if (stat(path, &st) == 0 && (st.st_mode & ACCESSPERMS) == 0644 && chmod(path, 0600)) {
+            ica_log(ICA_LOG_WARNING, "store",
+                    "%.200s is readable by other users, and its permissions cannot be changed",
+                    path);
         }
     }
 }
