@@ -73,6 +73,7 @@ struct ica_collection_change {
     bool keeps_groups;
     int64_t removed_grouping;            /* 0: none */
     const struct ica_decision *decision; /* a new decision; clears the redo history */
+    bool keeps_people_redo;              /* `decision` leaves the redo history about people alone */
     int64_t toggled_decision; /* number of a decision to undo, or to redo if undone; 0: none */
     const struct ica_map_place *map; /* all 2D map positions, ascending by image; NULL: unchanged */
     size_t n_map;

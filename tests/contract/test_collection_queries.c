@@ -361,8 +361,8 @@ static void take_step(struct fixture *f, const struct ica_snapshot *now)
         const struct ica_grouping named = {.id = 1 + below(f, 2), .texts = &text, .n_texts = 1};
         change(f, (struct ica_collection_change){.grouping_texts = &named});
     } else if (step < 7) {
-        enum ica_status status =
-            (step < 6 ? ica_collections_undo : ica_collections_redo)(f->collections, ID, 0, NULL);
+        enum ica_status status = ica_collections_undo(f->collections, ID, 0,
+                                                      (struct ica_undo){.redoes = step >= 6}, NULL);
         assert_true(status == ICA_OK || status == ICA_EINVALID);
     } else {
         decide(f, now);

@@ -233,7 +233,9 @@ static void test_decisions_survive(void **state)
     assert_int_equal(snapshot->groups[0].n_groups, 1);
     assert_string_equal(ica_snapshot_group_name(&snapshot->groups[0].items[0]), "Anna");
     ica_snapshot_release(snapshot);
-    assert_int_equal(ica_collections_undo(f->collections, collection.id, 0, &f->err), ICA_OK);
+    assert_int_equal(
+        ica_collections_undo(f->collections, collection.id, 0, (struct ica_undo){0}, &f->err),
+        ICA_OK);
     /* Another strategy: the name stays. */
     int64_t grouping = 1;
     assert_int_equal(ica_collections_put_grouping(f->collections, collection.id, 0, &grouping, NULL,
@@ -246,11 +248,15 @@ static void test_decisions_survive(void **state)
         ica_decided_groups_find(&snapshot->groups[0], group_of(snapshot, "r2.jpg"));
     assert_string_equal(anna->name, "Anna");
     ica_snapshot_release(snapshot);
-    assert_int_equal(ica_collections_redo(f->collections, collection.id, 0, &f->err), ICA_OK);
+    assert_int_equal(ica_collections_undo(f->collections, collection.id, 0,
+                                          (struct ica_undo){.redoes = true}, &f->err),
+                     ICA_OK);
     snapshot = look(f, collection.id);
     assert_int_equal(snapshot->groups[0].n_groups, 1);
     ica_snapshot_release(snapshot);
-    assert_int_equal(ica_collections_redo(f->collections, collection.id, 0, &f->err), ICA_EINVALID);
+    assert_int_equal(ica_collections_undo(f->collections, collection.id, 0,
+                                          (struct ica_undo){.redoes = true}, &f->err),
+                     ICA_EINVALID);
 }
 
 static void test_sent_images(void **state)

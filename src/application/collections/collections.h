@@ -149,12 +149,15 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
                                      const struct ica_edit *edit, int64_t *group,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Undo the last active decision, or redo the one that was undone last. Fails with ICA_EINVALID
- * (there is none), ICA_ENOTFOUND, ICA_ECONFLICT. */
+struct ica_undo {
+    bool redoes;
+    bool sees_people; /* else decisions about people are skipped */
+};
+
+/* Undo the last active decision, or redo the first undone one. Fails with ICA_EINVALID (there is
+ * none), ICA_EWITHHELD (all were skipped), ICA_ENOTFOUND, ICA_ECONFLICT. */
 enum ica_status ica_collections_undo(struct ica_collections *self, const char *id, int64_t revision,
-                                     struct ica_error *err) ICA_MUST_CHECK;
-enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+                                     struct ica_undo undo, struct ica_error *err) ICA_MUST_CHECK;
 
 /* `self` may be NULL. Snapshots may be kept longer. */
 void ica_collections_close(struct ica_collections *self);

@@ -285,6 +285,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     builder->decision.images = builder->images.items;
     builder->decision.n_images = builder->images.n;
     change->decision = &builder->decision;
+    change->keeps_people_redo = !edit->sees_people;
     change->next_group = is_new ? next_group + 1 : 0;
     return status;
 }
@@ -319,33 +320,56 @@ enum ica_status ica_collections_edit(struct ica_collections *self, const char *i
 
 struct undo_builder {
     struct ica_change_maker base;
-    bool redoes;
+    struct ica_undo undo;
 };
+
+struct undo_search {
+    struct ica_undo undo;
+    int64_t found;
+    bool has_skipped;
+};
+
+/* Undo takes the last candidate and redo the first. No other decision depends on those about
+ * people, so they can be skipped. */
+static enum ica_status consider(void *context, const struct ica_decision *decision,
+                                struct ica_error *err)
+{
+    struct undo_search *search = context;
+    (void)err;
+    if (decision->is_past || decision->is_undone != search->undo.redoes) {
+        return ICA_OK;
+    }
+    if (ica_decision_is_about_people(decision->kind) && !search->undo.sees_people) {
+        search->has_skipped = true;
+    } else if (!search->undo.redoes || !search->found) {
+        search->found = decision->number;
+    }
+    return ICA_OK;
+}
 
 static enum ica_status make_undo(struct ica_change_maker *base,
                                  struct ica_collection_queries *queries,
                                  struct ica_collection_change *change, struct ica_error *err)
 {
-    bool redoes = ((const struct undo_builder *)base)->redoes;
-    struct ica_collection_history history = {0};
-    enum ica_status status = queries->ops->history(queries, &history, err);
-    change->toggled_decision = redoes ? history.redoable : history.undoable;
-    return status || change->toggled_decision
-               ? status
-               : ica_error_set(err, ICA_EINVALID, "There is nothing to %s.",
-                               redoes ? "redo" : "undo");
+    struct undo_search search = {.undo = ((const struct undo_builder *)base)->undo};
+    enum ica_status status =
+        queries->reader.ops->decisions(&queries->reader, consider, &search, err);
+    change->toggled_decision = search.found;
+    if (status || search.found) {
+        return status;
+    }
+    const char *verb = search.undo.redoes ? "redo" : "undo";
+    return search.has_skipped
+               ? ica_error_set(
+                     err, ICA_EWITHHELD,
+                     "All that is left to %s is about people, which the owner has not shared.",
+                     verb)
+               : ica_error_set(err, ICA_EINVALID, "There is nothing to %s.", verb);
 }
 
 enum ica_status ica_collections_undo(struct ica_collections *self, const char *id, int64_t revision,
-                                     struct ica_error *err)
+                                     struct ica_undo undo, struct ica_error *err)
 {
-    struct undo_builder undo_builder = {.base.make = make_undo};
-    return ica_optimistic_change(self, id, revision, &undo_builder.base, err);
-}
-
-enum ica_status ica_collections_redo(struct ica_collections *self, const char *id, int64_t revision,
-                                     struct ica_error *err)
-{
-    struct undo_builder undo_builder = {.base.make = make_undo, .redoes = true};
-    return ica_optimistic_change(self, id, revision, &undo_builder.base, err);
+    struct undo_builder builder = {.base.make = make_undo, .undo = undo};
+    return ica_optimistic_change(self, id, revision, &builder.base, err);
 }

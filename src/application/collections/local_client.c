@@ -156,8 +156,10 @@ static enum ica_status apply_edit(struct ica_collection_client *self, const char
     if (regroups) {
         ica_group_counts_load(&before, collections_of(self), id);
     }
+    struct ica_edit as_owner = *edit;
+    as_owner.sees_people = true;
     enum ica_status status =
-        ica_collections_edit(collections_of(self), id, revision, edit, NULL, err);
+        ica_collections_edit(collections_of(self), id, revision, &as_owner, NULL, err);
     if (!status && regroups) {
         name_changed_groups(collections_of(self), id, &before);
     }
@@ -170,8 +172,8 @@ static enum ica_status undo(struct ica_collection_client *self, const char *id, 
 {
     struct ica_group_counts before = {0};
     ica_group_counts_load(&before, collections_of(self), id);
-    enum ica_status status =
-        (redoes ? ica_collections_redo : ica_collections_undo)(collections_of(self), id, 0, err);
+    const struct ica_undo step = {.redoes = redoes, .sees_people = true};
+    enum ica_status status = ica_collections_undo(collections_of(self), id, 0, step, err);
     if (!status) {
         name_changed_groups(collections_of(self), id, &before);
     }

@@ -91,6 +91,7 @@ struct ica_edit {
     size_t n_groups;
     const char *text;  /* see enum ica_decision_kind; NULL = "" */
     const char *theme; /* as in a decision; `group` is ignored if it is set */
+    bool sees_people;  /* else undone decisions about people can still be redone afterwards */
 };
 
 /* "gather", "name", ... */

@@ -189,14 +189,28 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
     return ica_http_reply_value(request, json);
 }
 
+/* Check the caller's role and If-Match. False if the request is refused. */
+static bool begin_change(struct ica_http_request *request, struct ica_collection *collection,
+                         bool *sees_people)
+{
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (!queries) {
+        return false;
+    }
+    *collection = queries->reader.collection;
+    *sees_people = ica_http_sees_people(request, queries);
+    ica_collection_queries_close(queries);
+    return ica_http_may_change_collection(request, collection, true);
+}
+
 enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
 {
     struct body body = {0};
     struct ica_error error = {0};
     int64_t group = ICA_NO_CLUSTER;
     struct ica_collection collection;
-    bool may = read_body(request, &body) && ica_http_find_collection(request, &collection) &&
-               ica_http_may_change_collection(request, &collection, true);
+    bool may =
+        read_body(request, &body) && begin_change(request, &collection, &body.edit.sees_people);
     struct ica_group_counts before = {0};
     bool regroups = may && (body.edit.kind == ICA_DECISION_GATHER ||
                             ica_decision_is_correction(body.edit.kind));
@@ -227,20 +241,22 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     struct ica_collections *collections = request->service->config.collections;
     struct ica_error error = {0};
     struct ica_collection collection;
-    if (!ica_http_find_collection(request, &collection) ||
-        !ica_http_may_change_collection(request, &collection, true)) {
+    struct ica_undo undo = {.redoes = redoes};
+    if (!begin_change(request, &collection, &undo.sees_people)) {
         return ica_http_reply_problem(request);
     }
-    int64_t revision = collection.revision;
     struct ica_group_counts before = {0};
     ica_group_counts_load(&before, collections, collection.id);
     enum ica_status status =
-        redoes ? ica_collections_redo(collections, collection.id, revision, &error)
-               : ica_collections_undo(collections, collection.id, revision, &error);
+        ica_collections_undo(collections, collection.id, collection.revision, undo, &error);
     if (!status) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_counts_clear(&before);
+    if (status == ICA_EWITHHELD) {
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0, error.text);
+        return ica_http_reply_problem(request);
+    }
     return status
                ? ica_http_reply_collection_failure(request, &error)
                : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);

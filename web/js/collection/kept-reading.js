@@ -36,10 +36,12 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
     const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
-    const [{ groups, ungrouped, hidden: hiddenNumbers, revision }, unread, decisions, { role }] = await Promise.all([
+    const [{ groups, ungrouped, hidden: hiddenNumbers, revision }, unread, log, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
       api.allImages(id, { problem: true }, how), api.decisions(id, how), api.access(id, how)]);
     if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
+      // Undo and redo skip the decisions about people that the key may not see.
+      const decisions = log.filter(({ kind }) => role === "owner" || collection.people || !kind.startsWith("person-"));
       const aside = asideOf(decisions);
       const hidden = new Set(hiddenNumbers.map(String));
       const isShown = (/** @type {number} */ image) => !aside.has(image) && (showsHidden || !hidden.has(String(image)));

@@ -444,8 +444,7 @@ static enum ica_status read_history(void *context, struct ica_statement *row, st
 {
     (void)err;
     *(struct ica_collection_history *)context = (struct ica_collection_history){
-        ica_column_int64(row, 0), ica_column_int64(row, 1), ica_column_int64(row, 2),
-        ica_column_int64(row, 3), ica_column_int64(row, 4)};
+        ica_column_int64(row, 0), ica_column_int64(row, 1), ica_column_int64(row, 2)};
     return ICA_OK;
 }
 
@@ -456,10 +455,8 @@ static enum ica_status history(struct ica_collection_queries *self,
         "SELECT (SELECT number FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
         "   ORDER BY number DESC LIMIT 1),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1),"
-        "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0"
-        "   AND kind = 'gather'),"
-        "  (SELECT min(number) FROM decisions WHERE collection = ?1 AND is_undone = 1)",
+        "   AND kind = 'gather')",
         id_of(self),
         {0}};
     return ica_sql_run(database_of(self), &sql, read_history, out, err);

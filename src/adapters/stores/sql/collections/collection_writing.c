@@ -292,10 +292,15 @@ static enum ica_status put_map(const struct ica_database *database, const char *
 
 /* Adding a decision (a user's edit) clears the redo history. */
 static enum ica_status add_decision(const struct ica_database *database, const char *id,
-                                    const struct ica_decision *decision, struct ica_error *err)
+                                    const struct ica_collection_change *change,
+                                    struct ica_error *err)
 {
+    const struct ica_decision *decision = change->decision;
     const struct ica_sql close_undone = {
-        "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = 1", id, {0}};
+        "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = 1"
+        " AND (?2 = 0 OR kind NOT LIKE 'person-%')",
+        id,
+        {change->keeps_people_redo}};
     struct ica_binder binder = {0};
     enum ica_status status = ica_sql_run(database, &close_undone, NULL, NULL, err);
     if (!status) {
@@ -461,7 +466,7 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
                      id, change->toggled_decision, err);
     }
     if (!status && change->decision) {
-        status = add_decision(database, id, change->decision, err);
+        status = add_decision(database, id, change, err);
     }
     int64_t decision = change->decision ? change->decision->number : change->toggled_decision;
     bool corrects = false;
