@@ -358,8 +358,11 @@ class Collection(Curation):
         """The caller's `role`, the `owner`, and the keys that it is `shared_with`."""
         return dict(self._read("/access"))
 
-    def share(self, key: str, role: Literal["none", "read", "write", "owner"] = "write") -> None:
-        """Give the key of that name or id a role: "none" withdraws it, "owner" transfers the collection."""
+    def share(self, key: str, role: Literal["none", "view", "read", "write", "owner"] = "write") -> None:
+        """Give the key of that name or id a role: "none" withdraws it, "owner" transfers the collection.
+
+        "view" and "read" cannot edit, and only "view" keeps hidden images private.
+        """
         self._client.read("POST", f"{self._path}/access", body={"key": key, "role": role})
 
     def remove(self) -> None:

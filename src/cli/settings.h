@@ -194,6 +194,7 @@ struct ica_settings {
     /* Access control */
     const char *keys;            /* a file; "": in the user's data folder */
     bool read_only;              /* share a collection without write access */
+    bool view_only;              /* and without its hidden images */
     bool require_key;            /* even from local clients */
     const char *tls_certificate; /* a PEM file; "": connections are not encrypted */
     const char *tls_key;         /* a PEM file; "": in `tls_certificate` */

@@ -124,7 +124,8 @@ struct ica_collection_queries_ops {
                                size_t limit, ica_visit_assignment *visit, void *context,
                                struct ica_error *err);
 
-    /* The assignments of the hidden images, ordered by image. */
+    /* The assignments of the hidden images, ordered by image. Grouping 0 has them all, ungrouped.
+     */
     enum ica_status (*hidden)(struct ica_collection_queries *self, int64_t grouping,
                               ica_visit_assignment *visit, void *context, struct ica_error *err);
 

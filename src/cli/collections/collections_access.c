@@ -113,7 +113,19 @@ static enum ica_status set_role(const struct ica_collection_command *command, en
 enum ica_status ica_collections_share_verb(const struct ica_collection_command *command,
                                            struct ica_error *err)
 {
-    return set_role(command, command->settings->read_only ? ICA_ROLE_READ : ICA_ROLE_WRITE, err);
+    const struct ica_settings *settings = command->settings;
+    if (settings->view_only && settings->read_only) {
+        return ica_error_set(err, ICA_EINVALID, "Give either --view-only or --read-only.");
+    }
+    enum ica_role role = settings->view_only   ? ICA_ROLE_VIEW
+                         : settings->read_only ? ICA_ROLE_READ
+                                               : ICA_ROLE_WRITE;
+    enum ica_status status = set_role(command, role, err);
+    if (!status && role == ICA_ROLE_READ && command->n_arguments > 1) {
+        ica_complain("%s can also see hidden images. To keep them private, share with --view-only.",
+                     command->arguments[1]);
+    }
+    return status;
 }
 
 enum ica_status ica_collections_unshare_verb(const struct ica_collection_command *command,
@@ -125,9 +137,10 @@ enum ica_status ica_collections_unshare_verb(const struct ica_collection_command
 enum ica_status ica_collections_transfer_verb(const struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    if (command->settings->read_only) {
+    if (command->settings->read_only || command->settings->view_only) {
         return ica_error_set(err, ICA_EINVALID,
-                             "--read-only is for collections share: an owner can always write.");
+                             "--%s-only is for collections share: an owner can always write.",
+                             command->settings->read_only ? "read" : "view");
     }
     return set_role(command, ICA_ROLE_OWNER, err);
 }

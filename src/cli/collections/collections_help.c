@@ -332,10 +332,10 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .usage = {"[OPTION]... COLLECTION [KEY]"},
      .text = "Gives another API key access to a collection. KEY is its name or id. Without\n"
              "KEY, lists the keys that have access.\n",
-     .examples = "  image-cluster-ai collections share family anna --read-only\n"
+     .examples = "  image-cluster-ai collections share family anna --view-only\n"
                  "  # List who has access\n"
                  "  image-cluster-ai collections share family\n",
-     .options = {{.name = "read-only"},
+     .options = {{.name = "view-only"}, {.name = "read-only"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}, {.name = "key-file"}}},
 

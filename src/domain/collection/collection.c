@@ -40,11 +40,8 @@ bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared)
 /* ---- Roles of API keys ----------------------------------------------------------------------- */
 
 const struct ica_choice ica_role_names[] = {
-    {"none", ICA_ROLE_NONE},
-    {"read", ICA_ROLE_READ},
-    {"write", ICA_ROLE_WRITE},
-    {"owner", ICA_ROLE_OWNER},
-    {0},
+    {"none", ICA_ROLE_NONE},   {"view", ICA_ROLE_VIEW},   {"read", ICA_ROLE_READ},
+    {"write", ICA_ROLE_WRITE}, {"owner", ICA_ROLE_OWNER}, {0},
 };
 
 static size_t index_of(const struct ica_grants *grants, const char *key)
@@ -66,7 +63,7 @@ enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant
                                struct ica_error *err)
 {
     size_t i = index_of(grants, grant->key);
-    if (grant->role != ICA_ROLE_READ && grant->role != ICA_ROLE_WRITE) {
+    if (grant->role == ICA_ROLE_NONE || grant->role == ICA_ROLE_OWNER) {
         if (i < grants->n) {
             grants->items[i] = grants->items[--grants->n];
         }

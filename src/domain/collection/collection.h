@@ -46,6 +46,7 @@ bool ica_group_changed_much(size_t n_before, size_t n_now, size_t n_shared);
 /* Each role includes those before it. */
 enum ica_role {
     ICA_ROLE_NONE,
+    ICA_ROLE_VIEW, /* gets nothing of hidden images */
     ICA_ROLE_READ,
     ICA_ROLE_WRITE,
     ICA_ROLE_OWNER, /* may also share, transfer and remove the collection */
@@ -69,8 +70,8 @@ struct ica_grants {
 /* ICA_ROLE_NONE if the key has no grant. */
 enum ica_role ica_grants_role(const struct ica_grants *grants, const char *key);
 
-/* Add or replace a grant to read or write; any other role removes it. Fails with ICA_EINVALID if
- * there are too many. */
+/* Add or replace a grant to view, read or write; any other role removes it. Fails with ICA_EINVALID
+ * if there are too many. */
 enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant *grant,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -230,12 +230,13 @@ enum ica_role ica_http_caller_role(const struct ica_http_service *service,
     enum ica_role role = is_owner || caller->rights == ICA_RIGHTS_ADMIN
                              ? ICA_ROLE_OWNER
                              : ica_grants_role(&collection->grants, caller->key);
-    return role && caller->rights < ICA_RIGHTS_WRITE ? ICA_ROLE_READ : role;
+    return role > ICA_ROLE_READ && caller->rights < ICA_RIGHTS_WRITE ? ICA_ROLE_READ : role;
 }
 
 enum ica_role ica_http_needed_role(const struct ica_http_request *request)
 {
     return request->route->needs_owner                          ? ICA_ROLE_OWNER
+           : request->route->allows_view                        ? ICA_ROLE_VIEW
            : required_rights(request->route) == ICA_RIGHTS_READ ? ICA_ROLE_READ
                                                                 : ICA_ROLE_WRITE;
 }

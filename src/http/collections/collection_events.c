@@ -9,12 +9,17 @@
 #include "http/events/event_relay.h"
 #include "http/routes/handlers.h"
 
+static bool is_job_topic(const char *topic)
+{
+    return strncmp(topic, "jobs/", strlen("jobs/")) == 0;
+}
+
 /* The collection that a topic is about. False if that is gone, or cannot be read now. */
 static bool find_topic_collection(const struct ica_http_config *config, const char *topic,
                                   struct ica_collection *out)
 {
     const char *slash = strchr(topic, '/');
-    bool is_job = strncmp(topic, "jobs/", strlen("jobs/")) == 0;
+    bool is_job = is_job_topic(topic);
     struct ica_job job;
     if (!slash || !config->collections ||
         (is_job && ica_jobs_find(config->jobs, slash + 1, &job, NULL))) {
@@ -31,7 +36,8 @@ static bool may_subscribe(void *context, struct ica_http_caller *caller, const c
     return ica_http_caller_renew(service, caller) &&
            (caller->rights == ICA_RIGHTS_ADMIN ||
             !find_topic_collection(&service->config, topic, &collection) ||
-            ica_http_caller_role(service, caller, &collection) != ICA_ROLE_NONE);
+            ica_http_caller_role(service, caller, &collection) >=
+                (is_job_topic(topic) ? ICA_ROLE_READ : ICA_ROLE_VIEW));
 }
 
 void ica_http_review_streams(struct ica_http_service *service)

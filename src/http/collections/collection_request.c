@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "application/collections/visible_queries.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "http/access/caller.h"
@@ -42,10 +43,13 @@ static enum ica_status look_up(struct ica_http_request *request, const char *id,
     if (role == ICA_ROLE_NONE) {
         return ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }
+    request->is_viewer |= role == ICA_ROLE_VIEW;
     if (role < ica_http_needed_role(request)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
-                        role == ICA_ROLE_READ ? "This collection is shared with your key read-only."
-                                              : "Only the owner of this collection may do this.");
+                        role == ICA_ROLE_VIEW ? "This collection is shared with your key view-only."
+                        : role == ICA_ROLE_READ
+                            ? "This collection is shared with your key read-only."
+                            : "Only the owner of this collection may do this.");
     }
     return ICA_OK;
 }
@@ -116,7 +120,8 @@ struct ica_collection_queries *ica_http_open_queries(struct ica_http_request *re
     struct ica_error error = {0};
     const char *id = ica_http_path_part(&request->parts, "id");
     if (ica_http_knows_collection(request, id) &&
-        ica_collections_query(request->service->config.collections, id, &queries, &error)) {
+        (ica_collections_query(request->service->config.collections, id, &queries, &error) ||
+         (request->is_viewer && ica_visible_queries_wrap(&queries, &error)))) {
         ica_http_refuse_failure(request, &error);
     }
     return queries;
@@ -171,11 +176,8 @@ struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request)
 {
     struct ica_snapshot *snapshot = NULL;
     struct ica_error error = {0};
-    const char *id = ica_http_path_part(&request->parts, "id");
-    if (!ica_http_knows_collection(request, id)) {
-        return NULL;
-    }
-    if (ica_collections_snapshot(request->service->config.collections, id, &snapshot, &error)) {
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (queries && ica_snapshot_load(&snapshot, &queries->reader, &error)) {
         ica_http_refuse_failure(request, &error);
     }
     return snapshot;

@@ -23,7 +23,8 @@ bool ica_http_find_job(struct ica_http_request *request, struct ica_job *out);
 /* Load the collection named in the URL and check access. False if the request is refused. */
 bool ica_http_find_collection(struct ica_http_request *request, struct ica_collection *out);
 
-/* Open queries on the URL's collection; the caller closes them. NULL if the request is refused. */
+/* Open queries on the URL's collection; the caller closes them. NULL if the request is refused.
+ * For the role `view`, these and the snapshots below have no hidden images. */
 struct ica_collection_queries *ica_http_open_queries(struct ica_http_request *request);
 
 /* Like ica_http_open_queries(), and find the grouping `wanted` (0: the first), which must exist. */

@@ -91,6 +91,18 @@ static json_t *covers_json(const struct ica_http_request *request, const char *i
     return covers.list;
 }
 
+/* 0 if the collection was just deleted. */
+static json_t *visible_count_json(const struct ica_http_request *request, const char *id)
+{
+    const struct ica_image_query visible = {.filter.is_visible = true};
+    struct ica_collection_queries *queries = NULL;
+    size_t n = 0;
+    bool failed = ica_collections_query(request->service->config.collections, id, &queries, NULL) ||
+                  queries->ops->count(queries, &visible, &n, NULL, NULL);
+    ica_collection_queries_close(queries);
+    return json_integer(failed ? 0 : (json_int_t)n);
+}
+
 static const struct ica_option covers_option = {
     .name = "covers", .type = ICA_OPTION_NUMBER, .fallback = "0", .min = 0, .max = 20};
 
@@ -109,10 +121,15 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
         json_decref(listing.collections);
         return ica_http_reply_failure(request, &error);
     }
-    for (size_t i = 0; i < json_array_size(listing.collections) && n_covers; i++) {
+    for (size_t i = 0; i < json_array_size(listing.collections); i++) {
         json_t *one = json_array_get(listing.collections, i);
         const char *id = json_string_value(json_object_get(one, "id"));
-        (void)json_object_set_new(one, "covers", covers_json(request, id, (size_t)n_covers));
+        if (strcmp(json_string_value(json_object_get(one, "role")), "view") == 0) {
+            (void)json_object_set_new(one, "images", visible_count_json(request, id));
+        }
+        if (n_covers) {
+            (void)json_object_set_new(one, "covers", covers_json(request, id, (size_t)n_covers));
+        }
     }
     return ica_http_reply_known_value(request,
                                       json_pack("{s:o}", "collections", listing.collections));

@@ -22,6 +22,7 @@
 struct decision_list {
     json_t *items;
     bool sees_people;
+    bool is_viewer;
 };
 
 static enum ica_status append_decision(void *context, const struct ica_decision *decision,
@@ -30,6 +31,9 @@ static enum ica_status append_decision(void *context, const struct ica_decision 
     struct decision_list *list = context;
     struct ica_decision shown = *decision;
     if (ica_decision_is_about_people(shown.kind)) {
+        if (list->is_viewer) { /* the person may be in hidden images only */
+            return ICA_OK;
+        }
         shown.n_images = 0; /* they are faces */
         shown.text = list->sees_people ? shown.text : "";
     }
@@ -47,7 +51,8 @@ enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
     if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
-    struct decision_list list = {json_array(), ica_http_sees_people(request, queries)};
+    struct decision_list list = {json_array(), ica_http_sees_people(request, queries),
+                                 request->is_viewer};
     enum ica_status status =
         queries->reader.ops->decisions(&queries->reader, append_decision, &list, &error);
     return ica_http_reply_queried(request, queries, json_pack("{s:o}", "decisions", list.items),

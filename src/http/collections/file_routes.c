@@ -108,34 +108,42 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
                                                        : ICA_OK;
 }
 
-/* Visit the files of the export that the parameters describe. */
-static enum ica_status visit_export(struct ica_http_request *request,
-                                    const struct ica_snapshot *snapshot, ica_visit_entry *visit,
+/* Visit the files of the export that the parameters describe. Even for a viewer this takes the
+ * whole collection, or the video of a hidden photo would pass for one of its own. */
+static enum ica_status visit_export(struct ica_http_request *request, ica_visit_entry *visit,
                                     struct listing *listing, struct ica_error *err)
 {
     const struct parameters *wanted = &listing->wanted;
     struct ica_collections *collections = request->service->config.collections;
     const struct ica_monitor monitor = ica_http_client_monitor(request);
+    struct ica_snapshot *snapshot = NULL;
+    enum ica_status status = ica_collections_snapshot(
+        collections, ica_http_path_part(&request->parts, "id"), &snapshot, err);
+    if (status) {
+        return status;
+    }
     const struct ica_result_options result_options = {
         .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted->grouping),
         .with_aside = wanted->all,
-        .with_hidden = wanted->all,
+        .with_hidden = wanted->all && !request->is_viewer,
         .monitor = &monitor};
     if (result_options.grouping == SIZE_MAX) {
+        ica_snapshot_release(snapshot);
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping not found in this collection.");
     }
     struct ica_collection_files files = {0};
     struct ica_folder_plan plan = {0};
-    listing->gate = (struct ica_file_gate){collections, &snapshot->collection, wanted->all};
+    listing->gate =
+        (struct ica_file_gate){collections, &snapshot->collection, result_options.with_hidden};
     listing->outline = &files.outline;
-    enum ica_status status =
-        ica_collection_files_find(&files, collections, snapshot, &result_options, err);
+    status = ica_collection_files_find(&files, collections, snapshot, &result_options, err);
     files.sources.by_theme = wanted->theme_folders;
     status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, err);
     status = status ? status : ica_folder_plan_list(&plan, visit, listing, err);
     listing->outline = NULL;
     ica_folder_plan_clear(&plan);
     ica_collection_files_clear(&files);
+    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -143,14 +151,13 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
 {
     struct listing listing = {0};
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_begin_snapshot(
-        request, list_options, ICA_ARRAY_LEN(list_options), &listing.wanted);
-    if (!snapshot) {
+    if (!ica_http_parameters_read(request, list_options, ICA_ARRAY_LEN(list_options),
+                                  &listing.wanted) ||
+        !ica_http_knows_collection(request, ica_http_path_part(&request->parts, "id"))) {
         return ica_http_reply_problem(request);
     }
     listing.files = json_array();
-    enum ica_status status = visit_export(request, snapshot, add_entry, &listing, &error);
-    ica_snapshot_release(snapshot);
+    enum ica_status status = visit_export(request, add_entry, &listing, &error);
     if (status) {
         json_decref(listing.files);
         return ica_http_reply_collection_failure(request, &error);
@@ -212,14 +219,15 @@ enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
     struct ica_error error = {0};
     enum ica_status status = ICA_OK;
     if (number == 0) {
-        status = ica_snapshot_load(&snapshot, &queries->reader, &error);
-        status = status ? status : visit_export(request, snapshot, open_video, &listing, &error);
+        ica_collection_queries_close(queries);
+        status = visit_export(request, open_video, &listing, &error);
     } else {
         status = ica_snapshot_load_images(&snapshot, queries, &number, 1, &error);
         ica_collection_queries_close(queries);
         if (!status && snapshot->images->n > 0 && *snapshot->collection.folder) {
-            listing.gate = (struct ica_file_gate){request->service->config.collections,
-                                                  &snapshot->collection, listing.wanted.all};
+            listing.gate =
+                (struct ica_file_gate){request->service->config.collections, &snapshot->collection,
+                                       listing.wanted.all && !request->is_viewer};
             status = open_related(&listing, snapshot->images->items, &error);
         }
     }

@@ -10,10 +10,18 @@
 
 static const struct ica_option collection_option = {.name = "collection", .type = ICA_OPTION_TEXT};
 
+static json_t *job_json(const struct ica_http_request *request, struct ica_job job, bool is_viewer)
+{
+    if (is_viewer) {
+        *job.message = 0; /* it may name a hidden file */
+    }
+    return ica_http_job_json(request->service, &job);
+}
+
 /* Jobs of the collections that the caller may see. */
 struct listing {
     const struct ica_http_request *request;
-    json_t *known; /* set of visible collection ids, as an object's keys */
+    json_t *known; /* the caller's role, by collection id */
     json_t *jobs;
 };
 
@@ -22,9 +30,9 @@ static enum ica_status add_visible_collection(void *context,
                                               struct ica_error *err)
 {
     const struct listing *listing = context;
-    return !ica_http_caller_role(listing->request->service, &listing->request->caller,
-                                 collection) ||
-                   json_object_set_new(listing->known, collection->id, json_true()) == 0
+    enum ica_role role =
+        ica_http_caller_role(listing->request->service, &listing->request->caller, collection);
+    return !role || json_object_set_new(listing->known, collection->id, json_integer(role)) == 0
                ? ICA_OK
                : ica_error_nomem(err, "the answer");
 }
@@ -32,9 +40,10 @@ static enum ica_status add_visible_collection(void *context,
 static enum ica_status append(void *context, const struct ica_job *job, struct ica_error *err)
 {
     struct listing *listing = context;
-    if (json_object_get(listing->known, job->collection)) {
-        listing->jobs =
-            ica_http_json_append(listing->jobs, ica_http_job_json(listing->request->service, job));
+    json_int_t role = json_integer_value(json_object_get(listing->known, job->collection));
+    if (role) {
+        listing->jobs = ica_http_json_append(
+            listing->jobs, job_json(listing->request, *job, role == ICA_ROLE_VIEW));
     }
     return listing->jobs ? ICA_OK : ica_error_nomem(err, "the answer");
 }
@@ -67,7 +76,7 @@ enum MHD_Result ica_http_job_reply(struct ica_http_request *request)
 {
     struct ica_job job;
     return ica_http_find_job(request, &job)
-               ? ica_http_reply_value(request, ica_http_job_json(request->service, &job))
+               ? ica_http_reply_value(request, job_json(request, job, request->is_viewer))
                : ica_http_reply_problem(request);
 }
 

@@ -135,6 +135,24 @@ static enum MHD_Result reply_images(struct ica_http_request *request,
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }
 
+/* A search reads embeddings, which a viewer's queries do not filter. */
+static enum ica_status confine_search(struct ica_collection_queries *queries,
+                                      struct search_parameters *wanted, struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    wanted->shared.filter.is_visible = true;
+    for (size_t i = 0; i < wanted->query.n_images && !status; i++) {
+        const int64_t *image = &wanted->query.images[i];
+        const struct ica_image_query example = {.filter = {.numbers = image, .n_numbers = 1}};
+        size_t n = 0;
+        status = queries->ops->count(queries, &example, &n, NULL, err);
+        if (!status && n == 0) {
+            status = ica_error_set(err, ICA_ENOTFOUND, "Image %lld not found.", (long long)*image);
+        }
+    }
+    return status;
+}
+
 /* No queries stay open during the search, which may have to load the embeddings. */
 static enum MHD_Result reply_hits(struct ica_http_request *request, const char *id,
                                   struct search_parameters *wanted)
@@ -149,16 +167,18 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
         return ica_http_reply_problem(request);
     }
     wanted->query.ignores_people = !ica_http_sees_people(request, queries);
-    ica_collection_queries_close(queries);
     struct ica_error error = {0};
+    enum ica_status status = request->is_viewer ? confine_search(queries, wanted, &error) : ICA_OK;
+    ica_collection_queries_close(queries);
     struct ica_collection_hits hits = {0};
     struct ica_collection_query query = wanted->query;
     query.among =
         &(struct ica_image_query){.grouping = grouping.id, .filter = wanted->shared.filter};
     query.language = wanted->shared.language;
     query.limit = (size_t)(wanted->offset + wanted->limit);
-    enum ica_status status = ica_collection_search(request->service->config.collections, id, &query,
-                                                   NULL, &hits, &error);
+    status = status ? status
+                    : ica_collection_search(request->service->config.collections, id, &query, NULL,
+                                            &hits, &error);
     enum MHD_Result answer = status ? ica_http_reply_collection_failure(request, &error)
                                     : reply_images(request, &hits, wanted);
     ica_collection_hits_clear(&hits);

@@ -71,6 +71,7 @@ struct ica_http_route {
      * ICA_RIGHTS_WRITE. */
     enum ica_rights needs;
     bool needs_owner; /* only for the collection's owner; write access is not enough */
+    bool allows_view; /* open to the role `view`: it reveals nothing of hidden images to it */
     bool is_open;     /* exempt from authentication and rate limits */
 
     enum ica_http_json_use json; /* whether the body is parsed into `request->json` */
@@ -121,6 +122,7 @@ struct ica_http_request {
     struct ica_trace trace;
     double started_s;
     struct ica_http_caller caller;
+    bool is_viewer; /* its role in the collection is `view`; set when access is checked */
     struct ica_http_ticket ticket;         /* admission slot of an image upload */
     char shared_with[ICA_MAX_HTTP_ORIGIN]; /* origin whose pages may read the reply; "" = none */
     bool has_body;

@@ -16,7 +16,7 @@ import { ApiError, info, problem } from "./client.js";
  * Response types; see /openapi.json.
  * @typedef {{id: string, name: string, folder: string|null, created_at: string, images: number,
  *   role?: Role, owner?: {name: string|null}|null}} Summary
- * @typedef {"read"|"write"|"owner"} Role
+ * @typedef {"view"|"read"|"write"|"owner"} Role
  * @typedef {{id: number, name: string|null, settings: Record<string, string>, reason: string|null,
  *   due: boolean, groups: number}} Grouping
  * @typedef {{model: string, done: number, total: number, failed: number}} BackgroundPass

@@ -70,6 +70,10 @@ export class KeptContents extends EventTarget {
     return this.#state.role;
   }
 
+  get isReadOnly() {
+    return this.role === "view" || this.role === "read";
+  }
+
   /** The collection's route. */
   get address() {
     return `/c/${encodeURIComponent(this.id)}`;

@@ -49,7 +49,7 @@ export class Actions {
   }
 
   get canEdit() {
-    return this.collection.role !== "read";
+    return !this.collection.isReadOnly;
   }
 
   /** What is known of an image, even of one that no group shows. */

@@ -23,7 +23,7 @@ export function cardVersion({ title, ids, representatives, pinned }) {
 /** Let the reader write another name on a card. */
 export async function renameOnCard(card, key, actions) {
   const link = card.querySelector(".card-open");
-  if (link && !link.hidden && actions.collection.role !== "read") {
+  if (link && !link.hidden && !actions.collection.isReadOnly) {
     actions.rename(key, await renameInPlace(link, actions.titleOf(key)));
   }
 }
@@ -53,7 +53,7 @@ export function coverCard({ title, covers, lines, place, rename }, actions) {
     ...covers.map((id) => coverPicture(id, actions)));
   const link = element("a", { className: "card-open", draggable: false, title,
     href: actions.route.addressOf(place) }, title);
-  return element("div", { className: "card", draggable: actions.collection.role !== "read" }, mosaic,
+  return element("div", { className: "card", draggable: !actions.collection.isReadOnly }, mosaic,
     element("div", { className: "card-text" },
       element("h3", {}, link), ...lines.map((line) => element("p", { className: "hint" }, line))),
     button("icon-button card-rename edits", icon("pencil", 16), rename,

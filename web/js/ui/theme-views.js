@@ -38,7 +38,7 @@ function faceOf(theme, actions) {
  * @param {Actions} actions
  */
 async function rename(label, name, actions) {
-  if (label && !label.hidden && actions.collection.role !== "read") {
+  if (label && !label.hidden && !actions.collection.isReadOnly) {
     actions.renameTheme(name, await renameInPlace(label, name, t("themes.newName")));
   }
 }

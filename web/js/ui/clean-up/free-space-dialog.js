@@ -24,7 +24,7 @@ const quoted = (text) => (/^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("
  * @returns {Promise<Places|null>} null unless this user can move the collection's files
  */
 export async function findPlaces({ client, collection: { id, folder }, whole }) {
-  if (folder === null || whole.role === "read" || (await session()).rights !== "admin") {
+  if (folder === null || whole.isReadOnly || (await session()).rights !== "admin") {
     return null;
   }
   const last = kept(LAST_FOLDER, id, "");

@@ -112,11 +112,11 @@ export async function askSharing({ id, name }) {
     ...roles.map((value) => element("option", { value, selected: value === chosen }, t(`share.${value}`)))));
   /** @param {api.Access} access */
   const draw = ({ shared_with: keys }) => members.replaceChildren(...keys.map((one) => element("li", {},
-    element("label", {}, element("span", {}, one.name ?? one.id), roleSelect(["read", "write", "none"],
+    element("label", {}, element("span", {}, one.name ?? one.id), roleSelect(["view", "read", "write", "none"],
       { onchange: (/** @type {any} */ { target }) => problem.attempt(() => api.share(id, one.id, target.value)) }, one.role)))));
   const key = /** @type {HTMLInputElement} */ (element("input", { className: "input", required: true, autocomplete: "off",
     placeholder: t("share.key"), "aria-label": t("share.key") }));
-  const role = roleSelect(["read", "write"], { "aria-label": t("share.role") });
+  const role = roleSelect(["view", "read", "write"], { "aria-label": t("share.role") });
   const onsubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
     problem.attempt(async () => {
@@ -127,6 +127,6 @@ export async function askSharing({ id, name }) {
   draw(await api.access(id));
   openSheet(t("share.title", { name }), [element("p", { className: "hint" }, t("share.why")),
     element("form", { onsubmit }, key, role, button("button primary", t("share.add"), null, { type: "submit" })),
-    problem.node, members], { className: "sharing" });
+    problem.node, members, element("p", { className: "hint" }, t("share.hidden"))], { className: "sharing" });
   key.focus();
 }

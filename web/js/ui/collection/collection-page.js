@@ -61,7 +61,7 @@ function showGroups(collection) {
   results.show(collection, collection.images, { offers: () => [siglipOffer()], groupings: {
     shown: () => collection.grouping.settings,
     existing: () => collection.groupings.map(({ settings }) => settings),
-    canAdd: collection.role !== "read",
+    canAdd: !collection.isReadOnly,
     hasDates: true,
     choose: (wanted, isEdit) => collection.showBy(wanted, isEdit),
   } });
@@ -111,7 +111,7 @@ export class CollectionPage extends HTMLElement {
       this.#notices, this.#body, this.#toasts);
     listenForFiles(this, {
       isOpen: () => !this.hidden && this.#collection !== null && !document.querySelector("dialog[open]")
-        && ("takeFiles" in this.#shown || (this.#collection.folder === null && this.#collection.role !== "read")),
+        && ("takeFiles" in this.#shown || (this.#collection.folder === null && !this.#collection.isReadOnly)),
       onFiles: (found, isChosen) => ("takeFiles" in this.#shown && !isChosen
         ? this.#shown.takeFiles(found) : this.add(found)) });
     document.addEventListener("languagechange", () => this.#write());
@@ -272,8 +272,9 @@ export class CollectionPage extends HTMLElement {
   #drawViews() {
     const collection = this.#collection;
     const isMissing = (/** @type {string} */ view) => (view === "people" ? collection?.role !== "owner" && !collection?.hasPeople
-      : ["", "events"].includes(view) && collection?.role === "read"
-        && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
+      : view === "clean-up" ? collection?.role === "view"
+        : ["", "events"].includes(view) && collection?.isReadOnly
+          && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
     this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view,
       (view) => (collection && !isMissing(view) ? `#${collection.address}${view && `/${view}`}` : null));
   }
@@ -339,7 +340,7 @@ export class CollectionPage extends HTMLElement {
     } else {
       this.#work.hide();
     }
-    const isReadOnly = collection?.role === "read";
+    const isReadOnly = collection?.isReadOnly ?? false;
     this.classList.toggle("read-only", isReadOnly);
     this.#bar.facts.textContent = collection === null ? ""
       : [plural("wall.images", collection.count), isReadOnly && t("kept.readOnly")]
@@ -358,7 +359,7 @@ export class CollectionPage extends HTMLElement {
 
   #offerVideos() {
     const collection = this.#collection;
-    if (!collection?.videos.skipped || collection.role === "read" || collection.isBusy || kept(NO_VIDEOS, collection.id, false)) {
+    if (!collection?.videos.skipped || collection.isReadOnly || collection.isBusy || kept(NO_VIDEOS, collection.id, false)) {
       this.#notices.remove("videos");
       return;
     }

@@ -118,7 +118,7 @@ export class PeopleView extends CollectionView {
         await (namesake ? this.#correct(namesake, "merge", { other: person.id }) : this.#correct(person, "name", text ? { text } : {}));
       }
     }, { "data-person": person.id });
-    return this.whole.role === "read" ? nameOf(person) : node;
+    return this.whole.isReadOnly ? nameOf(person) : node;
   }
 
   #writeProgress() {

@@ -2,22 +2,29 @@
 /* The owner of a collection, and the keys that it is shared with. */
 #include "adapters/stores/sql/collections/collection_database.h"
 
+/* Marks the role `view` in the column `key`, so that a version without that role cannot take the
+ * row for a grant to read. */
+#define VIEW "'view:'"
+
 enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
                                            struct ica_grants *out, struct ica_error *err)
 {
     struct ica_statement *statement = NULL;
     bool row = true;
-    enum ica_status status = ica_database_prepare(
-        database, "SELECT key, can_write FROM grants WHERE collection = ?1 ORDER BY key",
-        &statement, err);
+    enum ica_status status = ica_database_prepare(database,
+                                                  "SELECT replace(key, " VIEW
+                                                  ", ''), can_write, key LIKE " VIEW " || '%'"
+                                                  " FROM grants WHERE collection = ?1 ORDER BY 1",
+                                                  &statement, err);
     if (!status) {
         ica_bind_text(statement, 1, id);
     }
     while (!status && row) {
         status = ica_database_step(database, statement, &row, err);
         if (!status && row) {
-            struct ica_grant grant = {.role = ica_column_int(statement, 1) ? ICA_ROLE_WRITE
-                                                                           : ICA_ROLE_READ};
+            struct ica_grant grant = {.role = ica_column_int(statement, 1)   ? ICA_ROLE_WRITE
+                                              : ica_column_int(statement, 2) ? ICA_ROLE_VIEW
+                                                                             : ICA_ROLE_READ};
             status = ica_column_text(statement, 0, grant.key, sizeof grant.key)
                          ? ica_grants_put(out, &grant, err)
                          : ica_collection_damaged(database, err);
@@ -53,15 +60,18 @@ enum ica_status ica_collection_write_grant(const struct ica_database *database, 
         status = ica_grants_put(&grants, grant, err); /* checks the limit */
     }
     if (!status) {
-        status =
-            run(database, "DELETE FROM grants WHERE collection = ?1 AND key = ?2", id, grant, err);
+        status = run(database,
+                     "DELETE FROM grants WHERE collection = ?1 AND key IN (?2, " VIEW " || ?2)", id,
+                     grant, err);
     }
     if (status || grant->role == ICA_ROLE_NONE) {
         return status;
     }
     return run(database,
-               grant->role == ICA_ROLE_OWNER
-                   ? "UPDATE collections SET owner = ?2 WHERE id = ?1"
+               grant->role == ICA_ROLE_OWNER ? "UPDATE collections SET owner = ?2 WHERE id = ?1"
+               : grant->role == ICA_ROLE_VIEW
+                   ? "INSERT INTO grants (collection, key, can_write) VALUES (?1, " VIEW
+                     " || ?2, ?3)"
                    : "INSERT INTO grants (collection, key, can_write) VALUES (?1, ?2, ?3)",
                id, grant, err);
 }

@@ -427,7 +427,10 @@ static enum ica_status hidden(struct ica_collection_queries *self, int64_t group
                               ica_visit_assignment *visit, void *context, struct ica_error *err)
 {
     const struct ica_sql sql = {
-        ICA_SQL_FOR(database_of(self), SELECT_HIDDEN), id_of(self), {grouping}};
+        grouping ? ICA_SQL_FOR(database_of(self), SELECT_HIDDEN)
+                 : "SELECT image, -1, 0 FROM hidden_images WHERE collection = ?1 ORDER BY image",
+        id_of(self),
+        {grouping}};
     struct visit rows = {.context = context, .assignment = visit};
     return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
 }
