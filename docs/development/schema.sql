@@ -51,7 +51,7 @@ CREATE TABLE collections (
 -- The API keys that a collection is shared with.
 CREATE TABLE grants (
     collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
-    key TEXT NOT NULL,
+    key TEXT NOT NULL, -- its id, after 'view:' for the role view
     can_write INTEGER NOT NULL,
     PRIMARY KEY (collection, key)
 );

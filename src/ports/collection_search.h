@@ -22,6 +22,7 @@ struct ica_collection_query {
     const char *filter; /* dates and places that results must have; not with words; may be NULL */
     const struct ica_image_query *among; /* only images that match its filter; NULL: all visible */
     bool ignores_people;                 /* the caller may not see who is in the photos */
+    bool ignores_hidden;                 /* nor learn the places and words of hidden images */
     enum ica_search_reach reach;
     size_t limit;
     double threshold; /* minimum score; -1: none, or the default cut-off of a text search */

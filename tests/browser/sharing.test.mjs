@@ -52,6 +52,8 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
       await sharing.getByRole(role).filter({ hasText: name }).waitFor();
     }
     await assertAccessible(owner, "sharing");
+    assert.equal(await sharing.getByLabel("Ben").inputValue(), "view");
+    await sharing.getByText(t("share.hidden")).waitFor();
 
     await page.request.post(new URL("v1/session", server.url).href, { data: { key: ben } });
     await page.addInitScript(() => {
@@ -68,6 +70,8 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
     await shown.locator(".card").first().waitFor();
     await shown.locator(".kept-names").getByText(t("kept.readOnly")).waitFor();
     await eventually(async () => assert.equal(await shown.locator(".edits:visible").count(), 0));
+
+    assert.equal(await shown.locator("a[href$='/clean-up']").count(), 0);
 
     await page.goto(`${page.url()}/compare`);
     await shown.getByText(t("compare.none")).waitFor();

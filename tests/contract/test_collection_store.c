@@ -582,6 +582,9 @@ static void test_grants(void **state)
     grant(f, "b", ICA_ROLE_WRITE);
     grant(f, "b", ICA_ROLE_OWNER);
     grant(f, "c", ICA_ROLE_READ);
+    grant(f, "c", ICA_ROLE_VIEW);
+    const struct ica_collection viewed = head(f, ID);
+    assert_int_equal(ica_grants_role(&viewed.grants, "c"), ICA_ROLE_VIEW);
     grant(f, "c", ICA_ROLE_NONE);
     open_again(f);
     const struct ica_collection now = head(f, ID);

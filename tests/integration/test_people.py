@@ -170,6 +170,36 @@ class People(CollectionTest):
                      self.get("")["people"], self.server.decide(self.url, kind="person-hide", person=person["id"]).status == 200]
             self.assertEqual(seen, [is_shared] * 9)
             self.assertEqual(self.server.send_json("PATCH", self.url + "/people", {"enabled": False}).status, 403)
+        self.check_undo_needs_people(owner, guest)
+        self.check_a_viewer_gets_no_hidden_face(owner, guest)
+
+    def check_undo_needs_people(self, owner, guest):
+        def step(key, verb, body=None):
+            self.server.key = key
+            status = self.server.send_json("POST", f"{self.url}/{verb}", body, "*").status
+            return status, [one["id"] for one in self.get("/decisions")["decisions"] if one["undone"]]
+        favourite = {"kind": "favourite", "images": [1]}
+        self.assertEqual(step(guest, "undo"), (200, [3]))
+        self.server.key = owner
+        self.switch(shared=False)
+        self.assertEqual([step(guest, "undo"), step(guest, "redo")], [(403, [3])] * 2)
+        self.assertEqual([step(guest, "decisions", favourite), step(owner, "redo")], [(200, [3]), (200, [])])
+        self.decide("hide", 0, on=False)
+        self.assertEqual([step(guest, "undo"), step(owner, "undo"), step(guest, "redo")], [(200, [4]), (200, [4, 5]), (200, [5])])
+        self.assertEqual([step(owner, "decisions", favourite), step(owner, "redo")], [(200, [5]), (400, [5])])
+
+    def check_a_viewer_gets_no_hidden_face(self, owner, guest):
+        self.server.key = owner
+        self.switch(shared=True)
+        grace = self.listed[1]
+        hidden = [image["id"] for image in self.get(f"/images?person={grace['id']}")["images"]]
+        self.server.decide(self.url, kind="hide", images=hidden)
+        self.server.send_json("POST", self.url + "/access", {"key": "guest", "role": "view"})
+        self.server.key = guest
+        self.assertEqual([(one["name"], one["images"]) for one in self.get("/people?hidden=true")["people"]], [("Eileen Collins", 2)])
+        self.assertEqual(self.get(f"/faces?images={hidden[0]},{hidden[1]}")["faces"], [])
+        self.assertEqual(self.server.status("GET", f"{self.url}/faces/{grace['cover']}/preview?hidden=true"), 404)
+        self.assertNotIn("Grace", str(self.get("/decisions")))
 
 
 if __name__ == "__main__":

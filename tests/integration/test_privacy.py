@@ -5,10 +5,12 @@ import hashlib
 import itertools
 import os
 import random
+import re
 import subprocess
 import threading
 
 import server as support
+import test_access
 from collection_server import HUES, CollectionTest, photo, photos
 
 VIDEO = b"\0\0\0\x18ftypmp42"
@@ -193,6 +195,97 @@ class Hiding(Served):
         self.assert_visible(self.blue | {min(self.red)})
         self.decide(kind="hide", group=self.group, on=False)
         self.assert_visible(self.blue | self.red)
+
+
+def integers(value):
+    """Those in a JSON value, other than sizes."""
+    if isinstance(value, dict):
+        value = [item for name, item in value.items() if name not in ("size", "width", "height")]
+    return set().union(*map(integers, value)) if isinstance(value, list) else {value} if type(value) is int else set()
+
+
+class Viewer(Served):
+    """What is hidden has "secret" in its name, the year 1999, and numbers above every count."""
+
+    keys = test_access.Access.keys
+
+    def serve(self):
+        server = test_access.Access.guard(self, "--require-key")
+        server.key = self.owner
+        return server
+
+    def setUp(self):
+        super().setUp()
+        self.owner, self.guest = (self.keys("create", rights, "--rights", rights) for rights in ("admin", "read"))
+        self.write((f"blue/IMG_20240501_10000{n}.png", photo("blue", n)) for n in range(4))
+        self.write([("green/a.png", photo("green", 0)), *((f"filler-{n}.png", b"%d" % n) for n in range(100))])
+        self.start()
+        self.write((f"secret/IMG_19990501_10000{n}.png", photo("red", n)) for n in range(3))
+        self.write([("blue/secret-copy.png", photo("blue", 0)), ("blue/secret-copy.xmp", SECRET), ("secret-cut.png", photo("red", 9)[:60])])
+        self.change("POST", "/update", {})
+        numbers = {image["name"]: image["id"] for image in self.get("/images?limit=999")["images"]}
+        self.hidden = sorted(n for name, n in numbers.items() if "secret" in name)
+        self.copy, self.shown = numbers["blue/secret-copy.png"], numbers["blue/IMG_20240501_100001.png"]
+        self.decide(kind="gather", into="new", images=[n for name, n in numbers.items() if name.startswith("secret/")])
+        self.group = self.server.group_of(self.url, "secret/")
+        self.decide(kind="name", group=self.group, text="secret party")
+        self.decide(kind="cover", group=self.server.group_of(self.url, "secret-copy"), images=[self.copy])
+        self.decide(kind="date", images=[self.copy], text="1999-01-02")
+        self.decide(kind="place", images=[self.copy], text="Lisbon")
+        self.decide(kind="cull", images=[self.shown, self.copy], instead=[self.copy] * 2)
+        self.decide(kind="favourite", images=[self.shown, self.copy])
+        self.decide(kind="hide", group=self.group)
+        self.decide(kind="hide", images=[self.copy, numbers["secret-cut.png"]])
+
+    def requests(self):
+        """(route, URL) for each documented GET of collections and jobs, with each pair of revealing parameters."""
+        document, job = self.server.get("/openapi.json"), self.server.get("/v1/jobs")["jobs"][0]["id"]
+        key = hashlib.sha256(bytes(self.photos.resolve() / "blue/secret-copy.xmp")).hexdigest()
+        values = {"images": [self.copy, self.shown], "image": [f"{self.copy}&key={key}"], "group": [self.group], "grouping": [2],
+                  "after": [2], "text": ["Portugal"], "members": [99], "covers": [9], "rows": ["changes"]}
+        for route, methods in document["paths"].items():
+            if "get" not in methods or not route.startswith(("/v1/collections", "/v1/jobs")) or route.endswith("/events"):
+                continue
+            path = route.format(id=self.url.split("/")[-1], image=self.copy, group=self.group, face=1, job=job)
+            choices = ["", ""]
+            for one in methods["get"].get("parameters", []):
+                known = document["components"]["parameters"][one["$ref"].split("/")[-1]] if "$ref" in one else one
+                if known["in"] == "query":
+                    wanted = ["true"] if known["schema"].get("type") == "boolean" else values.get(known["name"], [])
+                    choices += [f"{known['name']}={value}" for value in wanted]
+            yield from {(route, f"{path}?{'&'.join(filter(None, pair))}") for pair in itertools.combinations(choices, 2)}
+
+    def leaks(self, role):
+        self.server.key = self.owner
+        self.change("POST", "/access", {"key": "read", "role": role})
+        self.server.key = self.guest
+        found = {}
+        for route, url in self.requests():
+            answer = self.server.request("GET", url)
+            self.assertLess(answer.status, 500, url)
+            if re.search(rb'secret|"1999-|Lisbon', answer.body) or (answer.status == 200 and (
+                    re.search("{image}|{group}|content", route) or integers(answer.json) & set(self.hidden))):
+                found[route.removeprefix("/v1/collections/{id}")] = url, answer.body[:300]
+        return found
+
+    def test_no_route_gives_a_viewer_anything_of_a_hidden_image(self):
+        self.maxDiff = None
+        by_place, similar = f"{self.url}/search?images={self.shown}&filter=Portugal", f"{self.url}/search?images={self.copy}"
+        self.assertLessEqual({"/images", "/search", "/images/{image}/original", "/images/{image}/text", "/groups/{group}", "/files",
+                              "/files/content", "/timeline", "/decisions", "/labels", "/v1/jobs"}, set(self.leaks("read")))
+        self.assertEqual([self.server.status("GET", url) for url in (by_place, similar)], [200, 200])
+
+        self.assertEqual(self.leaks("view"), {})
+        self.assertEqual([self.server.status("GET", url) for url in (by_place, similar)], [400, 404])
+        visible = set(self.numbers().values())
+        hits = self.server.send_json("POST", self.url + "/search?hidden=true", {"vector": self.server.embed(photo("red", 0))})
+        self.assertEqual({hit["id"] for hit in hits.json["images"]}, visible)
+        self.assertEqual({self.get("")["images"], self.server.get("/v1/collections")["collections"][0]["images"], len(visible)}, {5})
+        self.assertEqual([image["id"] for image in self.get("/images?favourite=true")["images"]], [self.shown])
+        first = self.get("/groups?limit=1")
+        rest = self.get(f"/groups?cursor={first['next']}")
+        self.assertEqual((first["total"], first["groups"] + rest["groups"]), (2, self.get("/groups")["groups"]))
+        self.assertEqual(self.server.status("GET", f"/v1/jobs/{self.server.wait()[0]['id']}/events"), 403)
 
 
 class Walk(Served):

@@ -94,6 +94,11 @@ class Sharing(CollectionTest):
             self.assertEqual(self.server.status("GET", self.shop + "/images/1/original"), 200)
         self.assertEqual(self.server.etag(self.shop), before)
 
+        as_reader, stream = self.statuses(self.ben), self.listen(f"/v1/jobs/{self.job}", self.ben)
+        self.share("ben", "view")
+        self.assert_ends(stream)
+        self.assertEqual(self.statuses(self.ben), {route: 403 if "clean-up" in route[1] else status for route, status in as_reader.items()})
+
         self.share("ben", "write")
         self.assertEqual({route for route, status in self.statuses(self.ben).items() if status == 403},
                          {("DELETE", "/v1/collections/{id}"), ("POST", "/v1/collections/{id}/access"),
@@ -108,7 +113,11 @@ class Sharing(CollectionTest):
         self.assertRegex(self.server.read_log(), r"/access 200 .* key anna")
 
     def test_the_command_line_shares_and_transfers(self):
-        self.assertRegex(self.remote(self.anna, "share", "Shop", "ben", "--read-only").stdout, r"owner .* anna\nread .* ben\n")
+        for role in ("view", "read"):
+            done = self.remote(self.anna, "share", "Shop", "ben", f"--{role}-only")
+            self.assertRegex(done.stdout, rf"owner .* anna\n{role} .* ben\n")
+            self.assertEqual("hidden images" in done.stderr, role == "read")
+        self.assertIn("either", self.remote(self.anna, "share", "Shop", "ben", "--view-only", "--read-only").stderr)
         self.assertIn("read-only", self.remote(self.ben, "share", "Shop", "cleo").stderr)
         self.assertRegex(self.remote(self.ben, "list").stdout, r"Shop .* anna ")
         stream = self.listen(self.shop, self.ben)

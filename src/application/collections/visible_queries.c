@@ -358,6 +358,10 @@ enum ica_status ica_visible_queries_wrap(struct ica_collection_queries **queries
     enum ica_status status = ica_lookup_hidden(all, 0, &self->hidden, err);
     status =
         status ? status : count(&self->base, &(struct ica_image_query){0}, n_images, NULL, err);
+    /* Caches go by this revision, and here any edit may add or remove images. */
+    if (self->hidden.n > 0) {
+        self->base.reader.collection.images_revision = all->reader.collection.revision;
+    }
     if (status) {
         close_queries(&self->base.reader);
     } else {

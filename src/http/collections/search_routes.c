@@ -140,7 +140,7 @@ static enum ica_status confine_search(struct ica_collection_queries *queries,
                                       struct search_parameters *wanted, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    wanted->shared.filter.is_visible = true;
+    wanted->shared.filter.is_visible = wanted->query.ignores_hidden = true;
     for (size_t i = 0; i < wanted->query.n_images && !status; i++) {
         const int64_t *image = &wanted->query.images[i];
         const struct ica_image_query example = {.filter = {.numbers = image, .n_numbers = 1}};

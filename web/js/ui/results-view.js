@@ -227,7 +227,7 @@ export class Results extends HTMLElement {
       jump(UNUSUAL, collection.outliers.length,
         plural("wall.jumpUnusual", collection.outliers.length)),
       collection.hiddenCount > 0 && this.#hiddenSwitch(collection),
-      collection.asideCount > 0 && button("jump", plural("kept.asideCount", collection.asideCount),
+      collection.asideCount > 0 && collection.role !== "view" && button("jump", plural("kept.asideCount", collection.asideCount),
         () => location.assign(`#${collection.address}/clean-up`)),
       jump("errors", collection.errors.length, plural("wall.errors", collection.errors.length)),
     ].filter(Boolean));

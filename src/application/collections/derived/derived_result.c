@@ -33,9 +33,6 @@ struct ica_derived_result ica_derived_result_of_images(struct ica_collections *c
         result.store = NULL;
     }
     ica_sha256_add(&result.inputs, &collection->images_revision, sizeof(int64_t));
-    /* A viewer's snapshot has fewer images under the same revision. */
-    ica_sha256_add(&result.inputs, snapshot->images->numbers,
-                   snapshot->images->n * sizeof(int64_t));
     for (size_t i = 0; i < snapshot->images->n; i++) {
         if (snapshot->images->items[i].is_hidden) {
             ica_sha256_add(&result.inputs, &snapshot->images->numbers[i], sizeof(int64_t));

@@ -337,6 +337,7 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                            .engine = &engine,
                                            .monitor = patience ? patience->monitor : NULL,
                                            .ignores_people = query->ignores_people,
+                                           .ignores_hidden = query->ignores_hidden,
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
     const struct ica_image_query visible = {.filter.is_visible = true};

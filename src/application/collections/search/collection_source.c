@@ -9,6 +9,7 @@
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/update/second_embedding.h"
+#include "application/collections/visible_queries.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/search/folded_text.h"
@@ -251,6 +252,9 @@ enum ica_status ica_collection_source_open(struct ica_collection_source *self,
     struct ica_collection_queries *queries = NULL;
     (void)pthread_mutex_lock(&cache->mutex);
     enum ica_status status = ica_collections_query(self->collections, self->id, &queries, err);
+    if (!status && self->ignores_hidden) {
+        status = ica_visible_queries_wrap(&queries, err);
+    }
     status = status ? status : ica_catalogue_cache_refresh(cache, &queries->reader, err);
     if (!status) {
         self->shared = cache->last;
