@@ -236,10 +236,10 @@ export interface components {
             shared_with?: components["schemas"]["KeyRole"][];
         };
         /**
-         * @description What a key may do with a collection: view it, also change it, or also share, transfer and delete it.
+         * @description What a key may do with a collection: view it without its hidden images (`view`), also see those (`read`), also change it (`write`), or also share, transfer and delete it (`owner`).
          * @enum {string}
          */
-        Role: "none" | "read" | "write" | "owner";
+        Role: "none" | "view" | "read" | "write" | "owner";
         /**
          * @example {
          *       "path": "/photos",

@@ -218,15 +218,18 @@ class Viewer(Served):
         super().setUp()
         self.owner, self.guest = (self.keys("create", rights, "--rights", rights) for rights in ("admin", "read"))
         self.write((f"blue/IMG_20240501_10000{n}.png", photo("blue", n)) for n in range(4))
-        self.write([("green/a.png", photo("green", 0)), *((f"filler-{n}.png", b"%d" % n) for n in range(100))])
+        self.write([("green/a.png", photo("green", 0)), *((f"filler-{n}.png", b"%d" % n) for n in range(40))])
         self.start()
+        for filler in self.photos.glob("filler-*"):
+            filler.unlink()
         self.write((f"secret/IMG_19990501_10000{n}.png", photo("red", n)) for n in range(3))
         self.write([("blue/secret-copy.png", photo("blue", 0)), ("blue/secret-copy.xmp", SECRET), ("secret-cut.png", photo("red", 9)[:60])])
-        self.change("POST", "/update", {})
-        numbers = {image["name"]: image["id"] for image in self.get("/images?limit=999")["images"]}
+        self.change("POST", "/update", {"forget_missing": True})
+        numbers = self.numbers()
         self.hidden = sorted(n for name, n in numbers.items() if "secret" in name)
         self.copy, self.shown = numbers["blue/secret-copy.png"], numbers["blue/IMG_20240501_100001.png"]
-        self.decide(kind="gather", into="new", images=[n for name, n in numbers.items() if name.startswith("secret/")])
+        for folder in ("blue/", "green/", "secret/"):
+            self.decide(kind="gather", into="new", images=[n for name, n in numbers.items() if name.startswith(folder)])
         self.group = self.server.group_of(self.url, "secret/")
         self.decide(kind="name", group=self.group, text="secret party")
         self.decide(kind="cover", group=self.server.group_of(self.url, "secret-copy"), images=[self.copy])
@@ -271,8 +274,8 @@ class Viewer(Served):
     def test_no_route_gives_a_viewer_anything_of_a_hidden_image(self):
         self.maxDiff = None
         by_place, similar = f"{self.url}/search?images={self.shown}&filter=Portugal", f"{self.url}/search?images={self.copy}"
-        self.assertLessEqual({"/images", "/search", "/images/{image}/original", "/images/{image}/text", "/groups/{group}", "/files",
-                              "/files/content", "/timeline", "/decisions", "/labels", "/v1/jobs"}, set(self.leaks("read")))
+        self.assertEqual({"/images", "/search", "/images/{image}/original", "/images/{image}/text", "/groups/{group}", "/files",
+                          "/files/content", "/timeline", "/decisions", "/labels"} - set(self.leaks("read")), set())
         self.assertEqual([self.server.status("GET", url) for url in (by_place, similar)], [200, 200])
 
         self.assertEqual(self.leaks("view"), {})
@@ -286,6 +289,14 @@ class Viewer(Served):
         rest = self.get(f"/groups?cursor={first['next']}")
         self.assertEqual((first["total"], first["groups"] + rest["groups"]), (2, self.get("/groups")["groups"]))
         self.assertEqual(self.server.status("GET", f"/v1/jobs/{self.server.wait()[0]['id']}/events"), 403)
+
+        self.photos.rename(self.folder / "moved")
+        self.server.key = self.owner
+        self.change("POST", "/update", {})
+        job = self.server.wait()[0]
+        self.assertTrue(job["message"])
+        self.server.key = self.guest
+        self.assertEqual([self.server.wait()[0], self.server.get(f"/v1/jobs/{job['id']}")], [{**job, "message": None}] * 2)
 
 
 class Walk(Served):
