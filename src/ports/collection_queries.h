@@ -74,9 +74,7 @@ struct ica_group_count {
 struct ica_collection_history {
     int64_t last_image;
     int64_t last_decision;
-    int64_t undoable;             /* the last decision that is not undone */
     int64_t last_membership_edit; /* the last merge, split or move that is not undone */
-    int64_t redoable;             /* the first undone one that no decision has followed */
 };
 
 typedef enum ica_status ica_visit_number(void *context, int64_t number, struct ica_error *err);
@@ -126,7 +124,8 @@ struct ica_collection_queries_ops {
                                size_t limit, ica_visit_assignment *visit, void *context,
                                struct ica_error *err);
 
-    /* The assignments of the hidden images, ordered by image. */
+    /* The assignments of the hidden images, ordered by image. Grouping 0 has them all, ungrouped.
+     */
     enum ica_status (*hidden)(struct ica_collection_queries *self, int64_t grouping,
                               ica_visit_assignment *visit, void *context, struct ica_error *err);
 

@@ -22,6 +22,7 @@
 struct decision_list {
     json_t *items;
     bool sees_people;
+    bool is_viewer;
 };
 
 static enum ica_status append_decision(void *context, const struct ica_decision *decision,
@@ -30,6 +31,9 @@ static enum ica_status append_decision(void *context, const struct ica_decision 
     struct decision_list *list = context;
     struct ica_decision shown = *decision;
     if (ica_decision_is_about_people(shown.kind)) {
+        if (list->is_viewer) { /* the person may be in hidden images only */
+            return ICA_OK;
+        }
         shown.n_images = 0; /* they are faces */
         shown.text = list->sees_people ? shown.text : "";
     }
@@ -47,7 +51,8 @@ enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
     if (ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_unchanged(request);
     }
-    struct decision_list list = {json_array(), ica_http_sees_people(request, queries)};
+    struct decision_list list = {json_array(), ica_http_sees_people(request, queries),
+                                 request->is_viewer};
     enum ica_status status =
         queries->reader.ops->decisions(&queries->reader, append_decision, &list, &error);
     return ica_http_reply_queried(request, queries, json_pack("{s:o}", "decisions", list.items),
@@ -189,14 +194,28 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
     return ica_http_reply_value(request, json);
 }
 
+/* Check the caller's role and If-Match. False if the request is refused. */
+static bool begin_change(struct ica_http_request *request, struct ica_collection *collection,
+                         bool *sees_people)
+{
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (!queries) {
+        return false;
+    }
+    *collection = queries->reader.collection;
+    *sees_people = ica_http_sees_people(request, queries);
+    ica_collection_queries_close(queries);
+    return ica_http_may_change_collection(request, collection, true);
+}
+
 enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
 {
     struct body body = {0};
     struct ica_error error = {0};
     int64_t group = ICA_NO_CLUSTER;
     struct ica_collection collection;
-    bool may = read_body(request, &body) && ica_http_find_collection(request, &collection) &&
-               ica_http_may_change_collection(request, &collection, true);
+    bool may =
+        read_body(request, &body) && begin_change(request, &collection, &body.edit.sees_people);
     struct ica_group_counts before = {0};
     bool regroups = may && (body.edit.kind == ICA_DECISION_GATHER ||
                             ica_decision_is_correction(body.edit.kind));
@@ -227,20 +246,22 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     struct ica_collections *collections = request->service->config.collections;
     struct ica_error error = {0};
     struct ica_collection collection;
-    if (!ica_http_find_collection(request, &collection) ||
-        !ica_http_may_change_collection(request, &collection, true)) {
+    struct ica_undo undo = {.redoes = redoes};
+    if (!begin_change(request, &collection, &undo.sees_people)) {
         return ica_http_reply_problem(request);
     }
-    int64_t revision = collection.revision;
     struct ica_group_counts before = {0};
     ica_group_counts_load(&before, collections, collection.id);
     enum ica_status status =
-        redoes ? ica_collections_redo(collections, collection.id, revision, &error)
-               : ica_collections_undo(collections, collection.id, revision, &error);
+        ica_collections_undo(collections, collection.id, collection.revision, undo, &error);
     if (!status) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_counts_clear(&before);
+    if (status == ICA_EWITHHELD) {
+        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0, error.text);
+        return ica_http_reply_problem(request);
+    }
     return status
                ? ica_http_reply_collection_failure(request, &error)
                : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);
