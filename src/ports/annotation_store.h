@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Port: annotation store. Keeps what analysers have found in the images of collections. While an
  * analyser is on for a collection, its images wait for it in the embedding queue, and an image's
- * annotations go when its content changes. They are read through the collection's queries.
- * Thread-safe. */
+ * annotations go when its content changes. Grouped faces stay as former ones instead, because
+ * decisions refer to them. Annotations are read through the collection's queries. Thread-safe. */
 #ifndef ICA_PORTS_ANNOTATION_STORE_H
 #define ICA_PORTS_ANNOTATION_STORE_H
 
@@ -37,9 +37,11 @@ struct ica_analysed_image {
 struct ica_stored_annotation {
     int64_t id;      /* ica_annotation_id() */
     int64_t cluster; /* 0: not grouped yet */
+    int64_t same_as; /* for `assign`: the id of a former face, or 0 */
     struct ica_annotation annotation;
     const char *taken_at;
     bool is_hidden; /* its image is hidden or gone */
+    bool is_former; /* it was found in an earlier content of its image */
 };
 
 typedef enum ica_status ica_visit_stored_annotation(void *context,
@@ -62,13 +64,14 @@ struct ica_annotation_store_ops {
                                  enum ica_analysis_state state, struct ica_error *err);
 
     /* Store the results for `n` images, and take those out of the queue. An image that has changed
-     * or no longer waits is skipped. */
+     * or no longer waits is skipped. The ids of former faces are not given out again. */
     enum ica_status (*put)(struct ica_annotation_store *self, struct ica_analysis analysis,
                            const struct ica_analysed_image images[], size_t n,
                            struct ica_error *err);
 
-    /* Write the cluster and the text of `n` annotations. ICA_ECONFLICT unless the collection is at
-     * `revision`. */
+    /* Write the cluster and the text of `n` annotations. One with `same_as` is deleted instead, and
+     * that face is current again, with its box, time and score. ICA_ECONFLICT unless the collection
+     * is at `revision`. */
     enum ica_status (*assign)(struct ica_annotation_store *self, struct ica_analysis analysis,
                               int64_t revision, const struct ica_stored_annotation changed[],
                               size_t n, struct ica_error *err);

@@ -4,6 +4,7 @@ import contextlib
 import json
 import pathlib
 import sqlite3
+import subprocess
 import time
 import urllib.parse
 
@@ -111,6 +112,67 @@ class People(CollectionTest):
         self.switch(enabled=False)
         self.assertEqual((self.people(), [one["kind"] for one in self.get("/decisions")["decisions"]]), ([], ["hide"]))
 
+    def edit(self, **filters):
+        """Replace photos, such as a_1, with what ffmpeg's filters make of their sources, and update."""
+        for name, graph in filters.items():
+            subprocess.run(["ffmpeg", "-nostdin", "-v", "error", "-y", "-i", FACES / SOURCES[name.split("_")[0]], "-vf", graph,
+                            "-q:v", "4", self.photos / f"{name.replace('_', '-')}.jpg"], check=True)
+        self.post("/update")
+        return self.people()
+
+    def faces_in(self, name):
+        """Their ids, from left to right."""
+        [image] = (one["id"] for one in self.get("/images")["images"] if one["name"] == f"{name}.jpg")
+        return [face["id"] for face in sorted(self.get(f"/faces?images={image}")["faces"], key=lambda face: face["box"])]
+
+    def test_a_removed_face_stays_removed_through_edits(self):
+        self.start()
+        self.open()
+        self.name_both()
+        collins, hopper = self.faces_in("both-1")
+        self.decide("remove", 0, faces=[collins])
+        corrected = self.people()
+        for graph, faces in (("crop=1700:900:300:100", [collins, hopper]), ("hflip,scale=1200:-1", [hopper, collins]),
+                             ("crop=1000:1000:1000:0", [hopper]), ("null", [collins, hopper])):
+            self.assertEqual((self.edit(both_1=graph), self.faces_in("both-1")), (corrected, faces), graph)
+            self.assertEqual(self.server.request("GET", f"{self.url}/faces/{collins}/preview").status, 200 if collins in faces else 404)
+        self.assertIn(("Eileen Collins", "a-1 a-2"), self.edit(both_1="transpose=clock"))
+        self.write([("both-1.jpg", b"half written")])
+        self.edit()
+        self.assertEqual(self.edit(both_1="crop=1800:800:0:0"), corrected)
+        self.post("/undo")
+        self.assertIn(("Eileen Collins", "a-1 a-2 both-1"), self.people())
+        self.edit(both_1="hflip")
+        self.post("/redo")
+        self.assertEqual(self.people(), corrected)
+
+    def test_people_keep_their_corrections_when_all_their_photos_are_edited(self):
+        self.start()
+        self.open()
+        self.name_both()
+        cover = self.faces_in("both-1")[1]
+        self.decide("merge", 0, other=self.listed[1]["id"])
+        self.decide("cover", 0, faces=[cover])
+        self.decide("hide", 0)
+        self.assertEqual(self.edit(a_1="hflip", a_2="hflip", b_1="crop=820:900:80:0", both_1="crop=1800:900:0:0"), [])
+        self.post("/undo")
+        self.assertEqual((self.people(), self.listed[0]["cover"]), ([("Eileen Collins", "a-1 a-2 b-1 both-1")], cover))
+        self.post("/undo")
+        self.post("/undo")
+        self.assertEqual(self.people(), [("Eileen Collins", "a-1 a-2 both-1"), ("Grace", "b-1 both-1")])
+
+    def test_a_correction_does_not_pass_to_another_face_in_the_same_place(self):
+        self.start()
+        self.open()
+        self.name_both()
+        collins, hopper = self.faces_in("both-1")
+        self.decide("remove", 0, faces=[collins])
+        self.edit(both_1="split[all][part];[part]crop=560:660:1238:99,scale=280:330[face];[all][face]overlay=290:67")
+        pasted, same = self.faces_in("both-1")
+        self.assertEqual((pasted == collins, same), (False, hopper))
+        self.write([("both-1.jpg", (FACES / "tight.jpg").read_bytes())])
+        self.assertEqual(self.edit(), [("Eileen Collins", "a-1 a-2 both-1"), ("Grace", "b-1")])
+
     def test_takeout_names_a_person_also_in_other_photos(self):
         self.start()
         self.open()
@@ -119,6 +181,7 @@ class People(CollectionTest):
         self.write([("b-1.jpg.json", json.dumps({"photoTakenTime": {"timestamp": "1500000000"}, "people": [{"name": "Grace"}]}).encode())])
         self.post("/update")
         self.assertEqual(self.people(), [("Grace", "b-1 both-1"), (None, "a-1 a-2 both-1")])
+        self.assertEqual(self.edit(b_1="hflip"), [("Grace", "b-1 both-1"), (None, "a-1 a-2 both-1")])
 
     def test_two_workers_finish_a_pass_that_was_killed(self):
         self.add(*(f"a-{n}" for n in range(3, 60)))
@@ -140,6 +203,7 @@ class People(CollectionTest):
         self.start()
         self.open()
         self.name_both()
+        self.edit(both_1="crop=1000:1000:1000:0")  # the face that is cut off stays in the store
         with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database:
             traces = [b"Eileen Collins", *(vector[:32] for (vector,) in database.execute("SELECT vector FROM annotations"))]
 

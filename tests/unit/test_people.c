@@ -101,6 +101,54 @@ static void test_new_faces_never_merge_two_corrected_people(void **state)
     assert_grouped("1213");
 }
 
+static void edit_photo(int64_t image)
+{
+    const struct ica_face_range photo = ica_faces_of_image(&people.faces, image);
+    for (size_t i = photo.first; i < photo.end; i++) {
+        people.faces.items[i].is_former = true;
+    }
+}
+
+static void test_a_face_that_changed_too_much_still_joins_its_former_self(void **state)
+{
+    (void)state;
+    add(1, 0, "");
+    assert_grouped("1");
+    edit_photo(1);
+    add(1, 60, "");
+    assert_int_equal(ica_faces_recognise(&people.faces, NULL), ICA_OK);
+    assert_int_equal(people.faces.items[1].same_as, 0);
+    assert_grouped("11");
+}
+
+static void test_equal_faces_of_a_collage_are_told_apart_by_place(void **state)
+{
+    /* Where each of three faces is afterwards; negative if it is cut off. */
+    static const struct {
+        float x[3];
+        float width;
+    } edits[] = {{{0, 0.3F, 0.6F}, 0.2F},
+                 {{0, 0.6F, -1}, 0.4F},
+                 {{-1, 0, 0.43F}, 0.29F},
+                 {{0.8F, 0.5F, 0.2F}, 0.2F}};
+    for (size_t e = 0; e < sizeof edits / sizeof *edits; e++) {
+        const int64_t ids[] = {add(1, 0, ""), add(1, 2, ""), add(1, 4, "")};
+        people.faces.items[0].cluster = people.faces.items[1].cluster =
+            people.faces.items[2].cluster = 1;
+        edit_photo(1);
+        for (size_t i = 0; i < 3; i++) {
+            add(1, edits[e].x[i] < 0 ? 90 : 4 - 2 * (float)i, "");
+            people.faces.items[3 + i].box =
+                (struct ica_box){edits[e].x[i], 0, edits[e].width, 0.2F};
+        }
+        assert_int_equal(ica_faces_recognise(&people.faces, NULL), ICA_OK);
+        for (size_t i = 0; i < 3; i++) {
+            assert_int_equal(people.faces.items[3 + i].same_as, edits[e].x[i] < 0 ? 0 : ids[i]);
+        }
+        clear(state);
+    }
+}
+
 static void test_a_removed_face_draws_its_likes(void **state)
 {
     (void)state;
@@ -210,6 +258,9 @@ int main(void)
         cmocka_unit_test_teardown(test_years_between_photos_allow_more_change, clear),
         cmocka_unit_test_teardown(test_long_bursts_of_one_person_are_joined, clear),
         cmocka_unit_test_teardown(test_new_faces_never_merge_two_corrected_people, clear),
+        cmocka_unit_test_teardown(test_a_face_that_changed_too_much_still_joins_its_former_self,
+                                  clear),
+        cmocka_unit_test_teardown(test_equal_faces_of_a_collage_are_told_apart_by_place, clear),
         cmocka_unit_test_teardown(test_a_removed_face_draws_its_likes, clear),
         cmocka_unit_test_teardown(test_a_face_can_leave_the_person_that_it_founded, clear),
         cmocka_unit_test_teardown(test_an_answered_question_is_not_asked_again, clear),

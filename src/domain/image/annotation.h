@@ -26,8 +26,8 @@ struct ica_annotation {
     size_t dim;
 };
 
-/* An annotation's id is its image and the cell of a grid in which its centre lies. It therefore
- * survives a new analysis of the image, and does not pass to a neighbour after a crop. */
+/* An annotation's id is its image and the cell of a grid in which its centre lay when it was
+ * first found, or the next free cell. A face keeps its id when an edit moves it. */
 #define ICA_ANNOTATION_GRID  32
 #define ICA_ANNOTATION_CELLS 1024
 

@@ -73,13 +73,15 @@ static double margin_of(const struct grouping *self, size_t a, size_t b)
 
 static bool are_in_same_photos(const struct grouping *self, size_t large, size_t small)
 {
+    const struct ica_face *faces = self->faces->items;
     double n_allowed = COLLAGE_SHARE * (double)self->sets.sizes[small];
     size_t member = small;
     do {
         struct ica_face_range photo =
-            ica_faces_of_image(self->faces, ica_annotation_image(self->faces->items[member].id));
-        for (size_t other = photo.first; other < photo.end; other++) {
-            n_allowed -= ica_disjoint_sets_root(&self->sets, other) == large;
+            ica_faces_of_image(self->faces, ica_annotation_image(faces[member].id));
+        for (size_t other = photo.first; other < photo.end && !faces[member].is_former; other++) {
+            n_allowed -=
+                !faces[other].is_former && ica_disjoint_sets_root(&self->sets, other) == large;
         }
         member = self->clusters[member].next;
     } while (member != small && n_allowed >= 0);

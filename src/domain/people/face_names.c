@@ -43,7 +43,8 @@ static void name_region(struct election *self, struct ica_face_range photo,
                         const struct ica_named_face *region)
 {
     for (size_t i = photo.first; i < photo.end; i++) {
-        if (ica_boxes_coincide(self->faces->items[i].box, region->box)) {
+        if (!self->faces->items[i].is_former &&
+            ica_boxes_coincide(self->faces->items[i].box, region->box)) {
             set_name(self, i, region->name);
         }
     }
@@ -67,9 +68,14 @@ static void read_photo(struct election *self, struct ica_image_notes notes)
         self->failed |= !ica_array_reserve((void **)&self->votes, &self->capacity,
                                            self->n + photo.end - photo.first + 1, SIZE_MAX,
                                            sizeof *self->votes);
+        bool is_first = true;
         for (size_t i = photo.first; i < photo.end && !self->failed; i++) {
+            if (self->faces->items[i].is_former) {
+                continue;
+            }
             int64_t cluster = self->faces->items[i].cluster;
-            self->votes[self->n++] = (struct vote){mention.name, cluster, i, i == photo.first};
+            self->votes[self->n++] = (struct vote){mention.name, cluster, i, is_first};
+            is_first = false;
             candidate_of(self, cluster)->n_photos += !is_counted;
         }
         is_counted = true;

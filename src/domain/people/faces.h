@@ -16,11 +16,13 @@
 struct ica_face {
     int64_t id;      /* ica_annotation_id() */
     int64_t cluster; /* 0 until the face is grouped */
+    int64_t same_as; /* see ica_faces_recognise() */
     struct ica_box box;
     float score;
     float year;      /* when it was taken, such as 2024.5; 0 if unknown */
     char *name;      /* owned; from the photo's metadata, or NULL */
-    bool is_hidden;  /* its image is hidden or gone */
+    bool is_hidden;  /* its image is hidden or gone, or it is a former face */
+    bool is_former;  /* it has not been found since its photo was edited */
     bool is_decided; /* a user has corrected its cluster */
 };
 
@@ -55,6 +57,13 @@ struct ica_face_range {
 struct ica_face_range ica_faces_of_image(const struct ica_faces *faces, int64_t image);
 
 void ica_faces_clear(struct ica_faces *faces);
+
+/* ---- Edited photos (face_identity.c) ---- */
+
+/* Match the faces without a cluster, one to one, with the former faces of their photos. A matched
+ * former face is current again, with the new box. The new face is then redundant: it becomes a
+ * former one whose `same_as` is the other's id. Needs the vectors. ICA_ENOMEM. */
+enum ica_status ica_faces_recognise(struct ica_faces *faces, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Grouping (face_grouping.c) ---- */
 

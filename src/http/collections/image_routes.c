@@ -515,7 +515,7 @@ static enum ica_status find_box(void *context, const struct ica_stored_annotatio
 {
     struct ica_stored_annotation *face = context;
     (void)err;
-    if (stored->id == face->id) {
+    if (stored->id == face->id && !stored->is_former) {
         face->annotation.box = stored->annotation.box;
         face->annotation.time_ms = stored->annotation.time_ms;
     }

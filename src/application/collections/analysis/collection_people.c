@@ -19,8 +19,10 @@
 static enum ica_status add_face(void *context, const struct ica_stored_annotation *stored,
                                 struct ica_error *err)
 {
-    const struct ica_face face = {
-        .id = stored->id, .cluster = stored->cluster, .is_hidden = stored->is_hidden};
+    const struct ica_face face = {.id = stored->id,
+                                  .cluster = stored->cluster,
+                                  .is_hidden = stored->is_hidden || stored->is_former,
+                                  .is_former = stored->is_former};
     return ica_faces_add(context, face, &stored->annotation, stored->taken_at, err);
 }
 
@@ -87,8 +89,9 @@ static enum ica_status group_and_name(struct update *update, struct ica_work wor
     for (size_t i = 0; i < images->n; i++) {
         notes[i] = (struct ica_image_notes){images->numbers[i], images->items[i].notes};
     }
+    enum ica_status status = faces->vectors ? ica_faces_recognise(faces, err) : ICA_OK;
     /* Named regions keep people apart in the grouping, whereas other names need its result. */
-    enum ica_status status = ica_faces_name(faces, notes, images->n, err);
+    status = status ? status : ica_faces_name(faces, notes, images->n, err);
     if (status || !faces->vectors) {
         return status;
     }
@@ -114,8 +117,10 @@ static enum ica_status store_changes(struct update *update, struct ica_annotatio
         bool is_detached = old->cluster == ICA_DETACHED_CLUSTER + old->id;
         if (!is_detached &&
             (face->cluster != old->cluster || strcmp(name, old->name ? old->name : "") != 0)) {
-            changed[n++] = (struct ica_stored_annotation){
-                .id = face->id, .cluster = face->cluster, .annotation.text = name};
+            changed[n++] = (struct ica_stored_annotation){.id = face->id,
+                                                          .cluster = face->cluster,
+                                                          .same_as = face->same_as,
+                                                          .annotation.text = name};
         }
     }
     return n > 0 ? store->ops->assign(store, analysis, update->snapshot->collection.revision,

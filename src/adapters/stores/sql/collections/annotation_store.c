@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
+#include "adapters/stores/sql/collections/vector_rows.h"
 #include "base/memory.h"
 #include "domain/search/folded_text.h"
 
@@ -75,7 +76,8 @@ static enum ica_status visit_row(void *context, struct ica_statement *row, struc
                        .score = (float)ica_column_double(row, 6),
                        .dim = size / sizeof *vector},
         .taken_at = ica_row_text(row, 7),
-        .is_hidden = ica_column_int(row, 8) != 0};
+        .is_hidden = ica_column_int(row, 8) != 0,
+        .is_former = ica_column_int(row, 10) != 0};
     if (size > sizeof vector || ica_column_size(row, 3) != sizeof(struct ica_box)) {
         return ica_collection_damaged(reading->database, err);
     }
@@ -87,7 +89,8 @@ static enum ica_status visit_row(void *context, struct ica_statement *row, struc
 /* clang-format off */
 #define SELECT_ANNOTATIONS(dialect)                                                                \
     "SELECT number, cell, cluster, box, time_ms, text, score, taken_at,"                           \
-    "  is_gone OR" ICA_SQL_IS_HIDDEN ", CASE WHEN ?5 THEN vector END FROM images"                  \
+    "  is_gone OR" ICA_SQL_IS_HIDDEN ", CASE WHEN ?5 THEN vector END,"                             \
+    "  model IN " ICA_SQL_FORMER_FACES " FROM images"                                              \
     ICA_SQL_JOIN(dialect, "annotations", "a", "a.image = images.id AND" OF_ANALYSER)               \
     " WHERE collection = ?1 AND number BETWEEN ?3 AND ?4 ORDER BY number, cell"
 /* clang-format on */
@@ -279,12 +282,35 @@ static char *fold_words(const struct ica_analyser *analyser, const char *text)
     return words;
 }
 
+static enum ica_status mark_taken(void *context, const struct ica_stored_annotation *stored,
+                                  struct ica_error *err)
+{
+    bool *is_taken = context;
+    (void)err;
+    is_taken[(uint64_t)stored->id % ICA_ANNOTATION_CELLS] = true;
+    return ICA_OK;
+}
+
+/* Take the first free cell from `wanted` on; -1 if there is none. */
+static int64_t take_cell(bool is_taken[ICA_ANNOTATION_CELLS], size_t wanted)
+{
+    for (size_t i = 0; i < ICA_ANNOTATION_CELLS; i++) {
+        size_t cell = (wanted + i) % ICA_ANNOTATION_CELLS;
+        if (!is_taken[cell]) {
+            is_taken[cell] = true;
+            return (int64_t)cell;
+        }
+    }
+    return -1;
+}
+
 static enum ica_status write_images(const struct ica_database *database, void *context,
                                     struct ica_error *err)
 {
     static const char add[] =
         "INSERT INTO annotations (image, model, cell, box, time_ms, text, score, vector, words)"
-        " SELECT image, model, ?4, ?5, ?6, ?7, ?8, ?9, ?10 FROM vectors WHERE" OF_IMAGE;
+        " SELECT image, model, ?4, ?5, ?6, ?7, ?8, ?9, ?10 FROM vectors WHERE" OF_IMAGE
+        " AND ?4 >= 0 AND model NOT IN " ICA_SQL_FORMER_FACES;
 #define MARK(empty)                                                                                \
     "INSERT INTO vectors (image, model, n_numbers, vector) SELECT image, model, 0, " empty         \
     " FROM embedding_queue WHERE (SELECT sha256 FROM images WHERE id = image) = ?4 AND" OF_IMAGE
@@ -302,12 +328,19 @@ static enum ica_status write_images(const struct ica_database *database, void *c
         const struct ica_analysed_image *image = &write->images[i];
         status = run(database, write, mark, image->number, image->sha256, err);
         size_t n = !status && ica_database_changes(database) > 0 ? image->annotations.n : 0;
+        bool is_taken[ICA_ANNOTATION_CELLS] = {0};
+        if (n > 0) {
+            const struct ica_annotation_query former = {write->analysis.analyser->name,
+                                                        .image = image->number};
+            status = ica_sql_annotations(database, write->analysis.collection, &former, mark_taken,
+                                         is_taken, err);
+        }
         for (size_t k = 0; k < n && !status; k++) {
             const struct ica_annotation *one = &image->annotations.items[k].annotation;
             char *words = fold_words(write->analysis.analyser, one->text);
             struct ica_binder binder = {statement, 2};
             ica_binder_int(&binder, image->number);
-            ica_binder_int(&binder, (int64_t)image->annotations.items[k].cell);
+            ica_binder_int(&binder, take_cell(is_taken, image->annotations.items[k].cell));
             ica_binder_blob(&binder, &one->box, sizeof one->box);
             ica_binder_int(&binder, one->time_ms);
             ica_binder_text(&binder, one->text);
@@ -331,31 +364,50 @@ static enum ica_status put(struct ica_annotation_store *self, struct ica_analysi
                           &(struct write){analysis, .images = images, .n = n}, err);
 }
 
+/* Run a statement for each changed annotation that has `same_as`, or for each that has not. */
+static enum ica_status run_for_changed(const struct ica_database *database,
+                                       const struct write *write, const char *sql, bool has_same,
+                                       struct ica_error *err)
+{
+    struct ica_statement *statement = NULL;
+    enum ica_status status = prepare(database, sql, write->analysis.collection,
+                                     write->analysis.analyser->name, &statement, err);
+    for (size_t i = 0; i < write->n && !status; i++) {
+        const struct ica_stored_annotation *one = &write->changed[i];
+        if ((one->same_as != 0) == has_same) {
+            ica_bind_int(statement, 3, ica_annotation_image(one->id));
+            ica_bind_int(statement, 4, one->id % ICA_ANNOTATION_CELLS);
+            ica_bind_int(statement, 5, one->cluster);
+            ica_bind_text(statement, 6, one->annotation.text);
+            ica_bind_int(statement, 7, one->same_as % ICA_ANNOTATION_CELLS);
+            status = ica_database_enqueue(database, statement, err);
+        }
+    }
+    ica_statement_free(statement);
+    return status;
+}
+
 static enum ica_status write_clusters(const struct ica_database *database, void *context,
                                       struct ica_error *err)
 {
-    static const char sql[] =
-        "UPDATE annotations SET cluster = ?5, text = ?6 WHERE cell = ?4 AND" OF_IMAGE;
+#define OF_CELL " WHERE cell = ?4 AND" OF_IMAGE
+    static const char set[] = "UPDATE annotations SET cluster = ?5, text = ?6" OF_CELL;
+    /* The face keeps its first vector, so that a series of edits cannot drift to another face. */
+    static const char restore[] =
+        "UPDATE annotations AS a SET model = b.model, box = b.box, time_ms = b.time_ms,"
+        " score = b.score FROM (SELECT * FROM annotations" OF_CELL ") b"
+        " WHERE a.image = b.image AND a.cell = ?7 AND a.model = " ICA_SQL_FORMER_FACES;
+    static const char drop[] = "DELETE FROM annotations" OF_CELL;
+#undef OF_CELL
     const struct write *write = context;
-    struct ica_statement *statement = NULL;
     enum ica_status status =
         run(database, write, NEXT_REVISION " AND revision = ?3", write->revision, "", err);
     if (!status && ica_database_changes(database) == 0) {
         return ica_error_set(err, ICA_ECONFLICT, "The collection has changed meanwhile.");
     }
-    status = status ? status
-                    : prepare(database, sql, write->analysis.collection,
-                              write->analysis.analyser->name, &statement, err);
-    for (size_t i = 0; i < write->n && !status; i++) {
-        const struct ica_stored_annotation *one = &write->changed[i];
-        ica_bind_int(statement, 3, ica_annotation_image(one->id));
-        ica_bind_int(statement, 4, one->id % ICA_ANNOTATION_CELLS);
-        ica_bind_int(statement, 5, one->cluster);
-        ica_bind_text(statement, 6, one->annotation.text);
-        status = ica_database_enqueue(database, statement, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    status = status ? status : run_for_changed(database, write, set, false, err);
+    status = status ? status : run_for_changed(database, write, restore, true, err);
+    return status ? status : run_for_changed(database, write, drop, true, err);
 }
 
 static enum ica_status assign(struct ica_annotation_store *self, struct ica_analysis analysis,

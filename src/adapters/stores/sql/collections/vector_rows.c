@@ -3,10 +3,17 @@
  * transaction. */
 #include "adapters/stores/sql/collections/vector_rows.h"
 
+#include "adapters/stores/sql/collections/collection_database.h"
 #include "base/memory.h"
 #include "support/sql/rows.h"
 
 #define INTO_VECTORS " INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)"
+#define OF_STALE_IMAGE                                                                             \
+    " WHERE image = (SELECT id FROM images"                                                        \
+    " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3))"
+#define STALE_FACES                                                                                \
+    OF_STALE_IMAGE " AND cluster <> 0 AND model IN " ICA_SQL_ANALYSER("'" ICA_FACES "'")
+#define ONCE_IF_STALE_FACES " FROM annotations" STALE_FACES " LIMIT 1 ON CONFLICT DO NOTHING"
 
 void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
                           const struct ica_model *model)
@@ -69,9 +76,16 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
         {"INSERT INTO looks (image, model, classes, colours) VALUES (?1, ?2, ?3, ?4)"
          " ON CONFLICT (image, model) DO UPDATE SET classes = ?3, colours = ?4",
          &writer->put_look},
-        {"DELETE FROM vectors WHERE image = (SELECT id FROM images"
-         " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3))",
-         &writer->drop},
+        {"INSERT INTO models (name, version, weights_sha256)"
+         " SELECT " ICA_SQL_FORMER_FACES_KEY ONCE_IF_STALE_FACES,
+         &writer->drop[0]},
+        /* substr() gives an empty blob in both dialects. */
+        {"INSERT INTO vectors (image, model, n_numbers, vector)"
+         " SELECT image, " ICA_SQL_FORMER_FACES ", 0, substr(box, 1, 0)" ONCE_IF_STALE_FACES,
+         &writer->drop[1]},
+        {"UPDATE annotations SET model = " ICA_SQL_FORMER_FACES STALE_FACES, &writer->drop[2]},
+        {"DELETE FROM vectors" OF_STALE_IMAGE " AND model NOT IN " ICA_SQL_FORMER_FACES,
+         &writer->drop[3]},
     };
     *writer = (struct ica_vector_writer){.database = database, .model = model};
     size_t n_steps = model ? ICA_ARRAY_LEN(steps) : 0;
@@ -82,8 +96,8 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
     for (size_t i = 0; i < ICA_ARRAY_LEN(statements) && !status; i++) {
         status = ica_database_prepare(database, statements[i].sql, statements[i].out, err);
     }
-    if (!status) {
-        ica_vector_rows_bind(writer->drop, id, NULL);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
+        ica_vector_rows_bind(writer->drop[i], id, NULL);
     }
     return status;
 }
@@ -113,15 +127,21 @@ enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t 
 enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
                                        const char *sha256, struct ica_error *err)
 {
-    ica_bind_int(writer->drop, 2, number);
-    ica_bind_text(writer->drop, 3, sha256);
-    return ica_database_enqueue(writer->database, writer->drop, err);
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
+        ica_bind_int(writer->drop[i], 2, number);
+        ica_bind_text(writer->drop[i], 3, sha256);
+        status = ica_database_enqueue(writer->database, writer->drop[i], err);
+    }
+    return status;
 }
 
 void ica_vector_writer_close(struct ica_vector_writer *writer)
 {
     ica_statement_free(writer->put_vector);
     ica_statement_free(writer->put_look);
-    ica_statement_free(writer->drop);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop); i++) {
+        ica_statement_free(writer->drop[i]);
+    }
     *writer = (struct ica_vector_writer){0};
 }

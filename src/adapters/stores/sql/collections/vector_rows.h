@@ -5,6 +5,7 @@
 #define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_VECTOR_ROWS_H
 
 #include "domain/model.h"
+#include "ports/analyser.h"
 #include "ports/feature_cache.h"
 #include "support/sql/statement.h"
 
@@ -13,6 +14,13 @@
     "(SELECT id FROM models WHERE name = ?2 AND version = ?3 AND weights_sha256 = ?4)"
 #define ICA_SQL_VECTOR_OF_IMAGE                                                                    \
     " vectors.model = " ICA_SQL_MODEL " AND vectors.image = images.id AND n_numbers = ?5"
+
+/* The row of `models` under which the faces of an image's earlier contents are kept. It has the
+ * analyser's name, so they are read and erased with the other faces. It has no pass, so the changed
+ * image is still queued. */
+#define ICA_SQL_FORMER_FACES_KEY "'" ICA_FACES "', 'former', ''"
+#define ICA_SQL_FORMER_FACES                                                                       \
+    "(SELECT id FROM models WHERE (name, version, weights_sha256) = (" ICA_SQL_FORMER_FACES_KEY "))"
 
 /* Bind the collection to ?1 and the model, unless it is NULL, to ?2 to ?5. */
 void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
@@ -25,7 +33,7 @@ struct ica_vector_writer {
     int64_t model_row;
     struct ica_statement *put_vector;
     struct ica_statement *put_look;
-    struct ica_statement *drop;
+    struct ica_statement *drop[4]; /* run in order */
 };
 
 /* Make all processes read the collection's matrices again, after a change other than a further
@@ -44,7 +52,8 @@ enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t 
                                       const struct ica_image_features *features,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Drop all embeddings of image `number`, unless its content is `sha256`, which may be NULL. */
+/* Drop all embeddings of image `number`, unless its content is `sha256`, which may be NULL. Its
+ * grouped faces become former ones. */
 enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
                                        const char *sha256, struct ica_error *err) ICA_MUST_CHECK;
 
