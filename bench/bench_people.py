@@ -3,6 +3,7 @@
 
     bench_people.py PROGRAM lfw|families|children|children-dated|children-staggered FOLDER [--tuning]
     bench_people.py PROGRAM scale
+    bench_people.py PROGRAM edits PHOTOS
 
 FOLDER is LFW, the families of FIW, or FG-NET. Half of the identities chose the thresholds; the score
 is that of the other half unless --tuning is given. A face that is not found counts as a group of one.
@@ -19,7 +20,7 @@ import tempfile
 import time
 import urllib.request
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +29,7 @@ from PIL import Image
 
 Photo = list[tuple[Path, str]]  # portraits that stand side by side, each with its identity
 Library = dict[str, Photo]  # by file name
+Edit = Callable[[Image.Image], Image.Image]
 
 
 class Server:
@@ -42,8 +44,8 @@ class Server:
                 break
             time.sleep(0.1)
 
-    def ask(self, path: str, method: str = "GET", **body: object) -> Any:
-        request = urllib.request.Request(f"http://127.0.0.1:{self.port}/v1/collections{path}", method=method,
+    def ask(self, path: str, method: str = "GET", root: str = "collections", **body: object) -> Any:
+        request = urllib.request.Request(f"http://127.0.0.1:{self.port}/v1/{root}{path}", method=method,
                                          data=json.dumps(body).encode() if body else None, headers={"Content-Type": "application/json"})
         with urllib.request.urlopen(request) as answer:
             return json.load(answer)
@@ -53,6 +55,10 @@ class Server:
         url = f"/{self.ask('', 'POST', name=folder.name, folder=str(folder), settings=settings)['id']}"
         self.ask(url + "/people", "PATCH", enabled=True)
         return url
+
+    def wait_for_jobs(self) -> None:
+        while any(job["state"] in ("waiting", "running") for job in self.ask("", root="jobs")["jobs"]):
+            time.sleep(0.2)
 
     def wait(self, url: str, n_images: int) -> None:
         while (state := self.ask(url + "/people"))["working"] or state["total"] < n_images:
@@ -139,7 +145,7 @@ def scale(server: Server, work: Path) -> None:
                 store.execute("INSERT INTO vectors VALUES (NULL, ?, ?, 0, x'')", (number, model))
                 for cell, person in enumerate(random.choice(2000, 2, replace=False, p=shares / shares.sum())):
                     face = people[person] * (random.random() > 0.25) + 0.85 * random.normal(size=256)
-                    store.execute("INSERT INTO annotations VALUES (?, ?, ?, 0, ?, 0, '', 1, ?)",
+                    store.execute("INSERT INTO annotations VALUES (?, ?, ?, 0, ?, 0, '', 1, ?, '')",
                                   (number, model, cell, box, (face / np.linalg.norm(face)).astype("<f4").tobytes()))
         start = time.monotonic()
         while store.execute("SELECT 1 FROM annotations WHERE cluster = 0 LIMIT 1").fetchall():
@@ -151,10 +157,59 @@ def scale(server: Server, work: Path) -> None:
               f"{n_people} people listed in {time.monotonic() - grouped:.2f} s")
 
 
+def crop(left: float, top: float, right: float, bottom: float) -> Edit:
+    return lambda image: image.crop((int(left * image.width), int(top * image.height), int(right * image.width), int(bottom * image.height)))
+
+
+EDITS: dict[str, Edit] = {
+    "saved again": lambda image: image,
+    "resized to 70 %": lambda image: image.resize((image.width * 7 // 10, image.height * 7 // 10),
+                                                  Image.Resampling.NEAREST if image.mode == "I" else Image.Resampling.LANCZOS),
+    "cropped by 15 % and 10 %": crop(0, 0, 0.85, 0.9),
+    "cropped by 40 % and 10 %": crop(0.4, 0.1, 1, 1),
+    "mirrored": lambda image: image.transpose(Image.Transpose.FLIP_LEFT_RIGHT),
+    "tilted by 3 degrees": lambda image: crop(0.05, 0.05, 0.95, 0.95)(image.rotate(3)),
+    "turned sideways": lambda image: image.transpose(Image.Transpose.ROTATE_90),
+}
+
+
+def edits(server: Server, work: Path, folder: Path) -> None:
+    """Count the faces that keep their ids, and so their corrections. The truth is a map of the ids that is edited like the photo."""
+    photos = {path.name: Image.open(path).convert("RGB") for path in folder.glob("*.jpg")}
+    (work / "photos").mkdir()
+    url = server.add(work / "photos")
+    server.wait_for_jobs()
+
+    def faces_after(edit: Edit, quality: int) -> list[tuple[str, int, list[float]]]:
+        for name, photo in photos.items():
+            edit(photo).save(work / "photos" / name, quality=quality)
+        server.ask(url + "/update", "POST")
+        server.wait_for_jobs()
+        server.wait(url, len(photos))
+        return [(image["name"], face["id"], face["box"]) for image in server.ask(url + "/images?limit=10000")["images"]
+                for face in server.ask(f"{url}/faces?images={image['id']}")["faces"]]
+
+    maps = {name: Image.new("I", photo.size) for name, photo in photos.items()}
+    ids = set()
+    for name, face, (x, y, width, height) in faces_after(Image.Image.copy, 95):
+        across, down = maps[name].size
+        maps[name].paste(face, (int(x * across), int(y * down), int((x + width) * across), int((y + height) * down)))
+        ids.add(face)
+    print(f"{len(ids)} faces in {len(photos)} photos")
+    for title, one in EDITS.items():
+        for step, edit, quality in ((title, one, 70), ("  and restored", Image.Image.copy, 95)):
+            counts: collections.Counter[str] = collections.Counter()
+            for name, face, (x, y, width, height) in faces_after(edit, quality):
+                truth = np.asarray(edit(maps[name]))
+                wanted = truth[int((y + height / 2) * truth.shape[0]), int((x + width / 2) * truth.shape[1])]
+                counts["kept" if face == wanted else "another's id" if face in ids else "new id" if wanted else "not found before"] += 1
+            print(f"{step}: {dict(counts)}", flush=True)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("program")
-    parser.add_argument("kind", choices=["lfw", "families", "children", "children-dated", "children-staggered", "scale"])
+    parser.add_argument("kind", choices=["lfw", "families", "children", "children-dated", "children-staggered", "scale", "edits"])
     parser.add_argument("folder", type=Path, nargs="?")
     parser.add_argument("--tuning", action="store_true")
     options = parser.parse_args()
@@ -163,6 +218,8 @@ def main() -> None:
         try:
             if options.kind == "scale":
                 scale(server, Path(work))
+            elif options.kind == "edits":
+                edits(server, Path(work), options.folder)
             else:
                 score(server, Path(work), list(libraries(options.kind, options.folder, options.tuning)))
         finally:
