@@ -157,10 +157,12 @@ CREATE TABLE looks (
 
 -- What analysers have found, such as faces. An analyser is a row of `models` without a hash, and is
 -- on while it has a pass. An image that it has analysed has an empty row in `vectors`.
+-- When an image changes, its faces move to the version 'former' of their analyser until they are
+-- found again.
 CREATE TABLE annotations (
     image INTEGER NOT NULL,
     model INTEGER NOT NULL,
-    cell INTEGER NOT NULL, -- where its centre is in a grid of 32 x 32; identifies it in the image
+    cell INTEGER NOT NULL, -- where its centre first was in a grid of 32 x 32; its id in the image
     cluster INTEGER NOT NULL DEFAULT 0, -- 0 until it is grouped
     box BLOB NOT NULL, -- four floats: x, y, width and height, as fractions of the upright image
     time_ms INTEGER NOT NULL,
