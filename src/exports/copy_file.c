@@ -198,8 +198,7 @@ static enum ica_status sync_copy(int folder, const char *name, struct ica_error 
     if (fd >= 0) {
         (void)close(fd);
     }
-    (void)fsync(folder); /* not supported by every file system */
-    return status;
+    return status ? status : ica_file_sync(folder, err);
 }
 
 /* Move across file systems: the original is deleted only once the copy is complete. */
