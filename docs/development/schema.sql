@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 16;
+PRAGMA user_version = 17;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -51,8 +51,9 @@ CREATE TABLE collections (
 -- The API keys that a collection is shared with.
 CREATE TABLE grants (
     collection TEXT NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
-    key TEXT NOT NULL, -- its id, after 'view:' for the role view
+    key TEXT NOT NULL, -- its id
     can_write INTEGER NOT NULL,
+    is_view_only INTEGER NOT NULL DEFAULT 0, -- it gets no hidden images
     PRIMARY KEY (collection, key)
 );
 

@@ -208,7 +208,8 @@ class Disks(FaultTest):
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
             self.assertEqual(server.get(collection + "/images?name=red")["found"], 2)
-            self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), 3 if version < 11 else 5)  # with themes
+            n_decisions = 3 if version < 11 else 5 if version < 16 else 6  # with themes, then a favourite
+            self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), n_decisions)
 
     def test_read_only_in_format_6(self):
         self.check_read_only_in_format(6)
@@ -224,6 +225,9 @@ class Disks(FaultTest):
 
     def test_read_only_in_format_15(self):
         self.check_read_only_in_format(15)
+
+    def test_read_only_in_format_16(self):
+        self.check_read_only_in_format(16)
 
     def test_read_only_in_format_10(self):
         self.check_read_only_in_format(10)

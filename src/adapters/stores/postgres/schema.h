@@ -7,7 +7,7 @@
 
 /* ---- Numbered migrations (tables.c) ---------------------------------------------------------- */
 
-#define ICA_POSTGRES_FORMAT 7
+#define ICA_POSTGRES_FORMAT 8
 
 /* Notified by each transaction that adds to `events`. */
 #define ICA_POSTGRES_EVENT_CHANNEL "ica_events"

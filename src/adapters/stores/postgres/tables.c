@@ -438,24 +438,13 @@ static const char videos_and_text[] =
     "CREATE INDEX word_index ON annotations USING gin (to_tsvector('simple', words))"
     "  WHERE words <> '';";
 
+static const char view_role[] =
+    "ALTER TABLE grants ADD is_view_only boolean NOT NULL DEFAULT false;";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
-    {1, images},
-    {1, embeddings},
-    {1, groupings},
-    {1, assignments},
-    {1, jobs},
-    {1, events},
-    {1, embedding_queue},
-    {1, server_state},
-    {1, access_keys},
-    {1, vector_indexes},
-    {2, themes},
-    {3, traits},
-    {4, scopes},
-    {4, corrections},
-    {5, labels},
-    {6, hidden_images},
-    {6, annotations},
-    {7, videos_and_text},
-    {0, NULL},
+    {1, images},      {1, embeddings},      {1, groupings},       {1, assignments},
+    {1, jobs},        {1, events},          {1, embedding_queue}, {1, server_state},
+    {1, access_keys}, {1, vector_indexes},  {2, themes},          {3, traits},
+    {4, scopes},      {4, corrections},     {5, labels},          {6, hidden_images},
+    {6, annotations}, {7, videos_and_text}, {8, view_role},       {0, NULL},
 };

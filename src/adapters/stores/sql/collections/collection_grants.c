@@ -2,20 +2,15 @@
 /* The owner of a collection, and the keys that it is shared with. */
 #include "adapters/stores/sql/collections/collection_database.h"
 
-/* Marks the role `view` in the column `key`, so that a version without that role cannot take the
- * row for a grant to read. */
-#define VIEW "'view:'"
-
 enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
                                            struct ica_grants *out, struct ica_error *err)
 {
     struct ica_statement *statement = NULL;
     bool row = true;
-    enum ica_status status = ica_database_prepare(database,
-                                                  "SELECT replace(key, " VIEW
-                                                  ", ''), can_write, key LIKE " VIEW " || '%'"
-                                                  " FROM grants WHERE collection = ?1 ORDER BY 1",
-                                                  &statement, err);
+    enum ica_status status = ica_database_prepare(
+        database,
+        "SELECT key, can_write, is_view_only FROM grants WHERE collection = ?1 ORDER BY key",
+        &statement, err);
     if (!status) {
         ica_bind_text(statement, 1, id);
     }
@@ -34,8 +29,7 @@ enum ica_status ica_collection_read_grants(const struct ica_database *database, 
     return status;
 }
 
-/* Run `sql` with the collection as ?1, the key as ?2, and whether it may write as ?3 if there is
- * one. */
+/* Run `sql` with the collection as ?1, the key as ?2, and its role as ?3 and ?4. */
 static enum ica_status run(const struct ica_database *database, const char *sql, const char *id,
                            const struct ica_grant *grant, struct ica_error *err)
 {
@@ -45,6 +39,7 @@ static enum ica_status run(const struct ica_database *database, const char *sql,
         ica_bind_text(statement, 1, id);
         ica_bind_text(statement, 2, grant->key);
         ica_bind_bool(statement, 3, grant->role == ICA_ROLE_WRITE);
+        ica_bind_bool(statement, 4, grant->role == ICA_ROLE_VIEW);
         status = ica_database_execute(database, statement, err);
     }
     ica_statement_free(statement);
@@ -60,18 +55,16 @@ enum ica_status ica_collection_write_grant(const struct ica_database *database, 
         status = ica_grants_put(&grants, grant, err); /* checks the limit */
     }
     if (!status) {
-        status = run(database,
-                     "DELETE FROM grants WHERE collection = ?1 AND key IN (?2, " VIEW " || ?2)", id,
-                     grant, err);
+        status =
+            run(database, "DELETE FROM grants WHERE collection = ?1 AND key = ?2", id, grant, err);
     }
     if (status || grant->role == ICA_ROLE_NONE) {
         return status;
     }
     return run(database,
-               grant->role == ICA_ROLE_OWNER ? "UPDATE collections SET owner = ?2 WHERE id = ?1"
-               : grant->role == ICA_ROLE_VIEW
-                   ? "INSERT INTO grants (collection, key, can_write) VALUES (?1, " VIEW
-                     " || ?2, ?3)"
-                   : "INSERT INTO grants (collection, key, can_write) VALUES (?1, ?2, ?3)",
+               grant->role == ICA_ROLE_OWNER
+                   ? "UPDATE collections SET owner = ?2 WHERE id = ?1"
+                   : "INSERT INTO grants (collection, key, can_write, is_view_only)"
+                     " VALUES (?1, ?2, ?3, ?4)",
                id, grant, err);
 }

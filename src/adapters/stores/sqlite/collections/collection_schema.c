@@ -460,6 +460,10 @@ static const struct ica_upgrade upgrades[] = {
             "CREATE TRIGGER words_deleted AFTER DELETE ON annotations WHEN old.words <> '' BEGIN"
             "  INSERT INTO word_index (word_index, rowid, words)"
             "  VALUES ('delete', old.image, old.words); END;"},
+
+    /* The role `view`. Annotations may also be former faces: see vector_rows.h. */
+    {.version = 17,
+     .sql = "ALTER TABLE grants ADD COLUMN is_view_only INTEGER NOT NULL DEFAULT 0;"},
 };
 
 /* Before format 8 an image had one embedding, and nothing derived was stored. */
@@ -502,9 +506,9 @@ static bool can_run(const struct ica_database *database, const char *sql)
 /* Formats 5 and 6 have the same tables; views add what format 7 has. */
 static enum ica_status adapt_to_format_7(const struct ica_database *database, struct ica_error *err)
 {
-    static const char views[] =
-        "DROP VIEW temp.images;" IMAGES_OF_FORMAT_6
-        "CREATE TEMP VIEW grants (collection, key, can_write) AS SELECT '', '', 0 WHERE 0;";
+    static const char views[] = "DROP VIEW temp.images;" IMAGES_OF_FORMAT_6
+                                "CREATE TEMP VIEW grants (collection, key, can_write, is_view_only)"
+                                "  AS SELECT '', '', 0, 0 WHERE 0;";
     if (can_run(database, "SELECT ctime_ns FROM main.images LIMIT 0")) {
         return ICA_OK;
     }
@@ -645,7 +649,10 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     enum ica_status status =
         ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
     status = status ? status : adapt_to_format_15(database, err);
-    return status ? status : ica_database_run(database, views, err);
+    if (!status && !can_run(database, "SELECT duration_ms FROM main.images LIMIT 0")) {
+        status = ica_database_run(database, views, err);
+    }
+    return status ? status : ica_database_run(database, ADD_ZERO("grants", "is_view_only"), err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -655,7 +662,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 16,
+    .version = 17,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };
