@@ -20,6 +20,7 @@
 #include "domain/image/photo_name.h"
 #include "domain/image/takeout_name.h"
 #include "ports/sidecar.h"
+#include "support/files/video_facts.h"
 
 /* Where the name of a file begins. */
 static const char *name_of(const char *path)
@@ -262,7 +263,7 @@ static bool is_version_sidecar(const struct ica_photo_set *set, const char *path
            strcasecmp(number + 2 + length, ".xmp") == 0 && access(photo, F_OK) != 0;
 }
 
-/* Whether a file that begins with the photo's stem belongs to it. */
+/* Whether a file that begins with the photo's stem is named as if it belonged to it. */
 static bool belongs(const struct ica_photo_set *set, const struct ica_beside *item)
 {
     const char *suffix = item->path + set->stem;
@@ -301,9 +302,13 @@ static void add_with_stem(const struct ica_companions *companions, struct ica_ph
             !belongs(set, item)) {
             continue;
         }
-        if (item->is_image) {
-            set->has_siblings |= !item->has_left;
-        } else {
+        enum ica_pairing pairing = item->is_image ? ICA_PAIRING_REFUTED
+                                   : ica_is_motion_name(item->path)
+                                       ? ica_video_pairing(item->path, set->name)
+                                       : ICA_PAIRING_PROVEN;
+        /* A video in doubt counts as shared: it is copied with the photo, but not moved. */
+        set->has_siblings |= pairing != ICA_PAIRING_PROVEN && !item->has_left;
+        if (pairing != ICA_PAIRING_REFUTED) {
             add_to_set(set, item->path, item->path + set->stem);
         }
     }

@@ -34,7 +34,7 @@ struct ica_photo_set {
     const char *name;  /* the path that the photo is named after: its own, unless it was uploaded */
     size_t stem;       /* bytes of `name` before its extension */
     size_t marked;     /* the file whose stem has Apple's mark, IMG_O0001.AAE; 0 if there is none */
-    bool has_siblings; /* other input images are related to this photo too */
+    bool has_siblings; /* other input images, or videos not proven to be its own, have its stem */
     const char *shared_json; /* its file from Takeout, if that is another image's too; or NULL */
 };
 
@@ -48,7 +48,8 @@ bool ica_companion_is_video(const char *path);
 enum ica_status ica_companions_find(struct ica_companions *companions, const char *const paths[],
                                     size_t n, struct ica_error *err) ICA_MUST_CHECK;
 
-/* The set of one of the input images. It never includes another input image. */
+/* The set of one of the input images. It never includes another input image, nor a video that is
+ * known to share only its name. */
 struct ica_photo_set ica_related_files_of(const struct ica_companions *companions,
                                           const char *path);
 

@@ -3,20 +3,18 @@
  * to a photo (companions) are left out. */
 #include "exports/video_files.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
-#include "domain/image/mp4_date.h"
 #include "exports/sidecars.h"
+#include "support/files/video_facts.h"
 
 #define COMPANION 0 /* temporary `event` of a video that belongs to a photo */
 
@@ -74,25 +72,17 @@ enum ica_status ica_video_files_find(struct ica_video_files *videos,
     return ICA_OK;
 }
 
-static bool read_at(void *context, uint64_t offset, void *out, size_t size)
-{
-    return pread(*(const int *)context, out, size, (off_t)offset) == (ssize_t)size;
-}
-
 static void read_date(const char *path, struct ica_image_info *info)
 {
     struct stat file_stat;
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (fd < 0) {
+    struct ica_mp4_facts facts = {.info = *info};
+    if (!ica_video_facts_read(path, &facts)) {
         return; /* copying it will report why */
     }
-    if (fstat(fd, &file_stat) == 0) {
-        ica_mp4_take_date(&(struct ica_mp4_file){(uint64_t)file_stat.st_size, &fd, read_at}, info);
-        if (!*info->taken_at) {
-            ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
-        }
+    *info = facts.info;
+    if (!*info->taken_at && stat(path, &file_stat) == 0) {
+        ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
     }
-    (void)close(fd);
 }
 
 /* `info` has the date from the name or from Takeout, if there is one. */

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: the date of a video. Nothing outside the file is read, and a date is whole or
- * absent. */
+/* Fuzz target: the metadata of a video, and of its photo. Nothing outside the file is read, and a
+ * date is whole or absent. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/image/live_photo.h"
 #include "domain/image/local_time.h"
 #include "domain/image/mp4_date.h"
 
@@ -28,10 +29,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct bytes bytes = {data, size};
-    struct ica_image_info info = {.format = ""};
+    struct ica_mp4_facts video = {0};
     int64_t clock_s;
-    ica_mp4_take_date(&(struct ica_mp4_file){size, &bytes, read_bytes}, &info);
-    if (ica_photo_clock_s(&info, &clock_s) != (info.facts.date_kind != ICA_DATE_NONE)) {
+    ica_mp4_read(&(struct ica_mp4_file){size, &bytes, read_bytes}, &video);
+    if (ica_photo_clock_s(&video.info, &clock_s) != (video.info.facts.date_kind != ICA_DATE_NONE)) {
+        abort();
+    }
+    if (ica_live_photo_pairing(&video, data, size) != ICA_PAIRING_REFUTED &&
+        !ica_live_photo_is_possible(&video)) {
         abort();
     }
     return 0;

@@ -95,14 +95,16 @@ def with_exif(jpeg, time, camera, position=None, tags=None):
     return jpeg[:2] + b"\xff\xe1" + struct.pack(">H", len(segment) + 2) + segment + jpeg[2:]
 
 
-def mp4(time):
-    """An MP4 file without tracks, whose movie header has this creation time."""
+def mp4(time, duration_s=0, identifier=None):
+    """An MP4 file without tracks, whose movie header has this creation time and duration."""
     def box(kind, data):
         return struct.pack(">I", len(data) + 8) + kind + data
     seconds = int((time - datetime.datetime(1904, 1, 1, tzinfo=datetime.timezone.utc)).total_seconds())
     matrix = struct.pack(">9I", 0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000)
-    header = struct.pack(">6IH10x36s24xI", 0, seconds, seconds, 1000, 0, 0x10000, 0x100, matrix, 1)
-    return box(b"ftyp", b"isom\0\0\2\0isommp41") + box(b"mdat", b"") + box(b"moov", box(b"mvhd", header))
+    header = struct.pack(">6IH10x36s24xI", 0, seconds, seconds, 1000, 1000 * duration_s, 0x10000, 0x100, matrix, 1)
+    keys = box(b"keys", struct.pack(">II", 0, 1) + box(b"mdta", b"com.apple.quicktime.content.identifier"))
+    meta = box(b"meta", keys + box(b"ilst", box(b"\0\0\0\1", box(b"data", bytes(8) + identifier)))) if identifier else b""
+    return box(b"ftyp", b"isom\0\0\2\0isommp41") + box(b"mdat", b"") + box(b"moov", box(b"mvhd", header) + meta)
 
 
 class Roll:

@@ -261,7 +261,8 @@ class CleanUp(CollectionTest):
 
     def test_shared_files_go_with_the_last_photo_that_has_them(self):
         twin, shared = "IMG_1004.jpeg", {"IMG_1004.AAE", "IMG_1004.MOV"}
-        self.write([(twin, (self.roll / OTHER).read_bytes()), *((name, b"shared") for name in shared)])
+        live = camera_roll.mp4(datetime.datetime.fromisoformat("2025-07-13 16:20:04+00:00"), duration_s=3)
+        self.write([(twin, (self.roll / OTHER).read_bytes()), *((name, live) for name in shared)])
         self.start()
         self.cull({OTHER: None})
         self.command("clean-up", "photos", "--move-to", self.aside)

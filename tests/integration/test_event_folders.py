@@ -19,7 +19,7 @@ DOWNLOADED = datetime.datetime(2026, 1, 10, tzinfo=datetime.timezone.utc).timest
 
 
 def filmed(time):
-    return mp4(datetime.datetime.fromisoformat(time))
+    return mp4(datetime.datetime.fromisoformat(time), duration_s=3)
 
 
 def tree(folder):
@@ -35,7 +35,7 @@ class EventFolders(CollectionTest):
                    for (name, (time, position)), sample in zip(SHOTS.items(), samples, strict=False))
         huge_box = struct.pack(">I4sQ", 1, b"mdat", 2 ** 63)
         self.write([("scan.jpg", samples[-1].read_bytes()),
-                    ("IMG_1.MOV", filmed("2025-12-03T09:05+13:00")),  # a Live Photo's goes by its name
+                    ("IMG_1.MOV", filmed("2025-07-12T10:05+01:00")),  # a Live Photo's
                     ("apple.mov", APPLE_MOV.read_bytes()), ("apple.mov.xmp", b""),
                     ("clips/utc.mp4", filmed("2025-12-02T20:30+00:00")),
                     ("VID-20250712-WA0001.mp4", filmed("1904-01-01T00:00+00:00")),

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the creation date of an MP4 or QuickTime video.
+/* Reads the creation date, duration and identifier of an MP4 or QuickTime video.
  *
- * A file is a tree of boxes (ISO/IEC 14496-12). The dates are in moov/mvhd and, as the item of a
- * key, in moov/meta (Apple) or moov/udta/meta (FFmpeg). */
+ * A file is a tree of boxes (ISO/IEC 14496-12). The facts are in moov/mvhd and, as the items of
+ * keys, in moov/meta (Apple) or moov/udta/meta (FFmpeg). */
 #include "domain/image/mp4_date.h"
 
 #include <string.h>
@@ -14,6 +14,8 @@
 #define EPOCH_1904_S  INT64_C(2082844800)
 #define YEAR_1990_S   INT64_C(631152000) /* an earlier time comes from a clock that was never set */
 #define CREATION_DATE "com.apple.quicktime.creationdate"
+#define IDENTIFIER    "com.apple.quicktime.content.identifier"
+#define TEXT_SIZE     64
 
 struct reader {
     const struct ica_mp4_file *file;
@@ -81,39 +83,69 @@ static bool find_box(struct reader *reader, struct range parent, const void *wan
 }
 
 static void read_movie_header(struct reader *reader, struct range movie,
-                              struct ica_image_info *info)
+                              struct ica_mp4_facts *facts)
 {
     struct range header;
-    uint8_t bytes[12]; /* version, flags, and a time of 32 bits, or of 64 in version 1 */
-    if (find_box(reader, movie, "mvhd", &header) &&
-        read_bytes(reader, &header, bytes, sizeof bytes)) {
-        uint64_t time_s = big_endian(bytes + 4, bytes[0] == 1 ? 8 : 4);
-        if (time_s >= EPOCH_1904_S + YEAR_1990_S && time_s <= INT64_MAX) {
-            ica_photo_set_moment(info, ICA_DATE_DIGITIZED, (int64_t)time_s - EPOCH_1904_S);
-        }
+    /* Version and flags, times of creation and change, ticks per second, duration in ticks. */
+    uint8_t bytes[32];
+    if (!find_box(reader, movie, "mvhd", &header) ||
+        !read_bytes(reader, &header, bytes, sizeof bytes)) {
+        return;
+    }
+    size_t time_size = bytes[0] == 1 ? 8 : 4;
+    uint64_t time_s = big_endian(bytes + 4, time_size);
+    uint64_t ticks_per_s = big_endian(bytes + 4 + 2 * time_size, 4);
+    if (time_s >= EPOCH_1904_S + YEAR_1990_S && time_s <= INT64_MAX) {
+        ica_photo_set_moment(&facts->info, ICA_DATE_DIGITIZED, (int64_t)time_s - EPOCH_1904_S);
+    }
+    /* The header of a fragmented file counts only the first fragment. */
+    if (ticks_per_s > 0 && !find_box(reader, movie, "mvex", &header)) {
+        facts->duration_s =
+            (double)big_endian(bytes + 8 + 2 * time_size, time_size) / (double)ticks_per_s;
     }
 }
 
-/* Keys are numbered from 1; 0 if the date is not among them. */
-static uint32_t find_date_key(struct reader *reader, struct range meta)
+static bool read_text(const struct reader *reader, struct range range, char text[TEXT_SIZE])
+{
+    memset(text, 0, TEXT_SIZE);
+    return range.end - range.at < TEXT_SIZE &&
+           read_bytes(reader, &range, text, (size_t)(range.end - range.at));
+}
+
+/* Keys are numbered from 1; 0 if `name` is not among them. */
+static uint32_t find_key(struct reader *reader, struct range meta, const char *name)
 {
     struct range keys;
     struct range key;
-    uint8_t bytes[sizeof CREATION_DATE - 1];
-    if (!find_box(reader, meta, "keys", &keys) || !read_bytes(reader, &keys, bytes, 8)) {
-        return 0; /* the 8 bytes are version, flags and count */
+    uint8_t bytes[8]; /* version, flags and count */
+    char text[TEXT_SIZE];
+    if (!find_box(reader, meta, "keys", &keys) || !read_bytes(reader, &keys, bytes, sizeof bytes)) {
+        return 0;
     }
     for (uint32_t number = 1; next_box(reader, &keys, bytes, &key); number++) {
-        if (key.end - key.at == sizeof bytes && read_bytes(reader, &key, bytes, sizeof bytes) &&
-            memcmp(bytes, CREATION_DATE, sizeof bytes) == 0) {
+        if (key.end - key.at == strlen(name) && read_text(reader, key, text) &&
+            strcmp(text, name) == 0) {
             return number;
         }
     }
     return 0;
 }
 
-static void read_creation_date(struct reader *reader, struct range parent,
-                               struct ica_image_info *info)
+static bool read_item(struct reader *reader, struct range meta, const char *name,
+                      char text[TEXT_SIZE])
+{
+    uint32_t key = find_key(reader, meta, name);
+    const uint8_t item_type[4] = {0, 0, (uint8_t)(key >> 8), (uint8_t)key};
+    uint8_t bytes[8]; /* type and locale */
+    struct range list;
+    struct range item;
+    struct range data;
+    return key && find_box(reader, meta, "ilst", &list) &&
+           find_box(reader, list, item_type, &item) && find_box(reader, item, "data", &data) &&
+           read_bytes(reader, &data, bytes, sizeof bytes) && read_text(reader, data, text);
+}
+
+static void read_items(struct reader *reader, struct range parent, struct ica_mp4_facts *facts)
 {
     struct range meta;
     if (!find_box(reader, parent, "meta", &meta)) {
@@ -121,28 +153,20 @@ static void read_creation_date(struct reader *reader, struct range parent,
     }
     /* MP4 starts the box with a version and flags of 0; QuickTime does not. */
     struct range rest = meta;
-    uint8_t bytes[8];
+    uint8_t bytes[4];
     if (read_bytes(reader, &rest, bytes, 4) && big_endian(bytes, 4) == 0) {
         meta = rest;
     }
-    uint32_t key = find_date_key(reader, meta);
-    const uint8_t item_type[4] = {0, 0, (uint8_t)(key >> 8), (uint8_t)key};
-    struct range list;
-    struct range item;
-    struct range data;
-    char text[40];
-    if (key && find_box(reader, meta, "ilst", &list) && find_box(reader, list, item_type, &item) &&
-        find_box(reader, item, "data", &data) &&
-        read_bytes(reader, &data, bytes, 8) /* type and locale */ &&
-        data.end - data.at <= sizeof text) {
-        size_t size = (size_t)(data.end - data.at);
-        if (read_bytes(reader, &data, text, size)) {
-            ica_photo_take_date(info, ICA_DATE_TAKEN, text, size, NULL, 0);
-        }
+    char text[TEXT_SIZE];
+    if (read_item(reader, meta, CREATION_DATE, text)) {
+        ica_photo_take_date(&facts->info, ICA_DATE_TAKEN, text, strlen(text), NULL, 0);
+    }
+    if (read_item(reader, meta, IDENTIFIER, text)) {
+        ica_photo_text(text, strlen(text), facts->identifier, sizeof facts->identifier);
     }
 }
 
-void ica_mp4_take_date(const struct ica_mp4_file *file, struct ica_image_info *info)
+void ica_mp4_read(const struct ica_mp4_file *file, struct ica_mp4_facts *facts)
 {
     struct reader reader = {.file = file};
     struct range movie;
@@ -150,9 +174,9 @@ void ica_mp4_take_date(const struct ica_mp4_file *file, struct ica_image_info *i
     if (!find_box(&reader, (struct range){0, file->size}, "moov", &movie)) {
         return;
     }
-    read_movie_header(&reader, movie, info);
-    read_creation_date(&reader, movie, info);
+    read_movie_header(&reader, movie, facts);
+    read_items(&reader, movie, facts);
     if (find_box(&reader, movie, "udta", &user_data)) {
-        read_creation_date(&reader, user_data, info);
+        read_items(&reader, user_data, facts);
     }
 }

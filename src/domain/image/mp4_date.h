@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The recording date of an MP4, QuickTime or 3GP file. */
+/* The recording date, duration and identifier of an MP4, QuickTime or 3GP file. */
 #ifndef ICA_DOMAIN_IMAGE_MP4_DATE_H
 #define ICA_DOMAIN_IMAGE_MP4_DATE_H
 
@@ -17,9 +17,16 @@ struct ica_mp4_file {
     bool (*read)(void *context, uint64_t offset, void *out, size_t size);
 };
 
-/* Set the date of `info`: Apple's `creationdate`, which has an offset from UTC, as ICA_DATE_TAKEN;
- * else the movie header's creation time, in UTC, as ICA_DATE_DIGITIZED. Any other or damaged file
- * leaves `info` unchanged. The number of reads is bounded. */
-void ica_mp4_take_date(const struct ica_mp4_file *file, struct ica_image_info *info);
+struct ica_mp4_facts {
+    /* Only its date is set: Apple's `creationdate`, which has an offset from UTC, as
+     * ICA_DATE_TAKEN; else the movie header's creation time, in UTC, as ICA_DATE_DIGITIZED. */
+    struct ica_image_info info;
+    double duration_s;
+    char identifier[64]; /* Apple's content identifier, which both files of a Live Photo have */
+};
+
+/* Add what the file says to `facts`. Any other or damaged file leaves them unchanged. The number of
+ * reads is bounded. */
+void ica_mp4_read(const struct ica_mp4_file *file, struct ica_mp4_facts *facts);
 
 #endif

@@ -24,6 +24,7 @@
 #include "support/files/folders.h"
 #include "support/files/inode_set.h"
 #include "support/files/system_folder.h"
+#include "support/files/video_facts.h"
 
 #define NS_PER_S    INT64_C(1000000000)
 #define MAX_SECONDS (INT64_MAX / NS_PER_S - 1)
@@ -328,7 +329,23 @@ static int by_stem(const void *a, const void *b)
     return order ? order : (n_x > n_y) - (n_x < n_y);
 }
 
-static enum ica_status mark_videos(struct ica_found_list *list, struct ica_error *err)
+/* `photos` are sorted by stem; several may have the video's. */
+static bool belongs_to_any(const char *video, const char *const photos[], size_t n)
+{
+    const char *const *photo = bsearch(&video, photos, n, sizeof *photos, by_stem);
+    while (photo && photo > photos && by_stem(photo - 1, &video) == 0) {
+        photo--;
+    }
+    for (; photo && photo < photos + n && by_stem(photo, &video) == 0; photo++) {
+        if (ica_video_pairing(video, *photo) == ICA_PAIRING_PROVEN) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum ica_status mark_videos(struct ica_found_list *list, const struct ica_monitor *monitor,
+                                   struct ica_error *err)
 {
     const char **photos = ica_array_new(list->n_items, sizeof *photos);
     size_t n = 0;
@@ -345,14 +362,16 @@ static enum ica_status mark_videos(struct ica_found_list *list, struct ica_error
         has_videos |= item->is_video;
     }
     qsort(photos, has_videos ? n : 0, sizeof *photos, by_stem);
-    for (size_t i = 0; i < list->n_items; i++) {
+    bool goes_on = true;
+    for (size_t i = 0; i < list->n_items && goes_on; i++) {
         struct ica_found *item = &list->items[i];
-        item->is_video =
-            item->is_video && !(ica_is_motion_name(item->path) &&
-                                bsearch(&item->path, photos, n, sizeof *photos, by_stem));
+        if (item->is_video && ica_is_motion_name(item->path)) {
+            item->is_video = !belongs_to_any(item->path, photos, n);
+            goes_on = ica_monitor_step(monitor, ICA_STAGE_FINDING, list->n_items, 0);
+        }
     }
     free(photos);
-    return ICA_OK;
+    return goes_on ? ICA_OK : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
 enum ica_status ica_walk(const struct ica_walk_options *options, char *const paths[],
@@ -370,7 +389,7 @@ enum ica_status ica_walk(const struct ica_walk_options *options, char *const pat
     close_gaps(list);
     free(walk.files.slots);
     free(walk.entered.slots);
-    return status ? status : mark_videos(list, err);
+    return status ? status : mark_videos(list, options->monitor, err);
 }
 
 void ica_found_list_clear(struct ica_found_list *list)
