@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/image/resample.h"
+
 /* These thresholds were tuned on simulated bursts (bench/quality.md), except PAPER, which is a
  * heuristic. */
 #define MAX_SHIFT   5 /* the largest shift is a side divided by this */
@@ -383,4 +385,49 @@ bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_mi
     }
     free(buffer);
     return covers;
+}
+
+/* ---- Copies ---- */
+
+/* Levels of brightness by which a copy's pixel may differ. On 160 copies of photos and pages the
+ * largest difference was 13; one other digit on a page gave at least 28. */
+#define COPY_NOISE      14
+#define COPY_EDGE_SHARE 0.2 /* of the contrast nearby, on top: filters differ at edges */
+
+static int contrast_at(const struct ica_miniature_level *level, int x, int y)
+{
+    const struct box box = overlap((struct box){x - 2, y - 2, x + 3, y + 3}, level, 0, 0);
+    int darkest = UINT8_MAX;
+    int lightest = 0;
+    for (int row = box.top; row < box.bottom; row++) {
+        for (int column = box.left; column < box.right; column++) {
+            darkest = min_int(darkest, level->samples[row * level->width + column]);
+            lightest = max_int(lightest, level->samples[row * level->width + column]);
+        }
+    }
+    return lightest - darkest;
+}
+
+bool ica_close_up_is_copy(const struct ica_pixels *keeper, const struct ica_pixels *copy)
+{
+    struct ica_pixels reduced = {0};
+    struct ica_miniature a = {0};
+    struct ica_miniature b = {0};
+    bool is_copy = copy->width > 4 * SPOT && copy->height > 4 * SPOT &&
+                   !ica_resize_to(keeper, copy->width, copy->height, &reduced, NULL) &&
+                   !ica_miniature_make(&a, &reduced, NULL) && !ica_miniature_make(&b, copy, NULL);
+    if (is_copy) {
+        const struct ica_miniature_level kept = ica_miniature_level(&a, 0);
+        blur(a.samples, a.width, a.height);
+        blur(b.samples, b.width, b.height);
+        for (int i = 0; i < a.width * a.height && is_copy; i++) {
+            int excess = abs(a.samples[i] - b.samples[i]) - COPY_NOISE;
+            is_copy = excess <= 0 ||
+                      excess <= COPY_EDGE_SHARE * contrast_at(&kept, i % a.width, i / a.width);
+        }
+    }
+    ica_pixels_clear(&reduced);
+    ica_miniature_clear(&a);
+    ica_miniature_clear(&b);
+    return is_copy;
 }

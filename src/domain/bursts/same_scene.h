@@ -32,4 +32,12 @@ struct ica_scene_match ica_scene_match(const struct ica_miniature *a,
  * out of memory. */
 bool ica_close_up_covers(const struct ica_miniature *keeper, const struct ica_miniature *frame);
 
+/* The size of the pictures for ica_close_up_is_copy(), at which a page's small print is legible. */
+#define ICA_COPY_CLOSE_UP_PIXELS 1228800
+
+/* Whether `copy` is `keeper`, at most reduced, sharpened and compressed. Nothing shakes between
+ * copies, so this is much stricter: one other digit on a page counts. Both are sRGB. False when out
+ * of memory. */
+bool ica_close_up_is_copy(const struct ica_pixels *keeper, const struct ica_pixels *copy);
+
 #endif

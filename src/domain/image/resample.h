@@ -59,4 +59,8 @@ enum ica_status ica_resample(const struct ica_pixels *from, const struct ica_axi
                              const struct ica_axis *vertical, struct ica_pixels *to,
                              struct ica_error *err) ICA_MUST_CHECK;
 
+/* Scale all of `from` to that size, whatever its proportions were (resize.c). ICA_ENOMEM. */
+enum ica_status ica_resize_to(const struct ica_pixels *from, uint32_t width, uint32_t height,
+                              struct ica_pixels *to, struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

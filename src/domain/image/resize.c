@@ -158,3 +158,9 @@ enum ica_status ica_resize_fit(const struct ica_pixels *from, uint32_t max_side,
     struct part part = fit_part(from, longer < max_side ? longer : max_side, ICA_ROUND_NEAREST);
     return resize(from, part, ICA_FILTER_BICUBIC, to, err);
 }
+
+enum ica_status ica_resize_to(const struct ica_pixels *from, uint32_t width, uint32_t height,
+                              struct ica_pixels *to, struct ica_error *err)
+{
+    return resize(from, whole(width, height), ICA_FILTER_BICUBIC, to, err);
+}
