@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "domain/events/albums.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/photo_notes.h"
 #include "domain/image/same_picture.h"
@@ -334,6 +335,12 @@ static bool is_reliable(const struct ica_result_image *image)
     return !image->copy.is_changed && !image->copy.is_link && !image->copy.is_in_library;
 }
 
+static bool is_among_copies(const struct ica_result_image *image,
+                            const struct ica_result_image *other)
+{
+    return ica_folder_purpose(path_of(image), path_of(other)) == ICA_PURPOSE_COPIES;
+}
+
 /* Whether to keep `a` rather than `b`. Both point into the same array. */
 static bool is_preferred(const struct ica_result_image *a, const struct ica_result_image *b)
 {
@@ -351,7 +358,11 @@ static bool is_preferred(const struct ica_result_image *a, const struct ica_resu
         return better;
     }
     bool is_simpler = ica_has_simpler_name(a->id, b->id);
-    return is_simpler != ica_has_simpler_name(b->id, a->id) ? is_simpler : a < b;
+    if (is_simpler != ica_has_simpler_name(b->id, a->id)) {
+        return is_simpler;
+    }
+    bool is_original = is_among_copies(b, a);
+    return is_original != is_among_copies(a, b) ? is_original : a < b;
 }
 
 struct ica_best_copy ica_best_copy(const struct ica_result *result, size_t s)

@@ -57,6 +57,7 @@ struct ica_copy_fate {
         ICA_COPY_UNIQUE,      /* no kept copy has everything that it has */
         ICA_COPY_LINKED,      /* a link, or the same file as a kept copy */
         ICA_COPY_IN_LIBRARY,  /* another program's library owns it */
+        ICA_COPY_IN_ALBUM,    /* it or the copy that replaces it was put in an album */
         ICA_COPY_CHANGED,     /* changed or missing on disk since the comparison */
         ICA_COPY_UNCONFIRMED, /* a chosen copy is changed or missing on disk */
         ICA_COPY_SPARE,

@@ -2,6 +2,7 @@
 """`clean-up --accept all` takes only certain suggestions, and never a photo that a user has marked."""
 import datetime
 import json
+import math
 import pathlib
 import random
 import sqlite3
@@ -75,6 +76,10 @@ def page(seed, lines=24):
         for row in range(40 + 17 * line, 48 + 17 * line, 2):
             rows[row] = rows[row + 1] = b"".join(bytes([40 if c == "x" and chance.random() < 0.4 else 225]) * 2 for c in text)
     return b"".join(rows)
+
+
+def clip(second, duration_s=3, identifier=None):
+    return camera_roll.mp4(START.replace(tzinfo=datetime.timezone.utc) + datetime.timedelta(seconds=second), duration_s, identifier)
 
 
 class Safety(CollectionTest):
@@ -233,11 +238,80 @@ class Safety(CollectionTest):
         self.shoot("MVIMG_1", 0, self.picture() + b"video", **embedded("<GCamera:MicroVideo>1</GCamera:MicroVideo>"))
         self.shoot("export", 0, self.picture() + bytes(5000))
         self.shoot("IMG_1", 100, self.picture("clock"))
-        self.shoot("IMG_2", 101, self.picture("clock", blur=1), beside=("{}.MOV", b"video"))
+        self.shoot("IMG_2", 101, self.picture("clock", blur=1), beside=("{}.MOV", clip(101)))
         self.shoot("IMG_3", 200, self.picture("mug"))
         self.shoot("IMG_4", 201, self.picture("mug", blur=1) + b"MotionPhoto_Data video SEFT")
         self.add()
         self.assertEqual((self.command("duplicates", "photos", "--rest"), self.moved()), ("", set()))
+
+    def test_a_video_goes_with_a_photo_only_on_evidence(self):
+        own, other = b"E905E6C6-0000-4805-942F-9904A0281F02", b"E905E6C6-1111-4805-942F-9904A0281F02"
+        live = {"moment": clip(-1), "zone": clip(-7201), "identifier": clip(10 ** 7, 9, own)}
+        strangers = {"long": clip(0, 90), "later": clip(60), "years": clip(-2000 * 86400), "other": clip(0, 3, other),
+                     "unreadable": b"video"}
+        picture, note = self.picture(), segment(0xfe, b"Apple iOS\0" + own)
+        photos = [self.shoot(stem, 0, picture, note, ("{}.MOV", video)) for stem, video in (live | strangers).items()]
+        self.add()
+        self.command("exclude", "photos", *photos)
+        self.command("clean-up", "photos", "--move-to", self.folder / "aside")
+        self.assertEqual({path.stem for path in self.photos.iterdir()}, set(strangers))
+        self.command("clean-up", "photos", "--move-back", self.folder / "aside")
+        for stem in strangers:  # under these names, the collection does not know them
+            (self.photos / f"{stem}.MOV").rename(self.photos / f"{stem}.MP4")
+        self.command("clean-up", "photos", "--move-to", self.folder / "aside")
+        self.assertEqual({path.stem for path in self.photos.iterdir()}, set(strangers))
+
+    def write_smaller_copies(self):
+        def halved(grey):
+            corners = (640 * y + x for y in range(0, 480, 2) for x in range(0, 640, 2))
+            return self.picture(grey=bytes(sum(grey[at + step] for step in (0, 1, 640, 641)) // 4 for at in corners),
+                                width=320, height=240)
+
+        def dotted(column):
+            grey = bytearray(round(170 + 30 * math.sin(x / 45 + y * y / 45000) + 25 * math.cos(y / 55))
+                             for y in range(480) for x in range(640))
+            for row in range(420, 424):
+                grey[640 * row + column:640 * row + column + 4] = bytes(4)
+            return grey
+        self.write([("large.jpg", self.picture(grey=dotted(300))), ("reduced.jpg", halved(dotted(300))),
+                    ("dotted.jpg", halved(dotted(304)))])
+
+    def test_a_smaller_copy_is_compared_up_close(self):
+        self.write_smaller_copies()
+        self.add()
+        self.assertEqual(self.command("duplicates", "photos", "--rest"), "reduced.jpg\n")
+        self.assertEqual(self.moved(), {"reduced.jpg"})
+        self.assertEqual(self.moved("duplicates"), {"reduced.jpg", "dotted.jpg"})
+
+    def test_copies_in_albums_are_only_worth_a_look(self):
+        sets = {"mug": ["2021/a.jpg", "Albums/Wedding book/book.jpg", "Albums/Wedding book/book (1).jpg", "Favourites/star.jpg"],
+                "clock": ["Albums/To print/b.jpg", "Pictures/2021/source.jpg"],
+                "candle": ["Backup/Lisbon/saved.jpg", "Lisbon/c.jpg"],
+                "balloon": ["d.jpg", "grouped.jpg", "loose.jpg"]}
+        self.write((path, self.picture(kind)) for kind, paths in sets.items() for path in paths)
+        self.add()
+        self.command("split", "photos", "grouped.jpg")
+        certain = {"book (1).jpg", "saved.jpg", "loose.jpg"}
+        self.assertEqual({pathlib.Path(path).name for path in self.command("duplicates", "photos", "--rest").splitlines()}, certain)
+        self.assertEqual(self.moved(), certain)
+        with self.serve() as server:
+            server.wait()
+            review = server.get(f"/v1/collections/{server.get('/v1/collections')['collections'][0]['id']}/clean-up/review")
+        self.assertEqual(sum(shot["album"] for question in review["questions"] for shot in question["shots"]), 4)
+        self.assertEqual(self.moved("duplicates") - certain, {"book.jpg", "star.jpg", "source.jpg", "grouped.jpg"})
+
+    def test_what_version_0_4_accepted_is_checked_again(self):
+        self.write_smaller_copies()
+        self.write((path, self.picture("mug")) for path in ("2021/a.jpg", "Wedding/a.jpg"))
+        self.add()
+        self.command("clean-up", "photos", "--accept", "duplicates")
+        database = sqlite3.connect(self.store / "collections.db", isolation_level=None)
+        self.addCleanup(database.close)
+        database.execute("UPDATE decisions SET text = 'suggested'")
+        self.assertEqual(self.command("duplicates", "photos", "--rest"), "reduced.jpg\n")
+        done = self.run_command("clean-up", "photos", "--move-to", self.folder / "aside")
+        self.assertEqual(done.stderr.count("An earlier version set it aside"), 2)
+        self.assertEqual([path.name for path in (self.folder / "aside").rglob("*.jpg")], ["reduced.jpg"])
 
     def test_stars_are_not_blank(self):
         sky = bytearray([14]) * (640 * 480)

@@ -51,8 +51,11 @@ class CollectionCommands(CollectionTest):
         self.assert_refused(5, 'Grouping "9" not found', "compare", "photos", 1, 9)
 
     def test_identical_files_are_marked(self):
-        marked = [line for line in self.command("duplicates", "photos").splitlines() if "(identical file)" in line]
-        self.assertEqual(marked, ["      red/astray.png (identical file)"])
+        self.write([("blue/0 (1).png", photo("blue", 0))])
+        self.command("update", "photos")
+        lines = self.command("duplicates", "photos").splitlines()
+        self.assertEqual([line for line in lines if "(identical file)" in line], ["      blue/0 (1).png (identical file)"])
+        self.assertIn("keep  red/astray.png (in an album, or copied into one)", lines)
 
     def test_groupings_by_name(self):
         done = self.run_command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)
@@ -118,6 +121,8 @@ class CollectionCommands(CollectionTest):
     def test_copies_are_moved_to_another_disk(self):
         if not os.access(OTHER_DISK, os.W_OK) or os.stat(OTHER_DISK).st_dev == self.photos.stat().st_dev:
             self.skipTest(f"{OTHER_DISK} is no other disk to write to")
+        self.write([("blue/0 (1).png", photo("blue", 0))])
+        self.command("update", "photos")
         rest = self.command("duplicates", "photos", "--rest").splitlines()
         contents = {path: (self.photos / path).read_bytes() for path in rest}
         self.assertTrue(rest)

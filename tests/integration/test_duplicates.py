@@ -4,6 +4,7 @@ import json
 import math
 import os
 import pathlib
+import shutil
 import struct
 import subprocess
 import zlib
@@ -125,7 +126,7 @@ class Duplicates(CollectionTest):
         files = {f"{folder}/{n}{suffix}": content for folder in "az" for n in range(3)
                  for suffix, content in ((".jpg", SAMPLES[n]), (".aae", b"edits"))}
         self.add(files)
-        self.command("split", "photos", "z/0.jpg", "a/1.jpg")
+        self.command("split", "photos", "z/0.jpg", "a/0.jpg", "a/1.jpg")
         before = self.command("show", "photos", "--format", "csv")
         for inside in (self.photos / "new/../copies", self.store / "copies"):
             self.assertEqual(self.duplicates("--move-rest", inside).returncode, 2)
@@ -146,6 +147,39 @@ class Duplicates(CollectionTest):
         self.assertCountEqual(
             [line.split(",")[:3] for line in self.command("show", "photos", "-f", "csv").splitlines()],
             [line.split(",")[:3] for line in before.splitlines()])
+
+    def assert_refused_without(self, disk, *options, updates=False, stray=None):
+        """Unmounting leaves another, empty folder in the disk's place."""
+        away = disk.rename(self.folder / "unmounted")
+        disk.mkdir()
+        if stray:
+            (disk / stray).touch()
+        if updates:
+            self.command("update", "photos")
+        before = set(disk.rglob("*")), tree(self.photos), [path.read_bytes() for path in self.folder.rglob(JOURNAL)]
+        done = self.duplicates(*options)
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("mounted", done.stderr)
+        self.assertEqual((set(disk.rglob("*")), tree(self.photos), [path.read_bytes() for path in self.folder.rglob(JOURNAL)]), before)
+        shutil.rmtree(disk)
+        away.rename(disk)
+
+    def test_nothing_is_moved_onto_an_absent_disk(self):
+        files = {"usb/a.jpg": SAMPLES[0], "usb/a (1).jpg": SAMPLES[0], "b.jpg": SAMPLES[1], "z/b.jpg": SAMPLES[1]}
+        self.add(files)
+        out = self.out / "aside"
+        self.out.mkdir()
+        self.command("duplicates", "photos", "--move-rest", out)
+        self.assert_refused_without(self.photos, "--move-back", out)
+        self.assert_refused_without(self.photos, "--move-back", out, stray="not mounted.txt")
+        self.assert_refused_without(self.photos / "usb", "--move-back", out)
+        self.assert_refused_without(self.photos / "usb", "--move-back", out, updates=True)
+        self.command("duplicates", "photos", "--move-back", out)  # z/ is empty too, but only through the move
+        self.assertEqual(tree(self.photos), files)
+        self.assert_refused_without(self.out, "--move-rest", out)
+        shutil.rmtree(out)
+        self.command("duplicates", "photos", "--move-rest", out)
+        self.assertCountEqual(tree(out), ["usb/a (1).jpg", "z/b.jpg"])
 
     def test_journal_of_format_1_from_a_killed_run(self):
         self.add({"z/never.png": picture(8)})

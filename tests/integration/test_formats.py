@@ -118,6 +118,8 @@ class Formats(CollectionTest):
         for rows in (labels["images"], self.rows("collections", "labels", "photos")):
             self.assertEqual([(row["path"], row["label"], row["likely"]) for row in rows], [(astray, "red", "blue")])
         self.assertAlmostEqual(labels["agreement"]["purity"], 10 / 11)
+        self.write([("blue/0 (1).png", photo("blue", 0))])
+        self.output("collections", "update", "photos")
         rest = sorted(self.output("collections", "duplicates", "photos", "--rest", ICA_FORMAT="json").splitlines())
         copies = self.rows("collections", "duplicates", "photos")
         self.assertTrue(rest)

@@ -82,7 +82,7 @@ static void assert_fates(struct ica_result_image a, struct ica_result_image b, c
         .n_images = 2, .images = images, .clustering.near_duplicates = {.n_sets = 1, .sets = &set}};
     struct ica_copy_fate fates[2];
     ica_copy_fates(&result, 0, true, fates);
-    const char found[] = {"BCVULIX?-"[fates[0].verdict], "BCVULIX?-"[fates[1].verdict], 0};
+    const char found[] = {"BCVULIAX?-"[fates[0].verdict], "BCVULIAX?-"[fates[1].verdict], 0};
     assert_string_equal(found, expected);
 }
 

@@ -123,9 +123,39 @@ static void test_any_name_gives_valid_text_and_a_valid_date(void **state)
     }
 }
 
+static void test_purposes(void **state)
+{
+    static const struct {
+        const char *path;
+        enum ica_folder_purpose purpose;
+    } cases[] = {
+        {"Family/Lisbon/b.jpg", ICA_PURPOSE_STORAGE},
+        {"Family/2021/05 May/a.jpg", ICA_PURPOSE_STORAGE},
+        {"DCIM/100APPLE/a.jpg", ICA_PURPOSE_STORAGE},
+        {"Takeout/Google Photos/Photos from 2019/a.jpg", ICA_PURPOSE_STORAGE},
+        {"WhatsApp Images/Sent/a.jpg", ICA_PURPOSE_COPIES},
+        {"Laptop backup/Family/Lisbon/a.jpg", ICA_PURPOSE_COPIES},
+        {"Backup/Porto/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Lisbon/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Family/Lisbon/Best/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Albums/2021/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Phone wallpapers/a.jpg", ICA_PURPOSE_ALBUM},
+        {"To print/temp/a.jpg", ICA_PURPOSE_ALBUM},
+        {"結婚式/a.jpg", ICA_PURPOSE_ALBUM},
+        {"★/a.jpg", ICA_PURPOSE_ALBUM},
+    };
+    (void)state;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
+        if (ica_folder_purpose(cases[i].path, "Family/Lisbon/a.jpg") != cases[i].purpose) {
+            fail_msg("%s", cases[i].path);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_purposes),
         cmocka_unit_test(test_names_as_people_write_them),
         cmocka_unit_test(test_decades_and_ranges),
         cmocka_unit_test(test_any_name_gives_valid_text_and_a_valid_date),

@@ -22,6 +22,7 @@ static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_UNIQUE] = "has something that the other copies lack",
     [ICA_COPY_LINKED] = "a link, or linked to another copy",
     [ICA_COPY_IN_LIBRARY] = "in another program's library",
+    [ICA_COPY_IN_ALBUM] = "in an album, or copied into one",
     [ICA_COPY_CHANGED] = "missing or changed since the last update",
     [ICA_COPY_UNCONFIRMED] = "a copy that you chose is missing, changed or a link",
 };
@@ -118,7 +119,7 @@ static json_t *copy_row(const struct ica_collection_result *made, size_t s, size
         [ICA_COPY_VERSION] = "version", [ICA_COPY_UNIQUE] = "unique",
         [ICA_COPY_LINKED] = "linked",   [ICA_COPY_IN_LIBRARY] = "library",
         [ICA_COPY_CHANGED] = "changed", [ICA_COPY_UNCONFIRMED] = "unconfirmed",
-        [ICA_COPY_SPARE] = "spare",
+        [ICA_COPY_IN_ALBUM] = "album",  [ICA_COPY_SPARE] = "spare",
     };
     const struct ica_result_image *image = &made->result.images[row];
     enum ica_copy_verdict verdict = made->fates[row].verdict;

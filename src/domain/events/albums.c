@@ -39,6 +39,11 @@
     "φωτογραφιες|φωτογραφιεσ|年の写真|年的照片|年的相片|년의 사진|년 사진|yilina ait fotograflar"
 #define FROM_WORDS                                                                                 \
     "aus|dal|dari|del|din|fra|fran|iz|nam|roku|tu|uit|van|vuodelta|z|ze|απο|г|года|за|з|от|р"
+#define SELECTION_WORDS "album|albums|best|favorites|favourites|gallery|selects"
+#define BACKUP_WORDS    "backup|backups|duplicates|copy of|copia de"
+#define COPY_WORDS                                                                                 \
+    "copia|copias|copies|copy|descargas|download|downloads|messenger|reduced|resized|"             \
+    "smaller|telegram|temp|tmp|trash|whatsapp|whats app"
 #define ABOUT_WORDS "about|approx|around|c|ca|cerca|circa|hacia|um|vers"
 #define SMALL_WORDS "a|and|at|da|de|del|do|e|em|en|in|la|of|on|s|the|to|with|y"
 
@@ -351,6 +356,64 @@ static void read_folders(struct file *file, struct ica_folder_date *date,
             memcpy(title, own_title, sizeof own_title);
         }
     }
+}
+
+/* In doubt it is an album: one word of the owner's is enough, as in "Phone wallpapers". */
+static enum ica_folder_purpose purpose_of(const char *name, struct ica_folder_date *date,
+                                          bool *is_selection)
+{
+    struct ica_query_words words;
+    bool is_date[ICA_MAX_QUERY_WORDS] = {0};
+    bool is_album = *is_selection; /* "Albums/2021" */
+    bool has_copies = false;
+    ica_query_words_split(&words, name);
+    read_date(&words, date, is_date);
+    for (size_t i = 0, n = 0; i < words.n; i += n ? n : 1) {
+        if (ica_query_words_match(&words, i, BACKUP_WORDS)) {
+            return ICA_PURPOSE_COPIES;
+        }
+        n = ica_query_words_match(&words, i, COPY_WORDS);
+        has_copies |= n > 0;
+        n = n ? n
+              : ica_query_words_match(
+                    &words, i, DEVICE_WORDS "|" STORAGE_WORDS "|" PHOTO_WORDS "|" FROM_WORDS);
+        *is_selection |= ica_query_words_match(&words, i, SELECTION_WORDS) > 0;
+        is_album |=
+            *is_selection || (n == 0 && strlen(name) > 1 && is_title_word(&words, is_date, i));
+    }
+    return is_album || words.n == 0 ? ICA_PURPOSE_ALBUM
+           : has_copies             ? ICA_PURPOSE_COPIES
+                                    : ICA_PURPOSE_STORAGE;
+}
+
+/* Whether a folder of `path` has the name, whose `size` includes a slash. */
+static bool has_folder(const char *path, const char *name, size_t size)
+{
+    while (path && strncmp(path, name, size) != 0) {
+        path = strchr(path, '/');
+        path = path ? path + 1 : NULL;
+    }
+    return path != NULL;
+}
+
+enum ica_folder_purpose ica_folder_purpose(const char *path, const char *other)
+{
+    const char *own = path + count_shared_bytes((const char *const[]){path, other}, 2);
+    enum ica_folder_purpose purpose = ICA_PURPOSE_STORAGE;
+    struct ica_folder_date date = {0};
+    bool is_selection = false;
+    for (const char *at = path, *end; strchr(own, '/') && (end = strchr(at, '/')); at = end + 1) {
+        char name[MAX_NAME];
+        (void)snprintf(name, sizeof name, "%.*s", (int)(end - at), at);
+        enum ica_folder_purpose inner = purpose_of(name, &date, &is_selection);
+        /* "Backup/Wedding" is no second album beside "Wedding". */
+        bool is_mirror =
+            purpose == ICA_PURPOSE_COPIES && has_folder(other, at, (size_t)(end + 1 - at));
+        if (at >= own && inner > purpose && !is_mirror) {
+            purpose = inner;
+        }
+    }
+    return purpose;
 }
 
 static bool is_same_folder(const char *path, const char *other)

@@ -31,6 +31,17 @@ struct ica_folder_date {
 enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_folder_date *date,
                                           char title[ICA_MAX_ALBUM_TITLE]);
 
+/* Along a path, the highest counts. */
+enum ica_folder_purpose {
+    ICA_PURPOSE_STORAGE, /* "2021/05", "DCIM", "Pictures" */
+    ICA_PURPOSE_COPIES,  /* "Backup", "Downloads", "WhatsApp Images" */
+    ICA_PURPOSE_ALBUM,   /* "Favourites", and any name of the owner's own */
+};
+
+/* What the file at `path` is kept for, by the folders that it does not share with its copy at
+ * `other`. Unlike the album of an event, such an album may span any period. */
+enum ica_folder_purpose ica_folder_purpose(const char *path, const char *other);
+
 /* ---- Albums ---- */
 
 struct ica_album {

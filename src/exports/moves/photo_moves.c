@@ -15,6 +15,7 @@
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
 #include "exports/copy_inspection.h"
+#include "exports/moves/absent_disk.h"
 #include "exports/moves/move_journal.h"
 
 enum ica_status ica_target_check(const struct ica_collections *collections,
@@ -312,6 +313,7 @@ enum ica_status ica_photos_move_out(struct ica_photo_moves *moves,
         .journal.fd = -1,
     };
     enum ica_status status = check_move_out(moves, err);
+    status = status || n == 0 ? status : ica_disk_check_target(moves, err);
     status = status ? status : find_files(&mover, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = move_photo(&mover, spare[i], err);
@@ -331,20 +333,23 @@ enum ica_status ica_photos_move_aside(struct ica_photo_moves *moves, struct ica_
     if (!spare) {
         return ica_error_nomem(err, "the images");
     }
+    struct ica_clean_up rechecked;
+    status = ica_clean_up_recheck(&rechecked, moves->collections, snapshot, moves->monitor, err);
     size_t n = 0;
-    for (size_t i = 0; i < snapshot->images->n; i++) {
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
         if (!snapshot->marks[i].is_aside) {
             continue;
         }
         struct ica_error failure = {0};
         spare[n].image = i;
-        if (ica_clean_up_check_removal(snapshot, i, &spare[n].keeper, &failure)) {
+        if (ica_clean_up_check_removal(&rechecked, i, &spare[n].keeper, &failure)) {
             note_failure(moves, snapshot->images->items[i].path, &failure);
         } else {
             n++;
         }
     }
-    status = ica_photos_move_out(moves, spare, n, err);
+    status = status ? status : ica_photos_move_out(moves, spare, n, err);
+    ica_clean_up_clear(&rechecked);
     free(spare);
     return status;
 }
@@ -395,10 +400,15 @@ static enum ica_status restore_file(struct ica_photo_moves *moves, const struct 
     return status;
 }
 
-/* Move one file back. True on success. */
-static bool undo(struct ica_photo_moves *moves, const struct ica_move *move)
+/* Move one file back, if the collection's folder still has that inode. True on success. */
+static bool undo(struct ica_photo_moves *moves, const struct ica_move *move, uint64_t inode)
 {
     struct ica_error failure = {0};
+    if (ica_file_stamp(moves->snapshot->collection.folder).inode != inode) {
+        (void)ica_error_set(&failure, ICA_ENOTFOUND, "The collection's disk is no longer mounted.");
+        note_failure(moves, move->to, &failure);
+        return false;
+    }
     char *away = path_below(moves->folder, move->to);
     char *home = path_below(moves->snapshot->collection.folder, move->from);
     enum ica_status status =
@@ -419,18 +429,36 @@ static bool belongs_to(const struct ica_move *move, const struct ica_collection 
            strcmp(move->folder, collection->folder) == 0;
 }
 
+static enum ica_status check_disks(const struct ica_photo_moves *moves,
+                                   const struct ica_move_journal *journal, struct ica_error *err)
+{
+    const char **paths = ica_array_new(journal->n_moves, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the paths");
+    }
+    size_t n = 0;
+    for (size_t i = 0; i < journal->n_moves; i++) {
+        paths[n] = journal->moves[i].from;
+        n += belongs_to(&journal->moves[i], &moves->snapshot->collection);
+    }
+    enum ica_status status = ica_disk_check_origins(moves, paths, n, err);
+    free(paths);
+    return status;
+}
+
 /* Undo this collection's moves. Failed moves and those of other collections are gathered at the
  * front of the journal's list; returns their count. */
 static size_t undo_all(struct ica_photo_moves *moves, struct ica_move_journal *journal,
                        size_t *n_own)
 {
     size_t n_left = 0;
+    uint64_t inode = ica_file_stamp(moves->snapshot->collection.folder).inode;
     bool is_photo_back = true; /* related files must not turn up beside another photo */
     for (size_t i = 0; i < journal->n_moves; i++) {
         const struct ica_move move = journal->moves[i];
         bool is_own = belongs_to(&move, &moves->snapshot->collection);
         bool is_back = is_own && !check_goes_on(moves, NULL) &&
-                       (!move.is_related || is_photo_back) && undo(moves, &move);
+                       (!move.is_related || is_photo_back) && undo(moves, &move, inode);
         is_photo_back = move.is_related ? is_photo_back : is_back;
         *n_own += is_own;
         if (!is_back) {
@@ -453,10 +481,11 @@ enum ica_status ica_photos_move_back(struct ica_photo_moves *moves, struct ica_e
     struct ica_move_journal journal;
     size_t n_own = 0;
     status = ica_move_journal_open(&journal, moves->folder, false, err);
+    status = status ? status : check_disks(moves, &journal, err);
     size_t n_left = status ? 0 : undo_all(moves, &journal, &n_own);
     if (n_own > 0) {
         status = ica_move_journal_replace(moves->folder, journal.moves, n_left, err);
-    } else if (!status || status == ICA_ENOTFOUND) {
+    } else if (!status || (status == ICA_ENOTFOUND && journal.fd < 0)) {
         status = ica_error_set(err, ICA_ENOTFOUND,
                                "No file of this collection was moved to %.300s.", moves->folder);
     }

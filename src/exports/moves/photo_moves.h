@@ -36,7 +36,8 @@ enum ica_status ica_target_check(const struct ica_collections *collections,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* The next three fail only if no further file can be moved either: ICA_EINVALID (the collection has
- * no folder, or ica_target_check() fails), ICA_ECANCELLED, and the errors of the journal. */
+ * no folder, or ica_target_check() fails), ICA_ENOTFOUND (a disk is absent), ICA_ECANCELLED, and
+ * the errors of the journal. */
 
 /* Move `n` photos out, with their related files. Each is checked on the disk, with its keeper, and
  * journalled before it is moved. */

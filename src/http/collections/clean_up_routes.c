@@ -27,6 +27,7 @@ static const struct ica_choice trait_names[] = {
 struct job {
     struct ica_snapshot *snapshot;
     struct ica_clean_up plan;
+    struct ica_clean_up rechecked;
     struct ica_error error;
 };
 
@@ -48,6 +49,7 @@ static enum MHD_Result finish(struct job *job, struct ica_http_request *request,
                               enum ica_status status, json_t *body)
 {
     ica_clean_up_clear(&job->plan);
+    ica_clean_up_clear(&job->rechecked);
     ica_snapshot_release(job->snapshot);
     return status ? ica_http_reply_collection_failure(request, &job->error)
                   : ica_http_reply_value(request, body);
@@ -121,23 +123,26 @@ static json_t *reason_json(const struct ica_question *question)
     return names;
 }
 
-static json_t *shots_json(const struct ica_snapshot *snapshot, const struct ica_question *question)
+static json_t *shots_json(const struct ica_clean_up *plan, const struct ica_question *question)
 {
+    const struct ica_snapshot *snapshot = plan->snapshot;
     const struct ica_question_file *end = question->files + question->n_files;
     json_t *shots = json_array();
     for (const struct ica_question_file *file = question->files; file < end;) {
         const struct ica_question_file *first = file;
         bool stays = !ica_question_file_goes(first) && !snapshot->marks[first->image].is_aside;
         bool is_changed = false;
+        bool affects_album = false;
         json_t *images = json_array();
         do {
             is_changed |= file->is_changed;
+            affects_album |= ica_clean_up_affects_album(plan, question, file);
             images = ica_http_json_append(images, number_json(snapshot, file++->image));
         } while (file < end && !file->begins_shot);
         shots = ica_http_json_append(
-            shots,
-            json_pack("{s:o, s:b, s:b, s:o}", "images", images, "keep", stays, "changed",
-                      is_changed, "traits", ica_http_json_bit_names(trait_names, first->traits)));
+            shots, json_pack("{s:o, s:b, s:b, s:b, s:o}", "images", images, "keep", stays,
+                             "changed", is_changed, "album", affects_album, "traits",
+                             ica_http_json_bit_names(trait_names, first->traits)));
     }
     return shots;
 }
@@ -151,7 +156,7 @@ static json_t *questions_json(const struct ica_clean_up *plan)
             list = ica_http_json_append(
                 list, json_pack("{s:s, s:o, s:o, s:o, s:b}", "section",
                                 ica_clean_up_sections[question->section].name, "shots",
-                                shots_json(plan->snapshot, question), "best",
+                                shots_json(plan, question), "best",
                                 number_json(plan->snapshot, question->best), "because",
                                 reason_json(question), "decided", question->is_decided));
         }
@@ -184,7 +189,7 @@ static json_t *removable_json(const struct ica_clean_up *plan)
     for (size_t image = 0; image < snapshot->images->n; image++) {
         size_t keeper = ICA_NO_KEEPER;
         if (snapshot->marks[image].is_aside &&
-            !ica_clean_up_check_removal(snapshot, image, &keeper, NULL) && is_intact(plan, image) &&
+            !ica_clean_up_check_removal(plan, image, &keeper, NULL) && is_intact(plan, image) &&
             is_intact(plan, keeper)) {
             list = ica_http_json_append(list, json_pack("{s:o, s:o}", "image",
                                                         number_json(snapshot, image), "instead",
@@ -202,9 +207,13 @@ enum MHD_Result ica_http_clean_up_review_reply(struct ica_http_request *request)
     }
     struct job job;
     enum ica_status status = start(&job, request, collection.id, false);
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    status = status ? status
+                    : ica_clean_up_recheck(&job.rechecked, job.plan.collections, job.snapshot,
+                                           &monitor, &job.error);
     return finish(&job, request, status,
                   status ? NULL
                          : json_pack("{s:o, s:o, s:o}", "questions", questions_json(&job.plan),
                                      "suggested", suggested_json(&job.plan), "removable",
-                                     removable_json(&job.plan)));
+                                     removable_json(&job.rechecked)));
 }

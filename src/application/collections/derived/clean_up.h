@@ -6,8 +6,14 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/collections.h"
+#include "domain/dataset/dataset.h"
 
 #define ICA_NO_KEEPER SIZE_MAX
+
+/* The text of a decision that accepts suggestions. Up to version 0.4.0, which wrote the second one,
+ * smaller copies and those in albums counted as certain. */
+#define ICA_ACCEPTED           "accepted"
+#define ICA_ACCEPTED_UNCHECKED "suggested"
 
 struct ica_question_file {
     size_t image;
@@ -39,6 +45,7 @@ struct ica_clean_up {
     size_t n_questions;
     struct ica_question_file *files; /* an image may appear in several questions */
     size_t n_files;
+    struct ica_split_layout splits;
 };
 
 static inline bool ica_question_file_goes(const struct ica_question_file *file)
@@ -53,6 +60,17 @@ enum ica_status ica_clean_up_plan(struct ica_clean_up *out, struct ica_collectio
                                   const struct ica_snapshot *snapshot,
                                   const struct ica_monitor *monitor,
                                   struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether an album speaks against removing the file: a folder or a user's group would lose the
+ * picture, or the picture would be left only in an album folder. */
+bool ica_clean_up_affects_album(const struct ica_clean_up *plan,
+                                const struct ica_question *question,
+                                const struct ica_question_file *file);
+
+/* Whether a decision later than number `since` has put the image in a group that lacks `keeper`.
+ * With 0, imported groups count too. */
+bool ica_clean_up_is_grouped_apart(const struct ica_snapshot *snapshot, size_t image, size_t keeper,
+                                   int64_t since);
 
 /* Find out which suggestions are certain. The first time, this decodes the candidates again. Fails
  * like ica_clean_up_plan(). */
@@ -78,9 +96,22 @@ enum ica_status ica_clean_up_summarize(const struct ica_clean_up *plan,
 enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned whole_sections,
                                     bool *is_decided, struct ica_error *err) ICA_MUST_CHECK;
 
+/* Apply today's rules to what was set aside as ICA_ACCEPTED_UNCHECKED. `out` has a question and a
+ * file per image; the question is empty unless the image was in doubt. Otherwise like
+ * ica_clean_up_plan(). */
+enum ica_status ica_clean_up_recheck(struct ica_clean_up *out, struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot,
+                                     const struct ica_monitor *monitor,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+static inline bool ica_clean_up_is_refuted(const struct ica_clean_up *rechecked, size_t image)
+{
+    return rechecked->questions[image].n_files > 0 && !rechecked->files[image].is_certain;
+}
+
 /* Whether a set-aside image may still be removed, by what the last update found; `*keeper` is then
  * the one that stays in its place, or ICA_NO_KEEPER. ICA_ECONFLICT says why not. */
-enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, size_t image,
+enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked, size_t image,
                                            size_t *keeper, struct ica_error *err) ICA_MUST_CHECK;
 
 /* The time, since the epoch, after which a mark on `image` overrules the decision to remove it in

@@ -23,7 +23,8 @@
 
 /* Has no padding, so that it can be stored. */
 struct verdict {
-    char pair[31]; /* the beginnings of both hashes; "" if the files were not compared */
+    char pair[31]; /* the beginnings of both hashes, and the test; "" if the files were not compared
+                    */
     bool is_same;
 };
 
@@ -54,11 +55,19 @@ static const struct ica_collection_image *image_at(const struct verifier *verifi
     return &verifier->plan->snapshot->images->items[image];
 }
 
-static bool decode(const struct verifier *verifier, size_t image, struct ica_decoded *out,
-                   unsigned *unseen)
+static bool decode(const struct verifier *verifier, size_t image, bool is_copy,
+                   struct ica_decoded *out, unsigned *unseen)
 {
-    const struct ica_decode_request request = {.main_image_only = true,
-                                               .miniature_pixels = ICA_CLOSE_UP_PIXELS};
+    const struct ica_image_info *info = &image_at(verifier, image)->info;
+    struct ica_decode_request request = {.main_image_only = true};
+    if (is_copy) {
+        request.exact = true; /* shrinking while decoding moves the far edges by up to a pixel */
+        request.thumbnail_side = (uint32_t)ica_size_min(
+            ica_miniature_side(info->width, info->height, ICA_COPY_CLOSE_UP_PIXELS),
+            ICA_MAX_THUMBNAIL_SIDE);
+    } else {
+        request.miniature_pixels = ICA_CLOSE_UP_PIXELS;
+    }
     ica_decoded_clear(out);
     *out = (struct ica_decoded){0};
     return ica_copy_decode(&verifier->files, image_at(verifier, image), request, out, unseen) &&
@@ -86,13 +95,14 @@ static bool have_same_bytes(const struct verifier *verifier, const struct ica_qu
 }
 
 static bool is_same_up_close(const struct verifier *verifier, const struct ica_question_file *file,
-                             struct decoded_keeper *keeper)
+                             bool is_copy, struct decoded_keeper *keeper)
 {
     struct verdict *out = &verifier->verdicts[file - verifier->plan->files];
     struct verdict verdict = {0};
     size_t half = sizeof verdict.pair / 2;
     write_key(image_at(verifier, file->image), verdict.pair, half);
     write_key(image_at(verifier, file->keeper), verdict.pair + half, half);
+    verdict.pair[2 * half] = is_copy ? 'c' : 'b';
     const struct verdict *known = verifier->n_stored
                                       ? bsearch(&verdict, verifier->stored, verifier->n_stored,
                                                 sizeof verdict, compare_verdicts)
@@ -108,13 +118,16 @@ static bool is_same_up_close(const struct verifier *verifier, const struct ica_q
     }
     unsigned unseen;
     if (keeper->image != file->keeper) {
-        keeper->image =
-            decode(verifier, file->keeper, &keeper->decoded, &unseen) ? file->keeper : SIZE_MAX;
+        keeper->image = decode(verifier, file->keeper, is_copy, &keeper->decoded, &unseen)
+                            ? file->keeper
+                            : SIZE_MAX;
     }
     struct ica_decoded frame = {0};
-    if (keeper->image == file->keeper && decode(verifier, file->image, &frame, &unseen)) {
-        verdict.is_same = !(unseen & ICA_UNSEEN_MORE) &&
-                          ica_close_up_covers(&keeper->decoded.miniature, &frame.miniature);
+    if (keeper->image == file->keeper && decode(verifier, file->image, is_copy, &frame, &unseen)) {
+        verdict.is_same =
+            !(unseen & ICA_UNSEEN_MORE) &&
+            (is_copy ? ica_close_up_is_copy(&keeper->decoded.thumbnail, &frame.thumbnail)
+                     : ica_close_up_covers(&keeper->decoded.miniature, &frame.miniature));
         *out = verdict;
     }
     ica_decoded_clear(&frame);
@@ -124,25 +137,23 @@ static bool is_same_up_close(const struct verifier *verifier, const struct ica_q
 static bool is_certain(const struct verifier *verifier, const struct ica_question *question,
                        const struct ica_question_file *file, struct decoded_keeper *keeper)
 {
-    if (file->keeper == ICA_NO_KEEPER) {
+    if (file->keeper == ICA_NO_KEEPER ||
+        ica_clean_up_affects_album(verifier->plan, question, file)) {
         return false;
     }
     const struct ica_collection_image *removed = image_at(verifier, file->image);
     const struct ica_collection_image *kept = image_at(verifier, file->keeper);
     if (removed->info.duration_ms) {
         return strcmp(removed->sha256, kept->sha256) == 0 &&
-               is_same_up_close(verifier, file, keeper);
+               is_same_up_close(verifier, file, true, keeper);
     }
     if (question->section == ICA_CLEAN_UP_DUPLICATES) {
-        /* A smaller copy is an export; one of the same size could be another page or screenshot. */
-        bool is_smaller = (uint64_t)removed->info.width * removed->info.height <
-                          (uint64_t)kept->info.width * kept->info.height;
-        return strcmp(removed->sha256, kept->sha256) == 0 || is_smaller ||
-               is_same_up_close(verifier, file, keeper);
+        return strcmp(removed->sha256, kept->sha256) == 0 ||
+               is_same_up_close(verifier, file, true, keeper);
     }
     return question->is_rapid && !(file->traits & ICA_TRAIT_VIDEO) &&
            strcmp(removed->info.format, kept->info.format) == 0 &&
-           is_same_up_close(verifier, file, keeper);
+           is_same_up_close(verifier, file, false, keeper);
 }
 
 /* A burst is certain as a whole or not at all: in a focus stack or a slow pan, the neighbours of
@@ -219,40 +230,113 @@ enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_
     return verify(plan, "close-ups", monitor, err);
 }
 
+/* A plan of empty questions about duplicates, with as many questions and files as images. */
+static enum ica_status make_blank_plan(struct ica_clean_up *out,
+                                       struct ica_collections *collections,
+                                       const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    size_t n = snapshot->images->n;
+    *out = (struct ica_clean_up){collections,
+                                 snapshot,
+                                 ica_array_new(n, sizeof *out->questions),
+                                 n,
+                                 ica_array_new(n, sizeof *out->files),
+                                 n,
+                                 ica_split_layout_find(snapshot->images->items, n)};
+    return out->questions && out->files ? ICA_OK : ica_error_nomem(err, "near-duplicates");
+}
+
+static uint64_t pixels_of(const struct ica_snapshot *snapshot, size_t image)
+{
+    const struct ica_image_info *info = &snapshot->images->items[image].info;
+    return (uint64_t)info->width * info->height;
+}
+
+/* Ask about a set-aside image if the rules for it have changed. */
+static bool ask_again(const struct ica_clean_up *plan, size_t image)
+{
+    const struct ica_snapshot *snapshot = plan->snapshot;
+    struct ica_question *question = &plan->questions[image];
+    struct ica_question_file *file = &plan->files[image];
+    file->image = image;
+    question->files = file;
+    question->n_files = ica_cull_find_keeper(snapshot->marks, snapshot->images->numbers,
+                                             snapshot->images->n, image, &file->keeper) &&
+                        file->keeper != ICA_NO_KEEPER &&
+                        (pixels_of(snapshot, image) < pixels_of(snapshot, file->keeper) ||
+                         ica_clean_up_affects_album(plan, question, file));
+    return question->n_files > 0;
+}
+
+enum ica_status ica_clean_up_recheck(struct ica_clean_up *out, struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    enum ica_status status = make_blank_plan(out, collections, snapshot, err);
+    bool has_doubts = false;
+    for (size_t d = 0; d < snapshot->decisions->n && !status; d++) {
+        const struct ica_decision *decision = &snapshot->decisions->items[d];
+        bool is_unchecked = strcmp(decision->text, ICA_ACCEPTED_UNCHECKED) == 0;
+        for (size_t i = 0; i < snapshot->images->n && is_unchecked; i++) {
+            has_doubts |= snapshot->marks[i].decision == decision->number && ask_again(out, i);
+        }
+    }
+    return has_doubts ? verify(out, "close-ups-of-accepted", monitor, err) : status;
+}
+
+/* Make question `s` of each set `s`, with its files in the order of its members. */
+static void ask_about_sets(struct ica_clean_up *plan, const struct ica_collection_result *made)
+{
+    const struct ica_near_duplicates *found = &made->result.clustering.near_duplicates;
+    const struct ica_collection_image *images = plan->snapshot->images->items;
+    struct ica_question_file *file = plan->files;
+    plan->n_questions = found->n_sets;
+    for (size_t s = 0; s < found->n_sets; s++) {
+        plan->questions[s].files = file;
+        plan->questions[s].n_files = found->sets[s].n_members;
+        for (size_t m = 0; m < found->sets[s].n_members; m++, file++) {
+            size_t row = found->sets[s].members[m];
+            const struct ica_copy_fate *fate = &made->fates[row];
+            bool is_suggested = fate->verdict == ICA_COPY_SPARE &&
+                                !made->result.images[fate->instead].copy.is_chosen;
+            file->image = (size_t)(made->images[row] - images);
+            file->keeper = (size_t)(made->images[is_suggested ? fate->instead : row] - images);
+            file->is_changed = fate->verdict == ICA_COPY_CHANGED;
+        }
+    }
+}
+
 enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
                                             struct ica_collections *collections,
                                             const struct ica_snapshot *snapshot,
                                             const struct ica_monitor *monitor,
                                             struct ica_error *err)
 {
-    size_t n = made->result.n_images;
-    struct ica_clean_up plan = {collections,
-                                snapshot,
-                                ica_array_new(n, sizeof *plan.questions),
-                                n,
-                                ica_array_new(n, sizeof *plan.files),
-                                n};
-    if (!plan.questions || !plan.files) {
-        ica_clean_up_clear(&plan);
-        return ica_error_nomem(err, "near-duplicates");
+    struct ica_clean_up rechecked;
+    struct ica_clean_up plan = {0};
+    enum ica_status status = ica_clean_up_recheck(&rechecked, collections, snapshot, monitor, err);
+    status = status ? status : make_blank_plan(&plan, collections, snapshot, err);
+    if (!status) {
+        ask_about_sets(&plan, made);
+        status = verify(&plan, "close-ups-of-copies", monitor, err);
     }
-    for (size_t row = 0; row < n; row++) {
-        const struct ica_copy_fate *fate = &made->fates[row];
-        if (fate->verdict == ICA_COPY_SPARE && !made->result.images[fate->instead].copy.is_chosen) {
-            plan.files[row].image = (size_t)(made->images[row] - snapshot->images->items);
-            plan.files[row].keeper =
-                (size_t)(made->images[fate->instead] - snapshot->images->items);
-            plan.questions[row] = (struct ica_question){
-                .section = ICA_CLEAN_UP_DUPLICATES, .files = &plan.files[row], .n_files = 1};
+    for (size_t s = 0; s < plan.n_questions && !status; s++) {
+        const struct ica_question *set = &plan.questions[s];
+        for (size_t m = 0; m < set->n_files; m++) {
+            const struct ica_question_file *file = &set->files[m];
+            size_t row = made->result.clustering.near_duplicates.sets[s].members[m];
+            bool stays = ica_question_file_goes(file)
+                             ? !file->is_certain
+                             : ica_clean_up_is_refuted(&rechecked, file->image);
+            if (stays && made->fates[row].verdict == ICA_COPY_SPARE) {
+                made->fates[row].verdict = ica_clean_up_affects_album(&plan, set, file)
+                                               ? ICA_COPY_IN_ALBUM
+                                               : ICA_COPY_UNIQUE;
+                made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
+            }
         }
     }
-    enum ica_status status = verify(&plan, "close-ups-of-copies", monitor, err);
-    for (size_t row = 0; row < n; row++) {
-        if (plan.questions[row].n_files > 0 && !plan.files[row].is_certain) {
-            made->fates[row].verdict = ICA_COPY_UNIQUE;
-            made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
-        }
-    }
+    ica_clean_up_clear(&rechecked);
     ica_clean_up_clear(&plan);
     return status;
 }

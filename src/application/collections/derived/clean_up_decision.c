@@ -11,8 +11,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 
-#define NS_PER_S  1000000000
-#define SUGGESTED "suggested" /* the text of a decision that accepts suggestions */
+#define NS_PER_S 1000000000
 
 static void count(struct ica_clean_up_tally *tally, bool counts,
                   const struct ica_collection_image *image)
@@ -96,7 +95,7 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
     int64_t *images = ica_scratch_array(&scratch, n, sizeof *images);
     int64_t *instead = ica_scratch_array(&scratch, n, sizeof *instead);
     struct ica_edit edit = {.kind = ICA_DECISION_CULL,
-                            .text = SUGGESTED,
+                            .text = ICA_ACCEPTED,
                             .images = images,
                             .instead = instead,
                             .may_omit_keepers = true};
@@ -127,9 +126,10 @@ enum ica_status ica_clean_up_accept(const struct ica_clean_up *plan, unsigned wh
 
 /* An image keeps its number when its file is edited or damaged, and an update records the new
  * hash. So hashes do not show what has happened since the decision. */
-enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, size_t image,
+enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked, size_t image,
                                            size_t *keeper, struct ica_error *err)
 {
+    const struct ica_snapshot *snapshot = rechecked->snapshot;
     const struct ica_snapshot_images *images = snapshot->images;
     const struct ica_collection_image *to_remove = &images->items[image];
     int64_t modified_s = to_remove->mtime_ns / NS_PER_S; /* a time in the future is ignored */
@@ -142,6 +142,16 @@ enum ica_status ica_clean_up_check_removal(const struct ica_snapshot *snapshot, 
     }
     const struct ica_collection_image *to_keep =
         *keeper == ICA_NO_KEEPER ? NULL : &images->items[*keeper];
+    if (to_keep &&
+        ica_clean_up_is_grouped_apart(snapshot, image, *keeper, snapshot->marks[image].decision)) {
+        return ica_error_set(err, ICA_ECONFLICT, "It was put in an album after it was set aside.");
+    }
+    if (ica_clean_up_is_refuted(rechecked, image)) {
+        return ica_error_set(
+            err, ICA_ECONFLICT,
+            "An earlier version set it aside, but it belongs to an album or differs from the photo "
+            "that is kept. Decide again under \"Clean up\" on the web page.");
+    }
     return to_keep &&
                    (to_keep->problem || (to_keep->info.incomplete && !to_remove->info.incomplete))
                ? ica_error_set(err, ICA_ECONFLICT,
@@ -161,8 +171,9 @@ int64_t ica_clean_up_marks_known_until_ns(const struct ica_snapshot *snapshot, s
                            : decision->kind == ICA_DECISION_KEEP && !decision->is_undone &&
                                  keeper != ICA_NO_KEEPER &&
                                  ica_decision_names(decision, snapshot->images->numbers[keeper])) {
-            return strcmp(decision->text, SUGGESTED) == 0 ? 0
-                                                          : (decision->decided_s + 1) * NS_PER_S;
+            bool was_suggested = strcmp(decision->text, ICA_ACCEPTED) == 0 ||
+                                 strcmp(decision->text, ICA_ACCEPTED_UNCHECKED) == 0;
+            return was_suggested ? 0 : (decision->decided_s + 1) * NS_PER_S;
         }
     }
     return INT64_MAX;

@@ -282,6 +282,7 @@ static enum ica_status build_plan(struct ica_clean_up *plan, const struct ica_bu
         ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the suggestions");
     }
+    plan->splits = ica_split_layout_find(plan->snapshot->images->items, n);
     find_candidates(&planner, bursts, list, is_candidate);
     enum ica_status status =
         ica_current_traits(plan->collections, plan->snapshot, is_candidate, planner.traits, err);
