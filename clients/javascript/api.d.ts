@@ -930,6 +930,8 @@ export interface components {
                 keep: boolean;
                 /** @description A file is missing, or has changed since the last update. */
                 changed: boolean;
+                /** @description It is suggested, but is in an album that the kept shot is not in, or the reverse. */
+                album?: boolean;
                 /** @description All but `video` protect a shot from being suggested. */
                 traits: ("chosen" | "described" | "edited" | "series" | "video" | "library")[];
             }[];
