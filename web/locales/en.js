@@ -666,6 +666,7 @@ export default {
     },
     asGood: "as good as the others",
     identical: "the files are identical",
+    album: "Check: one of these was put in an album",
     traits: {
       chosen: "Keep: you rated or marked it",
       described: "Keep: it has a title, caption or tags",

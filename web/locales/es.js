@@ -679,6 +679,7 @@ export default {
     },
     asGood: "tan buena como las demás",
     identical: "los archivos son idénticos",
+    album: "Revisa: una de estas fotos está en un álbum",
     traits: {
       chosen: "Conservar: está valorada o marcada",
       described: "Conservar: tiene título, descripción o etiquetas",

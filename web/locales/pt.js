@@ -680,6 +680,7 @@ export default {
     },
     asGood: "tão boa quanto as outras",
     identical: "os arquivos são idênticos",
+    album: "Confira: uma destas fotos está em um álbum",
     traits: {
       chosen: "Manter: foi avaliada ou marcada",
       described: "Manter: tem título, legenda ou etiquetas",

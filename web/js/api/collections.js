@@ -486,8 +486,8 @@ export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 
 /**
  * @typedef {"duplicates"|"bursts"|"bad_shots"} Section
- * @typedef {{images: number[], keep: boolean, changed: boolean, traits: string[]}} Shot identified by its first
- *   image
+ * @typedef {{images: number[], keep: boolean, changed: boolean, album: boolean, traits: string[]}} Shot
+ *   identified by its first image
  * @typedef {{section: Section, shots: Shot[], best: number, because: string[], decided: boolean}} Question
  * @typedef {{questions: Question[], suggested: number[], removable: {image: number, instead: number}[]}} Review
  * @typedef {Record<"suggested"|"certain", Record<Section, {images: number, size_bytes: number}>>} CleanUp

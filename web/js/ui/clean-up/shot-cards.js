@@ -26,7 +26,8 @@ const flagsText = (flags) => flags.map(nameOfFlag).join(", ");
 
 /** Why a shot is suggested, or left alone. @type {(item: Item, shot: Image[], shots: Image[][]) => string|false} */
 function noteOn({ section, best, because, decided, shots: advice }, shot, shots) {
-  const { images, keep, changed, traits } = advice.find((one) => one.images.includes(shot[0].id)) ?? advice[0];
+  const { images, keep, changed, album, traits } =
+    advice.find((one) => one.images.includes(shot[0].id)) ?? advice[0];
   if (changed) {
     return t("copies.changed");
   }
@@ -38,6 +39,9 @@ function noteOn({ section, best, because, decided, shots: advice }, shot, shots)
   }
   if (section === "bad_shots") {
     return because.length > 0 && t("cleanUp.yourCall", { why: flagsText(because) });
+  }
+  if (album) {
+    return t("cleanUp.album");
   }
   if (traits.length > 0) {
     return t(`cleanUp.traits.${traits[0]}`);
