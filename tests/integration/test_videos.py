@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Videos in runs and collections, with the system's ffmpeg. The clips are made from samples/."""
 import contextlib
+import datetime
 import json
 import os
 import pathlib
@@ -11,6 +12,7 @@ from unittest import mock
 
 import face_models
 import server as support
+from camera_roll import PHONE, with_exif
 from collection_server import PATIENCE_S, CollectionTest, Keeper
 
 SAMPLES = pathlib.Path(support.SAMPLES)
@@ -70,10 +72,10 @@ class Videos(CollectionTest):
 
     def test_cluster_takes_videos_only_with_the_flag(self):
         film(self.photos / "clip.mp4", ["mug-1"])
-        film(self.photos / "IMG_1.MOV", ["clock-1"])
-        film(self.photos / "IMG_2_HEVC.MOV", ["clock-2"])
-        for n in 1, 2:
-            shutil.copy(SAMPLES / f"clock-{n}.jpg", self.photos / f"IMG_{n}.JPG")
+        taken = datetime.datetime.fromisoformat("2024-05-01T10:20:30+00:00")
+        for n, video in (1, "IMG_1.MOV"), (2, "IMG_2_HEVC.MOV"):
+            film(self.photos / video, [f"clock-{n}"], "-metadata", f"creation_time={taken.isoformat()}")
+            self.write([(f"IMG_{n}.JPG", with_exif((SAMPLES / f"clock-{n}.jpg").read_bytes(), taken, PHONE))])
 
         def durations(*flags):
             images = json.loads(self.cluster(*flags).stdout)["images"]
