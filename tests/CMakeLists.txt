@@ -167,6 +167,14 @@ if(ICA_CLANG_FORMAT AND NOT ICA_SANITIZE)
   set_tests_properties(style/clang-format PROPERTIES LABELS "style;extended")
 endif()
 
+# Ubuntu 22.04's compiler lacks some ways to compile a function for several processors.
+find_program(ICA_OLDEST_GCC gcc-11)
+if(ICA_OLDEST_GCC AND NOT ICA_SANITIZE)
+  add_test(NAME style/gcc-11 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/src
+    COMMAND ${ICA_OLDEST_GCC} -I. -S -o /dev/null domain/clustering/duplicates/sketch.c)
+  set_tests_properties(style/gcc-11 PROPERTIES LABELS "style;extended")
+endif()
+
 # What is new; style/older-files.txt names what is left alone.
 if(NOT ICA_SANITIZE)
   foreach(language python javascript c shell)

@@ -23,8 +23,7 @@
 
 /* Has no padding, so that it can be stored. */
 struct verdict {
-    char pair[31]; /* the beginnings of both hashes, and the test; "" if the files were not compared
-                    */
+    char pair[31]; /* the start of both hashes, and the kind of test; "" if not compared */
     bool is_same;
 };
 
