@@ -170,6 +170,7 @@ EDITS: dict[str, Edit] = {
     "mirrored": lambda image: image.transpose(Image.Transpose.FLIP_LEFT_RIGHT),
     "tilted by 3 degrees": lambda image: crop(0.05, 0.05, 0.95, 0.95)(image.rotate(3)),
     "turned sideways": lambda image: image.transpose(Image.Transpose.ROTATE_90),
+    "turned upside down": lambda image: image.transpose(Image.Transpose.ROTATE_180),
 }
 
 

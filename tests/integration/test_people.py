@@ -4,6 +4,7 @@ import contextlib
 import json
 import pathlib
 import sqlite3
+import struct
 import subprocess
 import time
 import urllib.parse
@@ -120,9 +121,12 @@ class People(CollectionTest):
         self.post("/update")
         return self.people()
 
+    def image_id(self, name):
+        return next(one["id"] for one in self.get("/images")["images"] if one["name"] == f"{name}.jpg")
+
     def faces_in(self, name):
         """Their ids, from left to right."""
-        [image] = (one["id"] for one in self.get("/images")["images"] if one["name"] == f"{name}.jpg")
+        image = self.image_id(name)
         return [face["id"] for face in sorted(self.get(f"/faces?images={image}")["faces"], key=lambda face: face["box"])]
 
     def test_a_removed_face_stays_removed_through_edits(self):
@@ -136,7 +140,7 @@ class People(CollectionTest):
                              ("crop=1000:1000:1000:0", [hopper]), ("null", [collins, hopper])):
             self.assertEqual((self.edit(both_1=graph), self.faces_in("both-1")), (corrected, faces), graph)
             self.assertEqual(self.server.request("GET", f"{self.url}/faces/{collins}/preview").status, 200 if collins in faces else 404)
-        self.assertIn(("Eileen Collins", "a-1 a-2"), self.edit(both_1="transpose=clock"))
+        self.assertEqual(self.edit(both_1="transpose=clock"), corrected)
         self.write([("both-1.jpg", b"half written")])
         self.edit()
         self.assertEqual(self.edit(both_1="crop=1800:800:0:0"), corrected)
@@ -160,6 +164,36 @@ class People(CollectionTest):
         self.post("/undo")
         self.post("/undo")
         self.assertEqual(self.people(), [("Eileen Collins", "a-1 a-2 both-1"), ("Grace", "b-1 both-1")])
+
+    def test_faces_are_followed_when_their_photos_are_turned(self):
+        self.start()
+        self.open()
+        self.name_both()
+        named = self.people()
+
+        def assert_box(*wanted):
+            for found, side in zip(self.get(faces)["faces"][0]["box"], wanted):
+                self.assertAlmostEqual(found, side, delta=0.02)
+
+        faces = f"/faces?images={self.image_id('both-1')}"
+        x, y, width, height = self.get(faces)["faces"][0]["box"]
+        for graph, box in (("transpose=clock", (1 - y - height, x, height, width)),
+                           ("hflip,vflip", (1 - x - width, 1 - y - height, width, height))):
+            self.assertEqual(self.edit(b_1=graph, both_1=graph), named, graph)
+            assert_box(*box)
+        exif = b"Exif\0\0MM" + struct.pack(">HIHHHIHHI", 42, 8, 1, 0x112, 3, 1, 8, 0, 0)  # orientation 8: anticlockwise
+        self.write([("both-1.jpg", b"\xff\xd8\xff\xe1" + struct.pack(">H", len(exif) + 2) + exif + (FACES / "pair.jpg").read_bytes()[2:])])
+        self.assertEqual(self.edit(), named)
+        assert_box(y, 1 - x - width, height, width)
+
+    def test_a_photo_that_is_set_upright_shows_its_people(self):
+        self.start()
+        self.open()
+        self.edit(a_1="transpose=cclock", b_1="hflip,vflip", both_1="transpose=clock")
+        self.switch(enabled=True)
+        self.people()
+        self.assertTrue(self.faces_in("a-1") + self.faces_in("b-1") + self.faces_in("both-1"))  # found, though poorly
+        self.assertEqual(self.edit(a_1="null", b_1="null", both_1="null"), [(None, "a-1 a-2 both-1"), (None, "b-1 both-1")])
 
     def test_a_correction_does_not_pass_to_another_face_in_the_same_place(self):
         self.start()

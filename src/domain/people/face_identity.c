@@ -10,9 +10,6 @@
 #include "domain/people/faces.h"
 #include "domain/vectors/dot.h"
 
-/* Far above the threshold for grouping, so that a lookalike does not pass for the face itself. */
-#define SAME_FACE_COSINE 0.7
-
 /* Heuristics. The place must outweigh the noise in a cosine, and the cost that in a box. */
 #define PLACE_WEIGHT 0.5F
 #define MIRROR_COST  0.02F
@@ -55,7 +52,7 @@ static bool add_pairs(struct pairs *pairs, const struct ica_faces *faces, size_t
         struct ica_face *found = &faces->items[k];
         double cosine =
             found->cluster ? 0 : ica_dot(faces->vectors + i * dim, faces->vectors + k * dim, dim);
-        if (cosine < SAME_FACE_COSINE) {
+        if (cosine < ICA_SAME_FACE_COSINE) {
             continue;
         }
         if (!ica_array_reserve((void **)&pairs->items, &pairs->capacity, pairs->n + 1, SIZE_MAX,

@@ -60,6 +60,9 @@ void ica_faces_clear(struct ica_faces *faces);
 
 /* ---- Edited photos (face_identity.c) ---- */
 
+/* Far above the threshold for grouping, so that a lookalike does not pass for the face itself. */
+#define ICA_SAME_FACE_COSINE 0.7
+
 /* Match the faces without a cluster, one to one, with the former faces of their photos. A matched
  * former face is current again, with the new box. The new face is then redundant: it becomes a
  * former one whose `same_as` is the other's id. Needs the vectors. ICA_ENOMEM. */

@@ -10,9 +10,12 @@
 #include "application/collections/naming/brand_names.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "domain/image/box.h"
+#include "domain/people/faces.h"
 #include "domain/vectors/dot.h"
 
 #define SAME_THING_COSINE 0.4 /* about where two faces are grouped */
+#define QUARTER_TURN      6   /* clockwise, as an EXIF orientation */
 
 enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
                                     const char *name, enum ica_analysis_state state, bool downloads,
@@ -37,6 +40,7 @@ struct batch {
     enum ica_analysis_state state;
     struct ica_original_files files;
     struct ica_snapshot *snapshot;
+    struct ica_annotations former[ICA_MAX_QUEUE_BATCH];     /* found before the image was edited */
     struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
     struct ica_error errors[ICA_MAX_QUEUE_BATCH];
 };
@@ -72,24 +76,80 @@ static bool is_repeat(const struct ica_annotations *all, const struct ica_annota
     return false;
 }
 
-static enum ica_status analyse_frames(const struct batch *batch,
-                                      const struct ica_collection_image *image,
+/* The frames have been turned `n_turns` times; the boxes in `out` are turned back. */
+static enum ica_status analyse_frames(struct ica_analyser *analyser,
+                                      const struct ica_storyboard *board, int n_turns,
                                       struct ica_annotations *out, struct ica_error *err)
+{
+    struct findings found = {0};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < board->n && !status; i++) {
+        found.time_ms = board->frames[i].time_ms;
+        status = analyser->analyse(analyser, &board->frames[i].pixels, add_at_time, &found, err);
+    }
+    for (size_t i = 0; i < found.all.n && !status; i++) {
+        struct ica_annotation one = found.all.items[i].annotation;
+        for (int turn = 0; turn < n_turns; turn++) {
+            one.box = ica_box_to_stored(one.box, QUARTER_TURN);
+        }
+        status = is_repeat(&found.all, &one) ? ICA_OK : ica_annotations_add(out, &one, err);
+    }
+    ica_annotations_clear(&found.all);
+    return status;
+}
+
+static size_t count_found_again(const struct ica_annotations *former,
+                                const struct ica_annotations *found)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < former->n; i++) {
+        const struct ica_annotation *old = &former->items[i].annotation;
+        bool is_found = false;
+        for (size_t k = 0; k < found->n && !is_found; k++) {
+            const struct ica_annotation *one = &found->items[k].annotation;
+            is_found = one->dim == old->dim &&
+                       ica_dot(one->vector, old->vector, one->dim) >= ICA_SAME_FACE_COSINE;
+        }
+        n += is_found;
+    }
+    return n;
+}
+
+static float total_score(const struct ica_annotations *found)
+{
+    float total = 0;
+    for (size_t i = 0; i < found->n; i++) {
+        total += found->items[i].annotation.score;
+    }
+    return total;
+}
+
+/* Faces are only found reliably when upright, so the image is turned while former ones are missing.
+ * A turn must also score higher, or a photo that was set upright would be read sideways again. */
+static enum ica_status analyse_best_turn(const struct batch *batch,
+                                         const struct ica_collection_image *image,
+                                         const struct ica_annotations *former,
+                                         struct ica_annotations *out, struct ica_error *err)
 {
     struct ica_analyser *analyser = batch->analyser;
     struct ica_storyboard board = {0};
-    struct findings found = {0};
     enum ica_status status =
         ica_original_files_frames(&batch->files, image, analyser->side, &board, err);
-    for (size_t i = 0; i < board.n && !status; i++) {
-        found.time_ms = board.frames[i].time_ms;
-        status = analyser->analyse(analyser, &board.frames[i].pixels, add_at_time, &found, err);
+    status = status ? status : analyse_frames(analyser, &board, 0, out, err);
+    for (int turn = 1; turn < 4 && !status && count_found_again(former, out) < former->n; turn++) {
+        for (size_t i = 0; i < board.n && !status; i++) {
+            status = ica_orientation_apply(&board.frames[i].pixels, QUARTER_TURN, err);
+        }
+        struct ica_annotations found = {0};
+        status = status ? status : analyse_frames(analyser, &board, turn, &found, err);
+        if (!status && count_found_again(former, &found) > 0 &&
+            total_score(&found) > total_score(out)) {
+            ica_annotations_clear(out);
+            *out = found;
+        } else {
+            ica_annotations_clear(&found);
+        }
     }
-    for (size_t i = 0; i < found.all.n && !status; i++) {
-        const struct ica_annotation *one = &found.all.items[i].annotation;
-        status = is_repeat(&found.all, one) ? ICA_OK : ica_annotations_add(out, one, err);
-    }
-    ica_annotations_clear(&found.all);
     ica_storyboard_clear(&board);
     return status;
 }
@@ -102,8 +162,8 @@ static void analyse_image(void *context, size_t i)
     bool is_skipped =
         (image->info.duration_ms && batch->analyser->skips_videos) ||
         (batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image));
-    bool is_done =
-        is_skipped || !analyse_frames(batch, image, &result->annotations, &batch->errors[i]);
+    bool is_done = is_skipped || !analyse_best_turn(batch, image, &batch->former[i],
+                                                    &result->annotations, &batch->errors[i]);
     result->number = image->number;
     result->sha256 = is_done ? image->sha256 : "";
 }
@@ -129,6 +189,24 @@ void ica_analysis_failures_report(struct ica_analysis_failures *failed, const ch
     free(failed->images.items);
 }
 
+static enum ica_status add_former(void *context, const struct ica_stored_annotation *stored,
+                                  struct ica_error *err)
+{
+    return stored->is_former ? ica_annotations_add(context, &stored->annotation, err) : ICA_OK;
+}
+
+static enum ica_status load_former(struct batch *batch, struct ica_collection_queries *queries,
+                                   struct ica_error *err)
+{
+    struct ica_annotation_query query = {batch->analyser->name, .with_vectors = true};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < batch->snapshot->images->n && !status; i++) {
+        query.image = batch->snapshot->images->items[i].number;
+        status = queries->ops->annotations(queries, &query, add_former, &batch->former[i], err);
+    }
+    return status;
+}
+
 enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
                                  struct ica_analyser *analyser, const int64_t images[], size_t n,
                                  struct ica_analysis_failures *failed, struct ica_error *err)
@@ -142,6 +220,7 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
     status =
         status ? status : queries->ops->analysis_state(queries, analyser->name, &batch.state, err);
     status = status ? status : ica_snapshot_load_images(&batch.snapshot, queries, images, n, err);
+    status = status ? status : load_former(&batch, queries, err);
     ica_collection_queries_close(queries);
     status = status ? status
                     : ica_original_files_open(&batch.files, collections,
@@ -154,6 +233,9 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
     for (size_t i = 0; i < n; i++) {
         status = status || *batch.results[i].sha256 ? status : add_failure(&batch, i, failed, err);
         ica_annotations_clear(&batch.results[i].annotations);
+    }
+    for (size_t i = 0; i < ICA_ARRAY_LEN(batch.former); i++) {
+        ica_annotations_clear(&batch.former[i]);
     }
     ica_original_files_close(&batch.files);
     ica_snapshot_release(batch.snapshot);
