@@ -242,6 +242,7 @@ static enum ica_status append_kept(const struct table *table, size_t s, struct i
         return ica_error_nomem(table->err, "near-duplicates");
     }
     ica_copy_fates(result, s, true, fates);
+    ica_copy_fates_keep_albums(result, s, fates);
     struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
     enum ica_status status =
         ica_buffer_append_text(names, result->images[best.row].id + table->prefix, table->err);

@@ -502,6 +502,30 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
     }
 }
 
+/* An album such as "To print" is deleted one day, in the belief that it holds only copies. */
+bool ica_removal_affects_album(const char *removed, const char *kept, bool is_same_size)
+{
+    enum ica_folder_purpose purpose = ica_folder_purpose(removed, kept);
+    return purpose == ICA_PURPOSE_ALBUM || (purpose == ICA_PURPOSE_STORAGE && is_same_size &&
+                                            ica_folder_purpose(kept, removed) == ICA_PURPOSE_ALBUM);
+}
+
+void ica_copy_fates_keep_albums(const struct ica_result *result, size_t s,
+                                struct ica_copy_fate fates[])
+{
+    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
+    for (size_t m = 0; m < set->n_members; m++) {
+        const struct ica_result_image *image = &result->images[set->members[m]];
+        const struct ica_result_image *kept = &result->images[fates[m].instead];
+        if (fates[m].verdict == ICA_COPY_SPARE && !kept->copy.is_chosen &&
+            !kept->copy.is_held_out &&
+            ica_removal_affects_album(path_of(image), path_of(kept),
+                                      image->info.width == kept->info.width)) {
+            fates[m].verdict = ICA_COPY_IN_ALBUM;
+        }
+    }
+}
+
 struct ica_best_copy ica_copy_to_keep(const struct ica_result *result, size_t s,
                                       const struct ica_copy_fate fates[])
 {

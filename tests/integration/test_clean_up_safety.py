@@ -7,6 +7,7 @@ import pathlib
 import random
 import sqlite3
 import struct
+import subprocess
 import tempfile
 
 import camera_roll
@@ -296,7 +297,12 @@ class Safety(CollectionTest):
         self.assertEqual(self.moved(), certain)
         with self.serve() as server:
             server.wait()
-            review = server.get(f"/v1/collections/{server.get('/v1/collections')['collections'][0]['id']}/clean-up/review")
+            url = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            review = server.get(url + "/clean-up/review")
+            copies = server.get(url + "/duplicates")["sets"]
+        self.assertEqual(sum(len(one["suggested"]) for one in copies), 7)
+        report = json.loads(subprocess.check_output([support.PROGRAM, "cluster", self.photos, "-f", "json", *support.SMALL_MODEL]))
+        self.assertEqual(sum(len(best.get("also_keep", [])) for best in report["best_copies"]), 3)
         self.assertEqual(sum(shot["album"] for question in review["questions"] for shot in question["shots"]), 4)
         self.assertEqual(self.moved("duplicates") - certain, {"book.jpg", "star.jpg", "source.jpg", "grouped.jpg"})
 

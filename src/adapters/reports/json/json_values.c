@@ -290,6 +290,7 @@ json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
     json_t *json = NULL;
     if (fates && also) {
         ica_copy_fates(result, s, true, fates);
+        ica_copy_fates_keep_albums(result, s, fates);
         struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
         size_t n = 0;
         for (size_t m = 0; m < set->n_members; m++) {

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "domain/events/albums.h"
+#include "domain/best_copy.h"
 #include "domain/image/photo_name.h"
 
 bool ica_clean_up_is_grouped_apart(const struct ica_snapshot *snapshot, size_t image, size_t keeper,
@@ -65,13 +65,10 @@ bool ica_clean_up_affects_album(const struct ica_clean_up *plan,
     const struct ica_snapshot *snapshot = plan->snapshot;
     const struct ica_collection_image *removed = &snapshot->images->items[file->image];
     const struct ica_collection_image *kept = &snapshot->images->items[file->keeper];
-    enum ica_folder_purpose purpose = ica_folder_purpose(removed->path, kept->path);
-    /* An album such as "To print" is deleted one day, in the belief that it holds only copies. */
-    bool is_source = purpose == ICA_PURPOSE_STORAGE && removed->info.width == kept->info.width &&
-                     ica_folder_purpose(kept->path, removed->path) == ICA_PURPOSE_ALBUM;
     /* A dataset's training split is no album: what has leaked into it has to go. */
     bool is_leak = ica_split_is_held_out(&plan->splits, kept->path);
-    return ((purpose == ICA_PURPOSE_ALBUM || is_source) && !is_leak &&
-            !is_repeated_in_folder(snapshot, question, removed)) ||
+    return (ica_removal_affects_album(removed->path, kept->path,
+                                      removed->info.width == kept->info.width) &&
+            !is_leak && !is_repeated_in_folder(snapshot, question, removed)) ||
            ica_clean_up_is_grouped_apart(snapshot, file->image, file->keeper, 0);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "application/collections/collection_result.h"
+#include "application/collections/derived/clean_up.h"
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/duplicate_sets.h"
@@ -99,8 +100,9 @@ static enum ica_status list_paths(struct ica_buffer *paths, struct ica_collectio
 }
 
 /* `suggested` has room for the set's members. */
-static void list_set(struct ica_duplicate_list *out, const struct ica_collection_result *made,
-                     size_t s, struct ica_copy_fate suggested[])
+static void list_set(struct ica_duplicate_list *out, const struct ica_snapshot *snapshot,
+                     const struct ica_collection_result *made, size_t s,
+                     struct ica_copy_fate suggested[])
 {
     const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
     const struct ica_best_copy best = ica_best_copy(&made->result, s);
@@ -109,8 +111,11 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_collection
         because |= (unsigned)best.because[i] << i;
     }
     ica_copy_fates(&made->result, s, false, suggested);
+    ica_copy_fates_keep_albums(&made->result, s, suggested);
     for (size_t m = 0; m < set->n_members; m++) {
         size_t row = set->members[m];
+        size_t image = (size_t)(made->images[row] - snapshot->images->items);
+        size_t keeper = (size_t)(made->images[suggested[m].instead] - snapshot->images->items);
         out->copies[out->n++] = (struct ica_listed_copy){
             .image = made->images[row]->number,
             .instead = made->fates[row].verdict == ICA_COPY_SPARE
@@ -120,7 +125,8 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_collection
             .begins_set = m == 0,
             .is_best = row == best.row,
             .is_kept = made->is_decided[s] && made->fates[row].verdict != ICA_COPY_SPARE,
-            .is_suggested = suggested[m].verdict != ICA_COPY_SPARE,
+            .is_suggested = suggested[m].verdict != ICA_COPY_SPARE ||
+                            ica_clean_up_is_grouped_apart(snapshot, image, keeper, 0),
             .is_changed = made->fates[row].verdict == ICA_COPY_CHANGED,
             .is_untouched = made->result.images[row].copy.is_untouched,
         };
@@ -128,13 +134,14 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_collection
 }
 
 static enum ica_status list_sets(struct ica_duplicate_list *out,
+                                 const struct ica_snapshot *snapshot,
                                  const struct ica_collection_result *made, struct ica_error *err)
 {
     struct ica_copy_fate *suggested = ica_array_new(made->result.n_images, sizeof *suggested);
     out->copies = ica_array_new(made->result.n_images, sizeof *out->copies);
     bool is_allocated = suggested && out->copies;
     for (size_t s = 0; s < made->result.clustering.near_duplicates.n_sets && is_allocated; s++) {
-        list_set(out, made, s, suggested);
+        list_set(out, snapshot, made, s, suggested);
     }
     free(suggested);
     return is_allocated ? ICA_OK : ica_error_nomem(err, "near-duplicates");
@@ -161,7 +168,7 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
                  : ica_collection_result_make(&made, collections, snapshot, &result_options, err);
     /* ICA_ENOTFOUND: the folder is not mounted, or no image is embedded. */
     if (!status) {
-        status = list_sets(out, &made, err);
+        status = list_sets(out, snapshot, &made, err);
     } else if (status == ICA_ENOTFOUND) {
         status = ICA_OK;
     }
