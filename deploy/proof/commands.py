@@ -90,7 +90,7 @@ def prove_tests(report: Report, root: roots.Root, options: Sequence[str],
 
 def prove_real_files(report: Report, root: roots.Root) -> None:
     """Runs after test.sh, which installs the release's FFmpeg."""
-    for name, command in ("clothing", ["cluster"]), ("phone-clips", ["collections", "add"]):
+    for name, command in ("clothing", ["cluster", "-r"]), ("phone-clips", ["collections", "add"]):
         check = f"`./run.sh {' '.join(command)}` reads all of the photo set {name}"
         if not (PHOTO_SETS / name).is_dir():
             report.skip(check, f"`bench/photo_sets.py {name}` fetches it")

@@ -169,7 +169,7 @@ class Safety(CollectionTest):
             database.execute(f"ALTER TABLE images DROP COLUMN {newer}")
         database.executescript("DROP TABLE hidden_images; DROP TABLE annotations; ALTER TABLE embedding_passes DROP COLUMN is_shared")
         database.executescript("DROP TABLE word_index; ALTER TABLE embedding_passes DROP COLUMN is_selective;"
-                               "ALTER TABLE collections DROP COLUMN has_videos")
+                               "ALTER TABLE collections DROP COLUMN has_videos; ALTER TABLE grants DROP COLUMN is_view_only")
         for newer in ("label", "is_broad"):
             database.execute(f"ALTER TABLE group_texts DROP COLUMN {newer}")
         database.executescript("ALTER TABLE decisions RENAME COLUMN scope TO is_by_event; PRAGMA user_version = 11")
@@ -301,7 +301,7 @@ class Safety(CollectionTest):
             review = server.get(url + "/clean-up/review")
             copies = server.get(url + "/duplicates")["sets"]
         self.assertEqual(sum(len(one["suggested"]) for one in copies), 7)
-        report = json.loads(subprocess.check_output([support.PROGRAM, "cluster", self.photos, "-f", "json", *support.SMALL_MODEL]))
+        report = json.loads(subprocess.check_output([support.PROGRAM, "cluster", "-r", self.photos, "-f", "json", *support.SMALL_MODEL]))
         self.assertEqual(sum(len(best.get("also_keep", [])) for best in report["best_copies"]), 3)
         self.assertEqual(sum(shot["album"] for question in review["questions"] for shot in question["shots"]), 4)
         self.assertEqual(self.moved("duplicates") - certain, {"book.jpg", "star.jpg", "source.jpg", "grouped.jpg"})
