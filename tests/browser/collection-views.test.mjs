@@ -22,14 +22,14 @@ const titleOf = ({ name }) => name[0].toUpperCase() + name.slice(1);
 const kindOf = (path) => basename(path).split(/-\d/)[0];
 
 /** One folder per subject, except that the last photo is misfiled. Some photos have a larger
- * copy. */
+ * copy beside them; one in another folder would not replace them, as the folders count as albums. */
 function makeFolder() {
   for (const [index, path] of samples().entries()) {
     const bytes = readFileSync(path);
     const name = basename(path);
     photos.file(join(kindOf(path === samples().at(-1) ? samples()[0] : path), name), bytes);
     if (index < COPIES) {
-      photos.file(join("copies", `heavier ${name}`), Buffer.concat([bytes, Buffer.alloc(bytes.length)]));
+      photos.file(join(kindOf(path), `heavier ${name}`), Buffer.concat([bytes, Buffer.alloc(bytes.length)]));
     }
   }
 }
@@ -131,7 +131,7 @@ pageTest("a copy is not listed when the one that stays has gone meanwhile", at("
     await button(page, "cleanUp.acceptAll").click();
     await button(page, "cleanUp.accept").click();
     await view.locator("[data-section=duplicates]").getByText("0").waitFor();
-    const gone = join(photos.path, "copies", `heavier ${basename(samples()[0])}`);
+    const gone = join(photos.path, kindOf(samples()[0]), `heavier ${basename(samples()[0])}`);
     renameSync(gone, join(kept.path, "aside"));
     try {
       await button(page, "cleanUp.free").first().click();
@@ -159,7 +159,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await found.getByText(plural("find.alike", COPIES)).waitFor();
     await view.getByText(t("find.unknown", { words: "heavier" })).waitFor();
     await page.getByLabel(t("find.words")).fill("");
-    await view.getByLabel(t("find.name")).fill("COPIES/");
+    await view.getByLabel(t("find.name")).fill("BALLOON/HEAVIER");
     await found.getByText(plural("find.count", COPIES, { total: count })).waitFor();
     await view.getByLabel(t("find.name")).fill("");
     await view.getByLabel(t("find.copies")).check();
