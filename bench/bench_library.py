@@ -121,7 +121,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
-    parser.add_argument("--effort", nargs="+", default=["normal"], metavar="LEVEL")
+    parser.add_argument("--effort", nargs="+", default=["auto"], metavar="LEVEL")
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
     captions, encoder = read_captions(), TextEncoder()

@@ -1,0 +1,258 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Score the groups and names of labelled sets from cached embeddings, beside Leiden and Ward.
+
+usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets FOLDER]
+
+BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
+A cell is the score, the number of groups, and the share of images whose group's name points to
+their class. The score is the adjusted Rand index; for a single kind, or kinds among unrelated
+photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. Nobody is
+told the number of kinds. The suites held-out and unseen run only if named: never tune on them.
+needs: numpy pillow scikit-learn igraph, and what bench_library.py needs
+"""
+from __future__ import annotations
+
+import argparse
+import collections
+import functools
+import importlib
+import itertools
+import json
+import pathlib
+import random
+import re
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from typing import Any, NamedTuple, TypeAlias
+
+import bench_library
+import numpy as np
+import numpy.typing as npt
+import photo_sets
+from PIL import Image, ImageDraw, ImageOps
+from sklearn.metrics import adjusted_rand_score, silhouette_score
+
+Matrix: TypeAlias = npt.NDArray[Any]
+
+SUITES = {
+    "six": ["flowers102", "cifar100", "logos", "garments", "shoes", "cameratrap"],
+    "ten": ["pokemon", "cifar10", "seedlings", "medical", "charts", "steel", "jewellery", "sprites",
+            "flowers17", "magnetictiles"],
+    "development": ["butterflies", "objects67", "aerial", "handsigns", "bloodcells", "dishes3k"],
+    "planted": ["planted-1", "planted-2", "planted-3"],
+    "held-out": ["materials", "rooms", "waste", "scenes3k"],
+    "unseen": ["groceries", "tinyimagenet"],
+}
+DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k"]
+GRID_SETS = ["flowers102", "butterflies", "objects67", "shoes", "dishes3k"]
+GRID_KINDS, GRID_SIZES, WORST_CELLS = (1, 3, 10, 30, 100), (3, 10, 30, 100), 8
+PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery": 1,
+                 "sprites": 2, "flowers17": 2}
+PLANTED_SIZE, LIBRARY_SIZE = 15, 592
+MODELS, SIGLIP_DIM = ("efficientnet-lite2", "siglip-base-patch16-224"), 768
+CACHE = photo_sets.PHOTOS / "embeddings"
+NEIGHBOURS = 10
+MIN_NAME_COSINE = 0.5
+COLUMNS, CELL, TITLE = 8, 64, 16
+
+
+class Item(NamedTuple):
+    file: pathlib.Path
+    kind: str  # "" for an unrelated photo
+    embeddings: Matrix  # of both models
+
+
+class Group(NamedTuple):
+    name: str
+    rows: list[int]
+
+
+@functools.cache
+def load(programs: pathlib.Path, name: str) -> list[Item]:
+    photos, file = photo_sets.load(name), CACHE / f"{name}.npy"
+    if not file.exists():
+        rows: dict[str, list[float]] = collections.defaultdict(list)
+        for model in MODELS:
+            output = subprocess.check_output([programs / "image-cluster-ai", "embed", "--recursive",
+                                              "--model", model, photo_sets.folder(name)])
+            for line in map(json.loads, output.splitlines()):
+                rows[line["path"]] += line["embedding"]
+        CACHE.mkdir(exist_ok=True)
+        np.save(file, np.array([rows[str(photo.file)] for photo in photos], np.float32))
+    return [Item(photo.file, "".join(photo.labels[:1]), row)
+            for photo, row in zip(photos, np.load(file), strict=True)]
+
+
+def by_kind(items: list[Item]) -> list[list[Item]]:
+    kinds = collections.defaultdict(list)
+    for item in items:
+        kinds[item.kind].append(item)
+    return list(kinds.values())
+
+
+def planted(programs: pathlib.Path, seed: str) -> list[Item]:
+    rng = random.Random(seed)
+    items = rng.sample(load(programs, "flickr8k"), LIBRARY_SIZE)
+    for source, count in PLANTED_KINDS.items():
+        kinds = [kind for kind in by_kind(load(programs, source)) if len(kind) >= PLANTED_SIZE]
+        for kind in rng.sample(kinds, count):
+            items += rng.sample(kind, PLANTED_SIZE)
+    return items
+
+
+def grid(programs: pathlib.Path) -> Iterator[tuple[str, list[Item]]]:
+    """Every cell for which a set has enough kinds and images."""
+    for source, count, size, has_tail in itertools.product(GRID_SETS, GRID_KINDS, GRID_SIZES, (0, 1)):
+        name = f"{source}, {count} x {size}" + ", long tail" * has_tail
+        rng = random.Random(name)
+        kinds = [kind for kind in by_kind(load(programs, source)) if len(kind) >= size]
+        if has_tail < count <= len(kinds):
+            items = [item for rank, kind in enumerate(rng.sample(kinds, count), 1)
+                     for item in rng.sample(kind, max(2, round(size / rank ** (0.7 * has_tail))))]
+            yield name, items
+            yield f"{name}, unrelated", items + rng.sample(load(programs, "flickr8k"), len(items) // 2)
+
+
+def run(programs: pathlib.Path, sets: list[list[Item]], effort: str) -> list[list[Group]]:
+    with tempfile.TemporaryDirectory() as folder:
+        files = [f"{folder}/{number}.npy" for number in range(len(sets))]
+        for file, items in zip(files, sets, strict=True):
+            np.save(file, np.array([item.embeddings for item in items]))
+        output = subprocess.check_output(
+            [programs / "group_embeddings", "cluster", "--effort", effort, *files], text=True)
+    results: list[list[Group]] = [[] for _ in sets]
+    for number, _, name, *rows in (line.split("\t") for line in output.splitlines()):
+        results[int(number)].append(Group(re.sub(r" \(\d+\)$", "", name), list(map(int, rows))))
+    return results
+
+
+def leiden(rows: Matrix) -> Matrix:
+    """Communities of the graph of shared neighbours, as Scanpy and Seurat find them."""
+    igraph: Any = importlib.import_module("igraph")
+    near = np.zeros((len(rows), len(rows)), np.float32)
+    np.put_along_axis(near, np.argsort(-rows @ rows.T, axis=1)[:, :NEIGHBOURS + 1], 1, axis=1)
+    shared = near @ near.T
+    weights = np.triu(shared / (2 * NEIGHBOURS + 2 - shared) * np.maximum(near, near.T), 1)
+    random.seed(0)
+    graph = igraph.Graph(len(rows), np.argwhere(weights).tolist())
+    return np.array(graph.community_leiden("modularity", weights[weights > 0].tolist()).membership)
+
+
+def ward(rows: Matrix) -> Matrix:
+    """Ward's tree, cut at the best mean silhouette, into at most one group per eight images."""
+    hierarchy: Any = importlib.import_module("scipy.cluster.hierarchy")
+    tree, distances = hierarchy.linkage(rows, "ward"), np.maximum(1 - rows @ rows.T, 0)
+    np.fill_diagonal(distances, 0)
+    counts = np.unique(np.geomspace(2, max(2, len(rows) / 8), 40).round())
+    return np.array(max((hierarchy.fcluster(tree, count, "maxclust") for count in counts),
+                        key=lambda cut: silhouette_score(distances, cut, metric="precomputed")))
+
+
+def run_peer(peer: str, items: list[Item]) -> list[Group]:
+    rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
+    rows /= np.linalg.norm(rows, axis=1, keepdims=True)
+    rows -= rows.mean(axis=0)
+    labels = (leiden if peer == "Leiden" else ward)(rows / np.linalg.norm(rows, axis=1, keepdims=True))
+    return [Group("", np.flatnonzero(labels == label).tolist()) for label in set(labels)]
+
+
+def score(items: list[Item], groups: list[Group]) -> float:
+    pairs = [(items[row].kind, number) for number, group in enumerate(groups) for row in group.rows]
+    sizes, shared = collections.Counter(item.kind for item in items), collections.Counter(pairs)
+    if len(sizes) > 1 and "" not in sizes:
+        return float(adjusted_rand_score(*zip(*pairs, strict=True)))
+    return float(np.mean([max(2 * shared[kind, number] / (size + len(group.rows))
+                              for number, group in enumerate(groups))
+                          for kind, size in sizes.items() if kind]))
+
+
+text_encoder = functools.cache(bench_library.TextEncoder)
+
+
+@functools.cache
+def embed(text: str) -> Matrix:
+    return text_encoder().embed(text.replace("_", " "))
+
+
+def named_share(items: list[Item], groups: list[Group]) -> float:
+    kinds = sorted({item.kind for item in items} - {""})
+    vectors, n_right = np.array([embed(kind) for kind in kinds]), 0
+    for group in groups:
+        if group.name and (cosines := vectors @ embed(group.name)).max() >= MIN_NAME_COSINE:
+            n_right += sum(items[row].kind == kinds[cosines.argmax()] for row in group.rows)
+    return n_right / sum(bool(item.kind) for item in items)
+
+
+def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> None:
+    sheet = Image.new("RGB", (COLUMNS * CELL, len(groups) * (TITLE + CELL)), "white")
+    for line, (name, rows) in enumerate(groups):
+        top = line * (TITLE + CELL)
+        ImageDraw.Draw(sheet).text((2, top), f"{len(rows)} {name}", "black", font_size=TITLE - 2)
+        for column, row in enumerate(random.Random(1).sample(rows, min(COLUMNS, len(rows)))):
+            with Image.open(items[row].file) as image:
+                sheet.paste(ImageOps.fit(image.convert("RGB"), (CELL, CELL)),
+                            (column * CELL, top + TITLE))
+    file.parent.mkdir(parents=True, exist_ok=True)
+    sheet.save(file)
+
+
+def print_row(name: str, cells: Matrix) -> None:
+    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%}" if named else "")
+             for value, count, named in cells)
+    print(f"| {name} | {' | '.join(texts)} |", flush=True)
+
+
+def print_suite(args: argparse.Namespace, suite: str) -> None:
+    sets = dict(grid(args.bin)) if suite == "grid" else {
+        name: planted(args.bin, name) if name.startswith("planted-") else load(args.bin, name)
+        for name in SUITES.get(suite, [suite])}
+    results = [run(args.bin, list(sets.values()), effort) for effort in args.effort]
+    results += [[run_peer(peer, items) for items in sets.values()] for peer in args.peers]
+    table = {}
+    for (name, items), partitions in zip(sets.items(), zip(*results, strict=True), strict=True):
+        table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups))
+                                for groups in partitions])
+        if args.sheets:
+            draw_sheet(items, partitions[0], args.sheets / f"{name}.png")
+    worst = sorted(table, key=lambda name: table[name][0, 0])[:WORST_CELLS]
+    for name in worst if suite == "grid" else table:
+        print_row(name, table[name])
+    print_row(f"mean of {len(table)}, {suite}", np.mean(list(table.values()), axis=0))
+
+
+def print_library(args: argparse.Namespace) -> None:
+    items, file = load(args.bin, "flickr8k"), CACHE / "captions.npy"
+    if not file.exists():
+        np.save(file, np.array([embed(text) for text in bench_library.read_captions().values()]))
+    queries = {str(row): query for row, query in enumerate(np.load(file))}
+    cells = []
+    for effort in args.effort:
+        groups = [bench_library.Group(name, list(map(str, rows)))
+                  for name, rows in run(args.bin, [items], effort)[0]]
+        cells.append(f"{bench_library.score(groups, queries, text_encoder())} ({len(groups)})")
+    print(f"| flickr8k | {' | '.join(cells)} |")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("bin", type=pathlib.Path)
+    parser.add_argument("sets", nargs="*", default=DEFAULT_SETS, metavar="SET",
+                        help=f"a photo set, or one of the suites {', '.join(SUITES)}, grid")
+    parser.add_argument("--effort", nargs="+", default=["auto", "normal", "quick"], metavar="LEVEL")
+    parser.add_argument("--no-peers", dest="peers", action="store_const", const=[],
+                        default=["Leiden", "Ward"])
+    parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
+    args = parser.parse_args()
+    print(f"| score (groups) named | {' | '.join(args.effort + args.peers)} |")
+    for suite in args.sets:
+        if suite == "flickr8k":
+            print_library(args)
+        else:
+            print_suite(args, suite)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the main job on stored embeddings, so that it needs neither photos nor SigLIP.
+ *
+ *     group_embeddings cluster [OPTION...] FILE.npy...
+ *
+ * A file has a row per image: the default model's embedding, then SigLIP's. The run gets the latter
+ * only for the images that it asks SigLIP about. Prints a line per group, with tabs between the
+ * file's index, the theme, the name and the rows. Names lack colours, which come from pixels. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/describers/concepts/weight_table.h"
+#include "application/describing/describers.h"
+#include "domain/description/concepts/everyday_classes.h"
+#include "program/program.h"
+#include "support/memory_decoder.h"
+#include "support/npy.h"
+
+static struct program program;
+static struct ica_settings settings;
+static struct ica_engine engine;
+static struct ica_weight_rows classifier;
+static struct ica_embedder siglip;
+static float *embeddings; /* of the current file */
+
+static const float *row_at(size_t row)
+{
+    return embeddings + row * (classifier.dim + siglip.model.dim);
+}
+
+/* An image is a plain colour that encodes its row. */
+static enum ica_status read_image(struct ica_file_source *self, size_t row, struct ica_buffer *out,
+                                  struct ica_error *err)
+{
+    char text[48];
+    (void)self;
+    (void)snprintf(text, sizeof text, "rgb %zu %zu %zu", row >> 16, row >> 8 & 255, row & 255);
+    return ica_buffer_append(out, text, strlen(text), err);
+}
+
+static enum ica_status look_up(struct ica_embedder *self, size_t n,
+                               const struct ica_pixels images[], float *vectors,
+                               float *logits, /* NOLINT(readability-non-const-parameter) */
+                               struct ica_error *err)
+{
+    (void)logits;
+    (void)err;
+    for (size_t i = 0; i < n; i++) {
+        const uint8_t *rgb = images[i].samples;
+        memcpy(vectors + i * self->model.dim,
+               row_at((size_t)rgb[0] << 16 | (size_t)rgb[1] << 8 | rgb[2]) + classifier.dim,
+               self->model.dim * sizeof *vectors);
+    }
+    return ICA_OK;
+}
+
+static enum ica_status replace_siglip(struct ica_error *err)
+{
+    static const struct ica_embedder_ops ops = {.name = "stored", .embed = look_up};
+    siglip = (struct ica_embedder){&ops,
+                                   {.name = ICA_SIGLIP_MODEL,
+                                    .dim = program.metric.dim,
+                                    .crop = {.short_side = 1, .size = 1},
+                                    .metric = &program.metric}};
+    memcpy(siglip.model.weights_sha256, program.metric.weights_sha256, ICA_SHA256_TEXT_SIZE);
+    struct ica_describer **end = program.describers;
+    while (*end) {
+        end++;
+    }
+    enum ica_status status =
+        program.siglip ? ICA_OK : ica_cascade_describer_open(end, program.describers[0], err);
+    status = status ? status : ica_second_embedder_open(&engine.siglip, &siglip, NULL, err);
+    return status ? status : ica_memory_decoder_open(&engine.decoder, err);
+}
+
+static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
+                                 struct ica_error *err)
+{
+    const struct ica_model *model = &engine.embedder->model;
+    struct ica_image_features image = {.info = {.format = "jpeg", .width = 640, .height = 480},
+                                       .n_numbers = model->dim + model->n_classes};
+    image.numbers = calloc(image.n_numbers, sizeof *image.numbers);
+    if (!image.numbers) {
+        return ica_error_nomem(err, "an image");
+    }
+    float *classes = image.numbers + model->dim;
+    memcpy(image.numbers, row_at(row), model->dim * sizeof *image.numbers);
+    ica_weight_rows_apply(&classifier, image.numbers, classes);
+    ica_everyday_classes_add(&program.everyday, image.numbers, classes, classifier.n);
+    ica_probabilities_from_logits(classes, model->n_classes);
+    (void)snprintf(image.sha256, sizeof image.sha256, "%zu-%zu", file, row);
+    return ica_run_add_known(run, image.sha256, strlen(image.sha256), &image, err);
+}
+
+static void print_groups(size_t file, const struct ica_result *result)
+{
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        const struct ica_cluster *cluster = &result->clustering.clusters[c];
+        (void)printf("%zu\t%s\t%s", file, result->descriptions[c].theme,
+                     result->descriptions[c].text);
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            (void)printf("\t%zu", result->images[cluster->members[m]].source);
+        }
+        (void)putchar('\n');
+    }
+}
+
+static enum ica_status group_rows(size_t file, size_t n, struct ica_error *err)
+{
+    struct ica_file_source images = {.read = read_image, .max_file_bytes = 32};
+    const struct ica_run_options options = {.max_images = n, .files = &images};
+    struct ica_run *run = NULL;
+    struct ica_result result = {0};
+    enum ica_status status = ica_run_open(&run, &engine, &options, NULL, err);
+    for (size_t row = 0; row < n && !status; row++) {
+        status = add_image(run, file, row, err);
+    }
+    status = status ? status : ica_run_finish(run, &settings.grouping, &result, err);
+    print_groups(file, &result);
+    ica_result_clear(&result);
+    ica_run_close(run);
+    return status;
+}
+
+static enum ica_status group_file(size_t file, struct ica_error *err)
+{
+    struct npy matrix = {0};
+    bool fits = npy_read(&matrix, settings.paths[file]) &&
+                matrix.n_columns == classifier.dim + siglip.model.dim;
+    size_t n = matrix.n_rows;
+    embeddings = fits ? npy_floats(&matrix) : NULL;
+    npy_clear(&matrix);
+    enum ica_status status =
+        embeddings ? group_rows(file, n, err)
+                   : ica_error_set(err, ICA_EFORMAT, "%s lacks the embeddings of both models.",
+                                   settings.paths[file]);
+    free(embeddings);
+    return status;
+}
+
+int main(int argc, char **argv)
+{
+    struct ica_error err = {0};
+    bool has_failed = ica_settings_read(&settings, argc, argv, &err) ||
+                      ica_program_open_engine(&program.base, &settings, &engine, &err) ||
+                      ica_weight_table_read(&classifier, ICA_DATA_DIR "/concepts",
+                                            "imagenet.weights.tsv", &err) ||
+                      replace_siglip(&err);
+    settings.grouping.clustering.duplicate_threshold = 0;
+    for (size_t file = 0; file < settings.n_paths && !has_failed; file++) {
+        has_failed = group_file(file, &err) != ICA_OK;
+    }
+    if (has_failed) {
+        (void)fprintf(stderr, "%s\n", err.text);
+        return EXIT_FAILURE;
+    }
+    ica_second_embedder_close(engine.siglip);
+    ica_decoder_destroy(engine.decoder);
+    ica_weight_rows_clear(&classifier);
+    ica_program_close_engine(&program);
+    ica_settings_clear(&settings);
+    return EXIT_SUCCESS;
+}
