@@ -103,6 +103,10 @@ target_link_libraries(embed_texts PRIVATE ica_options ica_test_support ica_appli
 add_executable(find_faces tools/find_faces.c)
 target_link_libraries(find_faces PRIVATE ica_options ica_program)
 
+# Nor one that groups and names stored embeddings. bench/scoreboard.py runs it too.
+add_executable(group_embeddings tools/group_embeddings.c)
+target_link_libraries(group_embeddings PRIVATE ica_options ica_test_support ica_program)
+
 # A captioner as it is published, but very small and with made-up weights.
 set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
 set(florence_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_florence.py)
@@ -214,7 +218,7 @@ elseif(ICA_SANITIZE)
     http v1 load urls access # requests and uploads
     outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
     cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres labels people videos)
+    smolvlm workers postgres labels people videos main_job)
 else()
   file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
   list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")

@@ -1123,7 +1123,7 @@ export interface components {
              */
             cluster_name?: "number" | "text";
             /**
-             * @description How many images SigLIP looks at, if it is installed: `quick` none, `normal` up to 640, `best` all. `auto` is `normal`, or `quick` with the describers `concepts` and `none`.
+             * @description How many images SigLIP looks at, if it is installed: `quick` none, `normal` up to 640, `best` all. `auto` is up to 10,000; it is `normal` in a server, and `quick` with the describers `concepts` and `none`.
              * @default auto
              * @enum {string}
              */

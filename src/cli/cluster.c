@@ -77,6 +77,8 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
     grouping.clustering.hierarchy = ica_output_has_hierarchy(output);
     ica_progress_init(&job->progress, job->engine.clock, job->feed.found.n_items,
                       job->settings->quiet);
+    job->engine.has_siglip_stage = true;
+    job->progress.may_suggest_effort = !job->settings->quiet && grouping.effort == ICA_EFFORT_AUTO;
     uint32_t thumbnail_side = ica_output_thumbnail_side(job->settings, job->feed.found.n_items);
     enum ica_status status =
         ica_cluster_run_open(&job->run, &job->engine, job->settings, thumbnail_side,

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "application/runs/grouping_options.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/progress_line.h"
@@ -34,6 +35,13 @@ void ica_progress_format(char *line, size_t size, size_t columns, const char *st
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct ica_progress *progress = context;
+    if (progress->may_suggest_effort && strcmp(stage, ICA_STAGE_SIGLIP) == 0 && done > 0 &&
+        total > ICA_NORMAL_BUDGET) {
+        progress->may_suggest_effort = false;
+        ica_progress_erase(progress);
+        ica_complain(
+            "SigLIP is looking at %zu images; --effort normal is faster, but less accurate", total);
+    }
     if (!progress->shown) {
         return !ica_interrupted();
     }

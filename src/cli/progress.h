@@ -19,6 +19,7 @@ struct ica_progress {
     double stage_began_s;
     double drawn_s;
     bool on_screen;
+    bool may_suggest_effort; /* once, if SigLIP has many images ahead */
 };
 
 /* Watch a run over `n_files` files with `progress->monitor`. Borrows the clock. */

@@ -24,9 +24,8 @@ struct ica_features {
      * `probabilities`, which is then good only for ordering rows. */
     const float *class_roots;
     const struct ica_weight_rows *metric; /* the model's learnt linear metric, or NULL */
-    bool is_mapped;         /* a learnt metric has already been applied to the embeddings */
-    double estimated_share; /* the share of rows whose SigLIP embeddings are estimates */
-    bool is_image_text;     /* the model has a text encoder, as CLIP and SigLIP do */
+    bool is_mapped;     /* a learnt metric has already been applied to the embeddings */
+    bool is_image_text; /* the model has a text encoder, as CLIP and SigLIP do */
     /* n small thumbnails that confirm near-duplicates; NULL: the embeddings alone decide. */
     const struct ica_miniature *miniatures;
     /* n precomputed ids of near-duplicate sets, negative for other images; NULL: search for the

@@ -14,6 +14,9 @@
  */
 #define ICA_STAGE_PHRASES "phrases" /* done: phrases */
 
+/* The command line shows this part of "clustering" on its own. */
+#define ICA_STAGE_SIGLIP "SigLIP" /* done: images that were not cached */
+
 #define ICA_STAGE_CONVERTING "converting" /* installing a model; done: bytes of weights */
 
 /* Stages of a migration; done: rows of the current table, or files. */

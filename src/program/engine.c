@@ -71,6 +71,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
             .vocabulary = program->vocabulary,
             .analysers = program->analysers,
             .siglip = program->siglip,
+            .is_server = stays,
         };
     }
     return status;

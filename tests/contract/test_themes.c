@@ -486,10 +486,8 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
     const struct ica_features features = {
         .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};
     struct ica_visual_groups visual = {0};
-    assert_int_equal(ica_visual_groups_find(&features, 0, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
-    assert_int_equal(
-        ica_continuum_sort(&visual, tree, it.scores, ICA_WORK_ALONE, it.theme_labels, NULL),
-        ICA_OK);
+    assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    assert_int_equal(ica_continuum_sort(&visual, tree, it.scores, it.theme_labels, NULL), ICA_OK);
     for (size_t a = 0; a < N_DISTINCT; a++) {
         for (size_t b = 0; b < MAX_ROWS; b++) {
             assert_int_equal(visual.groups[a] == visual.groups[b], a / KIND_SIZE == b / KIND_SIZE);

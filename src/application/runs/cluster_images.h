@@ -58,6 +58,9 @@ struct ica_engine {
     struct ica_vocabulary_source *vocabulary; /* NULL: none */
     struct ica_second_embedder *siglip;       /* NULL: it is not installed */
     struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
+    /* Clients wait for its runs and may time out; its collections catch up in the background. */
+    bool is_server;
+    bool has_siglip_stage; /* monitors get ICA_STAGE_SIGLIP, which the APIs do not have */
 };
 
 #define ICA_MAX_IMAGES 1000000

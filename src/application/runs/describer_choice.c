@@ -91,7 +91,8 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
     }
     if (options->effort == ICA_EFFORT_AUTO) {
         bool is_slow = *describer && (*describer)->ops->looks_at_pictures;
-        options->effort = is_slow ? ICA_EFFORT_NORMAL : ICA_EFFORT_QUICK;
+        enum ica_effort usual = engine->is_server ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE;
+        options->effort = is_slow ? usual : ICA_EFFORT_QUICK;
     }
     if (options->effort == ICA_EFFORT_QUICK && *describer &&
         *describer == find_named(engine, ICA_CASCADE_DESCRIBER)) {

@@ -14,11 +14,15 @@
 
 /* How many images SigLIP embeds, if it is installed. */
 enum ica_effort {
-    ICA_EFFORT_AUTO, /* normal if the describer needs pixels, else quick */
+    ICA_EFFORT_AUTO, /* quick if the describer needs no pixels; else ample, or normal in a server */
     ICA_EFFORT_QUICK,
     ICA_EFFORT_NORMAL,
     ICA_EFFORT_BEST,
+    ICA_EFFORT_AMPLE, /* not a value of the option */
 };
+
+#define ICA_NORMAL_BUDGET 640 /* images per run */
+#define ICA_AMPLE_BUDGET  10000
 
 enum ica_themes { ICA_THEMES_AUTO, ICA_THEMES_ON, ICA_THEMES_OFF };
 

@@ -213,8 +213,7 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
 {
     struct ica_run_scores *scores = job->grouping->scores;
     struct ica_clustering_options options = job->grouping->options->clustering;
-    bool embeds_all =
-        job->grouping->options->effort == ICA_EFFORT_BEST || job->n <= ICA_SIGLIP_BUDGET;
+    bool embeds_all = job->n <= scores->budget;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
     size_t n_embedded = ica_run_scores_count_seen(scores);
     status = status ? status : classify(job, err);
@@ -224,7 +223,7 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
         status = classify(job, err);
     }
     status = status ? status : try_kinds(job, err);
-    const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}, NULL};
+    const struct ica_found_groups found = {job->groups, job->n_groups, {.is_by_names = true}};
     options.hierarchy = false; /* finer or coarser groups would not be the categories */
     return status ? status
                   : ica_clustering_of_found(scores->features, &found, &options, scores->work, out,

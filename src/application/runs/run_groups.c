@@ -10,6 +10,7 @@
 #include "application/runs/run_features.h"
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "domain/themes/contents.h"
 #include "domain/themes/continuum.h"
 
 /* ---- Roots of class probabilities ----
@@ -71,8 +72,9 @@ static void class_roots_end(struct ica_run_features *features, int file)
 
 /* ---- Grouping ---- */
 
-#define MAX_LISTED_GROUPS 30 /* a longer flat list is hard to read */
-#define CHECKED_MEMBERS   6  /* images embedded per group if SigLIP only names the groups */
+/* Among so few images, most neighbours are unrelated, and the calibrated pair model does better. */
+#define MAX_PAIRWISE_IMAGES 50
+#define CHECKED_MEMBERS     6 /* images embedded per group if SigLIP only names the groups */
 
 bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)
 {
@@ -108,14 +110,14 @@ static enum ica_status sort_continuum(const struct ica_run_grouping *grouping,
         return ica_error_nomem(err, "the themes");
     }
     keep_own_concepts(grouping, visual);
-    scores->rows.theme_labels = grouping->options->clustering.granularity == 0 ? labels : NULL;
     enum ica_status status = ica_run_scores_update(scores, err);
-    return status ? status
-                  : ica_continuum_sort(visual, scores->rows.tree, scores->scores, scores->work,
-                                       labels, err);
+    if (status || !ica_is_continuum(visual, scores->scores)) {
+        return status;
+    }
+    scores->rows.theme_labels = grouping->options->clustering.granularity == 0 ? labels : NULL;
+    return ica_continuum_sort(visual, scores->rows.tree, scores->scores, labels, err);
 }
 
-/* What the pair model found keeps its own scores and tree, if nothing has changed it. */
 static enum ica_status finish_groups(const struct ica_run_grouping *grouping,
                                      struct ica_visual_groups *visual, struct ica_clustering *out,
                                      struct ica_error *err)
@@ -130,12 +132,7 @@ static enum ica_status finish_groups(const struct ica_run_grouping *grouping,
             visual->groups[groups.items[g].items[0]] = ICA_NOISE;
         }
     }
-    bool are_clusters = ica_visual_groups_are_clusters(visual);
-    const struct ica_found_groups found = {
-        visual->groups,
-        visual->n_groups,
-        {.certainty = visual->certainty, .is_by_names = !are_clusters},
-        are_clusters ? &visual->clusters : NULL};
+    const struct ica_found_groups found = {visual->groups, visual->n_groups, {.is_by_names = true}};
     return ica_clustering_of_found(visual->features, &found, &grouping->options->clustering,
                                    grouping->scores->work, out, err);
 }
@@ -148,17 +145,16 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     const struct ica_features *features = NULL;
     struct ica_visual_groups visual = {0};
     enum ica_status status = ica_clustering_options_check(&options->clustering, err);
-    status = status ? status : ica_run_scores_embed_doubtful(scores, options->effort, err);
+    status = status ? status : ica_run_scores_embed_doubtful(scores, err);
     status = status ? status : ica_run_scores_best_features(scores, &features, err);
     if (status) {
         return status;
     }
-    int file = features == scores->features ? class_roots_begin(grouping->features) : 0;
-    status = ica_visual_groups_find(features, options->clustering.sample_size, scores->work,
-                                    &visual, err);
-    class_roots_end(grouping->features, file);
-    if (!status && visual.loose.n > 0 && options->themes != ICA_THEMES_OFF &&
-        options->clustering.n_clusters == 0) {
+    if (features->n <= MAX_PAIRWISE_IMAGES) {
+        return ica_clustering_run(features, &options->clustering, scores->work, out, err);
+    }
+    status = ica_visual_groups_find(features, scores->work, &visual, err);
+    if (!status && options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0) {
         status = sort_continuum(grouping, &visual, err);
     }
     status = status ? status : finish_groups(grouping, &visual, out, err);
@@ -210,7 +206,7 @@ static bool needs_themes(const struct ica_clustering *clustering,
         n_groups += !cluster->unclustered;
         n_sorted += labels && !labels[cluster->medoid].is_visual ? cluster->n_members : 0;
     }
-    return n_groups > MAX_LISTED_GROUPS || 2 * n_sorted > clustering->n;
+    return n_groups > ICA_MAX_LISTED_GROUPS || 2 * n_sorted > clustering->n;
 }
 
 enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
@@ -246,5 +242,7 @@ enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
         ica_theme_write(rows->tree, labels[clustering->clusters[c].medoid].theme, result->language,
                         result->descriptions[c].theme);
     }
-    return ICA_OK;
+    const struct ica_run_scores *scores = grouping->scores;
+    return ica_themes_divide(result, scores->joined.n > 0 ? &scores->joined : scores->features,
+                             scores->work.parallel, err);
 }

@@ -16,8 +16,8 @@
 
 #define BATCH ICA_SIGLIP_BATCH /* images between two calls of the monitor */
 
-/* The default model sees textures that SigLIP misses. Chosen with bench/bench_sets.py. */
-#define DEFAULT_MODEL_WEIGHT 0.8F
+/* The default model sees textures that SigLIP misses. Chosen with bench/scoreboard.py. */
+#define DEFAULT_MODEL_WEIGHT 0.63F
 #define DOUBTFUL_SHARE       0.15F              /* an image is doubtful if its best name has less */
 #define DOUBTFUL_RATE        8                  /* how much more often such images are sampled */
 #define GOLDEN_RATIO         0.6180339887498949 /* its multiples spread evenly, modulo 1 */
@@ -40,6 +40,9 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica
     }
     self->is_default_model = ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model);
     self->is_siglip_model = ica_vocabulary_fits(vocabulary, &engine->embedder->model);
+    self->budget = effort == ICA_EFFORT_BEST    ? SIZE_MAX
+                   : effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
+                                                : ICA_NORMAL_BUDGET;
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
     bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
@@ -136,14 +139,17 @@ static void embed_batch(struct batch *batch, size_t n)
 enum ica_status ica_run_scores_embed(struct ica_run_scores *self, const size_t rows[], size_t n,
                                      struct ica_error *err)
 {
+    const char *stage = self->engine->has_siglip_stage ? ICA_STAGE_SIGLIP : ICA_STAGE_CLUSTERING;
+    size_t n_cached = 0; /* they would make a resumed run seem almost done */
     for (size_t done = 0; done < n && self->can_embed; done += BATCH) {
         struct batch batch = {.scores = self, .rows = rows + done};
-        if (!ica_monitor_step(self->work.monitor, ICA_STAGE_CLUSTERING, done, n)) {
+        if (!ica_monitor_step(self->work.monitor, stage, done - n_cached, n - n_cached)) {
             return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
         }
         embed_batch(&batch, ica_size_min(BATCH, n - done));
         self->is_stale = true;
         for (size_t i = 0; i < BATCH && self->can_embed; i++) {
+            n_cached += !batch.was_computed[i];
             self->failure = batch.failures[i];
             self->can_embed = !self->failure.status;
         }
@@ -203,7 +209,7 @@ static enum ica_status embed_by_priority(struct ica_run_scores *self, size_t ord
     if (!ica_index_sort(order, n, compare_priorities, priorities)) {
         return ica_error_nomem(err, "the embeddings");
     }
-    for (size_t i = 0; i < n && n_embedded + n_chosen < ICA_SIGLIP_BUDGET; i++) {
+    for (size_t i = 0; i < n && n_embedded + n_chosen < self->budget; i++) {
         if (!self->siglip[order[i]] && isfinite(priorities[order[i]])) {
             order[n_chosen++] = order[i];
         }
@@ -271,14 +277,13 @@ enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_er
     return ica_name_scores_compute(&scoring, self->work, self->scores, err);
 }
 
-enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum ica_effort effort,
-                                              struct ica_error *err)
+enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struct ica_error *err)
 {
     size_t n = self->features->n;
-    if (!self->can_embed || effort == ICA_EFFORT_BEST || n <= ICA_SIGLIP_BUDGET) {
+    if (!self->can_embed || n <= self->budget) {
         return ica_run_scores_embed_all(self, err);
     }
-    if (ica_run_scores_count_seen(self) >= ICA_SIGLIP_BUDGET) {
+    if (ica_run_scores_count_seen(self) >= self->budget) {
         return ICA_OK;
     }
     size_t *order = ica_scratch_array(&self->scratch, n, sizeof *order);
@@ -334,7 +339,6 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .dim = dim,
                                          .embeddings = joined,
                                          .is_mapped = true,
-                                         .estimated_share = 1 - (double)n_seen / (double)own->n,
                                          .is_blank = own->is_blank,
                                          .for_duplicates = own};
     *out = &self->joined;

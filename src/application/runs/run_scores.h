@@ -6,14 +6,13 @@
 #include "application/runs/cluster_images.h"
 #include "domain/description/concept_text.h"
 
-#define ICA_SIGLIP_BUDGET 640 /* images per run, with the effort `normal` */
-
 /* Starts all zero. */
 struct ica_run_scores {
     struct ica_scored_rows rows; /* without scores until they are computed, or if none can be */
     /* Whether SigLIP can be used, and the error that disabled it, if any. */
     bool can_embed;
     struct ica_error failure;
+    size_t budget; /* how many images SigLIP may see */
     bool is_default_model;
     bool is_siglip_model;
     const struct ica_engine *engine;
@@ -64,7 +63,7 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Embed as many images as the effort allows, mostly those whose names are doubtful. */
-enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, enum ica_effort effort,
+enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* Recompute the scores with the SigLIP embeddings added since. */

@@ -152,11 +152,6 @@ static enum ica_status run_strategy(struct job *job, struct ica_error *err)
                    ica_strategy_name(job->options->strategy));
     if (job->found) {
         job->out->findings = job->found->findings;
-        if (job->found->partition) {
-            job->partition = *job->found->partition;
-            *job->found->partition = (struct ica_partition){0};
-            return ICA_OK;
-        }
         return take_groups(job, job->found->groups, job->found->n_groups, err);
     }
     switch (job->options->strategy) {

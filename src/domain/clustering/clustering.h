@@ -88,9 +88,6 @@ struct ica_found_groups {
     const int32_t *groups; /* as for ica_clustering_of_groups() */
     size_t n_groups;
     struct ica_findings findings;
-    /* The same groups with their own scores and tree, in canonical order; or NULL. It is emptied.
-     */
-    struct ica_partition *partition;
 };
 
 /* Like ica_clustering_run(), but starting from `found`: the granularity and the noise policy

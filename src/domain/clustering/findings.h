@@ -27,7 +27,7 @@ struct ica_findings {
     struct ica_tally after;
     double silhouette; /* mean silhouette, if it chose the number of clusters; else 0 */
     struct ica_certainty certainty;
-    bool is_by_names; /* communities, names or categories shaped the groups */
+    bool is_by_names; /* the neighbour graph, names or categories shaped the groups */
     size_t n_retimed; /* images whose camera's clock `events` found to be wrong */
 };
 

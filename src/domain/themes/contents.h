@@ -9,6 +9,8 @@
 #include "base/error.h"
 #include "domain/result.h"
 
+#define ICA_MAX_LISTED_GROUPS 30 /* a longer flat list is hard to read */
+
 struct ica_listed_theme {
     const char *name;       /* borrowed from a description of the result */
     const size_t *clusters; /* ascending */
@@ -34,5 +36,11 @@ enum ica_status ica_contents_list(const struct ica_result *result, struct ica_co
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_contents_clear(struct ica_contents *contents);
+
+/* Replace each theme that has too many groups with several, of groups whose `features` are alike
+ * (subthemes.c). Fails with ICA_ENOMEM. */
+enum ica_status ica_themes_divide(struct ica_result *result, const struct ica_features *features,
+                                  struct ica_parallel *parallel,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

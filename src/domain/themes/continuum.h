@@ -6,11 +6,15 @@
 #include "domain/clustering/auto/visual_groups.h"
 #include "domain/themes/label_assignment.h"
 
+/* Whether most images are in no distinct group, and many of those show people. */
+bool ica_is_continuum(const struct ica_visual_groups *visual,
+                      const struct ica_name_scores scores[]);
+
 /* Regroup the continuum of `visual`, and fill labels[row] for all rows. The members of a group get
- * the same label. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+ * the same label. Fails with ICA_ENOMEM. */
 enum ica_status ica_continuum_sort(struct ica_visual_groups *visual,
                                    const struct ica_name_tree *tree,
-                                   const struct ica_name_scores scores[], struct ica_work work,
+                                   const struct ica_name_scores scores[],
                                    struct ica_theme_label labels[],
                                    struct ica_error *err) ICA_MUST_CHECK;
 

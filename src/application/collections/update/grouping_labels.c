@@ -249,10 +249,10 @@ static int64_t anchored_group(const struct labelling *self, const struct ica_fea
                : ICA_NO_CLUSTER;
 }
 
-/* Images that look distinct together join the anchors among them. Without anchors or names, they
+/* Images that look alike join the anchors among them. Without anchors or names, distinct ones
  * become a new group. The labels of the placed images become visual. */
 static void place_visually(struct labelling *self, const struct ica_features *features,
-                           struct ica_rows rows, struct ica_theme_label labels[])
+                           struct ica_rows rows, bool is_distinct, struct ica_theme_label labels[])
 {
     struct ica_rows anchors = {ica_scratch_array(&self->scratch, rows.n, sizeof(size_t)), 0};
     size_t n_unnamed = 0;
@@ -264,7 +264,7 @@ static void place_visually(struct labelling *self, const struct ica_features *fe
         has_new |= !old_assignment(self, rows.items[i]);
     }
     int64_t created = ICA_NO_CLUSTER;
-    if (anchors.n == 0 && has_new && 2 * n_unnamed > rows.n &&
+    if (is_distinct && anchors.n == 0 && has_new && 2 * n_unnamed > rows.n &&
         rows.n >= ica_min_group_size(self->snapshot->images->n) &&
         self->next_group - self->snapshot->collection.next_group < MAX_NEW_VISUAL) {
         created = add_group(
@@ -286,15 +286,13 @@ static enum ica_status place_lookalikes(struct labelling *self, struct ica_run_s
     const struct ica_features *features = NULL;
     struct ica_visual_groups visual = {0};
     enum ica_status status = ica_run_scores_best_features(scores, &features, err);
-    status = status ? status : ica_visual_groups_find(features, 0, scores->work, &visual, err);
+    status = status ? status : ica_visual_groups_find(features, scores->work, &visual, err);
     if (!status) {
-        for (size_t row = 0; row < visual.all.n; row++) {
-            visual.groups[row] = visual.is_distinct[row] ? visual.groups[row] : ICA_NOISE;
-        }
         const struct ica_row_groups groups =
             ica_rows_divide(visual.all, visual.groups, visual.n_groups, &self->scratch);
         for (size_t g = 0; g < groups.n; g++) {
-            place_visually(self, features, groups.items[g], labels);
+            place_visually(self, features, groups.items[g],
+                           visual.is_distinct[groups.items[g].items[0]], labels);
         }
     }
     ica_visual_groups_clear(&visual);
@@ -368,11 +366,11 @@ static enum ica_status classify_images(void *context, struct ica_run_scores *sco
             fresh.items[fresh.n++] = row;
         }
     }
-    if (self->options.effort != ICA_EFFORT_BEST && fresh.n > ICA_SIGLIP_BUDGET) {
-        for (size_t i = 0; i < ICA_SIGLIP_BUDGET; i++) { /* sample the whole upload evenly */
-            fresh.items[i] = fresh.items[i * fresh.n / ICA_SIGLIP_BUDGET];
+    if (fresh.n > scores->budget) {
+        for (size_t i = 0; i < scores->budget; i++) { /* sample the whole upload evenly */
+            fresh.items[i] = fresh.items[i * fresh.n / scores->budget];
         }
-        fresh.n = ICA_SIGLIP_BUDGET;
+        fresh.n = scores->budget;
     }
     enum ica_status status = ica_run_scores_embed(scores, fresh.items, fresh.n, err);
     status = status ? status : ica_run_scores_update(scores, err);

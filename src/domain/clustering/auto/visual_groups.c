@@ -1,37 +1,41 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Chooses, group by group, between the pair model's clusters and the graph's communities.
+/* Cuts the tree of a set per branch.
  *
- * The pair model finds small kinds and lone images, but breaks up kinds that touch. Communities
- * keep those whole, but lump small kinds together. So a cluster stays if it is clearly separated,
- * and what remains of a community is a group if it is tight.
+ * A good group is isolated, which favours large branches, and cohesive, which favours small ones. A
+ * branch is split if its parts are worth more than the whole, as in HDBSCAN's excess of mass.
  *
- * The constants were chosen on the development sets of bench/bench_sets.py. */
+ * What counts as a kind depends on the set: among six kinds of scan, two views of a hand are one
+ * kind, while among a hundred butterflies a smaller difference is a species. So each cut tells the
+ * next how many kinds there are, and how large. The constants were chosen with
+ * bench/scoreboard.py. */
 #include "domain/clustering/auto/visual_groups.h"
 
 #include <math.h>
 
-#include "domain/clustering/auto/auto_clustering.h"
+#include "domain/clustering/auto/kind_tree.h"
 #include "domain/clustering/canonical_order.h"
-#include "domain/vectors/dot.h"
 
 #define MIN_GROUP_SIZE   3
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
-/* How much likelier a clear cluster's members belong with one another than with the next cluster.
- */
-#define CLEAR_MARGIN 0.5
-/* The mean cosine in a tight community. In those of ordinary photos it is 0.2 to 0.45. */
-#define TIGHT_COSINE    0.46
-#define ESTIMATE_EXCESS 0.13 /* estimated embeddings lack detail, so they are more alike */
-#define LARGE_PART      21
-#define APART_VARIANCE  0.7 /* parts that keep less of their cluster's variance are far apart */
-#define STRAY_SHARE     0.6 /* an image with less of its community's mean cosine is left out */
-#define SCREENFUL       30  /* as many images can be taken in at a glance */
+#define N_ROUNDS         3    /* of cutting, and of voting */
+#define FIRST_KINDS      8    /* assumed by the first cut */
+#define CENTRED_WEIGHT   8    /* of cohesion, beside 1 for isolation */
+#define COSINE_WEIGHT    2.5
+#define MANY_KINDS       30   /* with this many, cohesion has half its weight */
+#define SPLINTER_PENALTY 0.2  /* per squared logarithm by which a branch is below the typical size \
+                               */
+#define UNRELATED_COSINE 0.33 /* parts that are less alike are never one group */
+/* A group is distinct if it reaches either. Few groups of ordinary photos do. */
+#define DISTINCT_ISOLATION 0.9
+#define DISTINCT_COSINE    0.8
 
-struct chooser {
-    struct ica_visual_groups *out;
-    size_t *sizes;        /* per cluster */
-    int32_t *communities; /* per row */
-    double *sum;
+struct cut {
+    struct ica_kind_tree tree;
+    double n_kinds;
+    double typical_size;
+    /* Per branch: */
+    size_t *groups; /* the chosen branch that it is in, or SIZE_MAX above the cut */
+    double *sums;   /* all zero between uses */
 };
 
 size_t ica_min_group_size(size_t n_images)
@@ -39,199 +43,113 @@ size_t ica_min_group_size(size_t n_images)
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
 
-static double margin_of(const struct ica_visual_groups *self, size_t row)
+static double worth(const struct cut *self, const struct ica_branch *branch)
 {
-    return self->groups[row] == ICA_NOISE ? 0 : self->clusters.persistence[self->groups[row]];
+    double cohesion =
+        CENTRED_WEIGHT * sqrt(branch->centred_cosine) + COSINE_WEIGHT * branch->cosine;
+    double shortfall = fmax(0, log(self->typical_size / branch->size));
+    return branch->size *
+           (branch->isolation + cohesion * self->n_kinds / (self->n_kinds + MANY_KINDS)) /
+           (1 + SPLINTER_PENALTY * shortfall * shortfall);
 }
 
-static size_t size_of(const struct chooser *chooser, size_t row)
+static void choose_branches(struct cut *self)
 {
-    return chooser->out->groups[row] == ICA_NOISE ? 1 : chooser->sizes[chooser->out->groups[row]];
-}
-
-static void drop_distinct(const struct ica_visual_groups *self, struct ica_rows *rows)
-{
-    size_t n = 0;
-    for (size_t i = 0; i < rows->n; i++) {
-        rows->items[n] = rows->items[i];
-        n += !self->is_distinct[rows->items[i]];
+    const struct ica_branch *branches = self->tree.branches;
+    for (size_t b = 0; b < self->tree.n_branches; b++) {
+        double whole = worth(self, &branches[b]);
+        bool is_kept = b < self->tree.n_leaves ||
+                       (whole >= self->sums[b] && branches[b].joining_cosine >= UNRELATED_COSINE);
+        self->groups[b] = is_kept ? b : SIZE_MAX;
+        if (branches[b].parent) {
+            self->sums[branches[b].parent] += is_kept ? whole : self->sums[b];
+        }
+        self->sums[b] = 0;
     }
-    rows->n = n;
-}
-
-/* The sum of the squared distances from the rows' unit embeddings to their mean. */
-static double scatter(const struct chooser *chooser, struct ica_rows rows)
-{
-    double square = 0;
-    ica_rows_sum(chooser->out->features, rows, chooser->sum);
-    for (size_t k = 0; k < chooser->out->features->dim; k++) {
-        square += chooser->sum[k] * chooser->sum[k];
-    }
-    return (double)rows.n - square / (double)rows.n;
-}
-
-/* Whether communities divide a cluster into several kinds, such as charts with lines and with dots.
- * They divide a single small kind too, so the parts must be large or far apart. */
-static bool has_several_kinds(const struct chooser *chooser, struct ica_rows cluster)
-{
-    struct ica_visual_groups *self = chooser->out;
-    struct ica_scratch scratch = {0};
-    const struct ica_row_groups parts =
-        ica_rows_divide(cluster, chooser->communities, self->loose.n, &scratch);
-    size_t n_large = 0;
-    size_t n_groups = 0;
-    double within = 0;
-    for (size_t p = 0; p < parts.n; p++) {
-        n_large += parts.items[p].n >= LARGE_PART;
-        n_groups += parts.items[p].n >= ica_min_group_size(self->all.n);
-        within += scatter(chooser, parts.items[p]);
-    }
-    self->memory.failed |= scratch.failed;
-    ica_scratch_clear(&scratch);
-    return n_large > 1 || (n_groups > 1 && within / (double)(cluster.n - parts.n) <
-                                               APART_VARIANCE * scatter(chooser, cluster) /
-                                                   (double)(cluster.n - 1));
-}
-
-/* A few shots of one scene are a clear cluster too. So a tiny one counts only where its whole
- * community falls into clear clusters, as the views of a catalogue's products do. */
-static void keep_clear_clusters(const struct chooser *chooser)
-{
-    struct ica_visual_groups *self = chooser->out;
-    double *margins = ica_scratch_array(&self->memory, self->loose.n, sizeof *margins);
-    for (size_t c = 0; margins && c < self->loose.n; c++) {
-        const struct ica_rows rows = self->loose.items[c];
-        for (size_t i = 0; i < rows.n; i++) {
-            chooser->communities[rows.items[i]] = (int32_t)c;
-            margins[c] += margin_of(self, rows.items[i]) / (double)rows.n;
+    double n = 0;
+    double logarithms = 0;
+    for (size_t b = self->tree.n_branches; b-- > 0;) {
+        if (branches[b].parent && self->groups[branches[b].parent] != SIZE_MAX) {
+            self->groups[b] = self->groups[branches[b].parent];
+        } else if (self->groups[b] == b) {
+            n += branches[b].size;
+            logarithms += branches[b].size * log(branches[b].size);
         }
     }
-    const struct ica_row_groups clusters =
-        ica_rows_divide(self->all, self->groups, self->n_groups, &self->memory);
-    for (size_t c = 0; margins && c < clusters.n; c++) {
-        const struct ica_rows rows = clusters.items[c];
-        bool is_clear = margin_of(self, rows.items[0]) >= CLEAR_MARGIN &&
-                        (rows.n >= ica_min_group_size(self->all.n) ||
-                         margins[chooser->communities[rows.items[0]]] >= CLEAR_MARGIN) &&
-                        !has_several_kinds(chooser, rows);
-        for (size_t i = 0; i < rows.n; i++) {
-            self->is_distinct[rows.items[i]] = is_clear;
-        }
-    }
+    self->typical_size = exp(logarithms / n);
+    self->n_kinds = n / self->typical_size;
 }
 
-/* A row's mean cosine with the others of the `n` rows in the chooser's sum. */
-static double closeness(const struct chooser *chooser, size_t row, size_t n)
+/* A tree never takes back an early join, so each leaf may move to the group that most of its links
+ * lead to. A large group attracts links by its size alone, so they count less. */
+static void vote(const struct cut *self, size_t leaf)
 {
-    size_t dim = chooser->out->features->dim;
-    const float *embedding = chooser->out->features->embeddings + row * dim;
-    double length = sqrt(ica_dot(embedding, embedding, dim));
-    return length > 0 ? (ica_dot_mixed(chooser->sum, embedding, dim) / length - 1) / (double)(n - 1)
-                      : 0;
+    const struct ica_kind_tree *tree = &self->tree;
+    double highest = 0;
+    for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+        size_t group = self->groups[tree->links[e].to];
+        self->sums[group] += (double)tree->links[e].weight / cbrt(tree->branches[group].size);
+        if (self->sums[group] > highest && tree->branches[group].size >= MIN_GROUP_SIZE) {
+            highest = self->sums[group];
+            self->groups[leaf] = group;
+        }
+    }
+    for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+        self->sums[self->groups[tree->links[e].to]] = 0;
+    }
 }
 
-static void keep_if_tight(const struct chooser *chooser, struct ica_rows rows)
+static void cut_tree(struct cut *self, struct ica_visual_groups *out)
 {
-    struct ica_visual_groups *self = chooser->out;
-    double mean = 0;
-    ica_rows_sum(self->features, rows, chooser->sum);
-    for (size_t i = 0; i < rows.n; i++) {
-        mean += closeness(chooser, rows.items[i], rows.n) / (double)rows.n;
+    const struct ica_kind_tree *tree = &self->tree;
+    for (int round = 0; round < N_ROUNDS; round++) {
+        choose_branches(self);
     }
-
-    bool is_tight = mean >= TIGHT_COSINE + ESTIMATE_EXCESS * self->features->estimated_share;
-    for (size_t i = 0; i < rows.n && is_tight; i++) {
-        if (closeness(chooser, rows.items[i], rows.n) >= STRAY_SHARE * mean) {
-            self->groups[rows.items[i]] = (int32_t)self->n_groups;
-            self->is_distinct[rows.items[i]] = true;
+    for (int round = 0; round < N_ROUNDS; round++) {
+        for (size_t leaf = 0; leaf < tree->n_leaves; leaf++) {
+            /* Two leaves have most of their links outside, even if they are a kind. */
+            if (tree->branches[self->groups[leaf]].size > 2 * tree->branches[leaf].size) {
+                vote(self, leaf);
+            }
         }
     }
-    self->n_groups++;
+    for (size_t row = 0; row < out->all.n; row++) {
+        const struct ica_branch *group = &tree->branches[self->groups[tree->leaves[row]]];
+        out->groups[row] = (int32_t)(group - tree->branches);
+        out->is_distinct[row] =
+            group->size >= (double)ica_min_group_size(out->all.n) &&
+            (group->isolation >= DISTINCT_ISOLATION || group->cosine >= DISTINCT_COSINE);
+    }
+    out->n_groups = tree->n_branches;
 }
 
-/* A small set has too few images to elect names, so its clusters stay: all among 30 images, those
- * of four or more among 60. */
-static void keep_readable_clusters(const struct chooser *chooser, struct ica_rows rows)
-{
-    for (size_t i = 0; i < rows.n; i++) {
-        size_t size = size_of(chooser, rows.items[i]);
-        chooser->out->is_distinct[rows.items[i]] =
-            size <= SCREENFUL && sqrt((double)size) * SCREENFUL >= (double)chooser->out->all.n;
-    }
-}
-
-static void choose(const struct chooser *chooser)
-{
-    struct ica_visual_groups *self = chooser->out;
-    self->n_groups = self->clusters.n_clusters;
-    for (size_t i = 0; i < self->all.n; i++) {
-        int32_t cluster = self->groups[self->all.items[i]] = self->clusters.labels[i];
-        if (cluster != ICA_NOISE) {
-            chooser->sizes[cluster]++;
-        }
-    }
-    keep_clear_clusters(chooser);
-    size_t n_loose = 0;
-    for (size_t c = 0; c < self->loose.n; c++) {
-        struct ica_rows rows = self->loose.items[c];
-        drop_distinct(self, &rows);
-        if (rows.n >= ica_min_group_size(self->all.n)) {
-            keep_if_tight(chooser, rows);
-            drop_distinct(self, &rows);
-        }
-        keep_readable_clusters(chooser, rows);
-        drop_distinct(self, &rows);
-        if (rows.n > 0) {
-            self->loose.items[n_loose++] = rows;
-        }
-    }
-    self->loose.n = n_loose;
-}
-
-enum ica_status ica_visual_groups_find(const struct ica_features *features, size_t sample_size,
-                                       struct ica_work work, struct ica_visual_groups *out,
-                                       struct ica_error *err)
+enum ica_status ica_visual_groups_find(const struct ica_features *features, struct ica_work work,
+                                       struct ica_visual_groups *out, struct ica_error *err)
 {
     size_t n = features->n;
-    struct ica_scratch *memory = &out->memory;
-    const struct chooser chooser = {out, ica_scratch_array(memory, n, sizeof(size_t)),
-                                    ica_scratch_array(memory, n, sizeof(int32_t)),
-                                    ica_scratch_array(memory, features->dim, sizeof(double))};
-    size_t *order = ica_scratch_array(memory, n, sizeof *order);
+    struct ica_scratch scratch = {0};
+    struct cut cut = {.n_kinds = FIRST_KINDS,
+                      .typical_size = (double)ica_min_group_size(n),
+                      .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
+                      .sums = ica_scratch_array(&scratch, 2 * n, sizeof *cut.sums)};
     out->features = features;
-    out->all = (struct ica_rows){order, n};
-    out->groups = ica_scratch_array(memory, n, sizeof *out->groups);
-    out->is_distinct = ica_scratch_array(memory, n, sizeof *out->is_distinct);
-    if (memory->failed || ica_canonical_order(features, order, err)) {
-        return ica_error_nomem(err, "the clustering");
-    }
-    struct ica_cosine_distance rows = {0};
-    enum ica_status status =
-        ica_cosine_distance_init(&rows, features->embeddings, n, features->dim, order, err);
-    status = status ? status
-                    : ica_auto_clustering_run(features, order, &rows, sample_size, work,
-                                              &out->clusters, &out->certainty, err);
-    ica_cosine_distance_clear(&rows);
+    out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
+    out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
+    out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
+    enum ica_status status = out->memory.failed || scratch.failed
+                                 ? ica_error_nomem(err, "the clustering")
+                                 : ica_canonical_order(features, out->all.items, err);
     status =
-        status ? status : ica_communities_find(features, out->all, work, memory, &out->loose, err);
+        status ? status : ica_kind_tree_build(features, out->all, work, &scratch, &cut.tree, err);
     if (!status) {
-        choose(&chooser);
+        cut_tree(&cut, out);
     }
-    return memory->failed ? ica_error_nomem(err, "the clustering") : status;
-}
-
-bool ica_visual_groups_are_clusters(const struct ica_visual_groups *self)
-{
-    size_t i = 0;
-    while (i < self->all.n && self->groups[self->all.items[i]] == self->clusters.labels[i]) {
-        i++;
-    }
-    return i == self->all.n;
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 void ica_visual_groups_clear(struct ica_visual_groups *self)
 {
-    ica_partition_clear(&self->clusters);
     ica_scratch_clear(&self->memory);
     *self = (struct ica_visual_groups){0};
 }

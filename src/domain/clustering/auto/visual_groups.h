@@ -1,36 +1,31 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups that images form by their looks alone, and which of them are distinct: so tight or so
- * well separated that no name may split or merge them. The other images are a continuum. */
+ * well separated that no name may split or merge them. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 
-#include "domain/clustering/auto/communities.h"
+#include "base/parallel.h"
+#include "domain/clustering/auto/row_groups.h"
 #include "domain/clustering/partition.h"
 
 /* Starts all zero. */
 struct ica_visual_groups {
     const struct ica_features *features; /* borrowed */
     struct ica_scratch memory;
-    struct ica_rows all;           /* every row, sorted by content */
-    struct ica_partition clusters; /* the pair model's result, in that order */
-    struct ica_certainty certainty;
-    int32_t *groups; /* per row: below `n_groups`, or ICA_NOISE */
+    struct ica_rows all; /* every row, sorted by content */
+    int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
-    bool *is_distinct;           /* per row */
-    struct ica_row_groups loose; /* the communities of the continuum */
+    bool *is_distinct; /* per row */
 };
 
 /* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */
 size_t ica_min_group_size(size_t n_images);
 
-/* The features are the default model's, or mapped by SigLIP's metric. `sample_size` is that of
- * ica_auto_clustering_run(). Clear `*out` even after a failure: ICA_ECANCELLED or ICA_ENOMEM. */
-enum ica_status ica_visual_groups_find(const struct ica_features *features, size_t sample_size,
-                                       struct ica_work work, struct ica_visual_groups *out,
+/* The features are the default model's, or mapped by SigLIP's metric. Clear `*out` even after a
+ * failure: ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_visual_groups_find(const struct ica_features *features, struct ica_work work,
+                                       struct ica_visual_groups *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
-
-/* Whether `groups` still are the pair model's clusters. */
-bool ica_visual_groups_are_clusters(const struct ica_visual_groups *self);
 
 void ica_visual_groups_clear(struct ica_visual_groups *self);
 

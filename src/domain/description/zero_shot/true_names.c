@@ -7,7 +7,7 @@
  * below it (Deng et al., "Hedging your bets", CVPR 2012). So a name that fails gives way to a
  * broader one.
  *
- * The constants were chosen with bench_everyday.py and bench_sets.py. */
+ * The constants were chosen with bench_everyday.py and scoreboard.py. */
 #include "domain/description/zero_shot/true_names.h"
 
 #include <math.h>

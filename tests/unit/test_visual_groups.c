@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Communities of the neighbour graph, on seeded kinds with more noise than signal. */
-#include "domain/clustering/auto/communities.h"
+/* The cut of the neighbour graph's tree, on seeded kinds with more noise than signal. */
+#include "domain/clustering/auto/visual_groups.h"
 
 #include <string.h>
 
-#include "domain/clustering/canonical_order.h"
 #include "support/cmocka_all.h"
 
 enum { DIM = 64, MAX_ROWS = 600 };
@@ -27,19 +26,16 @@ static void make_kinds(size_t n_kinds)
 static size_t find(size_t n)
 {
     const struct ica_features features = {.n = n, .dim = DIM, .embeddings = vectors[0]};
-    size_t order[MAX_ROWS];
-    struct ica_scratch memory = {0};
-    struct ica_row_groups found;
-    assert_int_equal(ica_canonical_order(&features, order, NULL), ICA_OK);
-    assert_int_equal(ica_communities_find(&features, (struct ica_rows){order, n}, ICA_WORK_ALONE,
-                                          &memory, &found, NULL),
-                     ICA_OK);
+    struct ica_visual_groups visual = {0};
+    assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    const struct ica_row_groups found =
+        ica_rows_divide(visual.all, visual.groups, visual.n_groups, &visual.memory);
     for (size_t g = 0; g < found.n; g++) {
         for (size_t i = 0; i < found.items[g].n; i++) {
             labels[found.items[g].items[i]] = g;
         }
     }
-    ica_scratch_clear(&memory);
+    ica_visual_groups_clear(&visual);
     return found.n;
 }
 
@@ -66,7 +62,19 @@ static void test_copies_stay_with_their_kind(void **state)
     assert_int_equal(labels[149], labels[4]);
 }
 
-static void test_tiny_and_blank_sets_are_one_community(void **state)
+static void test_a_burst_is_no_kind(void **state)
+{
+    (void)state;
+    make_kinds(4);
+    for (size_t row = 100; row < MAX_ROWS; row++) {
+        for (size_t k = 0; k < DIM; k++) {
+            vectors[row][k] = 0.9F * vectors[row % 100][k] + 0.1F * vectors[row][k];
+        }
+    }
+    assert_int_equal(find(MAX_ROWS), 4);
+}
+
+static void test_tiny_and_blank_sets_are_one_group(void **state)
 {
     (void)state;
     make_kinds(1);
@@ -81,7 +89,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_kinds_of_any_size_are_found_whole),
         cmocka_unit_test(test_copies_stay_with_their_kind),
-        cmocka_unit_test(test_tiny_and_blank_sets_are_one_community),
+        cmocka_unit_test(test_a_burst_is_no_kind),
+        cmocka_unit_test(test_tiny_and_blank_sets_are_one_group),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

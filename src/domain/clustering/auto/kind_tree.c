@@ -1,0 +1,410 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Average linkage on the graph of shared nearest neighbours (Jarvis, Patrick 1973), by the
+ * nearest-neighbour chain. Only linked parts are compared, so memory is linear.
+ *
+ * Weights fall steeply with distance, so a kind with fewer images than there are neighbours still
+ * keeps most of its weight to itself. The constants were chosen with bench/scoreboard.py. */
+#include "domain/clustering/auto/kind_tree.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "base/memory.h"
+#include "domain/clustering/neighbours/neighbour_graph.h"
+#include "domain/vectors/dot.h"
+
+#define N_NEIGHBOURS    15
+#define DISTANCE_OFFSET 0.3 /* keeps one close neighbour from taking all of an image's weight */
+#define WEIGHT_POWER    8
+#define SELF_WEIGHT     0.43 /* of a leaf in its own neighbourhood, beside 1 for all its links */
+#define COPY_DISTANCE   0.1  /* between the centred vectors of near-duplicates */
+#define CLASS_WEIGHT    0.7
+/* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
+ * subject. */
+#define CENTRE_PRIOR 10
+#define NONE         SIZE_MAX
+
+/* Sums over the images of a growing branch. It is kept at its first leaf. */
+struct part {
+    float *sum;     /* centred vectors */
+    double squares; /* their squared lengths */
+    double size;
+    double weight; /* links */
+    double inner_weight;
+    size_t n_leaves;
+    size_t branch;
+    size_t first; /* of the part that this leaf is in */
+    size_t next;  /* leaf of that part, or NONE */
+};
+
+struct builder {
+    struct ica_kind_tree *tree;
+    size_t dim;
+    float *vectors; /* backs the parts' sums */
+    float *centre;
+    struct part *parts;
+    double *tally; /* per leaf; all zero between uses */
+    size_t *stack;
+};
+
+/* ---- Leaves ---- */
+
+static const float *everyday_classes(const struct ica_features *features, size_t row)
+{
+    return features->probabilities + (row + 1) * features->n_classes - features->n_everyday;
+}
+
+/* The everyday classes make two dogs match whatever their breed, but are noise in a specialist set.
+ * So they count as far as the model is sure of them. */
+static double class_weight(const struct ica_features *features, struct ica_rows rows)
+{
+    double sum = 0;
+    for (size_t i = 0; i < rows.n; i++) {
+        float best = 0;
+        for (size_t k = 0; k < features->n_everyday; k++) {
+            best = fmaxf(best, everyday_classes(features, rows.items[i])[k]);
+        }
+        sum += (double)best;
+    }
+    return CLASS_WEIGHT * sum / (double)rows.n;
+}
+
+static void make_leaves(const struct builder *self, const struct ica_features *features,
+                        struct ica_rows rows)
+{
+    float weight = (float)class_weight(features, rows);
+    const float *previous = NULL;
+    size_t n = 0;
+    for (size_t i = 0; i < rows.n; i++) {
+        const float *embedding = features->embeddings + rows.items[i] * features->dim;
+        if (!previous || memcmp(previous, embedding, features->dim * sizeof *embedding) != 0) {
+            float *vector = self->vectors + n++ * self->dim;
+            (void)ica_unit_length(embedding, features->dim, vector);
+            for (size_t k = 0; k < features->n_everyday; k++) {
+                vector[features->dim + k] = weight * everyday_classes(features, rows.items[i])[k];
+            }
+            (void)ica_unit_length(vector, self->dim, vector);
+            for (size_t k = 0; k < self->dim; k++) {
+                self->centre[k] += (vector[k] - self->centre[k]) / (float)(n + CENTRE_PRIOR);
+            }
+        }
+        self->tree->leaves[rows.items[i]] = n - 1;
+        previous = embedding;
+    }
+    for (size_t leaf = 0; leaf < n; leaf++) {
+        float *vector = self->vectors + leaf * self->dim;
+        for (size_t k = 0; k < self->dim; k++) {
+            vector[k] -= self->centre[k];
+        }
+        self->parts[leaf] =
+            (struct part){.sum = vector, .squares = ica_dot(vector, vector, self->dim), .size = 1};
+    }
+    self->tree->n_leaves = n;
+}
+
+static void add_part(struct part *to, const struct part *part, size_t dim)
+{
+    for (size_t k = 0; k < dim; k++) {
+        to->sum[k] += part->sum[k];
+    }
+    to->squares += part->squares;
+    to->size += part->size;
+    to->weight += part->weight;
+    to->inner_weight += part->inner_weight;
+    to->n_leaves += part->n_leaves;
+}
+
+/* Replace `lists`. They stay empty for a single leaf. */
+static enum ica_status find_neighbours(const struct builder *self, struct ica_work work,
+                                       struct ica_neighbour_lists *lists, struct ica_error *err)
+{
+    size_t n = self->tree->n_leaves;
+    struct ica_cosine_distance distances = {0};
+    const struct ica_graph_options options = {.k = ica_size_min(N_NEIGHBOURS, n - 1),
+                                              .n_homes = 4,
+                                              .max_rounds = 2,
+                                              .kernel = ica_product_kernel_best(),
+                                              .work = work,
+                                              .n_steps = n,
+                                              .total_steps = n};
+    for (size_t leaf = 0; leaf < n; leaf++) {
+        self->stack[leaf] = (size_t)(self->parts[leaf].sum - self->vectors) / self->dim;
+    }
+    ica_neighbour_lists_clear(lists);
+    enum ica_status status =
+        ica_cosine_distance_init(&distances, self->vectors, n, self->dim, self->stack, err);
+    status = status || n < 2 ? status : ica_neighbour_graph(&distances, &options, lists, err);
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        ica_neighbours_sort(lists, leaf);
+    }
+    ica_cosine_distance_clear(&distances);
+    return status;
+}
+
+/* The shots of a burst would link only to one another, and pass for a kind. Each joins an earlier
+ * one that has not joined another, so that no chain forms. True if any did. */
+static bool merge_copies(const struct builder *self, const struct ica_neighbour_lists *lists,
+                         size_t n_rows)
+{
+    size_t *numbers = self->stack;
+    size_t n = 0;
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        const struct ica_neighbour *near = ica_neighbours_of(lists, leaf);
+        size_t j = 0;
+        while (j < lists->k &&
+               (near[j].row > leaf || self->parts[numbers[near[j].row]].first != near[j].row)) {
+            j++;
+        }
+        if (j < lists->k && near[j].distance < COPY_DISTANCE) {
+            numbers[leaf] = numbers[near[j].row];
+            add_part(&self->parts[numbers[leaf]], &self->parts[leaf], self->dim);
+        } else {
+            self->parts[n] = self->parts[leaf];
+            self->parts[n].first = leaf;
+            numbers[leaf] = n++;
+        }
+    }
+    if (n == lists->n) {
+        return false;
+    }
+    for (size_t row = 0; row < n_rows; row++) {
+        self->tree->leaves[row] = numbers[self->tree->leaves[row]];
+    }
+    self->tree->n_leaves = n;
+    return true;
+}
+
+/* ---- The graph ---- */
+
+/* Each leaf shares a weight of 1 among its neighbours, and each link counts in both directions. */
+static void add_links(const struct builder *self, const struct ica_neighbour near[], size_t k,
+                      size_t leaf)
+{
+    const struct ica_kind_tree *tree = self->tree;
+    double weights[N_NEIGHBOURS];
+    double total = 0;
+    while (k > 0 && near[k - 1].row == ICA_NO_NEIGHBOUR) {
+        k--;
+    }
+    for (size_t j = 0; j < k; j++) { /* the nearest two get the full weight */
+        double ratio = (near[ica_size_min(j, 1)].distance + DISTANCE_OFFSET) /
+                       (near[j].distance + DISTANCE_OFFSET);
+        weights[j] = 1;
+        for (int i = 0; i < WEIGHT_POWER; i++) { /* pow() rounds differently in each library */
+            weights[j] *= ratio;
+        }
+        total += weights[j];
+    }
+    for (size_t j = 0; j < k; j++) {
+        float weight = (float)(weights[j] / total);
+        tree->links[--tree->starts[leaf]] = (struct ica_link){near[j].row, weight, 0};
+        tree->links[--tree->starts[near[j].row]] = (struct ica_link){(uint32_t)leaf, weight, 0};
+        self->parts[leaf].weight += (double)weight;
+        self->parts[near[j].row].weight += (double)weight;
+    }
+}
+
+/* The dot product of a leaf's neighbourhood with the one in the tally. */
+static double shared_weight(const struct builder *self, size_t leaf)
+{
+    const struct ica_kind_tree *tree = self->tree;
+    double sum = SELF_WEIGHT * self->parts[leaf].weight * self->tally[leaf];
+    for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+        sum += (double)tree->links[e].weight * self->tally[tree->links[e].to];
+    }
+    return sum;
+}
+
+/* Returns the length of the leaf's neighbourhood, by which the overlaps are yet to be divided. */
+static double find_overlaps(const struct builder *self, size_t leaf)
+{
+    struct ica_link *links = self->tree->links + self->tree->starts[leaf];
+    size_t n = self->tree->starts[leaf + 1] - self->tree->starts[leaf];
+    self->tally[leaf] = SELF_WEIGHT * self->parts[leaf].weight;
+    for (size_t e = 0; e < n; e++) {
+        self->tally[links[e].to] += (double)links[e].weight;
+    }
+    for (size_t e = 0; e < n; e++) { /* mutual neighbours have two links, which share the overlap */
+        links[e].overlap = (float)(shared_weight(self, links[e].to) * (double)links[e].weight /
+                                   self->tally[links[e].to]);
+    }
+    double length = sqrt(shared_weight(self, leaf));
+    for (size_t e = 0; e < n; e++) {
+        self->tally[links[e].to] = 0;
+    }
+    self->tally[leaf] = 0;
+    return length;
+}
+
+static void link_leaves(const struct builder *self, const struct ica_neighbour_lists *lists,
+                        double lengths[])
+{
+    const struct ica_kind_tree *tree = self->tree;
+    for (size_t i = 0; i < lists->n * lists->k; i++) {
+        if (lists->items[i].row != ICA_NO_NEIGHBOUR) {
+            tree->starts[i / lists->k]++;
+            tree->starts[lists->items[i].row]++;
+        }
+    }
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        tree->starts[leaf + 1] += tree->starts[leaf];
+    }
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        add_links(self, ica_neighbours_of(lists, leaf), lists->k, leaf);
+    }
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        lengths[leaf] = find_overlaps(self, leaf);
+    }
+    for (size_t leaf = 0; leaf < lists->n; leaf++) {
+        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+            tree->links[e].overlap /= (float)(lengths[leaf] * lengths[tree->links[e].to]);
+        }
+    }
+}
+
+/* ---- The tree ---- */
+
+/* What centring took from a mean cosine, for one of the two sides. */
+static double centre_term(const struct builder *self, const struct part *part)
+{
+    return ica_dot(part->sum, self->centre, self->dim) / part->size +
+           ica_dot(self->centre, self->centre, self->dim) / 2;
+}
+
+static void add_branch(const struct builder *self, struct part *part, double joining_cosine)
+{
+    part->branch = self->tree->n_branches++;
+    struct ica_branch *branch = &self->tree->branches[part->branch];
+    *branch = (struct ica_branch){.size = part->size, .joining_cosine = joining_cosine};
+    if (part->size > 1) {
+        double products =
+            (ica_dot(part->sum, part->sum, self->dim) - part->squares) / (part->size - 1);
+        branch->cosine = products / part->size + 2 * centre_term(self, part);
+        branch->centred_cosine = products > 0 ? products / part->squares : 0;
+        branch->isolation = part->weight > 0 ? part->inner_weight / part->weight : 1;
+    }
+}
+
+/* The part with the highest mean overlap, or NONE if no other is linked. */
+static size_t nearest_part(const struct builder *self, size_t first)
+{
+    const struct ica_kind_tree *tree = self->tree;
+    size_t best = NONE;
+    double highest = 0;
+    for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
+        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+            size_t other = self->parts[tree->links[e].to].first;
+            self->tally[other] +=
+                (double)tree->links[e].overlap / (double)self->parts[other].n_leaves;
+            if (other != first && self->tally[other] > highest) {
+                highest = self->tally[other];
+                best = other;
+            }
+        }
+    }
+    for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
+        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+            self->tally[self->parts[tree->links[e].to].first] = 0;
+        }
+    }
+    return best;
+}
+
+static void join_parts(const struct builder *self, size_t first, size_t second)
+{
+    const struct ica_kind_tree *tree = self->tree;
+    struct part *a = &self->parts[first];
+    struct part *b = &self->parts[second];
+    for (size_t leaf = second; leaf != NONE; leaf = self->parts[leaf].next) {
+        for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
+            if (self->parts[tree->links[e].to].first == first) {
+                a->inner_weight += 2 * (double)tree->links[e].weight;
+            }
+        }
+    }
+    struct part *last = b;
+    for (size_t leaf = second; leaf != NONE; leaf = last->next) {
+        last = &self->parts[leaf];
+        last->first = first;
+    }
+    last->next = a->next;
+    a->next = second;
+    tree->branches[a->branch].parent = tree->branches[b->branch].parent = tree->n_branches;
+    double cosine = ica_dot(a->sum, b->sum, self->dim) / (a->size * b->size) +
+                    centre_term(self, a) + centre_term(self, b);
+    add_part(a, b, self->dim);
+    add_branch(self, a, cosine);
+}
+
+/* Follow nearest parts until the chain meets itself, and join those two. Only a tie makes it meet
+ * an earlier part than the last but one. */
+static void join_connected(const struct builder *self, size_t start)
+{
+    size_t *chain = self->stack;
+    size_t top = 0;
+    chain[0] = start;
+    for (size_t next; (next = nearest_part(self, chain[top])) != NONE;) {
+        size_t at = top;
+        while (at > 0 && chain[at] != next) {
+            at--;
+        }
+        if (chain[at] == next) {
+            join_parts(self, next, chain[top]);
+            top = at > 0 ? at - 1 : 0;
+        } else {
+            chain[++top] = next;
+        }
+    }
+}
+
+static void grow(const struct builder *self)
+{
+    for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
+        struct part *part = &self->parts[leaf];
+        part->n_leaves = 1;
+        part->first = leaf;
+        part->next = NONE;
+        add_branch(self, part, 1);
+    }
+    for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
+        if (self->parts[leaf].first == leaf) {
+            join_connected(self, leaf);
+        }
+    }
+}
+
+enum ica_status ica_kind_tree_build(const struct ica_features *features, struct ica_rows rows,
+                                    struct ica_work work, struct ica_scratch *memory,
+                                    struct ica_kind_tree *out, struct ica_error *err)
+{
+    size_t n = rows.n;
+    *out = (struct ica_kind_tree){
+        .leaves = ica_scratch_array(memory, n, sizeof *out->leaves),
+        .starts = ica_scratch_array(memory, n + 1, sizeof *out->starts),
+        .links = ica_scratch_array(memory, 2 * n, N_NEIGHBOURS * sizeof *out->links),
+        .branches = ica_scratch_array(memory, 2 * n, sizeof *out->branches)};
+    size_t dim = features->dim + features->n_everyday;
+    const struct builder self = {.tree = out,
+                                 .dim = dim,
+                                 .vectors = ica_scratch_array(memory, n, dim * sizeof(float)),
+                                 .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
+                                 .parts = ica_scratch_array(memory, n, sizeof *self.parts),
+                                 .tally = ica_scratch_array(memory, n, sizeof *self.tally),
+                                 .stack = ica_scratch_array(memory, n, sizeof *self.stack)};
+    double *lengths = ica_scratch_array(memory, n, sizeof *lengths);
+    if (memory->failed) {
+        return ica_error_nomem(err, "the clustering");
+    }
+    struct ica_neighbour_lists lists = {0};
+    make_leaves(&self, features, rows);
+    enum ica_status status = find_neighbours(&self, work, &lists, err);
+    if (!status && merge_copies(&self, &lists, n)) {
+        status = find_neighbours(&self, work, &lists, err);
+    }
+    if (!status) {
+        link_leaves(&self, &lists, lengths);
+        grow(&self);
+    }
+    ica_neighbour_lists_clear(&lists);
+    return status;
+}

@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The whole main job, from the stored embeddings of 1,148 real photos of 135 kinds to named groups."""
+import array
+import collections
+import functools
+import math
+import os
+import pathlib
+import struct
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "bench"))
+import photo_sets
+
+TOOL = pathlib.Path(os.environ["ICA_TEST_PROGRAM"]).with_name("group_embeddings")
+DIM = 2048
+Group = collections.namedtuple("Group", "theme name kinds")
+
+
+def load(name):
+    levels = (ROOT / f"tests/data/main-job/{name}.i8").read_bytes()
+    return tuple((photo.labels[0], levels[row * DIM:(row + 1) * DIM])
+                 for row, photo in enumerate(photo_sets.manifest(name)))
+
+
+GROCERIES, OBJECTS = load("groceries"), load("objects67")
+ALL = GROCERIES + OBJECTS
+
+
+@functools.cache
+def cluster(photos, *options):
+    header = f"{{'descr': '<f4', 'fortran_order': False, 'shape': ({len(photos)}, {DIM}), }}\n".encode()
+    numbers = array.array("f", array.array("b", b"".join(levels for _, levels in photos)))
+    with tempfile.NamedTemporaryFile() as file:
+        file.write(b"\x93NUMPY\1\0" + struct.pack("<H", len(header)) + header + numbers.tobytes())
+        file.flush()
+        output = subprocess.check_output([TOOL, "cluster", *options, file.name], text=True)
+    return [Group(theme, name, [photos[int(row)][0] for row in rows])
+            for _, theme, name, *rows in (line.split("\t") for line in output.splitlines())]
+
+
+def adjusted_rand_index(groups):
+    members = [(number, kind) for number, group in enumerate(groups) for kind in group.kinds]
+    both, found, true = (sum(math.comb(n, 2) for n in collections.Counter(labels).values())
+                         for labels in (members, *zip(*members, strict=True)))
+    chance = found * true / math.comb(len(members), 2)
+    return (both - chance) / ((found + true) / 2 - chance)
+
+
+class MainJob(unittest.TestCase):
+    def test_most_kinds_get_their_own_group_at_any_effort(self):
+        for options, floor in ((), 0.64), (("--effort", "normal"), 0.45), (("--effort", "quick"), 0.45):
+            with self.subTest(options):
+                self.assertGreater(adjusted_rand_index(cluster(ALL, *options)), floor)
+
+    def test_siglip_sees_every_image_by_default(self):
+        self.assertTrue(cluster(ALL) == cluster(ALL, "--effort", "best"))
+
+    def test_the_order_of_the_images_does_not_matter(self):
+        self.assertTrue(cluster(ALL) == cluster(ALL[::-1], "--threads", "1"))
+
+    def test_a_few_kinds_stay_whole(self):
+        self.assertGreater(adjusted_rand_index(cluster(OBJECTS[:80])), 0.85)
+
+    def test_names_say_the_kind(self):
+        n_named = sum(kind.split()[-1] in group.name for group in cluster(ALL) for kind in group.kinds)
+        self.assertGreater(n_named / len(ALL), 0.57)
+
+    def test_a_long_theme_is_divided(self):
+        groups = [group for group in cluster(GROCERIES, "--clusters", "150") if len(group.kinds) > 1]
+        sizes = collections.Counter(group.theme for group in groups)
+        self.assertLessEqual(max(sizes.values()), 30)
+        self.assertTrue([theme for theme in sizes if theme.startswith("Fruit") and ": " in theme], sizes)
+
+
+if __name__ == "__main__":
+    unittest.main()
