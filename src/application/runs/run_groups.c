@@ -73,7 +73,7 @@ static void class_roots_end(struct ica_run_features *features, int file)
 /* ---- Grouping ---- */
 
 /* Among so few images, most neighbours are unrelated, and the calibrated pair model does better. */
-#define MAX_PAIRWISE_IMAGES 50
+#define MAX_PAIRWISE_IMAGES 30
 #define CHECKED_MEMBERS     6 /* images embedded per group if SigLIP only names the groups */
 
 bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)

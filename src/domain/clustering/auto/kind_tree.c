@@ -26,6 +26,7 @@
 
 /* Sums over the images of a growing branch. It is kept at its first leaf. */
 struct part {
+    size_t vector;  /* the row of the builder's vectors that holds `sum` */
     float *sum;     /* centred vectors */
     double squares; /* their squared lengths */
     double size;
@@ -96,8 +97,10 @@ static void make_leaves(const struct builder *self, const struct ica_features *f
         for (size_t k = 0; k < self->dim; k++) {
             vector[k] -= self->centre[k];
         }
-        self->parts[leaf] =
-            (struct part){.sum = vector, .squares = ica_dot(vector, vector, self->dim), .size = 1};
+        self->parts[leaf] = (struct part){.vector = leaf,
+                                          .sum = vector,
+                                          .squares = ica_dot(vector, vector, self->dim),
+                                          .size = 1};
     }
     self->tree->n_leaves = n;
 }
@@ -128,7 +131,7 @@ static enum ica_status find_neighbours(const struct builder *self, struct ica_wo
                                               .n_steps = n,
                                               .total_steps = n};
     for (size_t leaf = 0; leaf < n; leaf++) {
-        self->stack[leaf] = (size_t)(self->parts[leaf].sum - self->vectors) / self->dim;
+        self->stack[leaf] = self->parts[leaf].vector;
     }
     ica_neighbour_lists_clear(lists);
     enum ica_status status =
@@ -155,7 +158,9 @@ static bool merge_copies(const struct builder *self, const struct ica_neighbour_
                (near[j].row > leaf || self->parts[numbers[near[j].row]].first != near[j].row)) {
             j++;
         }
-        if (j < lists->k && near[j].distance < COPY_DISTANCE) {
+        /* If most neighbours are nearly as close, this is no burst but a uniform kind. */
+        if (j < lists->k && near[j].distance < COPY_DISTANCE &&
+            near[lists->k / 2].distance > 2 * COPY_DISTANCE) {
             numbers[leaf] = numbers[near[j].row];
             add_part(&self->parts[numbers[leaf]], &self->parts[leaf], self->dim);
         } else {

@@ -19,11 +19,11 @@
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
 #define N_ROUNDS         3    /* of cutting, and of voting */
 #define FIRST_KINDS      8    /* assumed by the first cut */
+#define FIRST_SIZE_SCALE 0.2  /* the size that it assumes, per root of the set's size */
 #define CENTRED_WEIGHT   8    /* of cohesion, beside 1 for isolation */
 #define COSINE_WEIGHT    2.5
 #define MANY_KINDS       30   /* with this many, cohesion has half its weight */
-#define SPLINTER_PENALTY 0.2  /* per squared logarithm by which a branch is below the typical size \
-                               */
+#define SPLINTER_PENALTY 0.2  /* for branches below the typical size */
 #define UNRELATED_COSINE 0.33 /* parts that are less alike are never one group */
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
@@ -129,7 +129,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     size_t n = features->n;
     struct ica_scratch scratch = {0};
     struct cut cut = {.n_kinds = FIRST_KINDS,
-                      .typical_size = (double)ica_min_group_size(n),
+                      .typical_size = FIRST_SIZE_SCALE * sqrt((double)n),
                       .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
                       .sums = ica_scratch_array(&scratch, 2 * n, sizeof *cut.sums)};
     out->features = features;
