@@ -73,8 +73,9 @@ static void class_roots_end(struct ica_run_features *features, int file)
 /* ---- Grouping ---- */
 
 /* Among so few images, most neighbours are unrelated, and the calibrated pair model does better. */
-#define MAX_PAIRWISE_IMAGES 30
-#define CHECKED_MEMBERS     6 /* images embedded per group if SigLIP only names the groups */
+#define MAX_PAIRWISE_IMAGES      50
+#define MAX_PAIRWISE_WITH_SIGLIP 30
+#define CHECKED_MEMBERS          6 /* images embedded per group if SigLIP only names the groups */
 
 bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)
 {
@@ -150,7 +151,7 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     if (status) {
         return status;
     }
-    if (features->n <= MAX_PAIRWISE_IMAGES) {
+    if (features->n <= (features->is_mapped ? MAX_PAIRWISE_WITH_SIGLIP : MAX_PAIRWISE_IMAGES)) {
         return ica_clustering_run(features, &options->clustering, scores->work, out, err);
     }
     status = ica_visual_groups_find(features, scores->work, &visual, err);

@@ -22,15 +22,18 @@
 #define FIRST_SIZE_SCALE 0.2  /* the size that it assumes, per root of the set's size */
 #define CENTRED_WEIGHT   8    /* of cohesion, beside 1 for isolation */
 #define COSINE_WEIGHT    2.5
-#define MANY_KINDS       30   /* with this many, cohesion has half its weight */
-#define SPLINTER_PENALTY 0.2  /* for branches below the typical size */
-#define UNRELATED_COSINE 0.33 /* parts that are less alike are never one group */
+#define MANY_KINDS       30  /* with this many, cohesion has half its weight */
+#define SPLINTER_PENALTY 0.2 /* for branches below the typical size */
+/* Parts that are less alike are never one group. The default model alone has higher cosines. */
+#define UNRELATED_COSINE        0.43
+#define UNRELATED_SIGLIP_COSINE 0.33
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
 #define DISTINCT_COSINE    0.8
 
 struct cut {
     struct ica_kind_tree tree;
+    double min_cosine;
     double n_kinds;
     double typical_size;
     /* Per branch: */
@@ -59,7 +62,7 @@ static void choose_branches(struct cut *self)
     for (size_t b = 0; b < self->tree.n_branches; b++) {
         double whole = worth(self, &branches[b]);
         bool is_kept = b < self->tree.n_leaves ||
-                       (whole >= self->sums[b] && branches[b].joining_cosine >= UNRELATED_COSINE);
+                       (whole >= self->sums[b] && branches[b].joining_cosine >= self->min_cosine);
         self->groups[b] = is_kept ? b : SIZE_MAX;
         if (branches[b].parent) {
             self->sums[branches[b].parent] += is_kept ? whole : self->sums[b];
@@ -128,7 +131,9 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
 {
     size_t n = features->n;
     struct ica_scratch scratch = {0};
-    struct cut cut = {.n_kinds = FIRST_KINDS,
+    struct cut cut = {.min_cosine =
+                          features->is_mapped ? UNRELATED_SIGLIP_COSINE : UNRELATED_COSINE,
+                      .n_kinds = FIRST_KINDS,
                       .typical_size = FIRST_SIZE_SCALE * sqrt((double)n),
                       .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
                       .sums = ica_scratch_array(&scratch, 2 * n, sizeof *cut.sums)};
