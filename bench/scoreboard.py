@@ -7,8 +7,8 @@ usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets F
 BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
 A cell is the score, the number of groups, and the share of images whose group's name points to
 their class. The score is the adjusted Rand index; for a single kind, or kinds among unrelated
-photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. Nobody is
-told the number of kinds. The suites held-out and unseen run only if named: never tune on them.
+photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. No method is
+given the number of classes. The suites held-out and unseen run only if named: never tune on them.
 needs: numpy pillow scikit-learn igraph, and what bench_library.py needs
 """
 from __future__ import annotations

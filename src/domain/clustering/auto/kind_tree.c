@@ -16,8 +16,8 @@
 #define N_NEIGHBOURS    15
 #define DISTANCE_OFFSET 0.3 /* keeps one close neighbour from taking all of an image's weight */
 #define WEIGHT_POWER    8
-#define SELF_WEIGHT     0.43 /* of a leaf in its own neighbourhood, beside 1 for all its links */
-#define COPY_DISTANCE   0.1  /* between the centred vectors of near-duplicates */
+#define SELF_WEIGHT     0.43 /* a leaf's self-loop, relative to the sum of its links */
+#define COPY_DISTANCE   0.1  /* near-duplicates are closer than this, after centring */
 #define CLASS_WEIGHT    0.7
 /* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
  * subject. */
@@ -34,8 +34,8 @@ struct part {
     double inner_weight;
     size_t n_leaves;
     size_t branch;
-    size_t first; /* of the part that this leaf is in */
-    size_t next;  /* leaf of that part, or NONE */
+    size_t first; /* the first leaf of this leaf's part */
+    size_t next;  /* the next leaf of that part, or NONE */
 };
 
 struct builder {

@@ -17,9 +17,9 @@ struct ica_branch {
     double size;      /* images, counting identical ones once */
     double isolation; /* the share of its links' weight that stays inside it */
     /* Mean cosines, which are 0 for a single image: */
-    double cosine;         /* of its images */
-    double centred_cosine; /* of what they do not share with the whole set */
-    double joining_cosine; /* between its two children */
+    double cosine;         /* similarity of its images */
+    double centred_cosine; /* similarity after subtracting the set's mean */
+    double joining_cosine; /* similarity between its two children */
 };
 
 /* A leaf is an image with its near-duplicates. Unconnected parts of the graph have their own root.

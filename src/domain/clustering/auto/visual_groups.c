@@ -17,13 +17,13 @@
 
 #define MIN_GROUP_SIZE   3
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
-#define N_ROUNDS         3    /* of cutting, and of voting */
-#define FIRST_KINDS      8    /* assumed by the first cut */
+#define N_ROUNDS         3    /* the cut and the vote each run this often */
+#define FIRST_KINDS      8    /* the first cut assumes this many kinds */
 #define FIRST_SIZE_SCALE 0.2  /* the size that it assumes, per root of the set's size */
-#define CENTRED_WEIGHT   8    /* of cohesion, beside 1 for isolation */
+#define CENTRED_WEIGHT   8    /* cohesion's two terms are weighted relative to isolation */
 #define COSINE_WEIGHT    2.5
 #define MANY_KINDS       30  /* with this many, cohesion has half its weight */
-#define SPLINTER_PENALTY 0.2 /* for branches below the typical size */
+#define SPLINTER_PENALTY 0.2 /* discounts branches below the typical size */
 /* Parts that are less alike are never one group. The default model alone has higher cosines. */
 #define UNRELATED_COSINE        0.43
 #define UNRELATED_SIGLIP_COSINE 0.33
