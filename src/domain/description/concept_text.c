@@ -180,6 +180,9 @@ static bool draft_from_scores(struct namer *namer, const struct ica_cluster *clu
     for (size_t i = 0; i < found.n; i++) {
         const struct ica_term term = term_from_name(input, found.items[i]);
         list_evidence(out, term.noun->singular, term.phrase, term.support);
+        if (i > 0 && i <= ICA_MAX_SUGGESTIONS) {
+            (void)snprintf(out->suggestions[i - 1], ICA_MAX_SUGGESTION, "%s", term.noun->plural);
+        }
     }
     if (input->features->captures) {
         out->occasion = find_occasion(&namer->occasions, &members);

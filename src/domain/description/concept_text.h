@@ -15,6 +15,13 @@
 
 struct ica_result_image;
 
+/* The user's own vocabulary. */
+struct ica_preferred_names {
+    size_t n;
+    const char *const *texts;
+    const float *embeddings; /* SigLIP's, one unit row per text */
+};
+
 /* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
     const struct ica_name_tree *tree;
@@ -23,6 +30,7 @@ struct ica_scored_rows {
     const struct ica_theme_label *theme_labels;
     const struct ica_capture *captures;
     const struct ica_result_image *images; /* for their paths and keywords; may be NULL */
+    struct ica_preferred_names preferred;
 };
 
 /* Everything is borrowed; arrays have one entry per row of `features`. */

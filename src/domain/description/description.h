@@ -16,6 +16,9 @@
 
 #define ICA_MAX_LABEL_KEY 144
 
+#define ICA_MAX_SUGGESTIONS 4
+#define ICA_MAX_SUGGESTION  96 /* bytes with the final 0 */
+
 struct ica_evidence {
     char concept[64]; /* in the singular: "running shoe" */
     double weight;    /* support in the cluster, [0, 1] */
@@ -31,6 +34,7 @@ struct ica_description {
     char theme[ICA_MAX_THEME];
     struct ica_evidence evidence[ICA_MAX_EVIDENCE]; /* strongest first */
     size_t n_evidence;
+    char suggestions[ICA_MAX_SUGGESTIONS][ICA_MAX_SUGGESTION]; /* the next best names, then "" */
     /* For the title of an event; only filled where the features have captures. The subject is empty
      * unless it is specific: "dogs in the snow", not "people". */
     char subject[ICA_MAX_SUBJECT];
