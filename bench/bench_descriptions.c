@@ -17,6 +17,8 @@
 #include <time.h>
 
 #include "adapters/describers/concepts/concepts_describer.h"
+#include "adapters/describers/concepts/vocabulary_tables.h"
+#include "adapters/stores/vector_files/vector_files.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/npy.h"
@@ -307,7 +309,11 @@ int main(int argc, char **argv)
                         "[--seed N] [--verbose]\n");
         return 2;
     }
-    if (ica_concepts_describer_open(&describer, ICA_DATA_DIR "/concepts", &err) != ICA_OK) {
+    struct ica_vector_cache *embeddings = NULL;
+    struct ica_vocabulary_source *vocabulary = NULL;
+    if (ica_vector_files_open(&embeddings, NULL, ICA_DATA_DIR "/concepts", &err) ||
+        ica_vocabulary_tables_open(&vocabulary, ICA_DATA_DIR "/concepts", embeddings, &err) ||
+        ica_concepts_describer_open(&describer, ICA_DATA_DIR "/concepts", vocabulary, &err)) {
         fprintf(stderr, "%s\n", err.text);
         return 1;
     }
@@ -328,5 +334,7 @@ int main(int argc, char **argv)
     }
     printf("of %zu groups\n", n);
     ica_describer_destroy(describer);
+    ica_vocabulary_source_destroy(vocabulary);
+    ica_vector_cache_destroy(embeddings);
     return ok ? 0 : 1;
 }

@@ -20,8 +20,9 @@ struct ica_vocabulary_source_ops {
                                          const struct ica_search_tables **out,
                                          struct ica_error *err);
 
-    /* Like `get`, for the hierarchy of possible group names. */
-    enum ica_status (*get_name_tree)(struct ica_vocabulary_source *self,
+    /* Like `get`, for the hierarchy of possible group names. The specific names triple its size,
+     * and only SigLIP can tell them apart. They come last, so other indices stay the same. */
+    enum ica_status (*get_name_tree)(struct ica_vocabulary_source *self, bool is_specific,
                                      const struct ica_name_tree **out, struct ica_error *err);
 
     /* Releases everything, `self` included. */
@@ -50,7 +51,7 @@ static inline enum ica_status ica_vocabulary_get_name_tree(struct ica_vocabulary
                                                            const struct ica_name_tree **out,
                                                            struct ica_error *err)
 {
-    return self->ops->get_name_tree(self, out, err);
+    return self->ops->get_name_tree(self, false, out, err);
 }
 
 static inline void ica_vocabulary_source_destroy(struct ica_vocabulary_source *self)

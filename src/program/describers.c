@@ -101,7 +101,8 @@ enum ica_status ica_program_open_describers(struct program *program,
         status = ica_program_open_vocabulary(program, settings, err);
     }
     if (!status) {
-        status = ica_concepts_describer_open(&program->describers[0], concepts, err);
+        status = ica_concepts_describer_open(&program->describers[0], concepts, program->vocabulary,
+                                             err);
     }
     if (!status) {
         status = open_captions(program, settings, n_threads, err);

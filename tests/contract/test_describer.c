@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/concepts_describer.h"
+#include "adapters/describers/concepts/vocabulary_tables.h"
+#include "adapters/stores/vector_files/vector_files.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/cmocka_all.h"
@@ -20,6 +22,8 @@
 #define N_ROWS     (N_CLUSTERS * PER_GROUP)
 
 struct fixture {
+    struct ica_vector_cache *embeddings;
+    struct ica_vocabulary_source *vocabulary;
     struct ica_describer *describer;
     float *probabilities;
     struct ica_colour_shares colours[N_ROWS];
@@ -55,7 +59,9 @@ static int set_up(void **state)
     struct ica_error err = {0};
     *state = fixture;
     fixture->probabilities = ica_array_new((size_t)N_ROWS * N_CLASSES, sizeof(float));
-    if (ica_concepts_describer_open(&fixture->describer, CONCEPTS, &err) != ICA_OK) {
+    if (ica_vector_files_open(&fixture->embeddings, NULL, CONCEPTS, &err) ||
+        ica_vocabulary_tables_open(&fixture->vocabulary, CONCEPTS, fixture->embeddings, &err) ||
+        ica_concepts_describer_open(&fixture->describer, CONCEPTS, fixture->vocabulary, &err)) {
         print_error("%s\n", err.text);
         return 1;
     }
@@ -67,6 +73,8 @@ static int tear_down(void **state)
 {
     struct fixture *fixture = *state;
     ica_describer_destroy(fixture->describer);
+    ica_vocabulary_source_destroy(fixture->vocabulary);
+    ica_vector_cache_destroy(fixture->embeddings);
     free(fixture->probabilities);
     free(fixture);
     return 0;
@@ -199,7 +207,7 @@ static void test_missing_tables(void **state)
     (void)state;
     struct ica_describer *describer = NULL;
     struct ica_error err = {0};
-    assert_int_equal(ica_concepts_describer_open(&describer, ICA_DATA_DIR "/nowhere", &err),
+    assert_int_equal(ica_concepts_describer_open(&describer, ICA_DATA_DIR "/nowhere", NULL, &err),
                      ICA_EMODEL);
     assert_null(describer);
     assert_non_null(strstr(err.text, "nowhere/imagenet-concepts.tsv"));

@@ -15,7 +15,7 @@
 
 #define CONCEPTS  ICA_DATA_DIR "/concepts"
 #define SIGLIP    "2c63cb7d1f2e95ba501893cbb8faeb4ea9a3af295498d35097126228659c2af8"
-#define FILE_NAME "text-vectors-2c63cb7d1f2e95ba.i8"
+#define FILE_NAME "text-vectors-2c63cb7d1f2e95ba-1.i8"
 #define DIM       ((size_t)768)
 
 struct fixture {

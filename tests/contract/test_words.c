@@ -175,16 +175,16 @@ static void test_clothes_have_colours(void **state)
     static const char *const clothes[] = {
         "top", "dress", "skirt", "hat", "coat or jacket", "pair of shorts", "pair of trousers",
         "shoe"};
-    struct ica_lexicon lexicon = {0};
-    assert_int_equal(ica_concept_tables_read(&lexicon, CONCEPTS, ICA_LANGUAGE_EN, NULL), ICA_OK);
+    struct ica_taxonomy taxonomy = {0};
+    assert_int_equal(ica_concept_tables_read(&taxonomy, CONCEPTS, NULL), ICA_OK);
     size_t n_coloured = 0;
-    for (size_t i = 0; i < lexicon.taxonomy.n_concepts; i++) {
-        const struct ica_concept *concept = &lexicon.taxonomy.concepts[i];
+    for (size_t i = 0; i < taxonomy.n_concepts; i++) {
+        const struct ica_concept *concept = &taxonomy.concepts[i];
         for (size_t k = 0; k < sizeof clothes / sizeof *clothes; k++) {
             n_coloured += concept->colour && strcmp(concept->name.singular, clothes[k]) == 0;
         }
     }
-    ica_taxonomy_clear(&lexicon.taxonomy);
+    ica_taxonomy_clear(&taxonomy);
     assert_int_equal(n_coloured, sizeof clothes / sizeof *clothes);
 }
 

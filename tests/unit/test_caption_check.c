@@ -15,12 +15,12 @@ static const struct ica_wordnet_row classes[N_CLASSES] = {
 };
 
 static const struct ica_name_row names[] = {
-    {"c0", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c1", "ball", "balls", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c2", "hot dog", "hot dogs", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c3", "orange", "oranges", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c4", "table", "tables", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c5", "person", "people", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
+    {"c0", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c1", "ball", "balls", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c2", "hot dog", "hot dogs", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c3", "orange", "oranges", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c4", "table", "tables", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c5", "person", "people", "", ICA_CONCEPT_BASIC, false, NULL, false},
 };
 
 static const float probabilities[][KNOWN_CLASSES] = {

@@ -15,18 +15,18 @@ static const struct ica_wordnet_row classes[] = {
 };
 
 static const struct ica_name_row names[] = {
-    {"c0", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c1", "cat", "cats", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "animal", "animals", "dog, cat", ICA_CONCEPT_VAGUE, false, NULL, NULL, false},
-    {"+", "dog or cat", "dogs and cats", "dog, cat", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c2", "portrait", "portraits", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"+", "person", "people", "portrait, dog", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c3", "beach", "beaches", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c4", "kitchen", "kitchens", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"c5", "receipt", "receipts", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "document", "documents", "receipt, kitchen", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "outdoors", "outdoors", "beach, dog", ICA_CONCEPT_TRAIT, false, NULL, NULL, false},
-    {"+", "indoors", "indoors", "kitchen, cat", ICA_CONCEPT_TRAIT, false, NULL, NULL, false},
+    {"c0", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c1", "cat", "cats", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"+", "animal", "animals", "dog, cat", ICA_CONCEPT_VAGUE, false, NULL, false},
+    {"+", "dog or cat", "dogs and cats", "dog, cat", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c2", "portrait", "portraits", "", ICA_CONCEPT_FINE, false, NULL, false},
+    {"+", "person", "people", "portrait, dog", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c3", "beach", "beaches", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c4", "kitchen", "kitchens", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"c5", "receipt", "receipts", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"+", "document", "documents", "receipt, kitchen", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"+", "outdoors", "outdoors", "beach, dog", ICA_CONCEPT_TRAIT, false, NULL, false},
+    {"+", "indoors", "indoors", "kitchen, cat", ICA_CONCEPT_TRAIT, false, NULL, false},
 };
 
 static int set_up(void **state)

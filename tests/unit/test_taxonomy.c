@@ -15,16 +15,15 @@ static const struct ica_wordnet_row tree[] = {
 };
 
 static const struct ica_name_row names[] = {
-    {"n2", "animal", "animals", "", ICA_CONCEPT_VAGUE, false, NULL, NULL, false},
-    {"n3", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"n-pug", "pug", "pugs", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-corgi", "corgi", "corgis", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-tabby", "tabby cat", "tabby cats", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"+", "cat", "cats", "tabby cat", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"n-shirt", "T-shirt", "T-shirts", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"n-coat", "coat", "coats", "", ICA_CONCEPT_HIDDEN, false, NULL, NULL, false},
-    {"+", "item of clothing", "clothes", "T-shirt, coat", ICA_CONCEPT_BROAD, true, NULL, NULL,
-     false},
+    {"n2", "animal", "animals", "", ICA_CONCEPT_VAGUE, false, NULL, false},
+    {"n3", "dog", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"n-pug", "pug", "pugs", "", ICA_CONCEPT_FINE, false, NULL, false},
+    {"n-corgi", "corgi", "corgis", "", ICA_CONCEPT_FINE, false, NULL, false},
+    {"n-tabby", "tabby cat", "tabby cats", "", ICA_CONCEPT_FINE, false, NULL, false},
+    {"+", "cat", "cats", "tabby cat", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"n-shirt", "T-shirt", "T-shirts", "", ICA_CONCEPT_BASIC, false, NULL, false},
+    {"n-coat", "coat", "coats", "", ICA_CONCEPT_HIDDEN, false, NULL, false},
+    {"+", "item of clothing", "clothes", "T-shirt, coat", ICA_CONCEPT_BROAD, true, NULL, false},
 };
 
 static const struct ica_concept *find(const struct ica_taxonomy *taxonomy, const char *singular)
@@ -56,8 +55,7 @@ static void test_classes_are_carried_up(void **state)
     assert_int_equal(clothes->n_classes, 2);
     assert_true(ica_concept_covers(animal, pug));
     assert_false(ica_concept_covers(pug, animal));
-    assert_true(ica_concept_overlaps(dog, animal));
-    assert_false(ica_concept_overlaps(dog, clothes));
+    assert_false(ica_concept_covers(clothes, dog));
     ica_taxonomy_clear(&taxonomy);
     assert_null(taxonomy.concepts);
 }
@@ -71,17 +69,6 @@ static void test_what_cannot_be_told_apart_is_said_once(void **state)
     assert_non_null(find(&taxonomy, "cat"));
     assert_null(find(&taxonomy, "tabby cat")); /* the only class of "cat" */
     assert_null(find(&taxonomy, "coat"));      /* hidden, but a member of clothes */
-    ica_taxonomy_clear(&taxonomy);
-}
-
-static void test_colour_is_inherited(void **state)
-{
-    (void)state;
-    struct ica_taxonomy taxonomy = {0};
-    assert_int_equal(ica_taxonomy_init(&taxonomy, tree, COUNT(tree), names, COUNT(names), NULL),
-                     ICA_OK);
-    assert_true(find(&taxonomy, "T-shirt")->colour);
-    assert_false(find(&taxonomy, "dog")->colour);
     ica_taxonomy_clear(&taxonomy);
 }
 
@@ -102,15 +89,15 @@ static void test_wrong_tables_are_refused(void **state)
 {
     (void)state;
     const struct ica_name_row unknown_member[] = {
-        {"+", "thing", "things", "nothing", ICA_CONCEPT_BASIC, false, NULL, NULL, false}};
+        {"+", "thing", "things", "nothing", ICA_CONCEPT_BASIC, false, NULL, false}};
     const struct ica_name_row unknown_id[] = {
-        {"n7", "thing", "things", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false}};
+        {"n7", "thing", "things", "", ICA_CONCEPT_BASIC, false, NULL, false}};
     const struct ica_name_row twice[] = {
-        {"n2", "animal", "animals", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-        {"n3", "animal", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false}};
+        {"n2", "animal", "animals", "", ICA_CONCEPT_BASIC, false, NULL, false},
+        {"n3", "animal", "dogs", "", ICA_CONCEPT_BASIC, false, NULL, false}};
     const struct ica_name_row endless[] = {{"n2",
                                             "a name that is longer than anybody would ever say",
-                                            "x", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false}};
+                                            "x", "", ICA_CONCEPT_BASIC, false, NULL, false}};
     const struct ica_wordnet_row gap[] = {{"a", "", 0}, {"b", "", 2}};
     const struct ica_wordnet_row same[] = {{"a", "", 0}, {"b", "", 0}};
     const struct ica_wordnet_row orphan[] = {{"a", "x", 0}};
@@ -130,7 +117,7 @@ static void test_a_cycle_does_no_harm(void **state)
     const struct ica_wordnet_row rows[] = {
         {"a", "b", 0}, {"b", "c", ICA_NO_CLASS}, {"c", "b", ICA_NO_CLASS}};
     const struct ica_name_row name[] = {
-        {"c", "ring", "rings", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false}};
+        {"c", "ring", "rings", "", ICA_CONCEPT_BASIC, false, NULL, false}};
     struct ica_taxonomy taxonomy = {0};
     assert_int_equal(ica_taxonomy_init(&taxonomy, rows, COUNT(rows), name, 1, NULL), ICA_OK);
     assert_int_equal(taxonomy.concepts[0].n_classes, 1);
@@ -142,7 +129,6 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_classes_are_carried_up),
         cmocka_unit_test(test_what_cannot_be_told_apart_is_said_once),
-        cmocka_unit_test(test_colour_is_inherited),
         cmocka_unit_test(test_wrong_tables_are_refused),
         cmocka_unit_test(test_a_cycle_does_no_harm),
     };

@@ -192,7 +192,7 @@ def main() -> None:
     if args.table == "image-text":
         print_weights([draw for photos in sets for draw in draws_of(rng, photos)], ONE_MODEL, {"small": "IMAGE_TEXT"})
         return
-    texts = read_text_vectors(TABLES / f"text-vectors-{sets[0].line['weights_sha256'][:16]}.i8")
+    texts = read_text_vectors(TABLES / f"text-vectors-{sets[0].line['weights_sha256'][:16]}-1.i8")
     unlabelled = training_data.embed(args.program, training_data.load("unlabelled"), SIGLIP).rows
     write_metric(sets, unlabelled, texts)
     draws = [draw for photos in unseen_kinds(sets, unlabelled, texts) for draw in draws_of(rng, photos)]

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Precompute a SigLIP model's text embeddings of the vocabulary in data/concepts.
 
-usage: make_text_vectors.py CHECKPOINT_FOLDER [--cache FILE]
+usage: make_text_vectors.py MODEL_FOLDER
 
-The folder holds config.json, tokenizer.json and model.safetensors. With --cache, texts that an earlier
-run encoded are taken from FILE. Run `fit_vocabulary.py biases` afterwards. needs: numpy torch transformers
+The folder is the installed model's. Only new texts are encoded, by the program's own int8 encoder.
+needs: numpy openvino tokenizers
 """
 from __future__ import annotations
 
@@ -13,13 +13,16 @@ import argparse
 import hashlib
 import importlib
 import pathlib
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
 import vocabulary
-from vocabulary import Matrix
+from vocabulary import Matrix, text_key
 
-BATCH = 32
+CONTEXT = 64
+# An attribute's prompt is averaged over these, so that it stands for no one kind of thing.
+NOUNS = ("thing", "shirt", "shoe", "bag", "chair", "car", "flower", "bird")
 
 
 def file_hash(path: pathlib.Path) -> str:
@@ -30,41 +33,32 @@ def file_hash(path: pathlib.Path) -> str:
     return digest.hexdigest()
 
 
-def encode(folder: pathlib.Path, texts: list[str]) -> dict[str, Matrix]:
-    """Unit-length embeddings. Matrix products are in bfloat16, which is several times faster."""
-    torch: Any = importlib.import_module("torch")
-    transformers: Any = importlib.import_module("transformers")
+def encode(folder: pathlib.Path, texts: list[str]) -> Iterator[Matrix]:
+    """Unit-length embeddings."""
+    openvino: Any = importlib.import_module("openvino")
     tokenizers: Any = importlib.import_module("tokenizers")
-    model = transformers.SiglipTextModel.from_pretrained(folder).float().eval()
-    context = model.config.max_position_embeddings
+    model = openvino.compile_model(folder / "text.int8.onnx", "CPU")
     tokenizer = tokenizers.Tokenizer.from_file(str(folder / "tokenizer.json"))
-    tokenizer.enable_truncation(context)
-    tokenizer.enable_padding(length=context, pad_id=tokenizer.token_to_id("</s>"))
-    rows: list[Matrix] = []
-    with torch.no_grad(), torch.autocast("cpu", torch.bfloat16):
-        for first in range(0, len(texts), BATCH):
-            ids = torch.tensor([each.ids for each in tokenizer.encode_batch(texts[first:first + BATCH])])
-            output = model(input_ids=ids).pooler_output.float()
-            rows += list((output / output.norm(dim=1, keepdim=True)).numpy())
-    return dict(zip(texts, rows, strict=True))
+    tokenizer.enable_truncation(CONTEXT)
+    tokenizer.enable_padding(length=CONTEXT, pad_id=tokenizer.token_to_id("</s>"))
+    for text in texts:
+        variants = sorted({text.format(noun) for noun in NOUNS})
+        rows = np.array([model(np.array([tokenizer.encode(each).ids]))[0][0] for each in variants])
+        total = (rows / np.linalg.norm(rows, axis=1, keepdims=True)).sum(axis=0)
+        yield total / np.linalg.norm(total)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", type=pathlib.Path)
-    parser.add_argument("--cache", type=pathlib.Path, metavar="FILE")
-    args = parser.parse_args()
-    texts = sorted({entry.prompt for entry in vocabulary.entries() if entry.prompt} | {*vocabulary.scene_prompts(), *vocabulary.aspect_prompts()})
-    known: dict[str, Matrix] = {}
-    if args.cache and args.cache.exists():
-        with np.load(args.cache) as cached:
-            known = dict(zip(cached["texts"].tolist(), cached["rows"], strict=True))
-    known |= encode(args.folder, [text for text in texts if text not in known])
-    if args.cache:
-        with args.cache.open("wb") as file:
-            np.savez(file, texts=list(known), rows=list(known.values()))
-    vocabulary.write_embeddings(file_hash(args.folder / "model.safetensors"), texts, np.array([known[text] for text in texts]))
-    print(f"{len(texts)} texts")
+    folder = parser.parse_args().folder
+    weights = file_hash(folder / "model.safetensors")
+    known = vocabulary.stored_embeddings(weights)
+    for number, texts in enumerate(vocabulary.prompts_by_file(), 1):
+        new = [text for text in texts if text_key(text) not in known]
+        known |= zip(map(text_key, new), encode(folder, new), strict=True)
+        vocabulary.write_embeddings(weights, number, texts, np.array([known[text_key(text)] for text in texts]))
+        print(f"file {number}: {len(texts)} texts, {len(new)} new")
 
 
 if __name__ == "__main__":

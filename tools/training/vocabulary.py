@@ -14,6 +14,7 @@ import numpy.typing as npt
 TABLES = pathlib.Path(__file__).resolve().parents[2] / "data/concepts"
 NO_PROMPT = "-"
 KEY_DIGITS = 16
+FILE_ROWS = 5000  # keeps a file below 4 MB
 HEAD = struct.Struct("<8sII64s64s")
 Matrix: TypeAlias = npt.NDArray[np.float32]
 
@@ -54,8 +55,16 @@ def aspect_prompts() -> list[str]:
     return [prompt for *_, prompts in table("aspects.tsv", 5) for prompt in prompts.split(", ")]
 
 
-def embeddings_path(weights_sha256: str) -> pathlib.Path:
-    return TABLES / f"text-vectors-{weights_sha256[:KEY_DIGITS]}.i8"
+def prompts_by_file() -> list[list[str]]:
+    """The first file has all that a run without SigLIP needs."""
+    first = {entry.prompt for entry in entries()} | {row[4] for row in table("attributes.tsv", 5)}
+    specific = [name_prompt(row[0], row[4]) for row in table("specific-names.tsv", 5)]
+    return [sorted({*first, *scene_prompts(), *aspect_prompts()} - {""}),
+            *(specific[start:start + FILE_ROWS] for start in range(0, len(specific), FILE_ROWS))]
+
+
+def embeddings_path(weights_sha256: str, number: int) -> pathlib.Path:
+    return TABLES / f"text-vectors-{weights_sha256[:KEY_DIGITS]}-{number}.i8"
 
 
 def text_key(text: str) -> bytes:
@@ -66,7 +75,7 @@ def row_type(dim: int) -> np.dtype[np.void]:
     return np.dtype([("key", f"S{KEY_DIGITS}"), ("levels", np.int8, (dim,))])
 
 
-def write_embeddings(weights_sha256: str, texts: list[str], rows: Matrix) -> None:
+def write_embeddings(weights_sha256: str, number: int, texts: list[str], rows: Matrix) -> None:
     """The format of src/adapters/stores/vector_files/precomputed_vectors.c.
 
     Each dimension has its own range, because a few are far larger than the rest.
@@ -78,16 +87,25 @@ def write_embeddings(weights_sha256: str, texts: list[str], rows: Matrix) -> Non
     packed["levels"] = np.round((rows - centres) / steps)
     body = np.concatenate([centres, steps]).astype("<f4").tobytes() + packed[np.argsort(packed["key"])].tobytes()
     head = HEAD.pack(b"ICATEXT1", *rows.shape, weights_sha256.encode(), hashlib.sha256(body).hexdigest().encode())
-    embeddings_path(weights_sha256).write_bytes(head + body)
+    embeddings_path(weights_sha256, number).write_bytes(head + body)
+
+
+def stored_embeddings(weights_sha256: str) -> dict[bytes, Matrix]:
+    """All shipped embeddings, by text_key()."""
+    known: dict[bytes, Matrix] = {}
+    for path in sorted(TABLES.glob(f"text-vectors-{weights_sha256[:KEY_DIGITS]}-*.i8"), reverse=True):
+        data = path.read_bytes()
+        dim = HEAD.unpack_from(data)[2]
+        centres, steps = np.frombuffer(data, "<f4", 2 * dim, HEAD.size).reshape(2, dim)
+        packed = np.frombuffer(data, row_type(dim), offset=HEAD.size + 8 * dim)
+        known |= zip(packed["key"], centres + packed["levels"] * steps, strict=True)
+    return known
 
 
 def read_embeddings(weights_sha256: str, texts: list[str]) -> Matrix:
     """One unit row per text; zeros for an empty text."""
-    data = embeddings_path(weights_sha256).read_bytes()
-    dim = HEAD.unpack_from(data)[2]
-    centres, steps = np.frombuffer(data, "<f4", 2 * dim, HEAD.size).reshape(2, dim)
-    packed = np.frombuffer(data, row_type(dim), offset=HEAD.size + 8 * dim)
-    known = dict(zip(packed["key"], centres + packed["levels"] * steps, strict=True))
+    known = stored_embeddings(weights_sha256)
+    dim = len(next(iter(known.values())))
     rows = np.array([known[text_key(text)] if text else np.zeros(dim) for text in texts], np.float32)
     unit: Matrix = rows / np.maximum(np.linalg.norm(rows, axis=1, keepdims=True), 1e-12)
     return unit

@@ -531,7 +531,7 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     }
     ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
     if (!status) {
-        status = ica_run_scores_init(&scores, engine, options->effort, &features->view, result,
+        status = ica_run_scores_init(&scores, engine, options, features, result,
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,
                                      run->monitor, err);
     }

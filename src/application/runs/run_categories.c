@@ -102,7 +102,7 @@ static enum ica_status classify_level(const struct job *job, const struct level 
     struct ica_run_scores *scores = job->grouping->scores;
     const struct ica_classification input = {.categories = level->categories,
                                              .images = ica_run_scores_images(scores),
-                                             .colours = job->grouping->features->colours,
+
                                              .scores = scores->scores,
                                              .examples = level->examples};
     bool needs_names = level->theme_labels || ica_classification_needs_scores(level->categories);

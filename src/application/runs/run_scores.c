@@ -29,10 +29,12 @@ struct batch {
     bool was_computed[BATCH];
 };
 
-static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica_effort effort,
+static enum ica_status detect_capabilities(struct ica_run_scores *self,
+                                           const struct ica_grouping_options *options,
                                            struct ica_error *err)
 {
     const struct ica_engine *engine = self->engine;
+    enum ica_effort effort = options->effort;
     const struct ica_vocabulary *vocabulary = NULL;
     enum ica_status status = ica_vocabulary_get(engine->vocabulary, &vocabulary, err);
     if (status) {
@@ -46,24 +48,31 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self, enum ica
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
     bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
-    return can_score ? ica_vocabulary_get_name_tree(engine->vocabulary, &self->rows.tree, err)
+    /* Categories are made of everyday names alone. */
+    bool is_specific =
+        (self->is_siglip_model || self->can_embed) && !ica_grouping_has_categories(options);
+    return can_score ? engine->vocabulary->ops->get_name_tree(engine->vocabulary, is_specific,
+                                                              &self->rows.tree, err)
                      : ICA_OK;
 }
 
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,
-                                    enum ica_effort effort, const struct ica_features *features,
+                                    const struct ica_grouping_options *options,
+                                    const struct ica_run_features *images,
                                     const struct ica_result *result, struct ica_pictures *pictures,
                                     struct ica_siglip_store store,
                                     const struct ica_monitor *monitor, struct ica_error *err)
 {
+    const struct ica_features *features = &images->view;
     *self = (struct ica_run_scores){.engine = engine,
+                                    .colours = images->colours,
                                     .features = features,
                                     .pictures = pictures,
                                     .store = store,
                                     .rows.images = result->images,
                                     .work = {&engine->executor->parallel, monitor},
                                     .is_stale = true};
-    enum ica_status status = engine->vocabulary ? detect_capabilities(self, effort, err) : ICA_OK;
+    enum ica_status status = engine->vocabulary ? detect_capabilities(self, options, err) : ICA_OK;
     size_t n = features->n;
     struct ica_capture *captures = ica_scratch_array(&self->scratch, n, sizeof *captures);
     self->scores = ica_scratch_array(&self->scratch, self->rows.tree ? n : 0, sizeof *self->scores);
@@ -262,6 +271,8 @@ struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
         .projection = self->is_default_model ? &tree->vocabulary->projection : NULL,
         .siglip = self->siglip,
         .captures = self->rows.captures,
+        .colours = self->colours,
+        .preferred = self->rows.preferred,
     };
 }
 

@@ -4,6 +4,7 @@
 #define ICA_APPLICATION_RUNS_RUN_SCORES_H
 
 #include "application/runs/cluster_images.h"
+#include "application/runs/run_features.h"
 #include "domain/description/concept_text.h"
 
 /* Starts all zero. */
@@ -17,6 +18,7 @@ struct ica_run_scores {
     bool is_siglip_model;
     const struct ica_engine *engine;
     const struct ica_features *features;
+    const struct ica_colour_shares *colours;
     struct ica_features joined;
     struct ica_pictures *pictures;
     struct ica_work work;
@@ -32,7 +34,8 @@ struct ica_run_scores {
 /* Everything is borrowed. `pictures` may be NULL. `store` may be all zero. `*self` is to be cleared
  * whatever is returned. ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */
 enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ica_engine *engine,
-                                    enum ica_effort effort, const struct ica_features *features,
+                                    const struct ica_grouping_options *options,
+                                    const struct ica_run_features *images,
                                     const struct ica_result *result, struct ica_pictures *pictures,
                                     struct ica_siglip_store store,
                                     const struct ica_monitor *monitor,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names clusters. Each gets a draft (the chosen nouns and adjectives), from the zero-shot scores of
- * its members or else from their classes. Then equal names (namesakes) are disambiguated. */
+/* Names sibling groups together. Each ranks its names (true_names.h). Namesakes, which are groups
+ * with the same best name, then take the attributes or facts that tell them apart. */
 #include "domain/description/concept_text.h"
 
 #include <assert.h>
@@ -10,9 +10,10 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "domain/description/concepts/cluster_concepts.h"
+#include "domain/clustering/index_sort.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/description/draft.h"
+#include "domain/description/group_facts.h"
 #include "domain/description/zero_shot/true_names.h"
 #include "domain/events/occasions.h"
 #include "domain/stages.h"
@@ -92,300 +93,367 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 
 /* ---- Names ---- */
 
-/* These thresholds are heuristics, not fitted to data. */
-#define MONITOR_STEP        64
-#define MIN_SUBJECT_SUPPORT 0.25
-#define MAX_SUBJECT_NAMES   200 /* narrower names: "dogs" are a subject, "people" are not */
-#define NARROWER_SHARE      0.6 /* share of a concept's support that a narrower alternative needs */
+#define MONITOR_STEP      64
+#define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
+#define ATTRIBUTE_SHARE   0.8
+#define RUNNER_UP                                                                                  \
+    0.6 /* the worth, relative to the best name's, at which another may replace it                 \
+         */
 
-/* Working memory for one cluster after another. */
-struct namer {
-    const struct ica_naming_input *input;
-    const struct ica_wording *wording;
-    struct ica_scratch scratch;
-    struct ica_draft *drafts;
-    struct ica_name_tester tester;
-    struct ica_concept_pool pool;
-    struct occasion_finder occasions;
+struct group {
+    struct ica_candidate candidates[ICA_MAX_CANDIDATES];
+    size_t n_candidates;
+    struct ica_draft draft;
+    uint64_t shared; /* the attributes of nearly all members */
+    bool shows_people;
+    bool is_estimate;
+    bool is_fixed; /* its text does not come from its draft */
 };
 
-static void list_evidence(struct ica_description *out, const char *singular, const char *phrase,
-                          double weight)
+struct namer {
+    const struct ica_naming_input *input;
+    const struct ica_name_tree *tree;
+    const struct ica_name_scores *scores;
+    struct ica_name_tester tester;
+    struct occasion_finder occasions;
+    bool *is_taken; /* per name */
+    /* Per cluster: */
+    struct group *groups;
+    struct ica_description *out;
+    size_t *order;
+};
+
+/* The shared attributes that may be said of the draft's name. Most are said only `to_contrast`. */
+static uint64_t find_sayable(const struct namer *self, const struct group *group, bool to_contrast)
 {
-    if (out->n_evidence < ICA_MAX_EVIDENCE) {
-        struct ica_evidence *evidence = &out->evidence[out->n_evidence++];
-        (void)snprintf(evidence->concept, sizeof evidence->concept, "%s", singular);
-        size_t used = strlen(evidence->concept);
-        if (*phrase && used + 1 + strlen(phrase) < sizeof evidence->concept) {
-            evidence->concept[used] = ' ';
-            memcpy(evidence->concept + used + 1, phrase, strlen(phrase) + 1);
-        }
-        evidence->weight = weight;
+    const struct ica_name unknown = {.has_colour = true, .is_natural = group->n_candidates > 0};
+    const struct ica_name *name =
+        group->draft.name < self->tree->n_names ? &self->tree->names[group->draft.name] : &unknown;
+    const char *noun = name->nouns[ICA_LANGUAGE_EN].singular;
+    bool is_thing = !group->shows_people && group->draft.second == ICA_NO_NAME;
+    bool allows[ICA_ATTRIBUTE_KINDS] = {
+        /* Pixels alone would give a plant the colour of its surroundings. */
+        [ICA_ATTRIBUTE_COLOUR] = is_thing && name->has_colour &&
+                                 (!name->is_natural || (to_contrast && !group->is_estimate)),
+        [ICA_ATTRIBUTE_PATTERN] = is_thing && name->has_material,
+        [ICA_ATTRIBUTE_MATERIAL] = is_thing && name->has_material,
+        [ICA_ATTRIBUTE_SETTING] = to_contrast && !*name->phrases[ICA_LANGUAGE_EN],
+        [ICA_ATTRIBUTE_VIEW] = to_contrast && !*name->phrases[ICA_LANGUAGE_EN],
+    };
+    const struct ica_attribute *attributes = self->tree->attributes;
+    uint64_t sayable = 0;
+    for (size_t i = 0; i < self->tree->n_attributes; i++) { /* no "red red wine" */
+        const char *word = strrchr(attributes[i].words[ICA_LANGUAGE_EN], ' ');
+        word = word ? word + 1 : attributes[i].words[ICA_LANGUAGE_EN];
+        allows[attributes[i].kind] &= *word == '-' || !strstr(noun, word);
     }
+    for (size_t i = 0; i < self->tree->n_attributes; i++) {
+        sayable |= (uint64_t)allows[attributes[i].kind] << i;
+    }
+    return sayable & group->shared;
 }
 
-static struct ica_term term_from_name(const struct ica_naming_input *input,
-                                      struct ica_true_name found)
+static void take_name(const struct namer *self, size_t c, const struct ica_candidate *candidate)
 {
-    const struct ica_name *name = &input->scored.tree->names[found.name];
-    return (struct ica_term){&name->nouns[input->language], name->phrases[input->language],
-                             (double)found.support, name->has_colour};
+    struct group *group = &self->groups[c];
+    struct ica_description *out = &self->out[c];
+    const struct ica_name *name =
+        candidate->name < self->tree->n_names ? &self->tree->names[candidate->name] : NULL;
+    self->is_taken[candidate->name] = true;
+    group->draft.name = candidate->name;
+    group->draft.second = candidate->second;
+    group->draft.attributes = find_sayable(self, group, false);
+    out->score = candidate->support;
+    out->is_broad = name ? name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES
+                         : candidate->name == ICA_NO_NAME;
+    ica_draft_write(self->input, group->draft, out->text, sizeof out->text);
 }
 
-/* A breed is named only to tell clusters apart. */
-static void draft_one_name(const struct ica_naming_input *input, const struct ica_true_names *found,
-                           struct ica_draft *draft)
+static void survey(const struct ica_tested_members *members, struct group *group)
 {
-    const struct ica_name_tree *tree = input->scored.tree;
-    size_t best = 0;
-    while (best + 1 < found->n && tree->names[found->items[best].name].level == ICA_CONCEPT_BREED) {
-        best++;
-    }
-    const struct ica_name *name = &tree->names[found->items[best].name];
-    draft->said[draft->n_said++] = term_from_name(input, found->items[best]);
-    draft->is_subject = name->level <= ICA_CONCEPT_BASIC && name->size <= MAX_SUBJECT_NAMES &&
-                        draft->said[0].support >= MIN_SUBJECT_SUPPORT;
-    if (name->has_material && found->adjective != ICA_NO_ADJECTIVE) {
-        const struct ica_forms *english = &tree->adjectives[ICA_LANGUAGE_EN][found->adjective];
-        bool repeats = strstr(name->nouns[ICA_LANGUAGE_EN].singular, english->masculine) != NULL;
-        draft->adjective = repeats ? NULL : &tree->adjectives[input->language][found->adjective];
-    }
-    for (size_t i = 0; i < found->n && draft->n_alternatives < ICA_MAX_ALTERNATIVES; i++) {
-        if (!draft->adjective &&
-            ica_name_implies(&tree->names[found->items[i].name], found->items[best].name) &&
-            i != best) {
-            draft->alternatives[draft->n_alternatives++] = term_from_name(input, found->items[i]);
-        }
-    }
-}
-
-/* Returns whether the description may mention a colour. */
-static bool draft_from_scores(struct namer *namer, const struct ica_cluster *cluster,
-                              struct ica_draft *draft, struct ica_description *out)
-{
-    const struct ica_naming_input *input = namer->input;
-    const struct ica_tested_members members = ica_tested_members(input->scored.scores, cluster);
-    struct ica_true_names found;
-    ica_true_names_find(&namer->tester, &members, &found);
-    if (found.halves[0].name != ICA_NO_NAME) {
-        draft->said[draft->n_said++] = term_from_name(input, found.halves[0]);
-        draft->said[draft->n_said++] = term_from_name(input, found.halves[1]);
-    } else if (found.n > 0) {
-        draft_one_name(input, &found, draft);
-    }
-    const struct ica_name *best =
-        found.n > 0 ? &input->scored.tree->names[found.items[0].name] : NULL;
-    out->is_broad = !draft->own && draft->n_said < 2 &&
-                    (!best || best->level > ICA_CONCEPT_BASIC || best->size > MAX_SUBJECT_NAMES);
-    for (size_t i = 0; i < found.n; i++) {
-        const struct ica_term term = term_from_name(input, found.items[i]);
-        list_evidence(out, term.noun->singular, term.phrase, term.support);
-        if (i > 0 && i <= ICA_MAX_SUGGESTIONS) {
-            (void)snprintf(out->suggestions[i - 1], ICA_MAX_SUGGESTION, "%s", term.noun->plural);
+    size_t counts[ICA_MAX_ATTRIBUTES] = {0};
+    size_t n_people = 0;
+    for (size_t m = 0; m < members->n; m++) {
+        n_people += members->scores[m]->shows_person;
+        group->is_estimate |= members->scores[m]->is_estimate;
+        for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
+            counts[i] += members->scores[m]->attributes >> i & 1;
+            group->shared |= (uint64_t)((double)counts[i] / (double)members->n >= ATTRIBUTE_SHARE)
+                             << i;
         }
     }
-    if (input->features->captures) {
-        out->occasion = find_occasion(&namer->occasions, &members);
-    }
-    uint16_t depicted = best && best->is_artwork && !out->is_broad
-                            ? ica_depicted_name(&namer->tester, &members)
-                            : ICA_NO_NAME;
-    if (depicted != ICA_NO_NAME) {
-        draft->depicted = input->scored.tree->names[depicted].nouns[input->language].plural;
-    }
-    return !found.shows_people && !(best && best->is_slender);
-}
-
-static struct ica_term term_from_concept(const struct ica_concept *concept, double support)
-{
-    return (struct ica_term){&concept->name, "", support, concept->colour};
-}
-
-/* Returns whether the description may mention a colour. Classes do not detect people reliably, so
- * every chosen concept must allow it. */
-static bool draft_from_classes(struct namer *namer, const struct ica_cluster *cluster,
-                               struct ica_draft *draft, struct ica_description *out)
-{
-    const struct ica_concept *concepts = namer->pool.taxonomy->concepts;
-    struct ica_cluster_concepts found;
-    ica_concept_pool_weigh(&namer->pool, namer->input->features, cluster, &found);
-    bool has_colour = true;
-    for (; draft->n_said < found.n_chosen; draft->n_said++) {
-        const struct ica_concept *concept = &concepts[found.chosen[draft->n_said]];
-        draft->said[draft->n_said] =
-            term_from_concept(concept, found.support / (double)found.n_chosen);
-        has_colour &= concept->colour;
-    }
-    const struct ica_concept *said = found.n_chosen == 1 ? &concepts[found.chosen[0]] : NULL;
-    draft->is_subject =
-        said && said->level <= ICA_CONCEPT_BASIC && found.support >= MIN_SUBJECT_SUPPORT;
-    for (size_t i = 0; i < found.n_candidates; i++) {
-        const struct ica_concept *concept = &concepts[found.candidates[i].concept];
-        double support = (double)found.candidates[i].support;
-        list_evidence(out, concept->name.singular, "", support);
-        if (said && concept != said && draft->n_alternatives < ICA_MAX_ALTERNATIVES &&
-            support >= NARROWER_SHARE * found.support && ica_concept_covers(said, concept)) {
-            draft->alternatives[draft->n_alternatives++] = term_from_concept(concept, support);
-        }
-    }
-    return has_colour;
-}
-
-static void make_draft(struct namer *namer, const struct ica_cluster *cluster,
-                       struct ica_draft *draft, struct ica_description *out)
-{
-    const struct ica_naming_input *input = namer->input;
-    *out = (struct ica_description){0};
-    draft->is_single = cluster->n_members == 1;
-    draft->is_blank = true;
-    for (size_t m = 0; m < cluster->n_members && draft->is_blank; m++) {
-        draft->is_blank = ica_features_is_blank(input->features, cluster->members[m]);
-    }
-    size_t own = input->own
-                     ? ica_own_concepts_match(input->own, input->features, cluster, &out->score)
-                     : ICA_NO_OWN_CONCEPT;
-    draft->own = own == ICA_NO_OWN_CONCEPT ? NULL : input->own->items[own].name;
-    if (draft->own) {
-        list_evidence(out, draft->own, "", out->score);
-    }
-    bool may_have_colour = true;
-    if (!draft->is_blank && input->scored.scores) {
-        may_have_colour = draft_from_scores(namer, cluster, draft, out);
-    } else if (!draft->is_blank && input->features->n_classes > 0) {
-        may_have_colour = draft_from_classes(namer, cluster, draft, out);
-    }
-    bool has_colour = may_have_colour;
-    double support = 0;
-    for (size_t i = 0; i < draft->n_said; i++) {
-        has_colour &= draft->said[i].has_colour;
-        support += draft->said[i].support;
-    }
-    out->score = draft->own ? out->score : support < 1 ? support : 1;
-    if (has_colour) {
-        ica_colour_words_choose(input->colours, cluster, &draft->colours);
-    }
-    if (may_have_colour) {
-        ica_colour_words_choose_weakly(input->colours, cluster, &draft->weak_colours);
-    }
-}
-
-/* Clear `*namer` even after a failure. */
-static enum ica_status make_drafts(struct namer *namer, const struct ica_monitor *monitor,
-                                   struct ica_description *out, struct ica_error *err)
-{
-    const struct ica_naming_input *input = namer->input;
-    const struct ica_name_tree *tree = input->scored.tree;
-    size_t n = input->clustering->n_clusters;
-    enum ica_status status = ICA_OK;
-    namer->drafts = ica_scratch_array(&namer->scratch, n, sizeof *namer->drafts);
-    if (input->scored.scores) {
-        namer->wording = &tree->wordings[input->language];
-        namer->tester = ica_name_tester_new(tree, &namer->scratch);
-        if (input->features->captures) {
-            occasion_finder_init(&namer->occasions, tree);
-        }
-    } else if (input->features->n_classes > input->lexicon->taxonomy.n_classes) {
-        return ica_error_set(err, ICA_EMODEL,
-                             "The model has %zu classes, but the concept tree has %zu.",
-                             input->features->n_classes, input->lexicon->taxonomy.n_classes);
-    } else {
-        namer->wording = &input->lexicon->wording;
-        status = ica_concept_pool_init(&namer->pool, &input->lexicon->taxonomy, err);
-    }
-    if (namer->scratch.failed) {
-        return ica_error_nomem(err, "the descriptions");
-    }
-    for (size_t c = 0; c < n && !status; c++) {
-        make_draft(namer, &input->clustering->clusters[c], &namer->drafts[c], &out[c]);
-        if (c % MONITOR_STEP == 0 && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, c, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
-        }
-    }
-    return status;
-}
-
-static void namer_clear(struct namer *namer)
-{
-    ica_scratch_clear(&namer->scratch);
-    ica_concept_pool_clear(&namer->pool);
-}
-
-/* Titles make events distinct, so their descriptions need not be unique. */
-static void describe_events(const struct namer *namer, struct ica_description *out)
-{
-    for (size_t c = 0; c < namer->input->clustering->n_clusters; c++) {
-        const struct ica_draft *draft = &namer->drafts[c];
-        ica_draft_write(draft, namer->wording, out[c].text);
-        if ((draft->own || draft->is_subject) && strlen(out[c].text) < sizeof out[c].subject) {
-            memcpy(out[c].subject, out[c].text, strlen(out[c].text) + 1);
-        }
-    }
+    group->shows_people = (double)(members->n - n_people) / (double)members->n < ATTRIBUTE_SHARE;
 }
 
 static bool is_alone_in_theme(const struct ica_naming_input *input, uint16_t theme)
 {
     size_t n = 0;
     for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        n += input->scored.theme_labels[input->clustering->clusters[c].medoid].theme == theme;
+        const struct ica_cluster *cluster = &input->clustering->clusters[c];
+        n += cluster->n_members > 1 && !cluster->unclustered &&
+             input->scored.theme_labels[cluster->medoid].theme == theme;
     }
-    return n == 1;
+    return n <= 1;
 }
 
 /* The images of a group with a label were chosen for it, so its text is given. The score is the
  * fraction of members that fit it. */
-static void describe_label(struct namer *namer, size_t c, struct ica_description *out)
+static void take_label(struct namer *self, struct ica_theme_label label,
+                       const struct ica_tested_members *members, struct ica_description *out)
 {
-    const struct ica_naming_input *input = namer->input;
-    const struct ica_name_tree *tree = input->scored.tree;
-    const struct ica_cluster *cluster = &input->clustering->clusters[c];
-    const struct ica_theme_label label = input->scored.theme_labels[cluster->medoid];
-    if (label.is_visual || cluster->unclustered) {
-        return;
-    }
-    const struct ica_tested_members members = ica_tested_members(input->scored.scores, cluster);
     size_t n_fitting = 0;
-    for (size_t m = 0; m < members.n; m++) {
-        n_fitting +=
-            ica_theme_label_is_plausible(tree, label, members.scores[m], &namer->tester.image);
+    for (size_t m = 0; m < members->n; m++) {
+        n_fitting += ica_theme_label_is_plausible(self->tree, label, members->scores[m],
+                                                  &self->tester.image);
     }
-    out->score = (double)n_fitting / (double)members.n;
-    ica_theme_label_write(tree, label, is_alone_in_theme(input, label.theme), input->language,
-                          out->text);
-    ica_theme_label_key(tree, label, out->label);
+    out->score = (double)n_fitting / (double)members->n;
+    ica_theme_label_write(self->tree, label, is_alone_in_theme(self->input, label.theme),
+                          self->input->language, out->text);
     out->is_broad = label.name == ICA_NO_NAME;
-    namer->drafts[c] = (struct ica_draft){.is_written = true};
+    self->is_taken[label.name] = true;
 }
 
-static enum ica_status disambiguate(struct namer *namer, struct ica_description *out,
-                                    struct ica_error *err)
+static bool take_own_concept(const struct ica_naming_input *input,
+                             const struct ica_cluster *cluster, struct ica_description *out)
 {
-    const struct ica_naming_input *input = namer->input;
-    size_t n = input->clustering->n_clusters;
-    for (size_t c = 0; c < n && input->scored.theme_labels; c++) {
-        describe_label(namer, c, &out[c]);
+    double share = 0;
+    size_t own = input->own ? ica_own_concepts_match(input->own, input->features, cluster, &share)
+                            : ICA_NO_OWN_CONCEPT;
+    if (own != ICA_NO_OWN_CONCEPT) {
+        *out =
+            (struct ica_description){.score = share, .evidence[0].weight = share, .n_evidence = 1};
+        (void)snprintf(out->text, sizeof out->text, "%s", input->own->items[own].name);
+        (void)snprintf(out->evidence[0].concept, sizeof out->evidence[0].concept, "%s",
+                       input->own->items[own].name);
     }
-    enum ica_status status = ica_drafts_contrast(namer->drafts, n, namer->wording, out, err);
-    if (!status && input->scored.images) {
-        ica_texts_add_shared_words(out, namer->drafts, input->clustering, input->scored.images);
+    return own != ICA_NO_OWN_CONCEPT;
+}
+
+static void name_group(struct namer *self, size_t c)
+{
+    static const struct ica_candidate none = {.name = ICA_NO_NAME, .second = ICA_NO_NAME};
+    const struct ica_naming_input *input = self->input;
+    const struct ica_cluster *cluster = &input->clustering->clusters[c];
+    const struct ica_tested_members members = ica_tested_members(self->scores, cluster);
+    struct group *group = &self->groups[c];
+    struct ica_description *out = &self->out[c];
+    *out = (struct ica_description){0};
+    group->draft = (struct ica_draft){.is_single = cluster->n_members == 1, .is_blank = true};
+    for (size_t m = 0; m < cluster->n_members && group->draft.is_blank; m++) {
+        group->draft.is_blank = ica_features_is_blank(input->features, cluster->members[m]);
     }
-    if (!status && input->scored.captures) {
-        status = ica_texts_add_captures(out, input->clustering, input->scored.captures,
-                                        input->language, err);
+    survey(&members, group);
+    group->n_candidates = ica_names_rank(&self->tester, &members, group->candidates);
+    take_name(self, c, group->candidates[0].is_true ? group->candidates : &none);
+    const struct ica_theme_label *label =
+        input->scored.theme_labels ? &input->scored.theme_labels[cluster->medoid] : NULL;
+    if (label && !label->is_visual && !cluster->unclustered && !group->draft.is_single) {
+        ica_theme_label_key(self->tree, *label, out->label);
+        group->is_fixed =
+            group->draft.name < self->tree->n_names || group->draft.name == ICA_NO_NAME;
+        if (group->is_fixed) {
+            take_label(self, *label, &members, out);
+        }
+    } else if (take_own_concept(input, cluster, out)) {
+        group->is_fixed = true;
+    } else if (group->draft.name == ICA_NO_NAME && !group->draft.attributes &&
+               !group->draft.is_blank && !group->draft.is_single) {
+        const struct ica_wording *wording = &self->tree->wordings[input->language];
+        (void)snprintf(out->text, sizeof out->text, "%s",
+                       cluster->unclustered ? wording->other : wording->unnamed);
+        group->is_fixed = true;
     }
-    return status ? status : ica_texts_number(out, n, err);
+    if (input->features->captures) {
+        out->occasion = find_occasion(&self->occasions, &members);
+        if (!out->is_broad && group->draft.second == ICA_NO_NAME &&
+            strlen(out->text) < sizeof out->subject) {
+            memcpy(out->subject, out->text, strlen(out->text) + 1);
+        }
+    }
+}
+
+/* Fill the evidence with the true names, and the suggestions with the best that were not said. */
+static void list_candidates(const struct namer *self, struct group *group,
+                            struct ica_description *out)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < group->n_candidates; i++) {
+        const struct ica_candidate *candidate = &group->candidates[i];
+        if (candidate->is_true && candidate->second == ICA_NO_NAME &&
+            out->n_evidence < ICA_MAX_EVIDENCE) {
+            struct ica_evidence *evidence = &out->evidence[out->n_evidence++];
+            ica_draft_write(self->input,
+                            (struct ica_draft){candidate->name, ICA_NO_NAME, .is_single = true},
+                            evidence->concept, sizeof evidence->concept);
+            evidence->weight = candidate->support;
+        }
+    }
+    qsort(group->candidates, group->n_candidates, sizeof *group->candidates,
+          ica_candidates_by_worth);
+    for (size_t i = 0; i < group->n_candidates && n < ICA_MAX_SUGGESTIONS; i++) {
+        char text[ICA_MAX_SUGGESTION] = "";
+        ica_draft_write(self->input,
+                        (struct ica_draft){group->candidates[i].name, group->candidates[i].second,
+                                           .is_single = group->draft.is_single},
+                        text, sizeof text);
+        bool is_new = strcmp(text, out->text) != 0;
+        for (size_t k = 0; k < n; k++) {
+            is_new &= strcmp(text, out->suggestions[k]) != 0;
+        }
+        if (is_new) {
+            memcpy(out->suggestions[n++], text, sizeof text);
+        }
+    }
+}
+
+/* ---- Namesakes ---- */
+
+/* The details that are tried in turn: each kind of attribute, the next best name, and each fact. */
+enum { NEXT_NAME = ICA_ATTRIBUTE_KINDS, FIRST_FACT, N_DETAILS = FIRST_FACT + ICA_FACT_COUNT };
+
+static void add_attribute(const struct namer *self, size_t c, enum ica_attribute_kind kind)
+{
+    struct group *group = &self->groups[c];
+    uint64_t sayable = find_sayable(self, group, true);
+    for (size_t i = 0; i < self->tree->n_attributes; i++) {
+        group->draft.attributes |= sayable & (uint64_t)(self->tree->attributes[i].kind == kind)
+                                                 << i;
+    }
+    ica_draft_write(self->input, group->draft, self->out[c].text, ICA_MAX_DESCRIPTION);
+}
+
+static void take_next_name(const struct namer *self, size_t c)
+{
+    const struct group *group = &self->groups[c];
+    for (size_t i = 1; i < group->n_candidates; i++) {
+        const struct ica_candidate *next = &group->candidates[i];
+        if (next->is_true && next->worth >= RUNNER_UP * group->candidates[0].worth &&
+            (!self->is_taken[next->name] || next->second != ICA_NO_NAME)) {
+            take_name(self, c, next);
+            return;
+        }
+    }
+}
+
+/* `same` has `n` namesakes, the best supported first. A detail that all share is dropped. */
+static void add_detail(const struct namer *self, const size_t same[], size_t n, int detail)
+{
+    char before[ICA_MAX_DESCRIPTION];
+    uint64_t attributes = self->groups[same[0]].draft.attributes;
+    bool differ = false;
+    memcpy(before, self->out[same[0]].text, sizeof before);
+    for (size_t k = 0; k < n; k++) {
+        bool is_fixed = self->groups[same[k]].is_fixed;
+        if (detail >= FIRST_FACT) {
+            self->out[same[k]].is_broad |= !is_fixed;
+            ica_fact_append(self->input, same[k], (enum ica_fact)(detail - FIRST_FACT),
+                            self->out[same[k]].text);
+        } else if (detail < NEXT_NAME && !is_fixed) {
+            add_attribute(self, same[k], (enum ica_attribute_kind)detail);
+        } else if (k > 0 && !is_fixed) {
+            take_next_name(self, same[k]);
+        }
+        differ |= strcmp(self->out[same[0]].text, self->out[same[k]].text) != 0;
+    }
+    for (size_t k = 0; k < n && !differ; k++) {
+        memcpy(self->out[same[k]].text, before, sizeof before);
+        self->groups[same[k]].draft.attributes = attributes;
+    }
+}
+
+static int compare_texts(const void *context, size_t a, size_t b)
+{
+    const struct ica_description *out = context;
+    int order = strcmp(out[a].text, out[b].text);
+    return order != 0 ? order : (out[a].score < out[b].score) - (out[a].score > out[b].score);
+}
+
+static enum ica_status tell_apart(const struct namer *self, size_t n, struct ica_error *err)
+{
+    ica_index_fill(self->order, n);
+    for (int detail = 0; detail < N_DETAILS; detail++) {
+        if (!ica_index_sort(self->order, n, compare_texts, self->out)) {
+            return ica_error_nomem(err, "the descriptions");
+        }
+        for (size_t start = 0, end = 0; start < n; start = end) {
+            struct ica_description *first = &self->out[self->order[start]];
+            while (end < n && strcmp(first->text, self->out[self->order[end]].text) == 0) {
+                end++;
+            }
+            if (end - start > 1) {
+                add_detail(self, self->order + start, end - start, detail);
+            } else if (detail == FIRST_FACT && first->is_broad && !*first->label) {
+                ica_fact_append(self->input, self->order[start], ICA_FACT_WORDS, first->text);
+            }
+        }
+    }
+    return ica_texts_number(self->out, n, err);
+}
+
+static enum ica_status name_all(struct namer *self, const struct ica_monitor *monitor,
+                                struct ica_error *err)
+{
+    const struct ica_clustering *clustering = self->input->clustering;
+    size_t n = clustering->n_clusters;
+    bool are_events = self->input->features->captures != NULL; /* their titles tell them apart */
+    if (are_events) {
+        occasion_finder_init(&self->occasions, self->tree);
+    }
+    for (size_t c = 0; c < n && !are_events; c++) {
+        const struct ica_tested_members members =
+            ica_tested_members(self->scores, &clustering->clusters[c]);
+        if (members.n > 1) {
+            ica_name_tester_add_sibling(&self->tester, &members);
+        }
+    }
+    for (size_t c = 0; c < n; c++) {
+        name_group(self, c);
+        if (c % MONITOR_STEP == 0 && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, c, n)) {
+            return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
+        }
+    }
+    enum ica_status status = are_events ? ICA_OK : tell_apart(self, n, err);
+    for (size_t c = 0; c < n; c++) {
+        list_candidates(self, &self->groups[c], &self->out[c]);
+    }
+    return status;
+}
+
+static const struct ica_name_scores *score_classes(const struct ica_naming_input *input,
+                                                   struct ica_scratch *scratch)
+{
+    const struct ica_scoring scoring = {input->scored.tree, input->features,
+                                        .colours = input->colours};
+    struct ica_name_scores *scores = ica_scratch_array(scratch, input->features->n, sizeof *scores);
+    for (size_t row = 0; row < input->features->n && scores; row++) {
+        scores[row] = ica_name_scores_of_classes(&scoring, row);
+    }
+    return scores;
 }
 
 enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
                                           const struct ica_monitor *monitor,
                                           struct ica_description *out, struct ica_error *err)
 {
-    struct namer namer = {.input = input};
-    enum ica_status status = make_drafts(&namer, monitor, out, err);
-    if (!status && input->features->captures) {
-        describe_events(&namer, out);
-    } else if (!status) {
-        status = disambiguate(&namer, out, err);
+    const struct ica_name_tree *tree = input->scored.tree;
+    if (!input->scored.scores && input->features->n_classes > tree->n_classes) {
+        return ica_error_set(err, ICA_EMODEL,
+                             "The model has %zu classes, but the concept tree has %zu.",
+                             input->features->n_classes, tree->n_classes);
     }
-    namer_clear(&namer);
+    size_t n = input->clustering->n_clusters;
+    struct ica_scratch scratch = {0};
+    struct namer self = {.input = input,
+                         .tree = tree,
+                         .scores = input->scored.scores ? input->scored.scores
+                                                        : score_classes(input, &scratch),
+                         .tester = ica_name_tester_new(tree, &scratch),
+                         .is_taken = ica_scratch_array(&scratch, ICA_NO_NAME + 1, sizeof(bool)),
+                         .groups = ica_scratch_array(&scratch, n, sizeof *self.groups),
+                         .out = out,
+                         .order = ica_scratch_array(&scratch, n, sizeof *self.order)};
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "the descriptions") : name_all(&self, monitor, err);
+    ica_scratch_clear(&scratch);
     return status;
 }

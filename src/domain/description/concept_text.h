@@ -9,18 +9,10 @@
 #include "domain/description/colours/colour_shares.h"
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/description/description.h"
-#include "domain/description/words/lexicon.h"
 #include "domain/features.h"
 #include "domain/themes/label_assignment.h"
 
 struct ica_result_image;
-
-/* The user's own vocabulary. */
-struct ica_preferred_names {
-    size_t n;
-    const char *const *texts;
-    const float *embeddings; /* SigLIP's, one unit row per text */
-};
 
 /* Zero-shot classification results per row. Everything is borrowed. */
 struct ica_scored_rows {
@@ -40,16 +32,14 @@ struct ica_naming_input {
     const struct ica_clustering *clustering;
     /* user-taught concepts, which take precedence; may be NULL */
     const struct ica_own_concepts *own;
+    /* The tree is required. Without scores, the features' classes are named, or else colours. */
     struct ica_scored_rows scored;
-    /* Names the features' classes if there are no scores. Without those either, and for clusters of
-     * blank images, the texts rest on colour alone. */
-    const struct ica_lexicon *lexicon;
     enum ica_language language;
 };
 
 /* Fill `out`, one description per cluster, in their order. No two texts are equal, unless the
  * features have captures: events get a subject and an occasion instead. `monitor` may be NULL.
- * ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL (the classes are not those of the lexicon). */
+ * ICA_ECANCELLED, ICA_ENOMEM, ICA_EMODEL (the classes are not those of the tree). */
 enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
                                           const struct ica_monitor *monitor,
                                           struct ica_description *out,

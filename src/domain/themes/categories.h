@@ -8,12 +8,11 @@
 #include "base/scratch.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/description/description.h"
-#include "domain/description/words/name_tree.h"
+#include "domain/description/zero_shot/name_scores.h"
 #include "domain/search/parsed_query.h"
 
-#define ICA_MAX_CATEGORIES   500   /* without "Other photos" */
-#define ICA_OTHER_CATEGORY   0     /* the index of "Other photos" */
-#define ICA_LOGIT_PER_COSINE 100.0 /* about SigLIP's own scale */
+#define ICA_MAX_CATEGORIES 500 /* without "Other photos" */
+#define ICA_OTHER_CATEGORY 0   /* the index of "Other photos" */
 
 struct ica_category {
     char name[ICA_MAX_THEME]; /* "" for a rival, whose images go to "Other photos" */

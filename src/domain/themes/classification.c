@@ -157,7 +157,7 @@ static double logit_of(const struct job *job, size_t row, const struct ica_categ
     if (category->colour == ICA_COLOUR_COUNT) {
         return logit;
     }
-    double share = job->input->colours[row].share[category->colour];
+    double share = job->input->images.colours[row].share[category->colour];
     double weight = job->input->images.siglip[row] ? PIXEL_WEIGHT : ESTIMATE_PIXEL_WEIGHT;
     return logit + weight * (sqrt(share) - sqrt(NEUTRAL_SHARE));
 }

@@ -13,7 +13,6 @@
 struct ica_classification {
     const struct ica_categories *categories;
     struct ica_scoring images;
-    const struct ica_colour_shares *colours;
     const struct ica_name_scores *scores; /* see ica_classification_needs_scores() */
     const int32_t *examples;              /* the category that a user chose, or ICA_NO_EXAMPLE */
 };

@@ -5,6 +5,8 @@
 #include "domain/themes/continuum.h"
 
 #define MIN_PEOPLE_SHARE 0.2 /* of the images that are in no distinct group */
+#define MAX_LEFTOVERS                                                                              \
+    100 /* more images without a name are too many to list, and are pooled by theme */
 
 bool ica_is_continuum(const struct ica_visual_groups *visual, const struct ica_name_scores scores[])
 {
@@ -84,7 +86,12 @@ enum ica_status ica_continuum_sort(struct ica_visual_groups *visual,
         settle_group(&in, groups.items[g], labels);
     }
     ica_theme_labels_list(tree, labels, n, n, &(struct ica_theme_choice){0});
+    size_t n_leftovers = 0;
     for (size_t row = 0; row < n; row++) {
+        n_leftovers += !labels[row].is_visual && labels[row].name == ICA_NO_NAME;
+    }
+    for (size_t row = 0; row < n; row++) {
+        labels[row].is_visual |= labels[row].name == ICA_NO_NAME && n_leftovers <= MAX_LEFTOVERS;
         if (!labels[row].is_visual) {
             visual->groups[row] =
                 (int32_t)(visual->n_groups + ica_theme_label_number(tree, labels[row]));

@@ -224,7 +224,7 @@ static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
     if (theme->synonym == index) {
         return name->is_sayable && theme->broader != ICA_NO_THEME;
     }
-    return name->is_sayable &&
+    return name->is_sayable && index < tree->n_everyday &&
            (name->level == ICA_CONCEPT_FINE || name->level == ICA_CONCEPT_BASIC);
 }
 
@@ -299,7 +299,7 @@ static uint16_t find_loser(const struct assigner *assigner)
     size_t least = TYPICAL_VOTE * ica_min_group_size(assigner->n_library);
     uint16_t loser = ICA_NO_NAME;
     size_t lowest = SIZE_MAX;
-    for (uint16_t i = 0; i < tree->n_names; i++) {
+    for (uint16_t i = 0; i < tree->n_everyday; i++) {
         const struct candidate *candidate = &assigner->candidates[i];
         size_t rank = tree->names[i].size * least + candidate->votes;
         if (!candidate->is_closed && !candidate->given && candidate->votes > 0 &&

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The taxonomy's tables and their translation. */
+/* The taxonomy's tables. */
 #include "adapters/describers/concepts/concept_tables.h"
 
 #include <stdio.h>
@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/table.h"
-#include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/search/term_index.h"
@@ -67,18 +66,6 @@ static enum ica_status parse_name_row(const struct ica_table *table, void *row,
     return ICA_OK;
 }
 
-/* Give each row its translation; what has none is not said. */
-static void translate(struct ica_name_row *names, size_t n_names,
-                      const struct ica_translations *translations)
-{
-    for (size_t i = 0; i < n_names; i++) {
-        names[i].translation = ica_translations_find(translations, names[i].singular);
-        if (!names[i].translation) {
-            names[i].level = ICA_CONCEPT_HIDDEN;
-        }
-    }
-}
-
 #define N_TREES 2
 
 static const char *const tree_files[N_TREES] = {ICA_IMAGENET_TABLE, ICA_EVERYDAY_TABLE};
@@ -91,7 +78,6 @@ struct sources {
     size_t n_class_rows;
     void *name_rows;
     size_t n_names;
-    struct ica_translations translations;
 };
 
 static enum ica_status read_sources(struct sources *sources, const char *data_dir,
@@ -116,7 +102,6 @@ static enum ica_status read_sources(struct sources *sources, const char *data_di
 
 static void clear_sources(struct sources *sources)
 {
-    ica_translations_clear(&sources->translations);
     free(sources->class_rows);
     free(sources->name_rows);
     for (size_t i = 0; i < N_TREES; i++) {
@@ -125,22 +110,13 @@ static void clear_sources(struct sources *sources)
     ica_table_clear(&sources->names);
 }
 
-enum ica_status ica_concept_tables_read(struct ica_lexicon *lexicon, const char *data_dir,
-                                        enum ica_language language, struct ica_error *err)
+enum ica_status ica_concept_tables_read(struct ica_taxonomy *taxonomy, const char *data_dir,
+                                        struct ica_error *err)
 {
     struct sources sources = {0};
-    char words[32];
-    (void)snprintf(words, sizeof words, "words.%s.tsv", ica_language_code(language));
     enum ica_status status = read_sources(&sources, data_dir, err);
     if (!status) {
-        status =
-            ica_wording_table_read(&lexicon->wording, &sources.translations, data_dir, words, err);
-    }
-    if (!status) {
-        if (sources.translations.n > 0) {
-            translate(sources.name_rows, sources.n_names, &sources.translations);
-        }
-        status = ica_taxonomy_init(&lexicon->taxonomy, sources.class_rows, sources.n_class_rows,
+        status = ica_taxonomy_init(taxonomy, sources.class_rows, sources.n_class_rows,
                                    sources.name_rows, sources.n_names, err);
         if (status) {
             ica_error_prefix(err, status, "%s: ", sources.names.path);

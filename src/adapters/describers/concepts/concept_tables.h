@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads one language's lexicon (the concepts that descriptions use, and their names) from TSV
- * files. */
+/* Reads the taxonomy (the concepts above a classifier's classes) from TSV files. */
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPT_TABLES_H
 
 #include "base/error.h"
 #include "domain/description/concepts/concept_graph.h"
-#include "domain/description/words/language.h"
-#include "domain/description/words/lexicon.h"
 #include "domain/description/words/phrases.h"
 #include "domain/description/words/vocabulary.h"
 #include "domain/search/term_index.h"
@@ -31,16 +28,15 @@ enum ica_name_column {
     ICA_NAME_PROMPT,
 };
 
-/* Read the tables in `data_dir` and build the all-zero `*lexicon`:
+/* Read the tables in `data_dir` and build the all-zero `*taxonomy`:
  *
  *     imagenet-concepts.tsv, everyday-classes.tsv  the classes and what they are kinds of
  *     everyday-names.tsv                           usable concepts and their names
- *     words.LANGUAGE.tsv                           if it names concepts, only those are used
  *
  * ICA_EMODEL (a file that is missing, too large or wrong; the text names the file and, where it
  * can, the line), ICA_ENOMEM. */
-enum ica_status ica_concept_tables_read(struct ica_lexicon *lexicon, const char *data_dir,
-                                        enum ica_language language,
+enum ica_status ica_concept_tables_read(struct ica_taxonomy *taxonomy, const char *data_dir,
+
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* The arguments are borrowed for the call. */

@@ -5,11 +5,12 @@
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_CONCEPTS_DESCRIBER_H
 
 #include "ports/describer.h"
+#include "ports/vocabulary.h"
 
-/* Open a thread-safe describer with the English tables in `data_dir`. Other languages are loaded,
- * and their errors reported, on first use. Fails with ICA_EMODEL (a table is missing or invalid) or
- * ICA_ENOMEM. */
+/* Open a thread-safe describer with the tables in `data_dir`. It borrows `vocabulary`. Fails with
+ * ICA_EMODEL (a table is missing or invalid) or ICA_ENOMEM. */
 enum ica_status ica_concepts_describer_open(struct ica_describer **out, const char *data_dir,
+                                            struct ica_vocabulary_source *vocabulary,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -3,6 +3,7 @@
  * and the theme tables. */
 #include "adapters/describers/concepts/vocabulary_parts.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,8 @@
 #include "adapters/describers/concepts/concept_tables.h"
 #include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
+
+#define SIZE_PENALTY 0.3F /* the exponent by which a name's reward falls with its size */
 
 static enum ica_status take_row(struct ica_name_tree *tree, const struct ica_name_row *row,
                                 size_t i, struct ica_error *err)
@@ -124,7 +127,6 @@ static void translate(struct ica_name_tree *tree, const struct ica_translations 
 static enum ica_status read_language(struct ica_name_tree *tree, const char *data_dir,
                                      enum ica_language language, struct ica_error *err)
 {
-    const struct ica_vocabulary *vocabulary = tree->vocabulary;
     struct ica_translations translations = {0};
     char file[32];
     (void)snprintf(file, sizeof file, "words.%s.tsv", ica_language_code(language));
@@ -134,13 +136,7 @@ static enum ica_status read_language(struct ica_name_tree *tree, const char *dat
         translate(tree, &translations, language);
     }
     ica_translations_clear(&translations);
-    if (status) {
-        return status;
-    }
-    struct ica_forms *forms = ica_array_new(vocabulary->n - vocabulary->n_names, sizeof *forms);
-    tree->adjectives[language] = forms;
-    return forms ? ica_wording_table_read_modifiers(vocabulary, data_dir, file, forms, err)
-                 : ica_error_nomem(err, "the modifiers");
+    return status;
 }
 
 /* Whether a name is very specific: a breed, a particular dish, or a subtype of a subtype ("show
@@ -155,6 +151,17 @@ static bool is_variety(const struct ica_name_tree *tree, const struct ica_name *
            (name->level == ICA_CONCEPT_FINE && (n_fine > 1 || ica_name_implies(name, food)));
 }
 
+/* A breed tells most readers no more than its species does. */
+static float find_reward(const struct ica_name_tree *tree, const struct ica_name *name)
+{
+    size_t size = name->level == ICA_CONCEPT_BREED ? tree->n_names : name->size;
+    for (size_t k = 0; k < name->n_broader && name->level == ICA_CONCEPT_BREED; k++) {
+        const struct ica_name *broader = &tree->names[name->broader[k]];
+        size = broader->level == ICA_CONCEPT_BASIC ? ica_size_min(size, broader->size + 1U) : size;
+    }
+    return powf((float)size, -SIZE_PENALTY);
+}
+
 /* "Person" is also above hats and skis, which only hint at one; those keep their own theme. */
 static void mark_kinds(struct ica_name_tree *tree)
 {
@@ -164,7 +171,6 @@ static void mark_kinds(struct ica_name_tree *tree)
     uint16_t animal = ica_name_find(tree, "animal", "");
     uint16_t pet = ica_name_find(tree, "pet", "");
     uint16_t jewellery = ica_name_find(tree, "piece of jewellery", "");
-    uint16_t artwork = ica_name_find(tree, "work of art", "");
     uint16_t plant = ica_name_find(tree, "plant", "");
     uint16_t food = ica_name_find(tree, "item of food", "");
     for (size_t i = 0; i < tree->n_names; i++) {
@@ -175,10 +181,12 @@ static void mark_kinds(struct ica_name_tree *tree)
         name->is_animal = ica_name_implies(name, animal);
         name->is_pet = ica_name_implies(name, pet);
         name->is_variety = is_variety(tree, name, food);
-        name->is_artwork = ica_name_implies(name, artwork);
-        name->is_slender =
-            ica_name_implies(name, jewellery) || (name->size == 1 && ica_name_implies(name, plant));
-        name->has_colour &= !name->is_person;
+        name->is_natural =
+            name->is_animal || ica_name_implies(name, plant) || ica_name_implies(name, food);
+        /* Jewellery has names of its own for gold and silver. */
+        name->has_colour &= !name->is_person && !ica_name_implies(name, jewellery);
+        name->has_material &= name->has_colour;
+        name->reward = find_reward(tree, name);
     }
 }
 
@@ -195,6 +203,7 @@ enum ica_status ica_name_tables_read(struct ica_name_tree *tree,
     if (status) {
         ica_name_tree_clear(tree);
     } else {
+        tree->n_everyday = tree->n_names;
         mark_kinds(tree);
     }
     return status;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads themes.tsv, conditions.tsv, scenes.tsv and aspects.tsv, each of which documents its
- * columns. A theme is a broad category of names; a scene is a subject with a phrase, such as
- * "children in a pool". */
+/* Reads themes.tsv, conditions.tsv, scenes.tsv, aspects.tsv and attributes.tsv, each of which
+ * documents its columns. A theme is a broad category of names; a scene is a subject with a phrase,
+ * such as "children in a pool". */
 #include "adapters/describers/concepts/vocabulary_parts.h"
 
 #include <math.h>
@@ -17,7 +17,6 @@
 
 #define DEFAULT_THEME      "objects"
 #define MAX_ASPECT_PROMPTS 1024
-#define MAX_PROMPT         160
 /* A third of a typical name's bias: a scene is likelier true than a rare word of equal score. */
 #define SCENE_BIAS 0.005F
 
@@ -32,7 +31,7 @@ struct reader {
     struct ica_table table;
     uint16_t *member_of;                 /* per name, the theme that lists it, or ICA_NO_THEME */
     const char *implied[ICA_MAX_SCENES]; /* per scene; borrowed from the table */
-    const char *prompts[MAX_ASPECT_PROMPTS]; /* borrowed from the table of aspects */
+    const char *prompts[MAX_ASPECT_PROMPTS]; /* borrowed from the table */
     size_t n_prompts;
 };
 
@@ -241,7 +240,7 @@ static bool link_scene(const struct reader *reader, size_t index)
         fits &= name == ICA_NO_NAME || add_broader(scene, name);
     }
     /* Text search has names of its own for a few scenes, which would take their evidence. */
-    char text[MAX_PROMPT];
+    char text[ICA_MAX_NAME_PROMPT];
     (void)snprintf(text, sizeof text, "%s %s", scene->nouns[ICA_LANGUAGE_EN].singular,
                    scene->phrases[ICA_LANGUAGE_EN]);
     uint16_t twin = ica_name_find(tree, text, "");
@@ -254,35 +253,13 @@ static bool link_scene(const struct reader *reader, size_t index)
 
 /* A scene is the mean of its prompts in the singular and the plural; tools/training/vocabulary.py
  * builds the same ones. */
-static void write_prompts(const struct ica_name *scene, char prompts[2][MAX_PROMPT])
+static void write_prompts(const struct ica_name *scene, char prompts[2][ICA_MAX_NAME_PROMPT])
 {
     const struct ica_noun *noun = &scene->nouns[ICA_LANGUAGE_EN];
     const char *phrase = scene->phrases[ICA_LANGUAGE_EN];
-    (void)snprintf(prompts[0], MAX_PROMPT, "a photo of %s %s %s",
+    (void)snprintf(prompts[0], ICA_MAX_NAME_PROMPT, "a photo of %s %s %s",
                    strspn(noun->singular, "aeiou") ? "an" : "a", noun->singular, phrase);
-    (void)snprintf(prompts[1], MAX_PROMPT, "a photo of %s %s", noun->plural, phrase);
-}
-
-static enum ica_status find_embeddings(const struct reader *reader, const char *texts[], size_t n,
-                                       float rows[], struct ica_error *err)
-{
-    const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
-    struct ica_text_rows request = {.weights_sha256 = vocabulary->weights_sha256,
-                                    .n = n,
-                                    .dim = vocabulary->dim,
-                                    .texts = texts,
-                                    .found = ica_scratch_array(reader->scratch, n, sizeof(bool))};
-    if (!request.found || !rows) {
-        return ica_error_nomem(err, "the text embeddings");
-    }
-    request.rows = rows;
-    (void)ica_vector_cache_find_precomputed(reader->embeddings, &request);
-    for (size_t i = 0; i < n; i++) {
-        if (!request.found[i]) {
-            return ica_error_set(err, ICA_EMODEL, "The text embeddings lack \"%s\".", texts[i]);
-        }
-    }
-    return ICA_OK;
+    (void)snprintf(prompts[1], ICA_MAX_NAME_PROMPT, "a photo of %s %s", noun->plural, phrase);
 }
 
 static enum ica_status embed_scenes(const struct reader *reader, struct ica_error *err)
@@ -293,7 +270,7 @@ static enum ica_status embed_scenes(const struct reader *reader, struct ica_erro
     struct ica_name *scenes = tree->names + vocabulary->n_names;
     size_t n = tree->n_names - vocabulary->n_names;
     size_t dim = vocabulary->dim;
-    char(*prompts)[MAX_PROMPT] = ica_scratch_array(scratch, 2 * n, sizeof *prompts);
+    char(*prompts)[ICA_MAX_NAME_PROMPT] = ica_scratch_array(scratch, 2 * n, sizeof *prompts);
     const char **texts = ica_scratch_array(scratch, 2 * n, sizeof *texts);
     float *rows = tree->scene_embeddings = ica_array_new(2 * n, dim * sizeof *rows);
     if (scratch->failed || !rows) {
@@ -304,7 +281,8 @@ static enum ica_status embed_scenes(const struct reader *reader, struct ica_erro
         texts[2 * i] = prompts[2 * i];
         texts[2 * i + 1] = prompts[2 * i + 1];
     }
-    enum ica_status status = find_embeddings(reader, texts, 2 * n, rows, err);
+    enum ica_status status =
+        ica_prompts_look_up(vocabulary, reader->embeddings, texts, 2 * n, rows, err);
     for (size_t i = 0; i < n && !status; i++) {
         float *row = rows + 2 * i * dim;
         for (size_t k = 0; k < dim; k++) {
@@ -344,6 +322,34 @@ static enum ica_status read_aspect_value(struct reader *reader, struct ica_error
     return read_words(&reader->table, tree->values[tree->n_values++].names, err);
 }
 
+static enum ica_status read_attribute(struct reader *reader, struct ica_error *err)
+{
+    static const struct ica_choice kinds[] = {
+        {"colour", ICA_ATTRIBUTE_COLOUR},     {"pattern", ICA_ATTRIBUTE_PATTERN},
+        {"material", ICA_ATTRIBUTE_MATERIAL}, {"setting", ICA_ATTRIBUTE_SETTING},
+        {"view", ICA_ATTRIBUTE_VIEW},         {0},
+    };
+    struct ica_name_tree *tree = reader->tree;
+    int kind = 0;
+    if (tree->n_attributes == ICA_MAX_ATTRIBUTES ||
+        !ica_choice_find(kinds, reader->table.fields[VALUE_ASPECT], &kind)) {
+        return ica_table_wrong(&reader->table, "unknown kind, or too many rows", err);
+    }
+    reader->prompts[reader->n_prompts++] = reader->table.fields[VALUE_PROMPTS];
+    tree->attributes[tree->n_attributes].kind = (enum ica_attribute_kind)kind;
+    return read_words(&reader->table, tree->attributes[tree->n_attributes++].words, err);
+}
+
+/* Use up the prompts of the current table. */
+static enum ica_status embed_prompts(struct reader *reader, float **out, struct ica_error *err)
+{
+    const struct ica_vocabulary *vocabulary = reader->tree->vocabulary;
+    size_t n = reader->n_prompts;
+    reader->n_prompts = 0;
+    *out = ica_array_new(n, vocabulary->dim * sizeof **out);
+    return ica_prompts_look_up(vocabulary, reader->embeddings, reader->prompts, n, *out, err);
+}
+
 enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *data_dir,
                                       struct ica_vector_cache *embeddings, struct ica_error *err)
 {
@@ -369,12 +375,9 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
     }
     status = status ? status : embed_scenes(&reader, err);
     status = status ? status : read_rows(&reader, data_dir, "aspects.tsv", read_aspect_value, err);
-    if (!status) {
-        tree->value_embeddings =
-            ica_array_new(reader.n_prompts, tree->vocabulary->dim * sizeof(float));
-        status =
-            find_embeddings(&reader, reader.prompts, reader.n_prompts, tree->value_embeddings, err);
-    }
+    status = status ? status : embed_prompts(&reader, &tree->value_embeddings, err);
+    status = status ? status : read_rows(&reader, data_dir, "attributes.tsv", read_attribute, err);
+    status = status ? status : embed_prompts(&reader, &tree->attribute_embeddings, err);
     ica_table_clear(&reader.table);
     ica_scratch_clear(&scratch);
     return status;

@@ -3,10 +3,34 @@
 #ifndef ICA_ADAPTERS_DESCRIBERS_CONCEPTS_VOCABULARY_PARTS_H
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_VOCABULARY_PARTS_H
 
+#include "base/scratch.h"
 #include "domain/description/words/name_tree.h"
 #include "domain/description/words/vocabulary.h"
 #include "domain/search/search_tables.h"
 #include "ports/vector_cache.h"
+
+/* ---- Prompts (prompts.c) ---- */
+
+#define ICA_MAX_NAME_PROMPT 160
+
+/* "A photo of" and the phrase, or the singular if that is empty. */
+void ica_prompt_write(const char *singular, const char *phrase, char out[ICA_MAX_NAME_PROMPT]);
+
+/* Fill `rows` with the unit embeddings of the prompts that are not empty. ICA_EMODEL (one is
+ * missing), ICA_ENOMEM (also if `rows` is NULL). */
+enum ica_status ica_prompts_look_up(const struct ica_vocabulary *vocabulary,
+                                    struct ica_vector_cache *embeddings,
+                                    const char *const prompts[], size_t n, float rows[],
+                                    struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Specific names (specific_names.c) ---- */
+
+/* Make `*out` the everyday tree followed by the specific names. It borrows from that tree and from
+ * `memory`. After a failure both are all zero: ICA_EMODEL, ICA_ENOMEM. */
+enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, const char *data_dir,
+                                        struct ica_vector_cache *embeddings,
+                                        struct ica_scratch *memory, struct ica_name_tree *out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Themes, conditions, scenes and aspects (theme_tables.c) --------------------------------- */
 

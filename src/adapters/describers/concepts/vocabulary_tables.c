@@ -14,25 +14,25 @@
 #include "adapters/describers/concepts/weight_table.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/vectors/dot.h"
 
-#define MAX_PROMPT 160
-#define NO_PROMPT  "-"
+#define NO_PROMPT "-"
 
 struct vocabulary_tables {
     struct ica_vocabulary_source base;
     char *data_dir; /* owned */
     struct ica_vector_cache *embeddings;
     pthread_mutex_t mutex;
-    /* These three are loaded lazily; the mutex guards each until it is filled. */
+    /* These are loaded lazily; the mutex guards each until it is filled. */
     struct ica_vocabulary vocabulary;
     struct ica_search_tables search;
     struct ica_name_tree tree;
+    struct ica_name_tree specific_tree;
+    struct ica_scratch specific_memory;
 };
 
 struct row {
     struct ica_vocabulary_entry entry;
-    char prompt[MAX_PROMPT]; /* "" for an entry without an embedding */
+    char prompt[ICA_MAX_NAME_PROMPT]; /* "" for an entry without an embedding */
 };
 
 static enum ica_status set_english(const struct ica_table *table, const char *english,
@@ -44,7 +44,6 @@ static enum ica_status set_english(const struct ica_table *table, const char *en
                : ica_table_wrong(table, "the English word is missing or too long", err);
 }
 
-/* tools/training/vocabulary.py builds the same prompts. */
 static enum ica_status parse_name(const struct ica_table *table, void *out, struct ica_error *err)
 {
     struct row *row = out;
@@ -54,14 +53,12 @@ static enum ica_status parse_name(const struct ica_table *table, void *out, stru
     *row = (struct row){.entry.kind = ICA_ENTRY_NAME};
     if (strcmp(phrase, NO_PROMPT) != 0) {
         row->entry.describes = strcmp(level, "trait") != 0;
-        const char *article = strspn(singular, "aeiouAEIOU") ? "an " : "a ";
-        (void)snprintf(row->prompt, sizeof row->prompt, "a photo of %s%s", *phrase ? "" : article,
-                       *phrase ? phrase : singular);
+        ica_prompt_write(singular, phrase, row->prompt);
     }
     return set_english(table, singular, row, err);
 }
 
-/* Columns: kind, English, synonyms, prompt, use. */
+/* Columns: kind, English, synonyms, prompt. */
 static enum ica_status parse_modifier(const struct ica_table *table, void *out,
                                       struct ica_error *err)
 {
@@ -75,7 +72,6 @@ static enum ica_status parse_modifier(const struct ica_table *table, void *out,
     for (size_t kind = ICA_ENTRY_COLOUR; kind < ICA_ARRAY_LEN(kinds); kind++) {
         if (strcmp(table->fields[0], kinds[kind]) == 0) {
             *row = (struct row){.entry.kind = (enum ica_entry_kind)kind};
-            row->entry.describes = *table->fields[3] && strcmp(table->fields[4], "describes") == 0;
             (void)snprintf(row->prompt, sizeof row->prompt, "%s", table->fields[3]);
             return set_english(table, table->fields[1], row, err);
         }
@@ -134,50 +130,27 @@ static enum ica_status read_biases(struct ica_vocabulary *vocabulary, const char
     return status;
 }
 
-static enum ica_status take_entries(struct ica_vocabulary *vocabulary, const struct row *rows,
-                                    const bool *found, const char *data_dir, struct ica_error *err)
-{
-    for (size_t i = 0; i < vocabulary->n; i++) {
-        float *embedding = vocabulary->embeddings + i * vocabulary->dim;
-        vocabulary->entries[i] = rows[i].entry;
-        if (found[i] && ica_unit_length(embedding, vocabulary->dim, embedding)) {
-            vocabulary->entries[i].embedding = embedding;
-        } else if (*rows[i].prompt) {
-            return ica_error_set(err, ICA_EMODEL,
-                                 "The text embeddings in %s are missing or lack \"%s\".", data_dir,
-                                 rows[i].prompt);
-        }
-    }
-    return ICA_OK;
-}
-
 static enum ica_status embed_rows(struct vocabulary_tables *tables, const struct row *rows,
                                   struct ica_error *err)
 {
     struct ica_vocabulary *vocabulary = &tables->vocabulary;
     size_t n = vocabulary->n;
     const char **prompts = ica_array_new(n, sizeof *prompts);
-    bool *found = ica_array_new(n, sizeof *found);
-    enum ica_status status = ICA_OK;
     vocabulary->entries = ica_array_new(n, sizeof *vocabulary->entries);
     vocabulary->embeddings = ica_array_new(n, vocabulary->dim * sizeof(float));
-    if (!prompts || !found || !vocabulary->entries || !vocabulary->embeddings) {
-        status = ica_error_nomem(err, "the vocabulary");
-    } else {
-        for (size_t i = 0; i < n; i++) {
-            prompts[i] = rows[i].prompt;
-        }
-        const struct ica_text_rows request = {.weights_sha256 = vocabulary->weights_sha256,
-                                              .n = n,
-                                              .dim = vocabulary->dim,
-                                              .texts = prompts,
-                                              .rows = vocabulary->embeddings,
-                                              .found = found};
-        (void)ica_vector_cache_find_precomputed(tables->embeddings, &request);
-        status = take_entries(vocabulary, rows, found, tables->data_dir, err);
+    if (!prompts || !vocabulary->entries || !vocabulary->embeddings) {
+        free(prompts);
+        return ica_error_nomem(err, "the vocabulary");
     }
+    for (size_t i = 0; i < n; i++) {
+        prompts[i] = rows[i].prompt;
+        vocabulary->entries[i] = rows[i].entry;
+        vocabulary->entries[i].embedding =
+            *prompts[i] ? vocabulary->embeddings + i * vocabulary->dim : NULL;
+    }
+    enum ica_status status = ica_prompts_look_up(vocabulary, tables->embeddings, prompts, n,
+                                                 vocabulary->embeddings, err);
     free(prompts);
-    free(found);
     return status;
 }
 
@@ -245,7 +218,7 @@ static enum ica_status get_search_tables(struct ica_vocabulary_source *self,
     return status;
 }
 
-static enum ica_status get_name_tree(struct ica_vocabulary_source *self,
+static enum ica_status get_name_tree(struct ica_vocabulary_source *self, bool is_specific,
                                      const struct ica_name_tree **out, struct ica_error *err)
 {
     struct vocabulary_tables *tables = (struct vocabulary_tables *)self;
@@ -256,8 +229,12 @@ static enum ica_status get_name_tree(struct ica_vocabulary_source *self,
         status = ica_name_tables_read(&tables->tree, vocabulary, tables->data_dir,
                                       tables->embeddings, err);
     }
+    if (!status && is_specific && !tables->specific_tree.names) {
+        status = ica_specific_names_read(&tables->tree, tables->data_dir, tables->embeddings,
+                                         &tables->specific_memory, &tables->specific_tree, err);
+    }
     (void)pthread_mutex_unlock(&tables->mutex);
-    *out = status ? NULL : &tables->tree;
+    *out = status ? NULL : is_specific ? &tables->specific_tree : &tables->tree;
     return status;
 }
 
@@ -267,6 +244,7 @@ static void destroy(struct ica_vocabulary_source *self)
     ica_vocabulary_clear(&tables->vocabulary);
     ica_search_tables_clear(&tables->search);
     ica_name_tree_clear(&tables->tree);
+    ica_scratch_clear(&tables->specific_memory);
     (void)pthread_mutex_destroy(&tables->mutex);
     free(tables->data_dir);
     free(tables);

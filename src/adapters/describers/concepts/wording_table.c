@@ -25,6 +25,7 @@ static const struct place {
               {"word", "and before i", ROW_WORD, true, INTO(and_before_i)},
               {"word", "more", ROW_WORD, false, INTO(more)},
               {"word", "other photos", ROW_WORD, false, INTO(other)},
+              {"word", "unnamed group", ROW_WORD, false, INTO(unnamed)},
               {"adjective", "blank", ROW_FORMS, false, INTO(blank)},
               {"name", "picture", ROW_NOUN, false, INTO(picture)},
 #define ICA_COLOUR_PLACE(name, text)                                                               \
@@ -192,51 +193,6 @@ enum ica_status ica_wording_table_read(struct ica_wording *wording,
         status = check_filled(filled, table.path, err);
     }
     return status ? status : sort_translations(translations, table.path, err);
-}
-
-/* Two forms are singular and plural. */
-static enum ica_status read_modifier(const struct ica_table *table, struct ica_forms *forms,
-                                     struct ica_error *err)
-{
-    enum ica_status status = read_forms(table, forms, err);
-    if (!status && *table->fields[3] && !*table->fields[4]) {
-        memcpy(forms->masculine_plural, forms->feminine, ICA_MAX_WORD);
-        memcpy(forms->feminine_plural, forms->feminine, ICA_MAX_WORD);
-        memcpy(forms->feminine, forms->masculine, ICA_MAX_WORD);
-    }
-    return status;
-}
-
-static void use_english(const char *english, struct ica_forms *forms)
-{
-    char *const to[] = {forms->masculine, forms->feminine, forms->masculine_plural,
-                        forms->feminine_plural};
-    for (size_t i = 0; i < 4; i++) {
-        (void)snprintf(to[i], ICA_MAX_WORD, "%.*s", ICA_MAX_WORD - 1, english);
-    }
-}
-
-enum ica_status ica_wording_table_read_modifiers(const struct ica_vocabulary *vocabulary,
-                                                 const char *data_dir, const char *file,
-                                                 struct ica_forms *modifiers, struct ica_error *err)
-{
-    for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
-        use_english(vocabulary->entries[i].english, &modifiers[i - vocabulary->n_names]);
-    }
-    struct ica_table table;
-    bool more = true;
-    enum ica_status status = ica_table_open(&table, data_dir, file, err);
-    while (!status && more) {
-        status = ica_table_next(&table, &more, err);
-        bool is_modifier = !status && more && strcmp(table.fields[0], "modifier") == 0;
-        size_t entry =
-            is_modifier ? ica_vocabulary_find(vocabulary, table.fields[1], true) : ICA_NO_ENTRY;
-        if (entry != ICA_NO_ENTRY && vocabulary->entries[entry].describes) {
-            status = read_modifier(&table, &modifiers[entry - vocabulary->n_names], err);
-        }
-    }
-    ica_table_clear(&table);
-    return status;
 }
 
 const struct ica_noun *ica_translations_find(const struct ica_translations *translations,

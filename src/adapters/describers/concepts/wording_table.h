@@ -4,7 +4,6 @@
 #define ICA_ADAPTERS_DESCRIBERS_CONCEPTS_WORDING_TABLE_H
 
 #include "base/error.h"
-#include "domain/description/words/vocabulary.h"
 #include "domain/description/words/wording.h"
 
 struct ica_translation {
@@ -25,13 +24,6 @@ struct ica_translations {
 enum ica_status ica_wording_table_read(struct ica_wording *wording,
                                        struct ica_translations *translations, const char *data_dir,
                                        const char *file, struct ica_error *err) ICA_MUST_CHECK;
-
-/* Fill `modifiers`, one per modifier of the vocabulary, with the file's words for those that
- * descriptions use; the others stay English. Fails like ica_wording_table_read(). */
-enum ica_status ica_wording_table_read_modifiers(const struct ica_vocabulary *vocabulary,
-                                                 const char *data_dir, const char *file,
-                                                 struct ica_forms *modifiers,
-                                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* The noun for an English name; NULL if there is none. */
 const struct ica_noun *ica_translations_find(const struct ica_translations *translations,

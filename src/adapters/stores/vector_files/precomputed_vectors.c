@@ -92,24 +92,40 @@ static bool find_row(const struct table *table, const char *text, float *out)
     return row != NULL;
 }
 
-size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_rows *request)
+/* Returns whether the next file is worth reading. */
+static bool search_file(const char *folder, int number, const struct ica_text_rows *request,
+                        size_t *n_found)
 {
     char path[PATH_MAX];
     struct ica_buffer content;
     struct table table;
-    size_t n_found = 0;
+    bool lacks_texts = false;
     ica_buffer_init(&content, MAX_FILE_BYTES);
-    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s.i8", folder, KEY_DIGITS,
-                           request->weights_sha256) < (int)sizeof path &&
+    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s-%d.i8", folder, KEY_DIGITS,
+                           request->weights_sha256, number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;
     if (exists && parse(&content, request, &table)) {
         for (size_t i = 0; i < request->n; i++) {
-            request->found[i] = find_row(&table, request->texts[i], request->rows + i * table.dim);
-            n_found += request->found[i];
+            if (!request->found[i] && *request->texts[i]) {
+                request->found[i] =
+                    find_row(&table, request->texts[i], request->rows + i * table.dim);
+                *n_found += request->found[i];
+                lacks_texts |= !request->found[i];
+            }
         }
     } else if (exists) {
         ica_log(ICA_LOG_WARNING, "words", "%s is damaged and is ignored.", path);
     }
     ica_buffer_clear(&content);
+    return lacks_texts;
+}
+
+size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_rows *request)
+{
+    size_t n_found = 0;
+    int number = 1;
+    while (search_file(folder, number, request, &n_found)) {
+        number++;
+    }
     return n_found;
 }

@@ -6,8 +6,8 @@
 
 #include "ports/vector_cache.h"
 
-/* The port's `find_precomputed`, from `folder`/text-vectors-HASH.i8, where HASH is the first 16
- * digits of the weights' SHA-256. A damaged file is logged and ignored. */
+/* The port's `find_precomputed`, from `folder`/text-vectors-HASH-1.i8 and so on, where HASH is the
+ * first 16 digits of the weights' SHA-256. A damaged file is logged and ignored. */
 size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_rows *request);
 
 #endif

@@ -374,7 +374,7 @@ static enum ica_status classify_images(void *context, struct ica_run_scores *sco
     }
     enum ica_status status = ica_run_scores_embed(scores, fresh.items, fresh.n, err);
     status = status ? status : ica_run_scores_update(scores, err);
-    const struct ica_label_assignment assignment = {.tree = self->tree,
+    const struct ica_label_assignment assignment = {.tree = scores->rows.tree,
                                                     .scores = scores->scores,
                                                     .n = n,
                                                     .theme_labels = self->theme_labels,

@@ -97,15 +97,12 @@ static enum ica_status add_concept(struct ica_taxonomy *taxonomy, const struct i
                                    const uint64_t *set, uint16_t *classes, struct ica_error *err)
 {
     struct ica_concept *concept = &taxonomy->concepts[taxonomy->n_concepts + taxonomy->n_traits];
-    if (name->translation) {
-        concept->name = *name->translation;
-    } else if (!copy_name(concept->name.singular, name->singular) ||
-               !copy_name(concept->name.plural, name->plural)) {
+    if (!copy_name(concept->name.singular, name->singular) ||
+        !copy_name(concept->name.plural, name->plural)) {
         return ica_error_set(err, ICA_EMODEL, "The names of \"%.60s\" are empty or too long.",
                              name->singular);
     }
     concept->level = name->level;
-    concept->colour = name->colour;
     concept->classes = classes;
     for (size_t first = 0; first < taxonomy->n_classes; first += 64) {
         for (uint64_t bits = set[first / 64]; bits; bits &= bits - 1) {
@@ -119,18 +116,6 @@ static enum ica_status add_concept(struct ica_taxonomy *taxonomy, const struct i
         taxonomy->n_concepts++;
     }
     return ICA_OK;
-}
-
-/* What belongs to things whose colour is named has it named too. */
-static void inherit_colour(struct ica_taxonomy *taxonomy)
-{
-    for (size_t i = 0; i < taxonomy->n_concepts; i++) {
-        const struct ica_concept *outer = &taxonomy->concepts[i];
-        for (size_t j = 0; outer->colour && j < taxonomy->n_concepts; j++) {
-            struct ica_concept *inner = &taxonomy->concepts[j];
-            inner->colour = inner->colour || ica_concept_covers(outer, inner);
-        }
-    }
 }
 
 /* Add those of the `best` rows that are traits, or those that are not. */
@@ -173,7 +158,6 @@ static enum ica_status collect_concepts(struct ica_taxonomy *taxonomy,
     if (!status) {
         status = add_rows(taxonomy, graph, names, n_names, best, true, &free_classes, err);
     }
-    inherit_colour(taxonomy);
     return status;
 }
 
@@ -212,20 +196,6 @@ void ica_taxonomy_clear(struct ica_taxonomy *taxonomy)
     *taxonomy = (struct ica_taxonomy){0};
 }
 
-static size_t count_common(const struct ica_concept *a, const struct ica_concept *b)
-{
-    size_t common = 0;
-    for (size_t i = 0, j = 0; i < a->n_classes && j < b->n_classes;) {
-        common += a->classes[i] == b->classes[j];
-        if (a->classes[i] <= b->classes[j]) {
-            i++;
-        } else {
-            j++;
-        }
-    }
-    return common;
-}
-
 bool ica_concept_covers(const struct ica_concept *outer, const struct ica_concept *inner)
 {
     size_t at = 0;
@@ -247,18 +217,4 @@ bool ica_concept_covers(const struct ica_concept *outer, const struct ica_concep
         }
     }
     return true;
-}
-
-double ica_concept_sum(const struct ica_concept *concept, const double *values)
-{
-    double sum = 0;
-    for (size_t i = 0; i < concept->n_classes; i++) {
-        sum += values[concept->classes[i]];
-    }
-    return sum;
-}
-
-bool ica_concept_overlaps(const struct ica_concept *a, const struct ica_concept *b)
-{
-    return count_common(a, b) > 0;
 }

@@ -15,7 +15,6 @@
 #define ICA_MAX_TAXONOMY_ROWS    65536
 #define ICA_MAX_TAXONOMY_CLASSES 65535
 #define ICA_NO_CLASS             (-1)
-#define ICA_NO_CONCEPT           UINT32_MAX
 
 /* How readily a concept is used as a name (Rosch, "Principles of categorization", 1978: people name
  * things at a basic level, "dog", rather than "retriever" or "animal"). */
@@ -45,15 +44,13 @@ struct ica_name_row {
     const char *members; /* singulars or ids, separated by ", " */
     enum ica_concept_level level;
     bool colour;
-    const struct ica_noun *translation; /* the displayed name; NULL: use singular and plural */
-    const char *broader;                /* like members; may be NULL */
+    const char *broader; /* like members; may be NULL */
     bool material;
 };
 
 struct ica_concept {
     struct ica_noun name;
     enum ica_concept_level level; /* never hidden */
-    bool colour;                  /* people would name its colour */
     size_t n_classes;             /* > 0 */
     const uint16_t *classes;      /* ascending */
 };
@@ -80,11 +77,5 @@ void ica_taxonomy_clear(struct ica_taxonomy *taxonomy);
 
 /* Whether each class of `inner` is one of `outer`. */
 bool ica_concept_covers(const struct ica_concept *outer, const struct ica_concept *inner);
-
-/* The sum of `values`, one per class, over the concept's classes. */
-double ica_concept_sum(const struct ica_concept *concept, const double *values);
-
-/* Whether the two have a class in common. */
-bool ica_concept_overlaps(const struct ica_concept *a, const struct ica_concept *b);
 
 #endif

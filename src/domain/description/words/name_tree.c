@@ -52,8 +52,6 @@ void ica_name_tree_clear(struct ica_name_tree *tree)
     free(tree->scene_embeddings);
     free(tree->value_embeddings);
     free(tree->class_names);
-    for (size_t language = 0; language < ICA_LANGUAGE_COUNT; language++) {
-        free(tree->adjectives[language]);
-    }
+    free(tree->attribute_embeddings);
     memset(tree, 0, sizeof *tree);
 }

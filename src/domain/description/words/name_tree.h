@@ -20,6 +20,7 @@
 #define ICA_PEOPLE_THEME      0
 #define ICA_MAX_THEMES        128
 #define ICA_MAX_ASPECT_VALUES 256
+#define ICA_MAX_ATTRIBUTES    64
 #define ICA_MAX_BROADER_NAMES 24
 #define ICA_MAX_PHRASE        48 /* bytes with the final 0 */
 
@@ -39,13 +40,15 @@ struct ica_condition {
 
 struct ica_name {
     struct ica_noun nouns[ICA_LANGUAGE_COUNT];
-    /* What follows the noun in a scene, such as "in the snow"; else "". */
+    /* What follows the noun in a scene, such as "in the snow"; else "". An untranslated name has
+     * its parent's noun, and its English one here, in brackets. */
     char phrases[ICA_LANGUAGE_COUNT][ICA_MAX_PHRASE];
     const float *embedding; /* NULL if it only stands for the names below it */
     float bias; /* baseline cosine with photos in general; subtracted before comparing names */
     uint16_t broader[ICA_MAX_BROADER_NAMES]; /* all names that it implies, itself included */
     uint16_t n_broader;
-    uint16_t size; /* how many names imply it, itself included: a measure of its vagueness */
+    uint16_t size; /* how many everyday names imply it, at least 1: a measure of its vagueness */
+    float reward;  /* what saying it is worth to a reader, if it is true */
     uint16_t theme;
     uint16_t subject; /* a scene's noun as a name of its own; else ICA_NO_NAME */
     enum ica_concept_level level;
@@ -55,10 +58,9 @@ struct ica_name {
     bool is_clothing;
     bool is_animal;
     bool is_pet;
-    bool is_obvious; /* a scene that fills the picture, so estimated embeddings can detect it */
-    bool is_variety; /* a breed, dish or the like, which is easily taken for another */
-    bool is_artwork;
-    bool is_slender;   /* its pixels are mostly background, as those of a ring or a snowdrop */
+    bool is_obvious;   /* a scene that fills the picture, so estimated embeddings can detect it */
+    bool is_variety;   /* a breed, dish or the like, which is easily taken for another */
+    bool is_natural;   /* a plant, animal or food, whose kind mostly implies its colour */
     bool has_colour;   /* people would name its colour */
     bool has_material; /* people would name its material or pattern */
 };
@@ -93,11 +95,27 @@ struct ica_aspect_value {
     double floor;
 };
 
+enum ica_attribute_kind {
+    ICA_ATTRIBUTE_COLOUR,
+    ICA_ATTRIBUTE_PATTERN,
+    ICA_ATTRIBUTE_MATERIAL,
+    ICA_ATTRIBUTE_SETTING,
+    ICA_ATTRIBUTE_VIEW,
+    ICA_ATTRIBUTE_KINDS,
+};
+
+/* A row of data/concepts/attributes.tsv. The first rows are those of enum ica_colour_term. */
+struct ica_attribute {
+    char words[ICA_LANGUAGE_COUNT][ICA_MAX_PHRASE];
+    enum ica_attribute_kind kind;
+};
+
 /* Starts all zero. */
 struct ica_name_tree {
     const struct ica_vocabulary *vocabulary; /* borrowed */
-    struct ica_name *names;                  /* owned: the vocabulary's, then the scenes */
+    struct ica_name *names; /* owned: the vocabulary's, the scenes, the specific names */
     size_t n_names;
+    size_t n_everyday;       /* the names before the specific ones */
     float *scene_embeddings; /* owned */
     uint16_t *class_names;   /* owned: the narrowest name of each class of the default model */
     size_t n_classes;
@@ -107,7 +125,9 @@ struct ica_name_tree {
     size_t n_values;
     float *value_embeddings; /* owned */
     struct ica_wording wordings[ICA_LANGUAGE_COUNT];
-    struct ica_forms *adjectives[ICA_LANGUAGE_COUNT]; /* owned: one per modifier */
+    struct ica_attribute attributes[ICA_MAX_ATTRIBUTES];
+    size_t n_attributes;
+    float *attribute_embeddings; /* owned */
 };
 
 /* Whether `broader` applies to everything that `name` applies to. */

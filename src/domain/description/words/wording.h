@@ -37,7 +37,8 @@ struct ica_wording {
     char and_[ICA_MAX_WORD];
     char and_before_i[ICA_MAX_WORD]; /* "and" before an i sound; "" = same as `and_` */
     char more[ICA_MAX_WORD];
-    char other[ICA_MAX_WORD]; /* "other photos" */
+    char other[ICA_MAX_WORD];   /* "other photos" */
+    char unnamed[ICA_MAX_WORD]; /* "unnamed group" */
     struct ica_forms blank;
     struct ica_forms colours[ICA_COLOUR_COUNT];
     struct ica_noun picture;

@@ -21,14 +21,14 @@
 
 #include "base/memory.h"
 #include "base/top_k.h"
+#include "domain/description/zero_shot/attributes.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/events/calendar.h"
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
-#define LOGIT_SCALE           100.0 /* from cosines to logits; about SigLIP's own scale */
-#define SHARPNESS             0.8   /* below 1, because several names can be true at once */
-#define N_BEST                32    /* the rest of the list is for the classifier's names */
+#define SHARPNESS             0.8 /* below 1, because several names can be true at once */
+#define N_BEST                32  /* the rest of the list is for the classifier's names */
 #define UNUSABLE_PENALTY      2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
@@ -42,8 +42,7 @@
 #define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
-#define ADJECTIVE_LOGIT       2.5
-#define ESTIMATE_PENALTY      1.5 /* subtracted from an estimate's adjective logits */
+#define PREFERRED_BONUS       3.0 /* added to the logits of the user's names */
 #define BLOCK_NAMES           4   /* names kept in L1 cache while all images are scored */
 #define BLOCKS_PER_ROUND      64  /* blocks between progress reports */
 
@@ -244,21 +243,44 @@ static void detect_people(const struct ica_scoring *scoring, size_t row, const f
     }
 }
 
-static uint16_t find_adjective(const struct ica_vocabulary *vocabulary, const float *embedding,
-                               bool is_estimate)
+/* The user's names compete with each other, and with the best of the tree's, whose logit is
+ * `rival`. */
+static void list_preferred(const double cosines[], size_t n, double rival,
+                           struct ica_name_scores *out)
 {
-    uint16_t best = ICA_NO_ADJECTIVE;
-    double highest = ADJECTIVE_LOGIT + (is_estimate ? ESTIMATE_PENALTY : 0);
-    for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
-        const struct ica_vocabulary_entry *entry = &vocabulary->entries[i];
-        if (entry->describes) {
-            double cosine = ica_dot(embedding, entry->embedding, vocabulary->dim);
-            double logit = LOGIT_SCALE * (cosine - (double)entry->bias);
-            best = logit > highest ? (uint16_t)(i - vocabulary->n_names) : best;
-            highest = fmax(highest, logit);
-        }
+    struct candidate best[ICA_MAX_PREFERRED];
+    struct ica_top_k top = {best, 0, ICA_MAX_PREFERRED, sizeof *best, best_first};
+    double total = 1;
+    for (size_t i = 0; i < n; i++) {
+        ica_top_k_offer(&top, &(struct candidate){(uint16_t)i, ICA_LOGIT_PER_COSINE * cosines[i] +
+                                                                   PREFERRED_BONUS - rival});
     }
-    return best;
+    for (size_t i = 0; i < top.n; i++) {
+        total += exp(best[i].logit);
+    }
+    for (size_t i = 0; i < top.n; i++) {
+        out->preferred[i] =
+            (struct ica_preferred_share){best[i].name, (float)(exp(best[i].logit) / total)};
+    }
+}
+
+/* Estimates cannot tell specific names apart. */
+static size_t count_names(const struct ica_name_tree *tree, bool is_estimate)
+{
+    return is_estimate ? tree->n_everyday : tree->n_names;
+}
+
+struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row)
+{
+    const struct ica_features *features = scoring->features;
+    struct ica_name_scores out = {
+        .attributes = ica_attributes_find(scoring->tree, NULL, &scoring->colours[row]),
+        .is_estimate = true};
+    if (has_classes(scoring) && !ica_features_is_blank(features, row)) {
+        add_classes(scoring->tree, features->probabilities + row * features->n_classes,
+                    features->n_classes, 1, &out);
+    }
+    return out;
 }
 
 /* Turn the image's `cosines`, one per name, into logits, and those into its scores. */
@@ -266,24 +288,29 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
                         double cosines[], struct ica_name_scores *out)
 {
     const struct ica_name_tree *tree = scoring->tree;
-    *out = (struct ica_name_scores){.adjective = ICA_NO_ADJECTIVE,
-                                    .is_estimate = !scoring->siglip[row]};
-    if (ica_features_is_blank(scoring->features, row) ||
-        ica_dot(embedding, embedding, tree->vocabulary->dim) == 0) {
+    bool is_blank = ica_features_is_blank(scoring->features, row);
+    *out = (struct ica_name_scores){
+        .attributes = ica_attributes_find(tree, is_blank ? NULL : scoring->siglip[row],
+                                          &scoring->colours[row]),
+        .is_estimate = !scoring->siglip[row]};
+    if (is_blank || ica_dot(embedding, embedding, tree->vocabulary->dim) == 0) {
         return;
     }
     double sum = 0;
     double n_summed = 0;
+    double highest = -HUGE_VAL;
     for (size_t i = 0; i < tree->n_names; i++) {
         const struct ica_name *name = &tree->names[i];
-        double logit = LOGIT_SCALE * (cosines[i] - (double)name->bias);
+        double logit = ICA_LOGIT_PER_COSINE * (cosines[i] - (double)name->bias);
         cosines[i] = -HUGE_VAL;
-        if (name->embedding) {
+        if (name->embedding && i < count_names(tree, out->is_estimate)) {
             cosines[i] = logit - penalty(name, &scoring->captures[row], out->is_estimate);
-            sum += logit;
-            n_summed++;
+            highest = logit > highest ? logit : highest;
+            sum += i < tree->n_everyday ? logit : 0;
+            n_summed += i < tree->n_everyday;
         }
     }
+    list_preferred(cosines + tree->n_names, scoring->preferred.n, highest, out);
     out->mean_logit = (float)(sum / n_summed);
     if (out->is_estimate && has_classes(scoring)) {
         penalise_animals(scoring, row, cosines);
@@ -293,25 +320,34 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
     if ((double)out->clothing < CLOTHING_SHARE) {
         detect_people(scoring, row, embedding, cosines, out);
     }
-    out->adjective = find_adjective(tree->vocabulary, embedding, out->is_estimate);
 }
 
-/* cosines[image * n_names + name] */
-static void compare_with_names(const struct ica_name_tree *tree, const float *const images[],
-                               size_t n, double cosines[])
+/* An image's row of cosines has the tree's names, and then the user's. */
+static size_t count_columns(const struct ica_scoring *scoring)
 {
-    for (size_t first = 0; first < tree->n_names; first += BLOCK_NAMES) {
-        size_t width = ica_size_min(BLOCK_NAMES, tree->n_names - first);
+    return scoring->tree->n_names + scoring->preferred.n;
+}
+
+/* Fill the columns from `first` to `end`. */
+static void compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
+                               const float *const images[], size_t n, double cosines[])
+{
+    const struct ica_name_tree *tree = scoring->tree;
+    size_t dim = tree->vocabulary->dim;
+    for (; first < end; first += BLOCK_NAMES) {
+        size_t width = ica_size_min(BLOCK_NAMES, end - first);
         const float *names[BLOCK_NAMES];
         double tile[BLOCK_NAMES * ICA_ESTIMATE_BLOCK];
         for (size_t k = 0; k < width; k++) {
-            const float *embedding = tree->names[first + k].embedding;
+            const float *embedding = first < tree->n_names ? tree->names[first + k].embedding
+                                                           : scoring->preferred.embeddings +
+                                                                 (first + k - tree->n_names) * dim;
             names[k] = embedding ? embedding : images[0]; /* the product is not used */
         }
-        ica_dot_block_fast(names, width, images, n, tree->vocabulary->dim, tile);
+        ica_dot_block_fast(names, width, images, n, dim, tile);
         for (size_t i = 0; i < n; i++) {
             for (size_t k = 0; k < width; k++) {
-                cosines[i * tree->n_names + first + k] = tile[k * n + i];
+                cosines[i * count_columns(scoring) + first + k] = tile[k * n + i];
             }
         }
     }
@@ -325,17 +361,21 @@ static void score_block(void *context, size_t i)
     size_t first = (job->first_block + i) * ICA_ESTIMATE_BLOCK;
     size_t n = ica_size_min(ICA_ESTIMATE_BLOCK, job->scoring->features->n - first);
     float *embeddings = ica_array_new(n, dim * sizeof *embeddings);
-    double *cosines = ica_array_new(n, tree->n_names * sizeof *cosines);
+    size_t n_columns = count_columns(job->scoring);
+    double *cosines = ica_array_new(n, n_columns * sizeof *cosines);
     job->has_failed[i] =
         !embeddings || !cosines || !ica_estimator_apply(job->estimator, first, n, embeddings);
     if (!job->has_failed[i]) {
         const float *images[ICA_ESTIMATE_BLOCK] = {0};
+        bool are_estimates = true;
         for (size_t k = 0; k < n; k++) {
             images[k] = embeddings + k * dim;
+            are_estimates &= !job->scoring->siglip[first + k];
         }
-        compare_with_names(tree, images, n, cosines);
+        compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
+        compare_with_names(job->scoring, tree->n_names, n_columns, images, n, cosines);
         for (size_t k = 0; k < n; k++) {
-            score_image(job->scoring, first + k, images[k], cosines + k * tree->n_names,
+            score_image(job->scoring, first + k, images[k], cosines + k * n_columns,
                         &job->out[first + k]);
         }
     }

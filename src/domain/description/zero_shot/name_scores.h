@@ -11,18 +11,31 @@
 #include "domain/features.h"
 
 #define ICA_MAX_SCORED_NAMES 40
-#define ICA_NO_ADJECTIVE     UINT16_MAX
+#define ICA_MAX_PREFERRED    4
+#define ICA_LOGIT_PER_COSINE 100.0 /* about SigLIP's own scale */
+
+/* The user's own vocabulary. */
+struct ica_preferred_names {
+    size_t n; /* at most INT16_MAX */
+    const char *const *texts;
+    const float *embeddings; /* SigLIP's, one unit row per text */
+};
 
 struct ica_name_scores {
     uint16_t names[ICA_MAX_SCORED_NAMES];
     /* each name's share of the evidence; they sum to at most 1 */
     float shares[ICA_MAX_SCORED_NAMES];
-    float mean_logit;   /* over all names */
-    float clothing;     /* the share of garments, before a person ruled them out */
-    uint16_t n;         /* 0 for a blank image, or if nothing is known */
-    uint16_t adjective; /* the modifier of its material or pattern, if clear */
-    bool is_estimate;   /* based on an estimated SigLIP embedding */
-    bool shows_person;  /* a person is the subject, so names of things are excluded */
+    /* the best of the user's names, which never decide an image's group */
+    struct ica_preferred_share {
+        uint16_t name;
+        float share;
+    } preferred[ICA_MAX_PREFERRED];
+    uint64_t attributes; /* see attributes.h */
+    float mean_logit;    /* over all names */
+    float clothing;      /* the share of garments, before a person ruled them out */
+    uint16_t n;          /* 0 for a blank image, or if nothing is known */
+    bool is_estimate;    /* based on an estimated SigLIP embedding */
+    bool shows_person;   /* a person is the subject, so names of things are excluded */
 };
 
 /* Everything is borrowed, and has one entry per row of `features`. */
@@ -32,6 +45,8 @@ struct ica_scoring {
     const struct ica_weight_rows *projection; /* NULL if there is none for the features' model */
     const float *const *siglip;               /* an image's SigLIP embedding, or NULL */
     const struct ica_capture *captures;       /* for names with a season or a place */
+    const struct ica_colour_shares *colours;
+    struct ica_preferred_names preferred;
 };
 
 /* Fill out[row] for every row. The scores do not depend on the order of the rows.
@@ -39,6 +54,10 @@ struct ica_scoring {
 enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struct ica_work work,
                                         struct ica_name_scores out[],
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* The scores of a row by its classes and colours alone, for a model that SigLIP's embeddings cannot
+ * be estimated from. */
+struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row);
 
 /* A sparse vector: for each name, the shares of all names that imply it. */
 struct ica_support {

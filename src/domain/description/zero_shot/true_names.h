@@ -7,7 +7,7 @@
 #include "domain/description/zero_shot/name_scores.h"
 
 #define ICA_MAX_TESTED_MEMBERS 24
-#define ICA_MAX_TRUE_NAMES     8
+#define ICA_MAX_CANDIDATES     12
 
 /* The members that names are tested on. */
 struct ica_tested_members {
@@ -20,20 +20,16 @@ struct ica_tested_members {
 struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
                                              const struct ica_cluster *cluster);
 
-struct ica_true_name {
-    uint16_t name;
-    float support; /* mean over the members */
+struct ica_candidate {
+    uint16_t name;   /* an index into the tree's names, followed by the user's preferred ones */
+    uint16_t second; /* the other name of a mixed group, or ICA_NO_NAME */
+    bool is_true;    /* if not, it is only worth suggesting */
+    double support;
+    double worth;
 };
 
-struct ica_true_names {
-    struct ica_true_name items[ICA_MAX_TRUE_NAMES]; /* the most useful first */
-    size_t n;
-    /* The two names of a mixed group that has no specific name in common; otherwise the first is
-     * ICA_NO_NAME. */
-    struct ica_true_name halves[2];
-    uint16_t adjective; /* shared by nearly all members, or ICA_NO_ADJECTIVE */
-    bool shows_people;  /* many of the members show people */
-};
+/* For qsort(): the highest worth first. */
+int ica_candidates_by_worth(const void *left, const void *right);
 
 /* Working memory for one thread. */
 struct ica_name_tester {
@@ -41,16 +37,18 @@ struct ica_name_tester {
     struct ica_support image;
     struct ica_support group;
     uint32_t *agreeing; /* per name, a bit for each member that it fits */
+    double *totals;     /* per name, its support summed over the siblings */
 };
 
 struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
                                            struct ica_scratch *scratch);
 
-void ica_true_names_find(struct ica_name_tester *tester, const struct ica_tested_members *members,
-                         struct ica_true_names *out);
+/* Call this for every group before any is ranked. */
+void ica_name_tester_add_sibling(struct ica_name_tester *tester,
+                                 const struct ica_tested_members *members);
 
-/* What works of art depict: their best name apart from those of art itself, or ICA_NO_NAME. */
-uint16_t ica_depicted_name(struct ica_name_tester *tester,
-                           const struct ica_tested_members *members);
+/* List the true names, best first, and then the others. Returns how many there are. */
+size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
+                      struct ica_candidate out[ICA_MAX_CANDIDATES]);
 
 #endif

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the words, town and dates that a group's files share. */
+#include "domain/description/group_facts.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/memory.h"
+#include "domain/events/albums.h"
+#include "domain/events/period.h"
+#include "domain/image/photo_notes.h"
+#include "domain/places/gazetteer.h"
+#include "domain/result.h"
+
+#define MAX_SAMPLE      20
+#define MIN_SHARE       0.75 /* the share of the members that a fact must be true of */
+#define MAX_PERIOD_DAYS 366
+
+static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
+{
+    size_t used = strlen(text);
+    bool is_new = true;
+    for (const char *at = text; *at && is_new; at++) {
+        is_new = strncasecmp(at, fact, strlen(fact)) != 0;
+    }
+    if (is_new && used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
+        (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);
+    }
+}
+
+/* ---- Shared words ----
+ * The owner's own words for a group, from keywords, folders and file names. The last two are read
+ * like the names of albums, so that dates, "DCIM" and "IMG" count for nothing. */
+
+#define MAX_PHRASES 12 /* per image */
+#define MAX_FOLDERS 2
+#define MIN_STEM    5 /* shorter file names are mostly a camera's: "DSCF", "PXL" */
+
+struct phrases {
+    char items[MAX_PHRASES][ICA_MAX_ALBUM_TITLE];
+    size_t n;
+};
+
+static void add_title(struct phrases *phrases, const char *name, size_t size)
+{
+    char copy[2 * ICA_MAX_ALBUM_TITLE];
+    (void)snprintf(copy, sizeof copy, "%.*s", size < sizeof copy ? (int)size : 0, name);
+    phrases->n += ica_folder_name_read(copy, &(struct ica_folder_date){0},
+                                       phrases->items[phrases->n]) == ICA_FOLDER_TITLED;
+}
+
+/* The nearest folders, the file name up to its first digit, and the keywords. */
+static void read_phrases(const struct ica_result_image *image, struct phrases *out)
+{
+    const char *slash = strrchr(image->id, '/');
+    const char *file = slash ? slash + 1 : image->id;
+    const char *start = file;
+    out->n = 0;
+    for (size_t i = 0; i < MAX_FOLDERS && start > image->id; i++) {
+        const char *end = --start;
+        while (start > image->id && start[-1] != '/') {
+            start--;
+        }
+        add_title(out, start, (size_t)(end - start));
+    }
+    size_t stem = strcspn(file, "0123456789.(");
+    if (stem >= MIN_STEM) {
+        add_title(out, file, stem);
+    }
+    for (struct ica_note note = ica_notes_next(ica_notes_title(image->notes));
+         note.text && out->n < MAX_PHRASES; note = ica_notes_next(note)) {
+        if (note.size < ICA_MAX_ALBUM_TITLE) {
+            (void)snprintf(out->items[out->n++], ICA_MAX_ALBUM_TITLE, "%.*s", (int)note.size,
+                           note.text);
+        }
+    }
+}
+
+static size_t count_with_phrase(const struct phrases images[], size_t n, const char *phrase)
+{
+    size_t total = 0;
+    for (size_t i = 0; i < n; i++) {
+        bool has_it = false;
+        for (size_t k = 0; k < images[i].n; k++) {
+            has_it |= strcmp(images[i].items[k], phrase) == 0;
+        }
+        total += has_it;
+    }
+    return total;
+}
+
+/* Write words that most members of cluster `c` have and most other clusters lack, or "". `images`
+ * has one entry per row. */
+static void find_shared_words(const struct ica_result_image images[],
+                              const struct ica_clustering *clustering, size_t c,
+                              char out[ICA_MAX_ALBUM_TITLE])
+{
+    const struct ica_cluster *cluster = &clustering->clusters[c];
+    struct phrases members[MAX_SAMPLE];
+    struct phrases others[MAX_SAMPLE];
+    size_t n = ica_size_min(cluster->n_members, MAX_SAMPLE);
+    size_t n_others = ica_size_min(clustering->n_clusters - 1, MAX_SAMPLE);
+    for (size_t i = 0; i < n; i++) {
+        read_phrases(&images[cluster->members[i * cluster->n_members / n]], &members[i]);
+    }
+    for (size_t i = 0; i < n_others; i++) {
+        read_phrases(&images[clustering->clusters[i + (i >= c)].medoid], &others[i]);
+    }
+    *out = '\0';
+    for (size_t i = 0; i < n && !*out; i++) {
+        for (size_t k = 0; k < members[i].n && !*out; k++) {
+            const char *phrase = members[i].items[k];
+            if ((double)count_with_phrase(members, n, phrase) >= MIN_SHARE * (double)n &&
+                2 * count_with_phrase(others, n_others, phrase) < n_others) {
+                memcpy(out, phrase, strlen(phrase) + 1);
+            }
+        }
+    }
+}
+
+/* ---- Town and dates ---- */
+
+static void append_town(const struct ica_naming_input *input, size_t c,
+                        char text[ICA_MAX_DESCRIPTION])
+{
+    const struct ica_cluster *cluster = &input->clustering->clusters[c];
+    size_t n = ica_size_min(cluster->n_members, MAX_SAMPLE);
+    struct ica_place town = {0};
+    size_t n_in_town = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *capture =
+            &input->scored.captures[cluster->members[i * cluster->n_members / n]];
+        struct ica_location location;
+        if (capture->has_position &&
+            ica_gazetteer_locate(capture->position.latitude, capture->position.longitude,
+                                 input->language, &location)) {
+            town = town.id ? town : location.town;
+            n_in_town += town.id && location.town.id == town.id;
+        }
+    }
+    if (town.id && (double)n_in_town >= MIN_SHARE * (double)n) {
+        append(text, town.name);
+    }
+}
+
+static void append_dates(const struct ica_naming_input *input, size_t c,
+                         char text[ICA_MAX_DESCRIPTION])
+{
+    const struct ica_cluster *cluster = &input->clustering->clusters[c];
+    struct ica_period period;
+    size_t n_dated = 0;
+    for (size_t m = 0; m < cluster->n_members; m++) {
+        n_dated += input->scored.captures[cluster->members[m]].has_date;
+    }
+    if ((double)n_dated >= MIN_SHARE * (double)cluster->n_members &&
+        ica_period_find(input->scored.captures, cluster->members, cluster->n_members, &period) &&
+        ica_period_days(&period) <= MAX_PERIOD_DAYS) {
+        char dates[ICA_PERIOD_TEXT_SIZE];
+        ica_period_write(&period, input->language, dates);
+        append(text, dates);
+    }
+}
+
+void ica_fact_append(const struct ica_naming_input *input, size_t c, enum ica_fact fact,
+                     char text[ICA_MAX_DESCRIPTION])
+{
+    if (fact == ICA_FACT_WORDS && input->scored.images &&
+        input->clustering->clusters[c].n_members > 1) {
+        char words[ICA_MAX_ALBUM_TITLE];
+        find_shared_words(input->scored.images, input->clustering, c, words);
+        append(text, words);
+    } else if (fact == ICA_FACT_TOWN && input->scored.captures) {
+        append_town(input, c, text);
+    } else if (fact == ICA_FACT_DATES && input->scored.captures) {
+        append_dates(input, c, text);
+    }
+}

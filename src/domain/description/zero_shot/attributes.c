@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The attributes of one kind compete, and the winner holds if its lead is clear. SigLIP knows the
+ * subject from the background, and the pixels know the exact colour, so both count. */
+#include "domain/description/zero_shot/attributes.h"
+
+#include <math.h>
+
+#include "domain/description/zero_shot/name_scores.h"
+#include "domain/vectors/dot.h"
+
+#define PIXEL_WEIGHT 3.0 /* logits for a colour that fills the picture */
+#define MIN_LEAD     0.3
+
+uint64_t ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
+                             const struct ica_colour_shares *colours)
+{
+    size_t dim = tree->vocabulary->dim;
+    double logits[ICA_MAX_ATTRIBUTES] = {0};
+    double length = siglip ? sqrt(ica_dot(siglip, siglip, dim)) : 0;
+    for (size_t i = 0; i < tree->n_attributes && length > 0; i++) {
+        logits[i] = ICA_LOGIT_PER_COSINE *
+                    ica_dot(siglip, tree->attribute_embeddings + i * dim, dim) / length;
+    }
+    for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
+        logits[i] += PIXEL_WEIGHT * sqrt((double)colours->share[i]);
+    }
+    uint64_t found = 0;
+    for (size_t i = 0; i < tree->n_attributes; i++) {
+        bool holds = *tree->attributes[i].words[ICA_LANGUAGE_EN] != '-';
+        for (size_t k = 0; k < tree->n_attributes && holds; k++) {
+            holds = k == i || tree->attributes[k].kind != tree->attributes[i].kind ||
+                    logits[i] >= logits[k] + MIN_LEAD;
+        }
+        found |= (uint64_t)holds << i;
+    }
+    return found;
+}
