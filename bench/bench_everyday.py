@@ -19,7 +19,7 @@ from collections.abc import Iterator
 import photo_sets
 
 KEY = photo_sets.ROOT / "tests/data/descriptions/strict-key.tsv"
-GENERAL = ["other photos", "people", "sports"]  # vague for any kind
+GENERAL = ["unnamed group", "people", "sports"]  # vague for any kind
 MIN_GROUP_SIZE = 3
 
 

@@ -36,6 +36,7 @@ static struct fixture {
     struct ica_result_image images[MAX_ROWS];
     struct ica_cluster clusters[MAX_CLUSTERS];
     size_t n_clusters;
+    struct ica_preferred_names preferred;
     struct ica_description out[MAX_CLUSTERS];
 } it;
 
@@ -45,7 +46,7 @@ static int read_tables(void **state)
     (void)state;
     if (ica_vector_files_open(&embeddings, NULL, CONCEPTS, &error) ||
         ica_vocabulary_tables_open(&source, CONCEPTS, embeddings, &error) ||
-        ica_vocabulary_get_name_tree(source, &tree, &error)) {
+        source->ops->get_name_tree(source, true, &tree, &error)) {
         print_error("%s See data/concepts/SOURCES.md.\n", error.text);
         return 1;
     }
@@ -106,7 +107,8 @@ static struct ica_features score(void)
     for (size_t row = 0; row < MAX_ROWS; row++) {
         siglip[row] = it.vectors[row];
     }
-    const struct ica_scoring scoring = {tree, &features, NULL, siglip, it.captures};
+    const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
+                                        it.captures, it.colours, it.preferred};
     assert_int_equal(ica_name_scores_compute(&scoring, ICA_WORK_ALONE, it.scores, NULL), ICA_OK);
     return features;
 }
@@ -118,12 +120,13 @@ static const char *describe(enum ica_language language)
     const struct ica_features features = score();
     const struct ica_clustering clustering = {
         .n = it.n, .n_clusters = it.n_clusters, .clusters = it.clusters};
-    const struct ica_naming_input input = {
-        .features = &features,
-        .colours = it.colours,
-        .clustering = &clustering,
-        .scored = {tree, it.scores, NULL, it.captures, it.images[0].id ? it.images : NULL},
-        .language = language};
+    const struct ica_naming_input input = {.features = &features,
+                                           .colours = it.colours,
+                                           .clustering = &clustering,
+                                           .scored = {tree, it.scores, NULL, it.captures,
+                                                      it.images[0].id ? it.images : NULL,
+                                                      it.preferred},
+                                           .language = language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';
     for (size_t c = 0; c < it.n_clusters; c++) {
@@ -165,6 +168,44 @@ static void test_a_name_that_fits_only_a_part_gives_way(void **state)
     add(3, "waterfall", "");
     join();
     assert_string_equal(describe(ICA_LANGUAGE_EN), "horses; kitchens and waterfalls");
+}
+
+static void test_an_untranslated_name_stands_beside_its_parent(void **state)
+{
+    (void)state;
+    assert_true(tree->n_names > 12000);
+    add(5, "gladiolus", "");
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "gladioli");
+    assert_string_equal(describe(ICA_LANGUAGE_PT), "flores (gladiolus)");
+}
+
+static void test_a_preferred_name_is_used_only_where_it_fits(void **state)
+{
+    static const char *const texts[] = {"Tulipa"};
+    (void)state;
+    add(5, "tulip", "");
+    add(5, "kitchen", "");
+    it.preferred = (struct ica_preferred_names){1, texts, tree->names[find("tulip", "")].embedding};
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "Tulipa; kitchens");
+    assert_string_equal(it.out[0].suggestions[0], "tulips");
+}
+
+static void test_people_are_not_listed_beside_animals(void **state)
+{
+    (void)state;
+    add(4, "gorilla", "");
+    add(4, "guitarist", "");
+    join();
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "unnamed group");
+}
+
+static void test_the_first_attributes_are_the_colours_of_pixels(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
+        assert_string_equal(tree->attributes[i].words[ICA_LANGUAGE_EN],
+                            tree->wordings[ICA_LANGUAGE_EN].colours[i].masculine);
+    }
 }
 
 static void test_people_get_no_colour_and_no_guess_at_who_they_are(void **state)
@@ -239,7 +280,8 @@ static void test_an_estimate_of_an_animal_needs_the_classifier(void **state)
                                           .n_classes = N_CLASSES,
                                           .probabilities = probabilities};
     const float *siglip[3] = {it.vectors[0]};
-    const struct ica_scoring scoring = {tree, &features, NULL, siglip, it.captures};
+    const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
+                                        it.captures, it.colours, it.preferred};
     assert_int_equal(ica_name_scores_compute(&scoring, ICA_WORK_ALONE, it.scores, NULL), ICA_OK);
     assert_int_equal(it.scores[0].names[0], find("monkey", ""));
     assert_int_equal(it.scores[1].names[0], find("monkey", ""));
@@ -400,7 +442,7 @@ static void test_scores_of_a_large_set_do_not_depend_on_the_order(void **state)
 static void test_no_scene_repeats_its_subject(void **state)
 {
     (void)state;
-    for (size_t i = tree->vocabulary->n_names; i < tree->n_names; i++) {
+    for (size_t i = tree->vocabulary->n_names; i < tree->n_everyday; i++) {
         for (size_t language = 0; language < ICA_LANGUAGE_COUNT; language++) {
             const struct ica_name *scene = &tree->names[i];
             const char *repeated =
@@ -413,10 +455,10 @@ static void test_no_scene_repeats_its_subject(void **state)
 static void test_every_label_is_found_by_its_key(void **state)
 {
     (void)state;
-    for (uint16_t name = 0; name <= tree->n_names; name++) {
+    for (uint16_t name = 0; name <= tree->n_everyday; name++) {
         const struct ica_theme_label label =
-            name < tree->n_names ? (struct ica_theme_label){tree->names[name].theme, name, false}
-                                 : (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME, false};
+            name < tree->n_everyday ? (struct ica_theme_label){tree->names[name].theme, name, false}
+                                    : (struct ica_theme_label){ICA_NO_THEME, ICA_NO_NAME, false};
         char key[ICA_MAX_LABEL_KEY];
         struct ica_theme_label found;
         ica_theme_label_key(tree, label, key);
@@ -503,6 +545,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_names_are_composed_in_every_language),
         TEST(test_a_name_that_fits_only_a_part_gives_way),
+        TEST(test_an_untranslated_name_stands_beside_its_parent),
+        TEST(test_a_preferred_name_is_used_only_where_it_fits),
+        TEST(test_people_are_not_listed_beside_animals),
+        TEST(test_the_first_attributes_are_the_colours_of_pixels),
         TEST(test_people_get_no_colour_and_no_guess_at_who_they_are),
         TEST(test_a_person_with_an_animal_or_an_object_is_neither),
         TEST(test_a_garment_on_a_model_and_a_dog_at_play_keep_their_names),

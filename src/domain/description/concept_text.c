@@ -97,14 +97,15 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
 #define ATTRIBUTE_SHARE   0.8
 #define RUNNER_UP                                                                                  \
-    0.6 /* the worth, relative to the best name's, at which another may replace it                 \
+    0.4 /* the worth, relative to the best name's, at which another may replace it                 \
          */
 
 struct group {
     struct ica_candidate candidates[ICA_MAX_CANDIDATES];
     size_t n_candidates;
     struct ica_draft draft;
-    uint64_t shared; /* the attributes of nearly all members */
+    uint64_t shared;  /* the attributes of nearly all members */
+    uint64_t lacking; /* the attributes of hardly any */
     bool shows_people;
     bool is_estimate;
     bool is_fixed; /* its text does not come from its draft */
@@ -162,11 +163,18 @@ static void take_name(const struct namer *self, size_t c, const struct ica_candi
     self->is_taken[candidate->name] = true;
     group->draft.name = candidate->name;
     group->draft.second = candidate->second;
+    group->draft.is_single = self->input->clustering->clusters[c].n_members ==
+                             (candidate->second == ICA_NO_NAME ? 1 : 2);
     group->draft.attributes = find_sayable(self, group, false);
     out->score = candidate->support;
     out->is_broad = name ? name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES
                          : candidate->name == ICA_NO_NAME;
     ica_draft_write(self->input, group->draft, out->text, sizeof out->text);
+}
+
+static bool is_nearly_all(size_t part, size_t n)
+{
+    return (double)part / (double)n >= ATTRIBUTE_SHARE;
 }
 
 static void survey(const struct ica_tested_members *members, struct group *group)
@@ -178,11 +186,13 @@ static void survey(const struct ica_tested_members *members, struct group *group
         group->is_estimate |= members->scores[m]->is_estimate;
         for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
             counts[i] += members->scores[m]->attributes >> i & 1;
-            group->shared |= (uint64_t)((double)counts[i] / (double)members->n >= ATTRIBUTE_SHARE)
-                             << i;
         }
     }
-    group->shows_people = (double)(members->n - n_people) / (double)members->n < ATTRIBUTE_SHARE;
+    for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
+        group->shared |= (uint64_t)is_nearly_all(counts[i], members->n) << i;
+        group->lacking |= (uint64_t)is_nearly_all(members->n - counts[i], members->n) << i;
+    }
+    group->shows_people = !is_nearly_all(members->n - n_people, members->n);
 }
 
 static bool is_alone_in_theme(const struct ica_naming_input *input, uint16_t theme)
@@ -238,7 +248,7 @@ static void name_group(struct namer *self, size_t c)
     struct group *group = &self->groups[c];
     struct ica_description *out = &self->out[c];
     *out = (struct ica_description){0};
-    group->draft = (struct ica_draft){.is_single = cluster->n_members == 1, .is_blank = true};
+    group->draft = (struct ica_draft){.is_blank = true};
     for (size_t m = 0; m < cluster->n_members && group->draft.is_blank; m++) {
         group->draft.is_blank = ica_features_is_blank(input->features, cluster->members[m]);
     }
@@ -247,7 +257,7 @@ static void name_group(struct namer *self, size_t c)
     take_name(self, c, group->candidates[0].is_true ? group->candidates : &none);
     const struct ica_theme_label *label =
         input->scored.theme_labels ? &input->scored.theme_labels[cluster->medoid] : NULL;
-    if (label && !label->is_visual && !cluster->unclustered && !group->draft.is_single) {
+    if (label && !label->is_visual && !cluster->unclustered && cluster->n_members > 1) {
         ica_theme_label_key(self->tree, *label, out->label);
         group->is_fixed =
             group->draft.name < self->tree->n_names || group->draft.name == ICA_NO_NAME;
@@ -294,7 +304,8 @@ static void list_candidates(const struct namer *self, struct group *group,
         char text[ICA_MAX_SUGGESTION] = "";
         ica_draft_write(self->input,
                         (struct ica_draft){group->candidates[i].name, group->candidates[i].second,
-                                           .is_single = group->draft.is_single},
+                                           .is_single = group->draft.is_single &&
+                                                        group->draft.second == ICA_NO_NAME},
                         text, sizeof text);
         bool is_new = strcmp(text, out->text) != 0;
         for (size_t k = 0; k < n; k++) {
@@ -308,26 +319,40 @@ static void list_candidates(const struct namer *self, struct group *group,
 
 /* ---- Namesakes ---- */
 
-/* The details that are tried in turn: each kind of attribute, the next best name, and each fact. */
-enum { NEXT_NAME = ICA_ATTRIBUTE_KINDS, FIRST_FACT, N_DETAILS = FIRST_FACT + ICA_FACT_COUNT };
+/* The details that are tried in turn. A material or pattern has already been said. */
+enum { COLOUR, NEXT_NAME, SETTING, VIEW, FIRST_FACT, N_DETAILS = FIRST_FACT + ICA_FACT_COUNT };
 
-static void add_attribute(const struct namer *self, size_t c, enum ica_attribute_kind kind)
+/* An attribute sets a group apart if half of its namesakes lack it. */
+static void add_attributes(const struct namer *self, const size_t same[], size_t n,
+                           enum ica_attribute_kind kind)
 {
-    struct group *group = &self->groups[c];
-    uint64_t sayable = find_sayable(self, group, true);
+    uint64_t telling = 0;
     for (size_t i = 0; i < self->tree->n_attributes; i++) {
-        group->draft.attributes |= sayable & (uint64_t)(self->tree->attributes[i].kind == kind)
-                                                 << i;
+        size_t n_lacking = 0;
+        for (size_t k = 0; k < n; k++) {
+            n_lacking += self->groups[same[k]].lacking >> i & 1;
+        }
+        telling |= (uint64_t)(self->tree->attributes[i].kind == kind && n_lacking >= n / 2) << i;
     }
-    ica_draft_write(self->input, group->draft, self->out[c].text, ICA_MAX_DESCRIPTION);
+    for (size_t k = 0; k < n; k++) {
+        struct group *group = &self->groups[same[k]];
+        if (!group->is_fixed && group->shared & telling) {
+            group->draft.attributes |= find_sayable(self, group, true) & telling;
+            ica_draft_write(self->input, group->draft, self->out[same[k]].text,
+                            ICA_MAX_DESCRIPTION);
+        }
+    }
 }
 
 static void take_next_name(const struct namer *self, size_t c)
 {
     const struct group *group = &self->groups[c];
-    for (size_t i = 1; i < group->n_candidates; i++) {
+    for (size_t i = 1; i < group->n_candidates && !group->is_fixed; i++) {
         const struct ica_candidate *next = &group->candidates[i];
-        if (next->is_true && next->worth >= RUNNER_UP * group->candidates[0].worth &&
+        bool is_vaguer = group->draft.name >= self->tree->n_names
+                             ? next->name < self->tree->n_names
+                             : ica_name_implies(&self->tree->names[group->draft.name], next->name);
+        if (next->is_true && !is_vaguer && next->worth >= RUNNER_UP * group->candidates[0].worth &&
             (!self->is_taken[next->name] || next->second != ICA_NO_NAME)) {
             take_name(self, c, next);
             return;
@@ -335,29 +360,35 @@ static void take_next_name(const struct namer *self, size_t c)
     }
 }
 
-/* `same` has `n` namesakes, the best supported first. A detail that all share is dropped. */
-static void add_detail(const struct namer *self, const size_t same[], size_t n, int detail)
+/* A town or date that all namesakes share is dropped. */
+static void add_facts(const struct namer *self, const size_t same[], size_t n, enum ica_fact fact)
 {
-    char before[ICA_MAX_DESCRIPTION];
-    uint64_t attributes = self->groups[same[0]].draft.attributes;
+    size_t length = strlen(self->out[same[0]].text);
     bool differ = false;
-    memcpy(before, self->out[same[0]].text, sizeof before);
     for (size_t k = 0; k < n; k++) {
-        bool is_fixed = self->groups[same[k]].is_fixed;
-        if (detail >= FIRST_FACT) {
-            self->out[same[k]].is_broad |= !is_fixed;
-            ica_fact_append(self->input, same[k], (enum ica_fact)(detail - FIRST_FACT),
-                            self->out[same[k]].text);
-        } else if (detail < NEXT_NAME && !is_fixed) {
-            add_attribute(self, same[k], (enum ica_attribute_kind)detail);
-        } else if (k > 0 && !is_fixed) {
-            take_next_name(self, same[k]);
-        }
+        self->out[same[k]].is_broad |= !self->groups[same[k]].is_fixed;
+        ica_fact_append(self->input, same[k], fact, self->out[same[k]].text);
         differ |= strcmp(self->out[same[0]].text, self->out[same[k]].text) != 0;
     }
-    for (size_t k = 0; k < n && !differ; k++) {
-        memcpy(self->out[same[k]].text, before, sizeof before);
-        self->groups[same[k]].draft.attributes = attributes;
+    for (size_t k = 0; k < n && !differ && fact != ICA_FACT_WORDS; k++) {
+        self->out[same[k]].text[length] = '\0';
+    }
+}
+
+/* `same` has `n` namesakes, the best supported first. */
+static void add_detail(const struct namer *self, const size_t same[], size_t n, int detail)
+{
+    static const enum ica_attribute_kind kinds[] = {[COLOUR] = ICA_ATTRIBUTE_COLOUR,
+                                                    [SETTING] = ICA_ATTRIBUTE_SETTING,
+                                                    [VIEW] = ICA_ATTRIBUTE_VIEW};
+    if (detail >= FIRST_FACT) {
+        add_facts(self, same, n, (enum ica_fact)(detail - FIRST_FACT));
+    } else if (detail == NEXT_NAME) {
+        for (size_t k = 1; k < n; k++) {
+            take_next_name(self, same[k]);
+        }
+    } else {
+        add_attributes(self, same, n, kinds[detail]);
     }
 }
 

@@ -12,7 +12,7 @@
 #include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
 
-#define SIZE_PENALTY 0.3F /* the exponent by which a name's reward falls with its size */
+#define SIZE_PENALTY 0.2F /* the exponent by which a name's reward falls with its size */
 
 static enum ica_status take_row(struct ica_name_tree *tree, const struct ica_name_row *row,
                                 size_t i, struct ica_error *err)

@@ -13,8 +13,8 @@
 
 #define MAX_RARITY    3
 #define COMMON_BIAS   0.014F /* the mean bias of the everyday names */
-#define RARITY_BIAS   0.005F /* added per step of rarity */
-#define COMMON_REWARD 1.7F
+#define RARITY_BIAS   0.008F /* added per step of rarity */
+#define COMMON_REWARD 1.5F
 
 enum { SINGULAR, PLURAL, PARENT, RARITY, PROMPT };
 

@@ -12,21 +12,22 @@
 #include "domain/description/zero_shot/true_names.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "base/memory.h"
 #include "base/top_k.h"
 
-#define MIN_EMBEDDED     5    /* real SigLIP embeddings needed to ignore the estimated ones */
-#define MIN_FIT          0.15 /* a member agrees with this support, relative to its best name's */
-#define MIN_AGREEING     0.6
-#define MIN_SUPPORT      0.2
-#define SUPPORT_POWER    1.0
-#define DOUBT_POWER      0.3
-#define CONTRAST_POWER   0.3
-#define SCENE_WEIGHT     0.4 /* people would rather name a group's activity than its setting */
-#define PREFERRED_REWARD 10.0
-#define MIN_PART         0.25 /* the share of the members that each of two names needs for itself */
-#define PAIR_REWARD      0.8
+#define MIN_EMBEDDED         5   /* real SigLIP embeddings needed to ignore the estimated ones */
+#define MIN_FIT              0.2 /* a member agrees with this support, relative to its best name's */
+#define MIN_AGREEING         0.6
+#define MIN_SUPPORT          0.3
+#define MIN_ESTIMATE_SUPPORT 0.5
+#define DOUBT_POWER          0.3 /* low, since catalogue shots are far from every text */
+#define CONTRAST_POWER       0.3
+#define SCENE_WEIGHT         0.4 /* people would rather name a group's activity than its setting */
+#define PREFERRED_REWARD     10.0
+#define MIN_PART             0.25 /* the share of the members that each of two names needs for itself */
+#define PAIR_REWARD          0.8
 
 struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
                                              const struct ica_cluster *cluster)
@@ -137,13 +138,26 @@ static struct ica_candidate weigh(const struct ica_name_tester *tester, uint16_t
     double support = fmin(1, (double)tester->group.of[name]);
     double contrast = pow(1 + fmax(0, tester->totals[name] - support), -CONTRAST_POWER);
     return (struct ica_candidate){name, ICA_NO_NAME, .support = support,
-                                  .worth = pow(support, SUPPORT_POWER) *
-                                           (double)tester->tree->names[name].reward * contrast};
+                                  .worth = support * (double)tester->tree->names[name].reward *
+                                           contrast};
 }
 
 static bool is_part(uint32_t members, size_t n)
 {
-    return __builtin_popcount(members) >= fmax(2, MIN_PART * (double)n);
+    return __builtin_popcount(members) >= MIN_PART * (double)n;
+}
+
+/* People are never listed beside animals or objects. */
+static bool may_join(const struct ica_name_tree *tree, uint16_t a, uint16_t b)
+{
+    return tree->themes[tree->names[a].theme].is_people ==
+           tree->themes[tree->names[b].theme].is_people;
+}
+
+static bool is_plain_noun(const struct ica_name *name)
+{
+    return name->subject == ICA_NO_NAME && name->level <= ICA_CONCEPT_BASIC &&
+           !strstr(name->nouns[ICA_LANGUAGE_EN].plural, " and ");
 }
 
 /* A mixed group has members for which only one name is true, and others for which only another is.
@@ -159,9 +173,10 @@ static struct ica_candidate find_pair(const struct ica_name_tester *tester,
         uint32_t of_a = tester->agreeing[a->name];
         uint32_t of_b = tester->agreeing[b->name];
         double worth = PAIR_REWARD * (a->worth + b->worth);
-        if (worth > best.worth && a->support >= b->support && is_part(of_a & ~of_b, n_members) &&
+        if (worth > best.worth && may_join(tester->tree, a->name, b->name) &&
+            a->support >= b->support && is_part(of_a & ~of_b, n_members) &&
             is_part(of_b & ~of_a, n_members) && !is_part(of_a & of_b, n_members) &&
-            __builtin_popcount(of_a | of_b) >= (1 - MIN_PART) * (double)n_members) {
+            __builtin_popcount(of_a | of_b) >= MIN_AGREEING * (double)n_members) {
             best = (struct ica_candidate){a->name, b->name, true, fmin(1, a->support + b->support),
                                           worth};
         }
@@ -194,6 +209,15 @@ static void offer_preferred(const struct ica_name_tree *tree,
     }
 }
 
+/* A photo of people has many true names, which share its evidence. The small model is often sure of
+ * a wrong thing. */
+static double min_support(const struct ica_name *name, bool is_estimate)
+{
+    double least =
+        is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
+    return name->is_person || name->subject != ICA_NO_NAME ? least / 3 : least;
+}
+
 size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
                       struct ica_candidate out[ICA_MAX_CANDIDATES])
 {
@@ -205,13 +229,14 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
     for (size_t i = 0; i < tester->group.n; i++) {
         struct ica_candidate candidate = weigh(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[candidate.name];
+        double least = min_support(name, members->scores[0]->is_estimate);
         if (!name->is_sayable) {
             continue;
         }
-        if (name->subject == ICA_NO_NAME && 2 * candidate.support * trust >= MIN_SUPPORT) {
+        if (is_plain_noun(name) && 2 * candidate.support * trust >= least) {
             ica_top_k_offer(&top_nouns, &candidate);
         }
-        candidate.is_true = candidate.support * trust >= MIN_SUPPORT &&
+        candidate.is_true = candidate.support * trust >= least &&
                             __builtin_popcount(tester->agreeing[candidate.name]) >=
                                 MIN_AGREEING * (double)members->n;
         ica_top_k_offer(&top, &candidate);

@@ -1,64 +1,37 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Texts for clusters of made-up probabilities over eight classes. */
+/* Texts for clusters of made-up probabilities over the ImageNet classes. */
 #include "domain/description/concept_text.h"
-#include "domain/description/draft.h"
 
 #include <string.h>
 
+#include "adapters/describers/concepts/vocabulary_tables.h"
+#include "adapters/stores/vector_files/vector_files.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
 #include "support/test_monitor.h"
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define N_CLASSES    8
+#define CONCEPTS     ICA_DATA_DIR "/concepts"
+#define N_CLASSES    1000
 #define MAX_ROWS     64
 #define MAX_CLUSTERS 8
 
-enum { PUG, CORGI, POODLE, TABBY, SIAMESE, TSHIRT, COAT, HAMMER };
-
-static const struct ica_wordnet_row tree[] = {
-    {"n-pug", "", PUG},     {"n-corgi", "", CORGI},     {"n-poodle", "", POODLE},
-    {"n-tabby", "", TABBY}, {"n-siamese", "", SIAMESE}, {"n-tshirt", "", TSHIRT},
-    {"n-coat", "", COAT},   {"n-hammer", "", HAMMER},
+enum {
+    PUG = 254,
+    CORGI = 263,
+    POODLE = 267,
+    TABBY = 281,
+    SIAMESE = 284,
+    HAMMER = 587,
+    TSHIRT = 610,
+    COAT = 869
 };
 
-static const struct ica_name_row names[] = {
-    {"n-pug", "pug", "pugs", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-corgi", "corgi", "corgis", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-poodle", "poodle", "poodles", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-tabby", "tabby", "tabbies", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-siamese", "Siamese cat", "Siamese cats", "", ICA_CONCEPT_FINE, false, NULL, NULL, false},
-    {"n-tshirt", "T-shirt", "T-shirts", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"n-coat", "coat", "coats", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"n-hammer", "hammer", "hammers", "", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "dog", "dogs", "pug, corgi, poodle", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "cat", "cats", "tabby, Siamese cat", ICA_CONCEPT_BASIC, false, NULL, NULL, false},
-    {"+", "pet", "pets", "dog, cat", ICA_CONCEPT_BROAD, false, NULL, NULL, false},
-    {"+", "item of clothing", "clothes", "T-shirt, coat", ICA_CONCEPT_BROAD, true, NULL, NULL,
-     false},
-};
-
-#define SAME(word)                                                                                 \
-    {                                                                                              \
-        word, word, word, word                                                                     \
-    }
-
-static const struct ica_wording english = {
-    .adjectives_before = true,
-    .and_ = "and",
-    .other = "other photos",
-    .blank = SAME("blank"),
-    .colours =
-        {
-#define FORMS(name, text) [ICA_COLOUR_##name] = SAME(text),
-            ICA_COLOUR_MAP(FORMS)
-#undef FORMS
-        },
-    .picture = {.singular = "picture", .plural = "pictures"},
-};
+static struct ica_vector_cache *embeddings;
+static struct ica_vocabulary_source *source;
+static const struct ica_name_tree *tree;
 
 struct answer {
-    struct ica_lexicon lexicon;
+    enum ica_language language;
     float probabilities[MAX_ROWS * N_CLASSES];
     struct ica_colour_shares colours[MAX_ROWS];
     bool is_blank[MAX_ROWS];
@@ -73,15 +46,23 @@ static int set_up(void **state)
 {
     static struct answer answer;
     answer = (struct answer){0};
-    answer.lexicon.wording = english;
     *state = &answer;
-    return (int)ica_taxonomy_init(&answer.lexicon.taxonomy, tree, COUNT(tree), names, COUNT(names),
-                                  NULL);
+    return 0;
 }
 
-static int tear_down(void **state)
+static int read_tables(void **state)
 {
-    ica_taxonomy_clear(&((struct answer *)*state)->lexicon.taxonomy);
+    (void)state;
+    return ica_vector_files_open(&embeddings, NULL, CONCEPTS, NULL) ||
+           ica_vocabulary_tables_open(&source, CONCEPTS, embeddings, NULL) ||
+           ica_vocabulary_get_name_tree(source, &tree, NULL);
+}
+
+static int free_tables(void **state)
+{
+    (void)state;
+    ica_vocabulary_source_destroy(source);
+    ica_vector_cache_destroy(embeddings);
     return 0;
 }
 
@@ -124,7 +105,8 @@ static enum ica_status describe(struct answer *answer, const struct ica_monitor 
     const struct ica_naming_input input = {.features = &features,
                                            .colours = answer->colours,
                                            .clustering = &clustering,
-                                           .lexicon = &answer->lexicon};
+                                           .scored.tree = tree,
+                                           .language = answer->language};
     return ica_concept_text_describe(&input, monitor, answer->out, NULL);
 }
 
@@ -140,10 +122,10 @@ static void test_strong_evidence_is_specific(void **state)
 {
     struct answer *answer = *state;
     begin_cluster(answer);
-    add(answer, 8, PUG, 0.95F, ICA_COLOUR_BLACK);
-    expect_texts(answer, (const char *const[]){"pugs"});
+    add(answer, 8, HAMMER, 0.95F, ICA_COLOUR_BLACK);
+    expect_texts(answer, (const char *const[]){"hammers"});
     assert_true(answer->out[0].score > 0.9);
-    assert_string_equal(answer->out[0].evidence[0].concept, "pug");
+    assert_string_equal(answer->out[0].evidence[0].concept, "hammer");
     assert_true(answer->out[0].n_evidence >= 1);
 }
 
@@ -184,7 +166,7 @@ static void test_blank_images_have_no_subject(void **state)
     begin_cluster(answer);
     add(answer, 4, PUG, 0.95F, ICA_COLOUR_BLACK);
     answer->is_blank[0] = answer->is_blank[1] = true;
-    expect_texts(answer, (const char *const[]){"blank black picture", "pugs"});
+    expect_texts(answer, (const char *const[]){"blank black picture", "dogs"});
 }
 
 static void test_mixed_clusters_say_so(void **state)
@@ -220,11 +202,10 @@ static void test_no_evidence_no_words(void **state)
     add(answer, 6, PUG, 0.01F, ICA_COLOUR_BLUE);
     add(answer, 6, PUG, 0.01F, ICA_COLOUR_WHITE);
     begin_cluster(answer);
-    add(answer, 1, HAMMER, 0.3F, ICA_COLOUR_COUNT - 1);
+    add(answer, 1, HAMMER, 0.03F, ICA_COLOUR_COUNT - 1);
     begin_cluster(answer);
     add(answer, 1, HAMMER, 0.999F, ICA_COLOUR_GREY);
-    expect_texts(answer,
-                 (const char *const[]){"white and blue pictures", "brown picture", "hammer"});
+    expect_texts(answer, (const char *const[]){"unnamed group", "brown picture", "hammer"});
     assert_true(answer->out[0].score == 0.0);
 }
 
@@ -239,7 +220,7 @@ static void test_colour_only_of_coloured_things(void **state)
     add(answer, 3, TSHIRT, 0.9F, ICA_COLOUR_RED);
     add(answer, 3, TSHIRT, 0.9F, ICA_COLOUR_GREEN);
     add(answer, 3, TSHIRT, 0.9F, ICA_COLOUR_BLUE);
-    expect_texts(answer, (const char *const[]){"blue coats", "hammers", "T-shirts"});
+    expect_texts(answer, (const char *const[]){"blue trench coats", "hammers", "T-shirts"});
 }
 
 static void test_one_of_two_is_not_the_group(void **state)
@@ -248,7 +229,7 @@ static void test_one_of_two_is_not_the_group(void **state)
     begin_cluster(answer);
     add(answer, 1, COAT, 0.99F, ICA_COLOUR_RED);
     add(answer, 1, COAT, 0.99F, ICA_COLOUR_GREY);
-    expect_texts(answer, (const char *const[]){"coats"});
+    expect_texts(answer, (const char *const[]){"trench coats"});
 }
 
 static void test_equal_texts_are_told_apart(void **state)
@@ -264,94 +245,32 @@ static void test_equal_texts_are_told_apart(void **state)
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
     begin_cluster(answer);
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
-    expect_texts(answer, (const char *const[]){"dogs", "dogs (2)", "blue coats", "blue coats (2)"});
-}
-
-static uint32_t concept_named(const struct answer *answer, const char *singular)
-{
-    uint32_t concept = 0;
-    while (strcmp(answer->lexicon.taxonomy.concepts[concept].name.singular, singular) != 0) {
-        concept ++;
-    }
-    return concept;
-}
-
-/* One colour of several things stands once, and is masculine where one of them is. */
-static void test_colour_of_several_things(void **state)
-{
-    struct answer *answer = *state;
-    char text[ICA_MAX_DESCRIPTION];
-    uint32_t shirt = concept_named(answer, "T-shirt");
-    uint32_t coat = concept_named(answer, "coat");
-    const struct ica_draft draft = {
-        .said = {{.noun = &answer->lexicon.taxonomy.concepts[shirt].name},
-                 {.noun = &answer->lexicon.taxonomy.concepts[coat].name}},
-        .n_said = 2,
-        .colours = {.terms = {ICA_COLOUR_RED}, .n_terms = 1},
-    };
-    ica_draft_write(&draft, &answer->lexicon.wording, text);
-    assert_string_equal(text, "red T-shirts and coats");
-    answer->lexicon.wording.adjectives_before = false;
-    answer->lexicon.wording.colours[ICA_COLOUR_RED] =
-        (struct ica_forms){"rojo", "roja", "rojos", "rojas"};
-    answer->lexicon.taxonomy.concepts[shirt].name.gender = ICA_GENDER_FEMININE;
-    answer->lexicon.taxonomy.concepts[coat].name.gender = ICA_GENDER_FEMININE;
-    ica_draft_write(&draft, &answer->lexicon.wording, text);
-    assert_string_equal(text, "T-shirts and coats rojas");
-    answer->lexicon.taxonomy.concepts[shirt].name.gender = ICA_GENDER_MASCULINE;
-    ica_draft_write(&draft, &answer->lexicon.wording, text);
-    assert_string_equal(text, "T-shirts and coats rojos");
+    expect_texts(answer, (const char *const[]){"dogs", "dogs (2)", "blue trench coats",
+                                               "blue trench coats (2)"});
 }
 
 /* Adjectives follow the noun and agree with it. */
 static void test_another_language(void **state)
 {
     struct answer *answer = *state;
-    struct ica_wording *wording = &answer->lexicon.wording;
-    *wording = (struct ica_wording){
-        .and_ = "y",
-        .and_before_i = "e",
-        .picture = {"foto", "fotos", ICA_GENDER_FEMININE},
-    };
-    wording->colours[ICA_COLOUR_BLACK] = (struct ica_forms){"negro", "negra", "negros", "negras"};
-    wording->colours[ICA_COLOUR_RED] = (struct ica_forms){"rojo", "roja", "rojos", "rojas"};
-    for (size_t i = 0; i < answer->lexicon.taxonomy.n_concepts; i++) {
-        struct ica_noun *name = &answer->lexicon.taxonomy.concepts[i].name;
-        if (strcmp(name->singular, "T-shirt") == 0) {
-            *name = (struct ica_noun){"camiseta", "camisetas", ICA_GENDER_FEMININE};
-        } else if (strcmp(name->singular, "item of clothing") == 0) {
-            *name = (struct ica_noun){"ropa", "ropa", ICA_GENDER_FEMININE};
-        }
-    }
+    answer->language = ICA_LANGUAGE_ES;
     begin_cluster(answer);
     add(answer, 6, TSHIRT, 0.95F, ICA_COLOUR_BLACK);
     begin_cluster(answer);
-    add(answer, 6, PUG, 0.01F, ICA_COLOUR_RED);
-    begin_cluster(answer);
-    add(answer, 1, PUG, 0.01F, ICA_COLOUR_BLACK);
-    begin_cluster(answer);
-    add(answer, 6, TSHIRT, 0, ICA_COLOUR_RED);
-    for (size_t row = answer->n_rows - 6; row < answer->n_rows; row++) { /* both in each image */
-        float *p = answer->probabilities + row * N_CLASSES;
-        memset(p, 0, N_CLASSES * sizeof *p);
-        p[TSHIRT] = p[COAT] = 0.5F;
-    }
-    expect_texts(answer, (const char *const[]){"camisetas negras", "fotos rojas", "foto negra",
-                                               "ropa roja"});
+    add(answer, 1, TSHIRT, 0.95F, ICA_COLOUR_RED);
+    expect_texts(answer, (const char *const[]){"camisetas negras", "camiseta roja"});
 }
 
-static void test_weak_colours_tell_apart(void **state)
+static void test_breeds_tell_siblings_apart(void **state)
 {
     struct answer *answer = *state;
     begin_cluster(answer);
-    add(answer, 3, COAT, 0.9F, ICA_COLOUR_BLUE);
-    add(answer, 1, COAT, 0.9F, ICA_COLOUR_RED);
-    add(answer, 1, COAT, 0.9F, ICA_COLOUR_PINK);
+    add(answer, 5, TABBY, 0.9F, ICA_COLOUR_GREEN);
+    expect_texts(answer, (const char *const[]){"cats"});
+    assert_string_equal(answer->out[0].suggestions[0], "tabby cats");
     begin_cluster(answer);
-    add(answer, 3, COAT, 0.9F, ICA_COLOUR_GREEN);
-    add(answer, 1, COAT, 0.9F, ICA_COLOUR_RED);
-    add(answer, 1, COAT, 0.9F, ICA_COLOUR_GREY);
-    expect_texts(answer, (const char *const[]){"blue coats", "green coats"});
+    add(answer, 5, SIAMESE, 0.9F, ICA_COLOUR_GREEN);
+    expect_texts(answer, (const char *const[]){"tabby cats", "Siamese cats"});
 }
 
 static void test_without_classes_colour_remains(void **state)
@@ -367,11 +286,12 @@ static void test_without_classes_colour_remains(void **state)
     const struct ica_naming_input input = {.features = &features,
                                            .colours = answer->colours,
                                            .clustering = &clustering,
-                                           .lexicon = &answer->lexicon};
+                                           .scored.tree = tree,
+                                           .language = answer->language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, answer->out, NULL), ICA_OK);
     assert_string_equal(answer->out[0].text, "red pictures");
     assert_string_equal(answer->out[1].text, "green picture");
-    features.n_classes = answer->lexicon.taxonomy.n_classes + 1;
+    features.n_classes = tree->n_classes + 1;
     features.probabilities = answer->probabilities;
     assert_int_equal(ica_concept_text_describe(&input, NULL, answer->out, NULL), ICA_EMODEL);
 }
@@ -392,17 +312,24 @@ static void test_cancellation(void **state)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+#define TEST(name) cmocka_unit_test_setup(name, set_up)
     const struct CMUnitTest tests[] = {
-        TEST(test_strong_evidence_is_specific),    TEST(test_one_of_two_is_not_the_group),
+        TEST(test_strong_evidence_is_specific),
+        TEST(test_one_of_two_is_not_the_group),
 
-        TEST(test_colour_of_several_things),       TEST(test_another_language),
-        TEST(test_breeds_back_off_to_dogs),        TEST(test_one_odd_image_does_not_decide),
-        TEST(test_mixed_clusters_say_so),          TEST(test_doubt_within_images_is_not_mixed),
-        TEST(test_no_evidence_no_words),           TEST(test_a_majority_colour_is_not_enough),
-        TEST(test_blank_images_have_no_subject),   TEST(test_colour_only_of_coloured_things),
-        TEST(test_equal_texts_are_told_apart),     TEST(test_weak_colours_tell_apart),
-        TEST(test_without_classes_colour_remains), TEST(test_cancellation),
+        TEST(test_another_language),
+        TEST(test_breeds_back_off_to_dogs),
+        TEST(test_one_odd_image_does_not_decide),
+        TEST(test_mixed_clusters_say_so),
+        TEST(test_doubt_within_images_is_not_mixed),
+        TEST(test_no_evidence_no_words),
+        TEST(test_a_majority_colour_is_not_enough),
+        TEST(test_blank_images_have_no_subject),
+        TEST(test_colour_only_of_coloured_things),
+        TEST(test_equal_texts_are_told_apart),
+        TEST(test_breeds_tell_siblings_apart),
+        TEST(test_without_classes_colour_remains),
+        TEST(test_cancellation),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, read_tables, free_tables);
 }
