@@ -3,6 +3,7 @@
 #include "cli/cluster_run.h"
 
 #include "application/runs/categories.h"
+#include "application/runs/user_vocabulary.h"
 
 enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engine *engine,
                                      const struct ica_settings *settings, uint32_t thumbnail_side,
@@ -28,6 +29,7 @@ enum ica_status ica_cluster_run_open(struct ica_run **out, const struct ica_engi
                                "--phrases uses the zero-shot describer, which needs a model with a "
                                "text encoder. Choose one with --model.");
     }
+    status = status ? status : ica_user_vocabulary_check(engine, &settings->grouping, err);
     status = status ? status : ica_categories_check(engine, &settings->grouping, err);
     return status ? status : ica_run_open(out, engine, &options, monitor, err);
 }

@@ -10,6 +10,8 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "application/runs/user_vocabulary.h"
+#include "base/file_io.h"
 #include "base/text.h"
 #include "base/text_file.h"
 #include "cli/command_table.h"
@@ -18,8 +20,9 @@
 #include "domain/dataset/class_list.h"
 #include "ports/describer.h"
 
-#define MAX_CONFIG_BYTES (64 * 1024)
-#define MAX_ORIGIN       200
+#define MAX_VOCABULARY_FILE ((size_t)16 << 20) /* a table may have many other columns */
+#define MAX_CONFIG_BYTES    (64 * 1024)
+#define MAX_ORIGIN          200
 
 /* Where a setting comes from, the stronger the higher. */
 enum source { SOURCE_NONE, SOURCE_DEFAULT, SOURCE_FILE, SOURCE_ENVIRONMENT, SOURCE_FLAG };
@@ -278,25 +281,32 @@ static enum ica_status read_names_file(struct ica_settings *settings, struct ica
     if (!is_names_file(path)) {
         return ICA_OK;
     }
-    struct ica_buffer file;
     struct ica_buffer names;
-    ica_buffer_init(&file, MAX_CONFIG_BYTES);
     ica_buffer_init(&names, MAX_CONFIG_BYTES);
-    enum ica_status status = ica_text_file_read(path, &file, err);
-    char *text = ica_text_copy_legacy(ica_buffer_text(&file), file.size);
-    if (!status) {
-        status = text ? ica_class_list_read(text, &names, err) : ica_error_nomem(err, "the names");
-    }
-    if (!status && names.size == 0) {
-        status = ica_error_set(err, ICA_EINVALID, "The file is empty.");
-    }
+    enum ica_status status = ica_file_read(path, &names, err);
+    status = status ? status : ica_class_list_decode(&names, err);
     status = status ? ica_error_prefix(err, status, "--into %.200s: ", path)
                     : ica_option_set(ica_option_find(settings->command, "into"),
                                      ica_buffer_text(&names), path, true, settings, err);
-    free(text);
     ica_buffer_clear(&names);
-    ica_buffer_clear(&file);
     return status;
+}
+
+/* The same for `--vocabulary`, where any value that is not a list is a path. */
+static enum ica_status read_vocabulary(struct ica_settings *settings, struct ica_error *err)
+{
+    const char *path = settings->grouping.vocabulary;
+    if (!*path || strchr(path, '\n') || (strchr(path, ',') && !is_names_file(path))) {
+        return ICA_OK;
+    }
+    struct ica_phrases names = {0};
+    ica_buffer_init(&settings->vocabulary, MAX_VOCABULARY_FILE);
+    enum ica_status status = ica_file_read(path, &settings->vocabulary, err);
+    status = status ? status : ica_class_list_decode(&settings->vocabulary, err);
+    settings->grouping.vocabulary = ica_buffer_text(&settings->vocabulary);
+    status = status ? status : ica_user_vocabulary_read(&settings->grouping, &names, err);
+    ica_phrases_clear(&names);
+    return status ? ica_error_prefix(err, status, "--vocabulary %.200s: ", path) : ICA_OK;
 }
 
 /* What the user gave. What is in the config file for another strategy than that of a flag is no
@@ -370,6 +380,7 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
         status = read_defaults(&reading, err);
     }
     status = status ? status : read_names_file(settings, err);
+    status = status ? status : read_vocabulary(settings, err);
     note_given(&reading, &settings->grouping);
     settings->has_limit = reading.sources[offsetof(struct ica_settings, limit)] > SOURCE_DEFAULT;
     settings->has_format_flag =
@@ -387,5 +398,6 @@ const char *ica_settings_scheme(const struct ica_settings *settings)
 void ica_settings_clear(struct ica_settings *settings)
 {
     ica_buffer_clear(&settings->config_text);
+    ica_buffer_clear(&settings->vocabulary);
     *settings = (struct ica_settings){0};
 }

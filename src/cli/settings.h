@@ -204,6 +204,7 @@ struct ica_settings {
     int rights;          /* enum ica_rights */
 
     struct ica_buffer config_text; /* owned; the content of the config file */
+    struct ica_buffer vocabulary;  /* owned; the names in the file of --vocabulary */
 };
 
 /* Read the arguments, the environment and the config file into the all-zero `*settings`. The

@@ -14,8 +14,9 @@
  */
 #define ICA_STAGE_PHRASES "phrases" /* done: phrases */
 
-/* The command line shows this part of "clustering" on its own. */
-#define ICA_STAGE_SIGLIP "SigLIP" /* done: images that were not cached */
+/* The command line shows these parts of "clustering" on their own. */
+#define ICA_STAGE_SIGLIP     "SigLIP"     /* done: images that were not cached */
+#define ICA_STAGE_VOCABULARY "vocabulary" /* done: names that were not cached */
 
 #define ICA_STAGE_CONVERTING "converting" /* installing a model; done: bytes of weights */
 

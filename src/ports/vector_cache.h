@@ -24,7 +24,8 @@ struct ica_vector_cache;
 
 struct ica_vector_cache_ops {
     /* Fill `out` with the n x dim floats cached under `key`, the SHA-256 of all they depend on.
-     * Fails with ICA_ENOTFOUND (missing, incomplete or of another size), ICA_ENOMEM. */
+     * Fails with ICA_ENOTFOUND (missing, incomplete or of another size), ICA_ENOMEM; `out` is
+     * then unchanged. */
     enum ica_status (*load)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
                             size_t n, size_t dim, float *out, struct ica_error *err);
 

@@ -2,6 +2,7 @@
 /* The precomputed class-name embeddings of SigLIP, with a text encoder that only counts calls. */
 #include "support/cmocka_all.h"
 
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +24,7 @@ struct fixture {
     size_t n_encoded;
     size_t last_done; /* from the last progress report */
     size_t last_total;
+    const char *cache_folder;
     struct ica_phrases names;
     struct ica_vector_cache *cache;
     struct ica_phrase_vectors *vectors;
@@ -83,7 +85,8 @@ static const float *get_rows(struct fixture *it, const char *precomputed_folder)
     ica_phrase_vectors_close(it->vectors);
     ica_vector_cache_destroy(it->cache);
     it->n_encoded = 0;
-    assert_int_equal(ica_vector_files_open(&it->cache, NULL, precomputed_folder, NULL), ICA_OK);
+    assert_int_equal(ica_vector_files_open(&it->cache, it->cache_folder, precomputed_folder, NULL),
+                     ICA_OK);
     assert_int_equal(ica_phrase_vectors_open(&it->vectors, &it->names, it->cache, NULL), ICA_OK);
     assert_int_equal(ica_phrase_vectors_get(it->vectors, &it->encoder, &monitor, &rows, NULL),
                      ICA_OK);
@@ -111,6 +114,35 @@ static void test_only_new_names_are_encoded(void **state)
     assert_true(rows[DIM] == rows[DIM + 1]);
     assert_int_equal(it->last_done, 1);
     assert_int_equal(it->last_total, 2);
+}
+
+static void test_an_edit_of_a_long_list_encodes_few_names(void **state)
+{
+    struct fixture *it = *state;
+    char folder[] = "/tmp/ica-phrases-XXXXXX";
+    char text[64];
+    it->cache_folder = mkdtemp(folder);
+    it->encoder.model.dim = 4;
+    for (int i = 0; i < 2000; i++) {
+        (void)snprintf(text, sizeof text, "article %d", i);
+        assert_int_equal(ica_phrases_add(&it->names, text, strlen(text), NULL), ICA_OK);
+    }
+    (void)get_rows(it, NULL);
+    assert_int_equal(it->n_encoded, it->names.n);
+    assert_float_equal(get_rows(it, NULL)[4000], 0.5, 1e-6);
+    assert_int_equal(it->n_encoded, 0);
+    free(it->names.texts[0]);
+    memmove(it->names.texts, it->names.texts + 1, --it->names.n * sizeof *it->names.texts);
+    (void)get_rows(it, NULL);
+    assert_in_range(it->n_encoded, 1, 100);
+    glob_t files;
+    (void)snprintf(text, sizeof text, "%s/*", folder);
+    assert_int_equal(glob(text, 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        assert_int_equal(unlink(files.gl_pathv[i]), 0);
+    }
+    globfree(&files);
+    assert_int_equal(rmdir(folder), 0);
 }
 
 static void test_other_weights_encode_everything(void **state)
@@ -148,6 +180,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_names_of_the_vocabulary_are_precomputed, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(test_only_new_names_are_encoded, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_an_edit_of_a_long_list_encodes_few_names, setup,
+                                        teardown),
         cmocka_unit_test_setup_teardown(test_other_weights_encode_everything, setup, teardown),
         cmocka_unit_test_setup_teardown(test_a_damaged_file_is_ignored, setup, teardown),
     };

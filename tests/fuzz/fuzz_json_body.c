@@ -29,13 +29,13 @@ static void bring(struct ica_http_exchange *exchange, const uint8_t *data, size_
 static void read_texts(struct ica_http_members *members)
 {
     char text[MAX_TEXT_BYTES];
-    char settings[ICA_MAX_GROUPING_SETTINGS + 1];
+    const char *settings;
     struct ica_grouping_options options;
     if (ica_http_member_text(members, "text", text, sizeof text)) {
         size_t length = strnlen(text, sizeof text);
         ica_fuzz_check(length > 0 && length < sizeof text && ica_text_is_utf8(text, length));
     }
-    if (ica_http_member_settings(members, settings)) {
+    if (ica_http_member_settings(members, &settings)) {
         const struct ica_grouping_options defaults = ica_grouping_options_default();
         (void)!ica_grouping_settings_read(settings, &defaults, &options, NULL);
     }
@@ -90,6 +90,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         good = ica_http_members_end(&members);
     }
     ica_fuzz_check(good == (request.problem.status == 0));
+    ica_buffer_clear(&request.settings);
     json_decref(request.json);
     ica_http_exchange_clear(&request.exchange);
     return 0;

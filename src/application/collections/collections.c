@@ -11,6 +11,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/search/catalogue_cache.h"
 #include "application/runs/categories.h"
+#include "application/runs/user_vocabulary.h"
 #include "base/memory.h"
 #include "base/random_id.h"
 #include "base/text.h"
@@ -111,6 +112,7 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
                              "the models.",
                              model);
     }
+    status = status ? status : ica_user_vocabulary_check(&engine, &options, err);
     return status ? status : ica_categories_check(&engine, &options, err);
 }
 

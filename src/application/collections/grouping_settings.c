@@ -2,7 +2,7 @@
 /* Parses and writes a grouping's options in their stored form: "strategy=kmeans&clusters=12". */
 #include "application/collections/grouping_settings.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -52,19 +52,18 @@ enum ica_status ica_grouping_settings_read(const char *settings,
                                            const struct ica_grouping_options *defaults,
                                            struct ica_grouping_options *out, struct ica_error *err)
 {
-    char text[ICA_MAX_GROUPING_SETTINGS + 1];
-    enum ica_status status = ICA_OK;
-    *out = *defaults;
-    if (strlen(settings) >= sizeof text) {
-        return ica_error_set(err, ICA_EINVALID,
-                             "The grouping's options exceed the limit of %d bytes.",
-                             ICA_MAX_GROUPING_SETTINGS);
-    }
-    (void)snprintf(text, sizeof text, "%s", settings);
+    char *text = ica_text_copy(settings);
     char *rest = text;
+    enum ica_status status = text ? ICA_OK : ica_error_nomem(err, "the options");
+    *out = *defaults;
     for (const char *name, *value; !status && (name = ica_settings_text_next(&rest, &value));) {
-        status = *name ? set_option(name, value, out, err) : ICA_OK;
+        if (strcmp(name, ICA_VOCABULARY_OPTION) == 0) {
+            out->stored_settings = settings;
+        } else if (*name) {
+            status = set_option(name, value, out, err);
+        }
     }
+    free(text);
     return status ? status : ica_clustering_options_check(&out->clustering, err);
 }
 
@@ -73,21 +72,23 @@ void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_
     ica_settings_text_get(settings, EMBEDDINGS, model, ICA_MAX_MODEL_NAME);
 }
 
-void ica_grouping_settings_write(const struct ica_grouping_options *options, const char *model,
-                                 char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+enum ica_status ica_grouping_settings_write(const struct ica_grouping_options *options,
+                                            const char *model, struct ica_buffer *settings,
+                                            struct ica_error *err)
 {
-    settings[0] = 0;
-    if (*model) {
-        (void)ica_settings_text_add(settings, EMBEDDINGS, model);
-    }
-    for (size_t i = 0; i < ica_n_grouping_options(); i++) {
+    enum ica_status status =
+        *model ? ica_settings_text_add(settings, EMBEDDINGS, model, err) : ICA_OK;
+    for (size_t i = 0; i < ica_n_grouping_options() && !status; i++) {
         const struct ica_option *option = ica_grouping_option_at(i);
         char name[ICA_MAX_OPTION_NAME];
         char value[ICA_MAX_OPTION_LIST];
         if (options->given >> i & 1) {
             ica_option_field_name(option, name);
             ica_option_value(option, (const char *)options + option->offset, value, sizeof value);
-            (void)ica_settings_text_add(settings, name, value); /* valid options always fit */
+            bool is_long = strcmp(name, ICA_VOCABULARY_OPTION) == 0;
+            status =
+                ica_settings_text_add(settings, name, is_long ? options->vocabulary : value, err);
         }
     }
+    return status;
 }

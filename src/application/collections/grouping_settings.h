@@ -9,7 +9,8 @@
 #include "domain/collection/settings_text.h"
 #include "domain/model.h"
 
-/* Parse `settings`, taking missing options from `defaults`. The describer's name is static.
+/* Parse `settings`, taking missing options from `defaults`. The describer's name is static, and
+ * `settings` is borrowed.
  * ICA_EINVALID: the message names the option and what is allowed. */
 enum ica_status ica_grouping_settings_read(const char *settings,
                                            const struct ica_grouping_options *defaults,
@@ -20,7 +21,8 @@ enum ica_status ica_grouping_settings_read(const char *settings,
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME]);
 
 /* Serialise the options that the user set (`given`), and `model` unless it is "". */
-void ica_grouping_settings_write(const struct ica_grouping_options *options, const char *model,
-                                 char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+enum ica_status ica_grouping_settings_write(const struct ica_grouping_options *options,
+                                            const char *model, struct ica_buffer *settings,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -3,10 +3,12 @@
 #include "application/collections/optimistic_change.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
+#include "base/text.h"
 
 struct grouping_builder {
     struct ica_change_maker base;
@@ -15,21 +17,25 @@ struct grouping_builder {
     const char *settings;
     int64_t id; /* 0 = create a grouping */
     char old_name[ICA_MAX_COLLECTION_NAME];
-    char old_settings[ICA_MAX_GROUPING_SETTINGS + 1];
+    char *old_settings; /* owned */
 };
 
 static enum ica_status copy_old_settings(void *context, const struct ica_grouping_summary *summary,
                                          struct ica_error *err)
 {
     struct grouping_builder *builder = context;
-    (void)err;
-    if (summary->grouping.id == builder->id) {
-        (void)snprintf(builder->old_name, sizeof builder->old_name, "%s", summary->grouping.name);
-        (void)snprintf(builder->old_settings, sizeof builder->old_settings, "%s",
-                       summary->grouping.settings);
-        builder->grouping.is_due = summary->grouping.is_due;
+    if (summary->grouping.id != builder->id) {
+        return ICA_OK;
     }
-    return ICA_OK;
+    (void)snprintf(builder->old_name, sizeof builder->old_name, "%s", summary->grouping.name);
+    builder->grouping.is_due = summary->grouping.is_due;
+    if (builder->settings) {
+        builder->grouping.is_due |= strcmp(builder->settings, summary->grouping.settings) != 0;
+        return ICA_OK;
+    }
+    free(builder->old_settings);
+    builder->grouping.settings = builder->old_settings = ica_text_copy(summary->grouping.settings);
+    return builder->old_settings ? ICA_OK : ica_error_nomem(err, "the options");
 }
 
 static enum ica_status make_grouping(struct ica_change_maker *base,
@@ -43,14 +49,13 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
                              (long long)builder->id);
     }
-    builder->grouping = (struct ica_grouping){
-        .id = builder->id ? builder->id : found.last_id + 1,
-        .name = builder->name ? builder->name : builder->old_name,
-        .settings = builder->settings ? builder->settings : builder->old_settings,
-        .reason = "",
-        .is_due = true};
+    builder->grouping =
+        (struct ica_grouping){.id = builder->id ? builder->id : found.last_id + 1,
+                              .name = builder->name ? builder->name : builder->old_name,
+                              .settings = builder->settings ? builder->settings : "",
+                              .reason = "",
+                              .is_due = true};
     status = status ? status : queries->ops->groupings(queries, copy_old_settings, builder, err);
-    builder->grouping.is_due |= strcmp(builder->grouping.settings, builder->old_settings) != 0;
     *(builder->id ? &change->grouping_settings : &change->grouping) = &builder->grouping;
     return status;
 }
@@ -68,6 +73,7 @@ enum ica_status ica_collections_put_grouping(struct ica_collections *self, const
     if (!status) {
         status = ica_optimistic_change(self, id, revision, &builder.base, err);
     }
+    free(builder.old_settings);
     *grouping = builder.grouping.id;
     return status;
 }

@@ -15,6 +15,19 @@
 #define ICA_DEFAULT_PROMPT                                                                         \
     "a photo of a {}" /* the prompt that CLIP was evaluated with (Radford 2021) */
 
+struct ica_phrase_encoder {
+    struct ica_text_embedder *text;
+    struct ica_vector_cache *cache; /* may be NULL */
+    const struct ica_monitor *monitor;
+    const char *stage; /* what the monitor receives */
+};
+
+/* Fill `rows` with one unit vector per phrase. After an edit of the list or a cancellation, most
+ * come from the cache. Fails like ica_phrase_vectors_get(), which also keeps them in memory. */
+enum ica_status ica_phrases_embed(const struct ica_phrases *phrases,
+                                  const struct ica_phrase_encoder *encoder, float rows[],
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
 struct ica_phrase_vectors;
 
 /* `phrases` and `cache` are borrowed; `cache` may be NULL. Fails with ICA_ENOMEM. */

@@ -13,6 +13,7 @@
 #include "application/runs/run_features.h"
 #include "application/runs/run_item.h"
 #include "application/runs/run_steps.h"
+#include "application/runs/user_vocabulary.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
@@ -519,6 +520,7 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     const struct ica_engine *engine = &run->context.engine;
     struct ica_run_pictures pictures;
     struct ica_run_scores scores = {0};
+    struct ica_phrases vocabulary = {0};
     enum ica_status status = wait_for_files(run, err);
     if (!status) {
         status = ica_run_features_collect(features, run->items, run->n_items, result, err);
@@ -535,8 +537,10 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,
                                      run->monitor, err);
     }
+    status = status ? status : ica_user_vocabulary_embed(options, &vocabulary, &scores, err);
     status = status ? status : visit(context, &scores, err);
     ica_run_scores_clear(&scores);
+    ica_phrases_clear(&vocabulary);
     return status;
 }
 

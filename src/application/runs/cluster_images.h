@@ -36,6 +36,7 @@
 #include "ports/executor.h"
 #include "ports/feature_cache.h"
 #include "ports/pictures.h"
+#include "ports/vector_cache.h"
 #include "ports/video_reader.h"
 #include "ports/vocabulary.h"
 
@@ -56,11 +57,12 @@ struct ica_engine {
     struct ica_concept_store *own_concepts;   /* the user's few-shot concepts; NULL: unsupported */
     struct ica_feature_cache *features;       /* NULL: no caching */
     struct ica_vocabulary_source *vocabulary; /* NULL: none */
+    struct ica_vector_cache *text_vectors;    /* NULL: no caching */
     struct ica_second_embedder *siglip;       /* NULL: it is not installed */
     struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
     /* Clients wait for its runs and may time out; its collections catch up in the background. */
     bool is_server;
-    bool has_siglip_stage; /* monitors get ICA_STAGE_SIGLIP, which the APIs do not have */
+    bool has_siglip_stage; /* monitors get the stages of SigLIP, which the APIs do not have */
 };
 
 #define ICA_MAX_IMAGES 1000000

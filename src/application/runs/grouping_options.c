@@ -91,6 +91,11 @@ static const struct ica_option options[] = {
      .help = "sort into your own groups, such as `receipts, pets, whiteboards`",
      .details = "Names are separated by commas or by line breaks. On the command line, a value "
                 "that names a file, such as `names.txt` or `classes.csv`, is read from it."},
+    {.name = ICA_VOCABULARY_OPTION, .type = ICA_OPTION_TEXT, INTO(vocabulary),
+     .group = "Model and descriptions", .argument = "FILE",
+     .help = "names to prefer, such as a list of species",
+     .details = "A file with up to 20,000 names, or the names themselves, separated by commas or "
+                "by line breaks. Unlike `into`, it forces no image into them. It needs SigLIP."},
 };
 /* clang-format on */
 

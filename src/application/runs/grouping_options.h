@@ -35,10 +35,15 @@ struct ica_grouping_options {
     enum ica_themes themes;
     char by[ICA_MAX_OPTION_NAME];   /* a list of aspects */
     char into[ICA_MAX_OPTION_LIST]; /* a list of the user's own categories */
-    enum ica_language language;     /* for the descriptions and the explanation of the grouping */
-    int name_is_text;               /* bool: documents call a group by its text, not its number */
+    const char *vocabulary;         /* a list of preferred names; borrowed, may be NULL */
+    /* A collection's settings, if they have a vocabulary, which then counts instead; borrowed. */
+    const char *stored_settings;
+    enum ica_language language; /* for the descriptions and the explanation of the grouping */
+    int name_is_text;           /* bool: documents call a group by its text, not its number */
     unsigned given; /* bit i: the user set option i, and is warned if it has no effect */
 };
+
+#define ICA_VOCABULARY_OPTION "vocabulary"
 
 /* The codes of enum ica_language. */
 extern const struct ica_choice ica_languages[];

@@ -22,7 +22,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections add ~/Pictures --strategy events --language pt\n",
      .options = {{.name = "name", .help = "name of the collection; by default, the folder's name"},
                  {.name = "exclude"}, {.name = "faces"}, {.name = "read-text"},
-                 {.name = "by"}, {.name = "into"},
+                 {.name = "by"}, {.name = "into"}, {.name = "vocabulary"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
@@ -288,7 +288,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Sort into your own categories; photos that you move there become examples\n"
                  "  image-cluster-ai collections regroup shop --name aisles --into \"hats, shoes\"\n",
      .options = {{.name = "name", .help = "add a grouping with this name"}, {.name = "grouping"},
-                 {.name = "by"}, {.name = "into"},
+                 {.name = "by"}, {.name = "into"}, {.name = "vocabulary"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},

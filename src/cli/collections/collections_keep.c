@@ -8,6 +8,7 @@
 #include "application/jobs/maintenance.h"
 #include "application/videos/collection_videos.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
 #include "cli/console.h"
@@ -346,20 +347,24 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
                                          struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    char options[ICA_MAX_GROUPING_SETTINGS + 1];
+    struct ica_buffer options;
+    ica_buffer_init(&options, ICA_MAX_GROUPING_SETTINGS);
     struct ica_collection_client *client = command->tools.client;
     char *found = realpath(command->arguments[0], NULL);
     const char *name = *settings->name ? settings->name
                        : found         ? name_from_folder(found)
                                        : command->arguments[0];
     char id[ICA_COLLECTION_ID_SIZE];
-    ica_grouping_settings_write(&settings->grouping, settings->embeddings, options);
     struct wanted_name wanted = {name, found};
-    enum ica_status status = client->ops->list(client, refuse_taken_name, &wanted, err);
+    enum ica_status status =
+        ica_grouping_settings_write(&settings->grouping, settings->embeddings, &options, err);
+    status = status ? status : client->ops->list(client, refuse_taken_name, &wanted, err);
     status = status ? status : prepare_analysers(command, err);
     if (!status) {
-        status = client->ops->create(client, name, command->arguments[0], options, id, err);
+        status = client->ops->create(client, name, command->arguments[0], ica_buffer_text(&options),
+                                     id, err);
     }
+    ica_buffer_clear(&options);
     status = status ? status : switch_analysers(command, id, err);
     status = status ? status : refresh_and_print(command, id, 0, err);
     if (!status && found && !*settings->server && !settings->quiet) {
@@ -370,31 +375,43 @@ enum ica_status ica_collections_add_verb(const struct ica_collection_command *co
     return status;
 }
 
-/* Events stay events and categories stay categories, unless `wanted` says how to group instead:
- * `--granularity 0.25` asks for the events' days. */
-static void inherit_kind(const char *old, const struct ica_grouping_options *wanted,
-                         char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+static bool is_criterion(const char *name)
 {
-    static const char *const names[] = {"strategy", "by", "into"};
-    char value[ICA_MAX_OPTION_LIST];
-    bool keeps = ica_grouping_is_by_event(old) || ica_grouping_is_by_category(old);
+    return strcmp(name, "strategy") == 0 || strcmp(name, "by") == 0 || strcmp(name, "into") == 0;
+}
+
+/* The vocabulary stays unless `wanted` has another. Events stay events and categories stay
+ * categories, unless `wanted` says how to group instead: `--granularity 0.25` asks for the events'
+ * days. */
+static enum ica_status inherit(const char *old, const struct ica_grouping_options *wanted,
+                               bool is_new, struct ica_buffer *settings, struct ica_error *err)
+{
+    bool keeps_kind =
+        !is_new && (ica_grouping_is_by_event(old) || ica_grouping_is_by_category(old));
+    bool keeps_vocabulary = true;
     for (size_t i = 0; i < ica_n_grouping_options(); i++) {
-        for (size_t k = 0; k < ICA_ARRAY_LEN(names) && wanted->given >> i & 1; k++) {
-            keeps &= strcmp(ica_grouping_option_at(i)->name, names[k]) != 0;
+        const char *name = wanted->given >> i & 1 ? ica_grouping_option_at(i)->name : "";
+        keeps_kind &= !is_criterion(name);
+        keeps_vocabulary &= strcmp(name, ICA_VOCABULARY_OPTION) != 0;
+    }
+    char *text = ica_text_copy(old);
+    char *rest = text;
+    enum ica_status status = text ? ICA_OK : ica_error_nomem(err, "the options");
+    for (const char *name, *value; !status && (name = ica_settings_text_next(&rest, &value));) {
+        if (is_criterion(name) ? keeps_kind
+                               : keeps_vocabulary && strcmp(name, ICA_VOCABULARY_OPTION) == 0) {
+            status = ica_settings_text_add(settings, name, value, err);
         }
     }
-    for (size_t k = 0; k < ICA_ARRAY_LEN(names) && keeps; k++) {
-        ica_settings_text_get(old, names[k], value, sizeof value);
-        if (*value) {
-            (void)ica_settings_text_add(settings, names[k], value);
-        }
-    }
+    free(text);
+    return status;
 }
 
 enum ica_status ica_collections_regroup_verb(const struct ica_collection_command *command,
                                              struct ica_error *err)
 {
-    char options[ICA_MAX_GROUPING_SETTINGS + 1];
+    struct ica_buffer options;
+    ica_buffer_init(&options, ICA_MAX_GROUPING_SETTINGS);
     struct ica_snapshot *snapshot;
     size_t index;
     enum ica_status status = ica_collection_load_argument(command, &snapshot, &index, err);
@@ -404,12 +421,17 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     const char *name = *command->settings->name ? command->settings->name : NULL;
     int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0 creates a grouping */
     const struct ica_grouping_options *wanted = &command->settings->grouping;
-    ica_grouping_settings_write(wanted, command->settings->embeddings, options);
-    if (!name) {
-        inherit_kind(snapshot->groupings->items[index].settings, wanted, options);
+    status = ica_grouping_settings_write(wanted, command->settings->embeddings, &options, err);
+    if (!status) {
+        status = inherit(snapshot->groupings->items[index].settings, wanted, name != NULL, &options,
+                         err);
     }
-    status = command->tools.client->ops->put_grouping(
-        command->tools.client, snapshot->collection.id, &grouping, name, options, err);
+    if (!status) {
+        status = command->tools.client->ops->put_grouping(command->tools.client,
+                                                          snapshot->collection.id, &grouping, name,
+                                                          ica_buffer_text(&options), err);
+    }
+    ica_buffer_clear(&options);
     if (!status) {
         status = refresh_and_print(command, snapshot->collection.id, grouping, err);
     }

@@ -2,24 +2,20 @@
 /* Reads and writes settings of the form "strategy=kmeans&clusters=12", escaping "%" and "&". */
 #include "domain/collection/settings_text.h"
 
-#include <stdio.h>
 #include <string.h>
 
-bool ica_settings_text_add(char settings[ICA_MAX_GROUPING_SETTINGS + 1], const char *name,
-                           const char *value)
+enum ica_status ica_settings_text_add(struct ica_buffer *settings, const char *name,
+                                      const char *value, struct ica_error *err)
 {
-    const size_t size = ICA_MAX_GROUPING_SETTINGS + 1;
-    const size_t before = strlen(settings);
-    size_t used = before;
-    used += (size_t)snprintf(settings + used, size - used, "%s%s=", used ? "&" : "", name);
-    for (; *value && used < size; value++) {
-        used += (size_t)(strchr("%&", *value)
-                             ? snprintf(settings + used, size - used, "%%%X", (unsigned)*value)
-                             : snprintf(settings + used, size - used, "%c", *value));
+    enum ica_status status =
+        strpbrk(name, "&=")
+            ? ica_error_set(err, ICA_EINVALID, "Unknown grouping option.")
+            : ica_buffer_printf(settings, err, "%s%s=", settings->size ? "&" : "", name);
+    for (; *value && !status; value++) {
+        status = strchr("%&", *value) ? ica_buffer_printf(settings, err, "%%%X", (unsigned)*value)
+                                      : ica_buffer_append(settings, value, 1, err);
     }
-    bool is_added = used < size && !strpbrk(name, "&=");
-    settings[is_added ? used : before] = 0;
-    return is_added;
+    return status;
 }
 
 /* Copy the value that begins at `from`. `to` may be the same place. */

@@ -7,14 +7,18 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/buffer.h"
 #include "base/option.h"
 
-/* Bytes. There is room for a list in which every character is escaped. */
-#define ICA_MAX_GROUPING_SETTINGS (1000 + 3 * ICA_MAX_OPTION_LIST)
+#define ICA_MAX_VOCABULARY_BYTES ((size_t)1 << 20)
 
-/* Append an option. False, and nothing is appended, if it does not fit or `name` has "&" or "=". */
-bool ica_settings_text_add(char settings[ICA_MAX_GROUPING_SETTINGS + 1], const char *name,
-                           const char *value);
+/* Bytes. There is room for lists in which every character is escaped. */
+#define ICA_MAX_GROUPING_SETTINGS (1000 + 3 * (ICA_MAX_OPTION_LIST + ICA_MAX_VOCABULARY_BYTES))
+
+/* Append an option. Fails with ICA_EINVALID if `name` has "&" or "=", and like ica_buffer_append().
+ */
+enum ica_status ica_settings_text_add(struct ica_buffer *settings, const char *name,
+                                      const char *value, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Split the next option off `*rest`, in place, as strsep() does. Returns its name, or NULL at the
  * end. */

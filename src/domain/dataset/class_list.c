@@ -9,6 +9,7 @@
 #include "base/csv_reader.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_file.h"
 
 #define DIGITS       "0123456789"
 #define NUMBER_MARKS " .,:)=-"
@@ -343,4 +344,17 @@ enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out, st
     free(grid.text);
     free(grid.cells);
     return status;
+}
+
+enum ica_status ica_class_list_decode(struct ica_buffer *file, struct ica_error *err)
+{
+    enum ica_status status = ica_text_decode(file, err);
+    char *text = ica_text_copy_legacy(ica_buffer_text(file), file->size);
+    ica_buffer_clear(file);
+    if (!status) {
+        status = text ? ica_class_list_read(text, file, err) : ica_error_nomem(err, "the names");
+    }
+    free(text);
+    return status || file->size > 0 ? status
+                                    : ica_error_set(err, ICA_EINVALID, "The file is empty.");
 }

@@ -11,4 +11,9 @@
 enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* Replace the bytes of such a file, in any usual encoding, with its names. Fails in the same ways,
+ * and with ICA_EINVALID if it has none. */
+enum ica_status ica_class_list_decode(struct ica_buffer *file,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -164,7 +164,7 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     const struct ica_http_config *config = &request->service->config;
     char name[ICA_MAX_COLLECTION_NAME] = "";
     char folder[ICA_MAX_COLLECTION_PATH] = "";
-    char settings[ICA_MAX_GROUPING_SETTINGS + 1] = "";
+    const char *settings = "";
     char location[64];
     struct ica_collection collection;
     struct ica_job job;
@@ -173,7 +173,7 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     ica_http_members_require(&members, "name");
     (void)ica_http_member_text(&members, "name", name, sizeof name);
     (void)ica_http_member_text(&members, "folder", folder, sizeof folder);
-    ica_http_member_settings(&members, settings);
+    ica_http_member_settings(&members, &settings);
     if (!ica_http_members_end(&members) || !ica_http_has_collections(request)) {
         return ica_http_reply_problem(request);
     }

@@ -39,12 +39,12 @@ static enum MHD_Result put_grouping(struct ica_http_request *request, int64_t gr
 {
     const struct ica_http_config *config = &request->service->config;
     char name[ICA_MAX_COLLECTION_NAME] = "";
-    char settings[ICA_MAX_GROUPING_SETTINGS + 1];
+    const char *settings = "";
     struct ica_error error = {0};
     bool is_new = grouping == 0;
     struct ica_http_members members = ica_http_members_of(request);
     bool has_name = ica_http_member_text(&members, "name", name, sizeof name);
-    bool has_settings = ica_http_member_settings(&members, settings);
+    bool has_settings = ica_http_member_settings(&members, &settings);
     struct ica_collection collection;
     if (!ica_http_members_end(&members) || !ica_http_find_collection(request, &collection) ||
         !ica_http_may_change_collection(request, &collection, !is_new)) {
@@ -155,13 +155,13 @@ static enum ica_status adopt(struct ica_collections *collections,
 
 static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t grouping)
 {
-    char settings[ICA_MAX_GROUPING_SETTINGS + 1] = "";
+    const char *settings = "";
     char reason[ICA_MAX_REASON] = "";
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
     const json_t *list = ica_http_member_list(&members, "groups");
     ica_http_members_require(&members, "settings");
-    (void)ica_http_member_settings(&members, settings);
+    (void)ica_http_member_settings(&members, &settings);
     (void)ica_http_member_text(&members, "reason", reason, sizeof reason);
     struct ica_snapshot *snapshot =
         ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;

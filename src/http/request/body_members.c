@@ -179,16 +179,17 @@ bool ica_http_members_end(struct ica_http_members *members)
     return !members->is_refused;
 }
 
-bool ica_http_member_settings(struct ica_http_members *members,
-                              char settings[ICA_MAX_GROUPING_SETTINGS + 1])
+bool ica_http_member_settings(struct ica_http_members *members, const char **out)
 {
     const json_t *object = ica_http_member_object(members, "settings");
-    if (!ica_json_settings_text(object, settings)) {
+    if (!ica_json_settings_text(object, &members->request->settings)) {
         ica_http_member_refuse(
             members, "settings",
             "an object whose values are numbers or strings; \"into\" may be a list "
-            "of names, of under " ICA_TEXT_OF(ICA_MAX_OPTION_LIST) " bytes in all");
+            "of names, of under " ICA_TEXT_OF(
+                ICA_MAX_OPTION_LIST) " bytes in all, and \"vocabulary\" one of up to 1 MiB");
         return false;
     }
+    *out = ica_buffer_text(&members->request->settings);
     return object != NULL;
 }

@@ -70,9 +70,8 @@ void ica_http_member_refuse(struct ica_http_members *members, const char *name, 
 bool ica_http_members_end(struct ica_http_members *members);
 
 /* Convert the member "settings", such as {"strategy": "kmeans", "clusters": 12}, to the text format
- * of grouping_settings.h. False if it is absent or refused. The collection validates the values
- * later. */
-bool ica_http_member_settings(struct ica_http_members *members,
-                              char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+ * of grouping_settings.h. `*out` lives as long as the request's JSON. False if it is absent or
+ * refused. The collection validates the values later. */
+bool ica_http_member_settings(struct ica_http_members *members, const char **out);
 
 #endif

@@ -206,6 +206,7 @@ bool ica_http_json_read(struct ica_http_request *request)
 
 void ica_http_json_release(struct ica_http_request *request)
 {
+    ica_buffer_clear(&request->settings);
     json_decref(request->json);
     request->json = NULL;
 #ifdef __GLIBC__

@@ -137,6 +137,7 @@ struct ica_http_request {
     bool brings_json;                     /* has a JSON body that the route accepts */
     json_t *json;                         /* owned: the parsed body, an object; NULL = none */
     size_t json_bytes;                    /* its share of the service's `json_bytes` */
+    struct ica_buffer settings;           /* its member "settings" as text, once that is read */
     bool wants_events;                    /* reply with server-sent events instead of a document */
     struct ica_http_event_source events;  /* owned; all zero = the reply has none */
     struct ica_http_problem problem;

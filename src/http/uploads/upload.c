@@ -123,7 +123,6 @@ enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_ht
     ica_http_options_init(&upload->options, &service->config.grouping);
     ica_buffer_init(&upload->name, ICA_MAX_MULTIPART_HEADER_BYTES);
     ica_buffer_init(&upload->file, service->config.max_file_bytes);
-    ica_buffer_init(&upload->value, ICA_MAX_HTTP_OPTION_BYTES);
     ica_http_memory_budget_join(service->budget, &upload->share);
     enum ica_status status =
         ica_multipart_init(&upload->parser, content_type, &ica_http_upload_parts, upload, err);
@@ -187,5 +186,6 @@ void ica_http_upload_close(struct ica_http_upload *upload)
     ica_buffer_clear(&upload->name);
     ica_buffer_clear(&upload->file);
     ica_buffer_clear(&upload->value);
+    free(upload->vocabulary);
     free(upload);
 }

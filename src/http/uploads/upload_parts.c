@@ -4,8 +4,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "application/runs/user_vocabulary.h"
 #include "base/log.h"
 #include "base/text.h"
+#include "domain/collection/settings_text.h"
+#include "domain/dataset/class_list.h"
 #include "http/replies/size_text.h"
 #include "http/uploads/upload_state.h"
 
@@ -41,13 +44,20 @@ static void note_option(struct ica_http_upload *upload)
     note_field(upload, name);
 }
 
+static bool is_vocabulary(const struct ica_http_upload *upload)
+{
+    return strcmp(upload->option->name, ICA_VOCABULARY_OPTION) == 0;
+}
+
 static enum ica_status begin_option(struct ica_http_upload *upload,
                                     const struct ica_multipart_part *part, struct ica_error *err)
 {
     upload->option = ica_http_field_find(part->field);
     if (upload->option) {
         upload->part = ICA_HTTP_PART_OPTION;
-        return ICA_OK;
+        ica_buffer_init(&upload->value, is_vocabulary(upload) ? ICA_MAX_VOCABULARY_BYTES
+                                                              : ICA_MAX_HTTP_OPTION_BYTES);
+        return ica_buffer_append(&upload->name, part->file_name.bytes, part->file_name.size, err);
     }
     char *name = ica_text_copy_utf8(part->field.bytes, part->field.size);
     if (!name) {
@@ -87,8 +97,8 @@ static enum ica_status add_to_option(struct ica_http_upload *upload, const uint8
         return status;
     }
     note_option(upload);
-    return ica_error_set(err, ICA_EINVALID, "The field \"%s\" is longer than %d bytes.",
-                         upload->field, ICA_MAX_HTTP_OPTION_BYTES);
+    return ica_error_set(err, ICA_EINVALID, "The field \"%s\" is longer than %zu bytes.",
+                         upload->field, upload->value.max_bytes);
 }
 
 void ica_http_upload_refuse_size(struct ica_http_upload *upload)
@@ -115,6 +125,26 @@ static enum ica_status part_data(void *context, const uint8_t *bytes, size_t siz
     if (status == ICA_ETOOLARGE) {
         ica_http_upload_refuse_size(upload);
         return ICA_OK;
+    }
+    return status;
+}
+
+/* The names themselves, or a file like those of the command line. */
+static enum ica_status end_vocabulary(struct ica_http_upload *upload, struct ica_error *err)
+{
+    const struct ica_engine *engine = &upload->service->engine;
+    enum ica_status status =
+        upload->name.size > 0 ? ica_class_list_decode(&upload->value, err) : ICA_OK;
+    free(upload->vocabulary);
+    upload->vocabulary = ica_text_copy_exact(ica_buffer_text(&upload->value), upload->value.size);
+    if (!status) {
+        status = upload->vocabulary ? ica_http_field_set(upload->option, upload->vocabulary, engine,
+                                                         &upload->options, err)
+                                    : ica_error_nomem(err, "the vocabulary");
+    }
+    status = status ? status : ica_user_vocabulary_check(engine, &upload->options.grouping, err);
+    if (status) {
+        note_option(upload);
     }
     return status;
 }
@@ -186,7 +216,7 @@ static enum ica_status part_end(void *context, struct ica_error *err)
     case ICA_HTTP_PART_FILE:
         return ica_http_upload_add_file(upload, err);
     case ICA_HTTP_PART_OPTION:
-        return end_option(upload, err);
+        return is_vocabulary(upload) ? end_vocabulary(upload, err) : end_option(upload, err);
     case ICA_HTTP_PART_URL:
         return end_url(upload, err);
     case ICA_HTTP_PART_IGNORED:

@@ -47,6 +47,7 @@ struct ica_http_upload {
     struct ica_buffer name; /* file name or URL */
     struct ica_buffer file;
     struct ica_buffer value;  /* option value */
+    char *vocabulary;         /* owned; `options` borrows it */
     struct ica_error refusal; /* set if the file is skipped as too large; else ICA_OK */
     bool first_refused; /* the first file was skipped; a run without images reports its status */
 };

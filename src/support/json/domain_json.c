@@ -165,53 +165,51 @@ json_t *ica_json_settings(const char *settings)
 }
 
 /* The last item ends with a line break too, so that a single one may contain commas. */
-static bool write_list(const json_t *array, char text[ICA_MAX_OPTION_LIST])
+static bool write_list(const json_t *array, struct ica_buffer *text)
 {
-    size_t used = 0;
-    text[0] = 0;
-    for (size_t i = 0; i < json_array_size(array) && used < ICA_MAX_OPTION_LIST; i++) {
+    for (size_t i = 0; i < json_array_size(array); i++) {
         const char *item = json_string_value(json_array_get(array, i));
-        if (!item || strchr(item, '\n')) {
-            return false;
-        }
-        used += (size_t)snprintf(text + used, ICA_MAX_OPTION_LIST - used, "%s\n", item);
-    }
-    return used < ICA_MAX_OPTION_LIST;
-}
-
-/* The value as option text, using `storage` as storage if needed; NULL if it has no text form. */
-static const char *value_text(const json_t *value, char storage[ICA_MAX_OPTION_LIST])
-{
-    if (json_is_array(value)) {
-        return write_list(value, storage) ? storage : NULL;
-    }
-    if (json_is_integer(value)) {
-        (void)snprintf(storage, ICA_MAX_OPTION_LIST, "%lld", (long long)json_integer_value(value));
-        return storage;
-    }
-    if (json_is_real(value)) {
-        (void)snprintf(storage, ICA_MAX_OPTION_LIST, "%.15g", json_real_value(value));
-        return storage;
-    }
-    return json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
-                                  : json_string_value(value);
-}
-
-bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1])
-{
-    const char *name;
-    json_t *value;
-    settings[0] = 0;
-    json_object_foreach((json_t *)(uintptr_t)object, name, value)
-    {
-        char storage[ICA_MAX_OPTION_LIST];
-        const char *text = value_text(value, storage);
-        if (!text || (json_is_array(value) && strcmp(name, "into") != 0) ||
-            !ica_settings_text_add(settings, name, text)) {
+        if (!item || strchr(item, '\n') || ica_buffer_printf(text, NULL, "%s\n", item)) {
             return false;
         }
     }
     return true;
+}
+
+/* False if the value has no text form. */
+static bool write_value(const char *name, const json_t *value, struct ica_buffer *text)
+{
+    if (json_is_array(value)) {
+        return (strcmp(name, "into") == 0 || strcmp(name, "vocabulary") == 0) &&
+               write_list(value, text);
+    }
+    if (json_is_integer(value)) {
+        return !ica_buffer_printf(text, NULL, "%lld", (long long)json_integer_value(value));
+    }
+    if (json_is_real(value)) {
+        return !ica_buffer_printf(text, NULL, "%.15g", json_real_value(value));
+    }
+    const char *word = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
+                                              : json_string_value(value);
+    return word && !ica_buffer_append_text(text, word, NULL);
+}
+
+bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings)
+{
+    const char *name;
+    json_t *value;
+    bool is_valid = true;
+    ica_buffer_init(settings, ICA_MAX_GROUPING_SETTINGS);
+    json_object_foreach((json_t *)(uintptr_t)object, name, value)
+    {
+        struct ica_buffer text;
+        ica_buffer_init(&text, strcmp(name, "vocabulary") == 0 ? ICA_MAX_VOCABULARY_BYTES
+                                                               : ICA_MAX_OPTION_LIST - 1);
+        is_valid = is_valid && write_value(name, value, &text) &&
+                   !ica_settings_text_add(settings, name, ica_buffer_text(&text), NULL);
+        ica_buffer_clear(&text);
+    }
+    return is_valid;
 }
 
 json_t *ica_json_duration(const struct ica_image_info *info)

@@ -52,10 +52,10 @@ bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filter
  * reference; NULL if out of memory. */
 json_t *ica_json_settings(const char *settings);
 
-/* The inverse of ica_json_settings(). Values may also be numbers or booleans, and "into" an array
- * of strings, which become its lines. False for any other value, or if the text would be too
- * long. */
-bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+/* The inverse of ica_json_settings(). Values may also be numbers or booleans, and "into" and
+ * "vocabulary" arrays of strings, which become their lines. False for any other value, or if the
+ * text would be too long. Initialises `settings`, which is to be cleared in any case. */
+bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings);
 
 /* A video's length in seconds; NULL for a photo. */
 json_t *ica_json_duration(const struct ica_image_info *info);

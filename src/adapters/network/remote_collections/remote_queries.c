@@ -90,14 +90,15 @@ static enum ica_status groupings(struct ica_collection_reader *self, ica_visit_g
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < json_array_size(all) && !status; i++) {
         const json_t *json = json_array_get(all, i);
-        char settings[ICA_MAX_GROUPING_SETTINGS + 1];
-        (void)ica_json_settings_text(json_object_get(json, "settings"), settings);
+        struct ica_buffer settings;
+        (void)ica_json_settings_text(json_object_get(json, "settings"), &settings);
         const struct ica_grouping grouping = {.id = ica_remote_number(json, "id"),
                                               .name = ica_remote_text(json, "name"),
-                                              .settings = settings,
+                                              .settings = ica_buffer_text(&settings),
                                               .reason = ica_remote_text(json, "reason"),
                                               .is_due = json_is_true(json_object_get(json, "due"))};
         status = visit(context, &grouping, err);
+        ica_buffer_clear(&settings);
     }
     return status;
 }

@@ -37,11 +37,11 @@ static char *path_of(const struct vector_files *files, const char *key)
 }
 
 /* False when the rows are too many for a file. */
-static bool make_head(size_t n, size_t dim, const float *rows, struct head *head,
-                      size_t *rows_bytes)
+static bool make_head(size_t n, size_t dim, const void *rows, struct head *head, size_t *rows_bytes)
 {
     size_t count;
-    if (!ica_size_multiply(n, dim, &count) || !ica_size_multiply(count, sizeof *rows, rows_bytes) ||
+    if (!ica_size_multiply(n, dim, &count) ||
+        !ica_size_multiply(count, sizeof(float), rows_bytes) ||
         *rows_bytes > ICA_MAX_VECTOR_FILE_BYTES - sizeof *head) {
         return false;
     }
@@ -68,11 +68,10 @@ static enum ica_status load(struct ica_vector_cache *self, const char key[ICA_SH
     bool fits = !status && content.size > sizeof expected &&
                 ica_size_multiply(n, dim * sizeof *out, &rows_bytes) &&
                 content.size - sizeof expected == rows_bytes;
+    fits = fits && make_head(n, dim, content.data + sizeof expected, &expected, &rows_bytes) &&
+           memcmp(content.data, &expected, sizeof expected) == 0;
     if (fits) {
-        const char *bytes = ica_buffer_text(&content);
-        memcpy(out, bytes + sizeof expected, rows_bytes);
-        fits = make_head(n, dim, out, &expected, &rows_bytes) &&
-               memcmp(bytes, &expected, sizeof expected) == 0;
+        memcpy(out, content.data + sizeof expected, rows_bytes);
     }
     ica_buffer_clear(&content);
     return fits ? ICA_OK

@@ -148,7 +148,7 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
     status = status ? status
                     : ica_group_states_load(&self.states, self.queries, grouping,
                                             &(struct ica_group_counts){0}, err);
-    if (!status && !ica_grouping_is_by_event(self.states.settings)) {
+    if (!status && !ica_grouping_is_by_event(ica_buffer_text(&self.states.settings))) {
         status = choose_names(&self, removes, err);
     }
     ica_collection_queries_close(self.queries);

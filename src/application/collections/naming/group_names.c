@@ -383,8 +383,8 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_grouping_options *options = &naming->run.options;
     struct ica_describer *describer = NULL;
-    enum ica_status status =
-        ica_grouping_settings_read(naming->states.settings, &config->grouping, options, err);
+    enum ica_status status = ica_grouping_settings_read(ica_buffer_text(&naming->states.settings),
+                                                        &config->grouping, options, err);
     /* The sizes cannot tell whether examples have changed: after an undo, they stay where they are
      * until the grouping is sorted again. */
     pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options);
@@ -422,7 +422,8 @@ static enum ica_status name_grouping(struct pass *pass, int64_t grouping, struct
     status = status ? status
                     : ica_group_states_load(&naming.states, queries, grouping, &pass->before, err);
     /* Events have to be found again after a date or a place was corrected. */
-    pass->can_refine |= !status && ica_grouping_is_by_event(naming.states.settings) &&
+    pass->can_refine |= !status &&
+                        ica_grouping_is_by_event(ica_buffer_text(&naming.states.settings)) &&
                         pass->before.images_revision &&
                         pass->before.images_revision != queries->reader.collection.images_revision;
     ica_collection_queries_close(queries);

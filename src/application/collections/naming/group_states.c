@@ -244,10 +244,11 @@ static enum ica_status survey_grouping(void *context, const struct ica_grouping 
         return ICA_OK;
     }
     loader->found = grouping;
-    (void)snprintf(loader->states->settings, sizeof loader->states->settings, "%s",
-                   grouping->settings);
     choose_texts(loader);
-    enum ica_status status = queries->ops->group_counts(queries, count_group, loader, err);
+    ica_buffer_init(&loader->states->settings, SIZE_MAX);
+    enum ica_status status =
+        ica_buffer_append_text(&loader->states->settings, grouping->settings, err);
+    status = status ? status : queries->ops->group_counts(queries, count_group, loader, err);
     status = status ? status : count_found(loader, err);
     return status ? status : list_groups(loader, err);
 }
@@ -299,6 +300,7 @@ enum ica_status ica_group_state_sample(struct ica_group_state *group,
 
 void ica_group_states_clear(struct ica_group_states *states)
 {
+    ica_buffer_clear(&states->settings);
     free(states->groups);
     *states = (struct ica_group_states){0};
 }

@@ -43,7 +43,7 @@ struct ica_group_state {
 
 /* Starts all zero. */
 struct ica_group_states {
-    char settings[ICA_MAX_GROUPING_SETTINGS + 1];
+    struct ica_buffer settings;
     int64_t last_membership_edit;   /* number of the last merge, split or move that is not undone */
     struct ica_group_state *groups; /* owned; the largest first */
     size_t n;                       /* also 0 if the grouping is missing or awaits recomputation */

@@ -8,7 +8,7 @@
 
 #include "base/error.h"
 
-#define ICA_MAX_PHRASES      10000
+#define ICA_MAX_PHRASES      20000
 #define ICA_MAX_PHRASE_BYTES 63
 
 /* Starts all zero. */

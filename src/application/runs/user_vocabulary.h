@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The option `vocabulary`: the names that a user prefers for groups. */
+#ifndef ICA_APPLICATION_RUNS_USER_VOCABULARY_H
+#define ICA_APPLICATION_RUNS_USER_VOCABULARY_H
+
+#include "application/runs/run_scores.h"
+#include "domain/description/words/phrases.h"
+
+/* Fill the all-zero `out` with the names, sorted and without repeats. It is to be cleared whatever
+ * is returned. Fails with ICA_EINVALID or ICA_ENOMEM. */
+enum ica_status ica_user_vocabulary_read(const struct ica_grouping_options *options,
+                                         struct ica_phrases *out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fails in the same ways, and if there are names but SigLIP is not installed. Runs no network. */
+enum ica_status ica_user_vocabulary_check(const struct ica_engine *engine,
+                                          const struct ica_grouping_options *options,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+/* Read `names`, and set `scores->rows.preferred`, which borrows them. Without SigLIP it stays
+ * empty, so that a collection still opens. Also fails like ica_phrases_embed(). */
+enum ica_status ica_user_vocabulary_embed(const struct ica_grouping_options *options,
+                                          struct ica_phrases *names, struct ica_run_scores *scores,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
