@@ -372,7 +372,7 @@ export interface components {
             /** @description A folder on the server; only for local clients. */
             folder?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` may also be an array of names.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -394,7 +394,7 @@ export interface components {
             /** @description The name. */
             name?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` may also be an array of names.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -673,6 +673,16 @@ export interface components {
             n_images: number;
             /** @description The numbers of its groups, in the order of the group list. */
             groups: number[];
+        };
+        NameSuggestions: {
+            /** @description The next best names, best first. */
+            suggestions: string[];
+        };
+        UngroupedImages: {
+            images: {
+                id: number;
+                description: string;
+            }[];
         };
         CollectionThemes: {
             /** @description The largest first. */
@@ -1144,6 +1154,8 @@ export interface components {
              * @default
              */
             into?: string;
+            /** @description Names to prefer, such as a list of species. A file with up to 20,000 names, or the names themselves, separated by commas or by line breaks. Unlike `into`, it forces no image into them. It needs SigLIP. */
+            vocabulary?: string;
             /**
              * @description Embedding model from `/v1/models`: a name, or `name@version`. Defaults to the model in `/v1/info`. It must precede the first file, because images are embedded while the upload is still in progress.
              * @example efficientnet-lite2
@@ -1261,6 +1273,8 @@ export interface components {
             score: number;
             /** @description The name is only a broad one: no specific name sets the group apart. */
             broad?: boolean;
+            /** @description The next best names, best first. */
+            suggestions?: string[];
             /** @description The concepts behind the description, strongest first. */
             evidence: {
                 /** @description In plain English, singular. */
@@ -2000,6 +2014,20 @@ export interface components {
              */
             grouping?: number;
         };
+        SuggestionsQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+        };
+        UngroupedQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+        };
         ThemesQuery: {
             /**
              * @description Which grouping; 0 is the first.
@@ -2360,6 +2388,8 @@ export type SentImages = components['schemas']['SentImages'];
 export type CollectionGroup = components['schemas']['CollectionGroup'];
 export type CollectionGroups = components['schemas']['CollectionGroups'];
 export type CollectionTheme = components['schemas']['CollectionTheme'];
+export type NameSuggestions = components['schemas']['NameSuggestions'];
+export type UngroupedImages = components['schemas']['UngroupedImages'];
 export type CollectionThemes = components['schemas']['CollectionThemes'];
 export type GroupingJob = components['schemas']['GroupingJob'];
 export type Decision = components['schemas']['Decision'];
@@ -2431,6 +2461,8 @@ export type OriginalQuery = components['schemas']['OriginalQuery'];
 export type SidecarQuery = components['schemas']['SidecarQuery'];
 export type GroupsQuery = components['schemas']['GroupsQuery'];
 export type GroupQuery = components['schemas']['GroupQuery'];
+export type SuggestionsQuery = components['schemas']['SuggestionsQuery'];
+export type UngroupedQuery = components['schemas']['UngroupedQuery'];
 export type ThemesQuery = components['schemas']['ThemesQuery'];
 export type ImageTextQuery = components['schemas']['ImageTextQuery'];
 export type PeopleQuery = components['schemas']['PeopleQuery'];

@@ -131,6 +131,14 @@ export class Collection {
      */
     groups(options?: api.GroupsQuery & Call): Promise<api.CollectionGroup[]>;
     /**
+     * The next best names for a group.
+     * @param {number} group
+     * @param {api.SuggestionsQuery} [query]
+     * @param {Call} [call]
+     * @returns {Promise<string[]>}
+     */
+    suggestions(group: number, query?: api.SuggestionsQuery, call?: Call): Promise<string[]>;
+    /**
      * The themes with the numbers of their groups, the largest first. Empty if the grouping has none.
      * @param {api.ThemesQuery} [query]
      * @param {Call} [call]

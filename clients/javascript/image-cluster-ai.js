@@ -382,6 +382,17 @@ export class Collection {
   }
 
   /**
+   * The next best names for a group.
+   * @param {number} group
+   * @param {api.SuggestionsQuery} [query]
+   * @param {Call} [call]
+   * @returns {Promise<string[]>}
+   */
+  async suggestions(group, query, call) {
+    return (await this.#read(`/groups/${group}/suggestions`, { ...call, query })).suggestions;
+  }
+
+  /**
    * The themes with the numbers of their groups, the largest first. Empty if the grouping has none.
    * @param {api.ThemesQuery} [query]
    * @param {Call} [call]

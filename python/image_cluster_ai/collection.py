@@ -90,6 +90,8 @@ class Collection(Curation):
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
         # The collection's original criterion must not be combined with the new one.
         self._options = [option for option in self._options if not option.startswith(("--by=", "--into=", "--strategy="))]
+        if options.get("vocabulary") is not None:
+            self._options = [option for option in self._options if not option.startswith("--vocabulary=")]
         self._run("regroup", name=name, **options)
         return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self
 

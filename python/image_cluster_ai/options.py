@@ -9,8 +9,8 @@ Option: TypeAlias = str | int | float | bool | os.PathLike[str] | list[str] | No
 
 
 def as_one_value(name: str, value: Option) -> Option:
-    """The lists `by` and `into` become one text. Each name gets a line, so that it may have commas."""
-    if name in ("by", "into") and isinstance(value, (list, tuple)):
+    """The lists `by`, `into` and `vocabulary` become one text. Each name gets a line, so that it may have commas."""
+    if name in ("by", "into", "vocabulary") and isinstance(value, (list, tuple)):
         return ",".join(value) if name == "by" else "".join(f"{item}\n" for item in value)
     return value
 

@@ -21,6 +21,7 @@ from .wall import Tile, draw_wall
 
 _FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson"}
 _COVER_IMAGES = 4
+_UNGROUPED_SHOWN = 60
 _GROUPS_NAMED = 3  # group names printed beside each theme
 
 
@@ -33,6 +34,7 @@ class Group:
     first_taken_at: str | None = None  # local time, "2025-07-12T10:05:00"; set for events and served groups
     last_taken_at: str | None = None
     theme: str | None = None  # the heading that it is listed under, if the result has themes
+    suggestions: tuple[str, ...] = ()  # the next best names; a served collection has suggestions() instead
 
     def __len__(self) -> int:
         return len(self.images)
@@ -54,7 +56,8 @@ class Theme:
 
 def groups_of(document: dict[str, Any]) -> list[Group]:
     return [Group(label, cluster["description"], cluster["image_ids"], cluster["representatives"],
-                  cluster.get("first_taken_at"), cluster.get("last_taken_at"), cluster.get("theme"))
+                  cluster.get("first_taken_at"), cluster.get("last_taken_at"), cluster.get("theme"),
+                  tuple(cluster.get("suggestions", ())))
             for label, cluster in enumerate(document["clusters"]) if not cluster["unclustered"]]
 
 
@@ -136,6 +139,12 @@ class Result:
     @cached_property
     def groups(self) -> list[Group]:
         return groups_of(self.document)
+
+    @cached_property
+    def ungrouped(self) -> dict[str, str]:
+        """The description of each image that is in no group."""
+        return {image: cluster["description"] for cluster in self.document["clusters"] if cluster["unclustered"]
+                for image in cluster["image_ids"]}
 
     @cached_property
     def themes(self) -> list[Theme]:
@@ -223,7 +232,13 @@ class Result:
             lines += [f"{len(theme):6}  {theme.description}: {_name_some(theme.groups)}" for theme in self.themes]
         else:
             lines += [f"{group.label:4} {len(group):6}  {group.description}" for group in self.groups]
+        if alone := self._shown_alone():
+            lines += ["ungrouped", *(f"{'':13}{description}: {image}" for image, description in alone)]
         return "\n".join(lines)
+
+    def _shown_alone(self) -> list[tuple[str, str]]:
+        """The described ungrouped images, unless they are too many to read."""
+        return [item for item in self.ungrouped.items() if item[1]] if len(self.ungrouped) <= _UNGROUPED_SHOWN else []
 
     def _thumbnail(self, number: int) -> bytes:
         size = ctypes.c_size_t()
@@ -234,5 +249,7 @@ class Result:
         numbers = {image["id"]: number for number, image in enumerate(self.document["images"])}
         cards = ([(theme.description, len(theme), _cover_of(theme)) for theme in self.themes]
                  or [(group.description, len(group), group.representatives) for group in self.groups])
-        return draw_wall(repr(self).splitlines()[0], self.reason, (
+        alone = [(description, 1, [Tile(image, self._thumbnail(numbers[image]))]) for image, description in self._shown_alone()]
+        wall = draw_wall(repr(self).splitlines()[0], self.reason, (
             (description, size, [Tile(image, self._thumbnail(numbers[image])) for image in cover]) for description, size, cover in cards))
+        return wall + draw_wall("Ungrouped", "", alone) if alone else wall

@@ -146,10 +146,12 @@ class Collection(Curation):
         """Group again with these options, such as `by="colour"` or `into=["hats", "shoes"]`. With a `name`, that adds a
         grouping beside this one. Returns the collection as seen through the resulting grouping."""
         settings = {option: as_one_value(option, value) for option, value in options.items() if value is not None}
+        old = next(known for known in self._read("")["groupings"] if self._grouping in (0, known["id"]))
+        if "vocabulary" in old["settings"]:
+            settings.setdefault("vocabulary", old["settings"]["vocabulary"])
         if name:
             made = self._client.read("POST", f"{self._path}/groupings", body={"name": name, "settings": settings})
         else:
-            old = next(known for known in self._read("")["groupings"] if self._grouping in (0, known["id"]))
             if not settings.keys() & _CRITERION:
                 settings.update((option, old["settings"][option]) for option in old["settings"].keys() & _CRITERION)
             made = self._change(f"/groupings/{old['id']}", {"settings": settings}, "PATCH")
@@ -204,6 +206,10 @@ class Collection(Curation):
         query = {"name": paths[0]} if len(paths) == 1 else {}  # Avoid listing every image to find just one.
         numbers = {image["name"]: image["id"] for image in self._list("images", **query)}
         return [numbers[path] for path in paths]
+
+    def suggestions(self, group: int | str) -> tuple[str, ...]:
+        """The next best names for a group."""
+        return tuple(self._read(f"/groups/{self._label(group)}/suggestions", grouping=self._grouping)["suggestions"])
 
     def rename(self, group: int | str, name: str) -> None:
         self._change("/decisions", {"kind": "name", "group": self._label(group), "text": name})

@@ -15,9 +15,10 @@
 
 #define COLUMNS_BEFORE   16 /* number, count and the blanks around them */
 #define MIN_DESCRIPTION  11
-#define MAX_DESCRIPTION  36
+#define MAX_DESCRIPTION  44
 #define MAX_EVENT_TITLE  64 /* it ends with its date */
-#define MAX_UNCLUSTERED  8  /* lines */
+#define MAX_UNCLUSTERED  60 /* lines; a longer list is cut to SOME_UNCLUSTERED */
+#define SOME_UNCLUSTERED 8
 #define MAX_MORE_COLUMNS 12 /* of "... 12345 more" */
 #define MAX_TITLE        32
 #define MAX_NAMES_BYTES  1024 /* of a line, about: more than any screen is wide */
@@ -30,6 +31,7 @@ struct table {
     enum ica_status status; /* of the first failure; nothing is written after one */
     size_t prefix;          /* bytes that all ids begin with, up to a "/" */
     size_t description_columns;
+    bool has_numbers; /* a table of contents has no column for the numbers of groups */
 };
 
 static void text(struct table *table, const char *s)
@@ -125,8 +127,10 @@ static size_t room_for_images(const struct table *table)
 static void line(struct table *table, size_t c)
 {
     const struct ica_cluster *cluster = &table->result->clustering.clusters[c];
-    number(table, "%5zu", ica_result_group_number(table->result, c));
-    number(table, "  %7zu  ", cluster->n_members);
+    if (table->has_numbers) {
+        number(table, "%5zu  ", ica_result_group_number(table->result, c));
+    }
+    number(table, "%7zu  ", cluster->n_members);
     style(table, ICA_CONSOLE_BOLD);
     cell(table, table->result->descriptions[c].text, table->description_columns,
          table->description_columns);
@@ -156,7 +160,7 @@ static void head(struct table *table)
 }
 
 /* What no group has: singletons or their one group. */
-static void unclustered(struct table *table, size_t first)
+static void unclustered(struct table *table, size_t first, bool lists_all)
 {
     size_t n_clusters = table->result->clustering.n_clusters;
     if (first == n_clusters) {
@@ -166,7 +170,8 @@ static void unclustered(struct table *table, size_t first)
     text(table, "ungrouped");
     style(table, ICA_CONSOLE_PLAIN);
     text(table, "\n");
-    size_t end = n_clusters - first > MAX_UNCLUSTERED + 1 ? first + MAX_UNCLUSTERED : n_clusters;
+    size_t end =
+        lists_all || n_clusters - first <= MAX_UNCLUSTERED ? n_clusters : first + SOME_UNCLUSTERED;
     for (size_t c = first; c < end; c++) {
         line(table, c);
     }
@@ -329,40 +334,25 @@ static void foot(struct table *table, size_t n_themes, size_t n_groups)
     }
 }
 
-/* Fills `out` with an entry per group, and one for all ungrouped images. Returns their number. */
-static size_t list_theme(const struct ica_result *result, const struct ica_listed_theme *theme,
-                         struct ica_contents_entry out[])
-{
-    size_t n = 0;
-    size_t n_alone = theme->n_images;
-    for (size_t i = 0; i < theme->n_clusters; i++) {
-        size_t c = theme->clusters[i];
-        const struct ica_cluster *cluster = &result->clustering.clusters[c];
-        const char *name = result->descriptions[c].text;
-        if (!cluster->unclustered) {
-            out[n++] = (struct ica_contents_entry){theme->name, *name ? name : "(no name)",
-                                                   cluster->n_members,
-                                                   result->group_ids ? result->group_ids[c] : -1};
-            n_alone -= cluster->n_members;
-        }
-    }
-    if (n_alone > 0) {
-        out[n++] = (struct ica_contents_entry){theme->name, "ungrouped", n_alone, -1};
-    }
-    return n;
-}
-
 static enum ica_status write_contents(const struct table *table,
                                       const struct ica_contents *contents)
 {
+    const struct ica_result *result = table->result;
     struct ica_contents_entry *entries =
-        ica_array_new(table->result->clustering.n_clusters, sizeof *entries);
+        ica_array_new(result->clustering.n_clusters, sizeof *entries);
     if (!entries) {
         return ica_error_nomem(table->err, "the table of contents");
     }
     size_t n = 0;
     for (size_t t = 0; t < contents->n_themes; t++) {
-        n += list_theme(table->result, &contents->themes[t], &entries[n]);
+        for (size_t i = 0; i < contents->themes[t].n_clusters; i++) {
+            size_t c = contents->themes[t].clusters[i];
+            const char *name = result->descriptions[c].text;
+            entries[n++] =
+                (struct ica_contents_entry){contents->themes[t].name, *name ? name : "(no name)",
+                                            result->clustering.clusters[c].n_members,
+                                            result->group_ids ? result->group_ids[c] : -1};
+        }
     }
     enum ica_status status =
         ica_contents_table_write(entries, n, table->console, table->out, table->err);
@@ -388,16 +378,17 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
         n_groups++;
     }
     struct ica_contents contents = {0};
-    table.status = all_groups ? ICA_OK : ica_contents_list(result, &contents, err);
+    table.status = all_groups ? ICA_OK : ica_contents_list_groups(result, n_groups, &contents, err);
     if (!table.status && contents.n_themes > 0) {
         table.status = write_contents(&table, &contents);
     } else {
+        table.has_numbers = true;
         head(&table);
         for (size_t c = 0; c < n_groups; c++) {
             line(&table, c);
         }
-        unclustered(&table, n_groups);
     }
+    unclustered(&table, n_groups, all_groups);
     foot(&table, contents.n_themes, n_groups);
     ica_contents_clear(&contents);
     return table.status;

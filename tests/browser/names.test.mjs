@@ -123,3 +123,45 @@ pageTest("merged and split groups are described again", () => server.url, { widt
     assert.equal(new Set(titles).size, first.length + 1, `${titles}`);
   });
 });
+
+async function renameBySuggestions(client) {
+  const { page } = client;
+  const key = await keyOf(client, /mug|cup/i);
+  const options = page.getByRole("listbox", { name: t("edit.suggestions") }).getByRole("option");
+  const begin = async () => {
+    await client.card(key).hover();
+    await client.card(key).locator(".card-rename").click();
+    return options.first().textContent();
+  };
+  const clicked = await begin();
+  await assertAccessible(page, "suggested names");
+  await options.first().click();
+  await titled(client, key, new RegExp(`^${clicked}$`));
+  const next = await begin();
+  assert.notEqual(next, clicked);
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await titled(client, key, new RegExp(`^${next}$`));
+  assert.equal(await options.count(), 0);
+}
+
+const WITH_BALLOON = [...PHOTOS, samples().find((path) => path.endsWith("balloon-1.jpg"))];
+const describedBalloon = (page) => page.locator("[data-place=unclustered] .caption", { hasText: /balloon(?!-1)/ }).waitFor();
+
+pageTest("a result suggests names, and describes ungrouped photos", () => server.url, { widths: [360] }, async (page) => {
+  const client = new Client(page);
+  await client.cluster(WITH_BALLOON);
+  await describedBalloon(page);
+  await renameBySuggestions(client);
+});
+
+pageTest("so does a collection", () => server.url, { widths: [1440] }, async (page) => {
+  const folder = new Scratch();
+  after(() => folder.remove());
+  WITH_BALLOON.forEach((path) => folder.file(basename(path), readFileSync(path)));
+  const response = await fetch(`${server.api}/v1/collections`, { method: "POST",
+    headers: { "content-type": "application/json" }, body: JSON.stringify({ name: "More things", folder: folder.path }) });
+  await page.goto(`${server.url}#/c/${(await response.json()).id}`);
+  await describedBalloon(page);
+  await renameBySuggestions(new Client(page));
+});

@@ -11,6 +11,8 @@ import server as support
 from collection_server import PATIENCE_S, CollectionTest, Keeper, Stream
 from slow_describer import SlowDescriber
 
+SAMPLES = pathlib.Path(__file__).resolve().parents[2] / "samples"
+
 
 def samples(*kinds: str) -> list[tuple[str, bytes]]:
     return [(name, content) for name, content in support.samples() if name.startswith(kinds)]
@@ -48,6 +50,39 @@ class QuickNames(Case):
         self.start()
         self.server.wait()
         self.first = self.names()
+
+    def test_suggestions_differ_from_the_name(self) -> None:
+        group = self.group_of("mug-1.jpg")
+        path = f"{self.path}/groups/{group}/suggestions"
+        offered = self.server.get(path)["suggestions"]
+        self.assertNotIn(self.first[group], offered)
+        self.decide(kind="name", group=group, text=offered[0].upper())
+        self.assertNotIn(offered[0], self.server.get(path)["suggestions"])
+        self.assertRegex(self.server.get(path)["suggestions"][0], "mug|cup")
+        self.assertEqual(self.server.request("GET", f"{self.path}/groups/99/suggestions").status, 404)
+
+    def test_ungrouped_images_are_described_unless_hidden(self) -> None:
+        self.assertEqual(self.server.get(self.path + "/ungrouped"), {"images": []})
+        self.decide(kind="gather", into="none", images=self.images("clock-1", "mug-1"))
+        self.decide(kind="hide", images=self.images("mug-1"))
+        [image] = self.server.get(self.path + "/ungrouped")["images"]
+        self.assertEqual([image["id"]], self.images("clock-1"))
+        self.assertIn("clock", image["description"])
+
+    def test_an_unusable_vocabulary_is_refused(self) -> None:
+        file = self.folder / "names.txt"
+        for names, reason in ((["mug", "MUG"] * 15000, "needs SigLIP"), (["mug", "x" * 64], "63 bytes"),
+                              ([f"kind {n}x" for n in range(20001)], "limit is 20000")):
+            file.write_text("\n".join(names))
+            body, kind = support.form_of_parts([support.part(b'name="vocabulary"; filename="a.txt"', file.read_bytes())])
+            for answer in (self.server.send_json("POST", self.path + "/groupings", {"settings": {"vocabulary": names}}),
+                           self.server.request("POST", "/v1/cluster", body, {"Content-Type": kind})):
+                self.assertEqual(answer.status, 422, answer.body)
+                self.assertIn(reason, answer.json["detail"])
+            done = subprocess.run([support.PROGRAM, "cluster", SAMPLES, "--vocabulary", file], capture_output=True, text=True, check=False)
+            self.assertIn(reason, done.stderr)
+        answer = self.server.send_json("POST", self.path + "/groupings", {"settings": {"vocabulary": str(file)}})
+        self.assertIn("not a list", answer.json["detail"])
         self.clocks, self.lights = self.group_of("clock-1"), self.group_of("traffic-light-1")
 
     def test_merge_split_undo_and_redo(self) -> None:

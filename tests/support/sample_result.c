@@ -62,6 +62,7 @@ static const struct ica_description descriptions[N_CLUSTERS] = {
     {.text = "black & brown <shoes>",
      .score = 0.875,
      .evidence = {{"shoe", 0.875}, {"boot", 0.5}},
+     .suggestions = {"boots", "footwear"},
      .n_evidence = 2},
     {.text = "dogs", .score = 0.9, .evidence = {{"dog", 0.9}}, .n_evidence = 1},
     {.text = ""},

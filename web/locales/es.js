@@ -417,6 +417,8 @@ export default {
     more: "Más",
     rename: "Cambiar el nombre de la colección",
     options: "Opciones de agrupación",
+    vocabulary: "Nombres preferidos",
+    vocabularyWhy: "Uno por línea, como una lista de especies. Un grupo solo recibe uno si le corresponde.",
     optionsWhy: "Las fotos no se envían ni se analizan otra vez. Tus nombres, uniones y cambios de "
       + "grupo se mantienen.",
     group: "Reagrupar",
@@ -576,6 +578,7 @@ export default {
     rename: "Cambiar nombre",
     renameGroup: "Cambiar el nombre de {title}",
     newName: "Nuevo nombre del grupo",
+    suggestions: "Nombres sugeridos",
     selectGroup: "Seleccionar {title}",
     selection: "Selección",
     imagesSelected: { one: "{count} imagen seleccionada", other: "{count} imágenes seleccionadas" },

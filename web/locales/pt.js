@@ -418,6 +418,8 @@ export default {
     more: "Mais",
     rename: "Renomear a coleção",
     options: "Opções de agrupamento",
+    vocabulary: "Nomes preferidos",
+    vocabularyWhy: "Um por linha, como uma lista de espécies. Um grupo só recebe um se ele servir.",
     optionsWhy: "As fotos não são enviadas nem analisadas de novo. Seus nomes, junções e mudanças de "
       + "grupo continuam.",
     group: "Reagrupar",
@@ -577,6 +579,7 @@ export default {
     rename: "Renomear",
     renameGroup: "Renomear {title}",
     newName: "Novo nome do grupo",
+    suggestions: "Nomes sugeridos",
     selectGroup: "Selecionar {title}",
     selection: "Seleção",
     imagesSelected: { one: "{count} imagem selecionada", other: "{count} imagens selecionadas" },

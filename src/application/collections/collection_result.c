@@ -14,6 +14,7 @@
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/stored_scores.h"
 #include "application/collections/grouping_settings.h"
+#include "application/collections/naming/group_names.h"
 #include "application/collections/shown_images.h"
 #include "application/runs/copy_confirmation.h"
 #include "base/memory.h"
@@ -66,7 +67,7 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
         struct ica_description *description = &out->result.descriptions[c];
         out->result.group_ids[c] = group->id;
         if (*name) {
-            copy_truncated(description->text, sizeof description->text, name);
+            ica_description_rename(description, name);
         }
         description->is_broad = group->is_broad && !group->name;
         if (group->text && group->score > 0) { /* an imported name has no score */
@@ -295,22 +296,20 @@ static bool is_unedited(const struct ica_snapshot *snapshot, size_t grouping)
 }
 
 /* The groups have stored names, so the quick describer stands in for one that needs pixels. */
-static enum ica_status finish_groups(struct ica_result *result, const struct ica_engine *engine,
-                                     struct ica_run *run, const struct ica_shown_images *shown,
-                                     size_t n_groups, struct ica_grouping_options options,
-                                     struct ica_error *err)
+static enum ica_status finish_groups(struct ica_result *result, struct ica_collections *collections,
+                                     struct ica_collection_run *run,
+                                     const struct ica_shown_images *shown, size_t n_groups,
+                                     struct ica_grouping_options options, struct ica_error *err)
 {
+    const struct ica_engine *engine = run->config->engine;
     struct ica_describer *describer = NULL;
     enum ica_status status = ica_engine_find_describer(engine, &engine->embedder->model,
                                                        options.describer, &describer, err);
     bool is_slow = !status && describer && describer->ops->looks_at_pictures;
-    options.effort = ICA_EFFORT_QUICK;
-    if (is_slow) {
-        options.describer = engine->describers[0]->ops->name;
-    }
+    status = status ? status : ica_collection_run_use_stored(run, collections, &options, err);
     if (!status) {
-        status =
-            ica_run_finish_groups(run, shown->labels, n_groups, shown->sets, &options, result, err);
+        status = ica_run_finish_groups(run->run, shown->labels, n_groups, shown->sets, &options,
+                                       result, err);
     }
     if (!status && is_slow) {
         copy_truncated(result->describer, sizeof result->describer, describer->ops->name);
@@ -378,8 +377,7 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
     }
     if (!status) {
         ica_shown_images_match(shown, &run);
-        status = finish_groups(&out->result, ica_collections_config(collections)->engine, run.run,
-                               shown, n_groups, options, err);
+        status = finish_groups(&out->result, collections, &run, shown, n_groups, options, err);
     }
     out->images = run.images;
     run.images = NULL;

@@ -134,6 +134,35 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
     return status;
 }
 
+static enum ica_status read_no_file(struct ica_file_source *self, size_t source,
+                                    struct ica_buffer *out, struct ica_error *err)
+{
+    (void)self;
+    (void)source;
+    (void)out;
+    return ica_error_set(err, ICA_ENOTFOUND, "Only stored embeddings are used.");
+}
+
+enum ica_status ica_collection_run_use_stored(struct ica_collection_run *run,
+                                              struct ica_collections *collections,
+                                              struct ica_grouping_options *options,
+                                              struct ica_error *err)
+{
+    const struct ica_engine *engine = run->config->engine;
+    struct ica_describer *describer = NULL;
+    bool is_missing = ica_engine_settle_options(engine, options, &describer, NULL) != ICA_OK;
+    if (is_missing || (describer && describer->ops->looks_at_pictures)) {
+        options->describer = engine->describers[0]->ops->name;
+    }
+    if (is_missing || !describer || run->n > ICA_NORMAL_BUDGET ||
+        options->effort == ICA_EFFORT_QUICK) {
+        options->effort = ICA_EFFORT_QUICK;
+        return ICA_OK;
+    }
+    run->files.base = (struct ica_file_source){.read = read_no_file};
+    return ica_collection_run_add_siglip(run, collections, err);
+}
+
 void ica_collection_run_close(struct ica_collection_run *run)
 {
     ica_run_close(run->run);

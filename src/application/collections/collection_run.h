@@ -35,6 +35,14 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
                                               struct ica_collections *collections,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Change the run and its `options` so that it reads no image: the quick describer stands in for one
+ * that needs pixels, with the stored SigLIP embeddings unless the run is large. Fails in the same
+ * ways. */
+enum ica_status ica_collection_run_use_stored(struct ica_collection_run *run,
+                                              struct ica_collections *collections,
+                                              struct ica_grouping_options *options,
+                                              struct ica_error *err) ICA_MUST_CHECK;
+
 /* Accepts an all-zero struct. */
 void ica_collection_run_close(struct ica_collection_run *run);
 

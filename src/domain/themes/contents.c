@@ -48,7 +48,12 @@ static int compare_themes(const void *left, const void *right)
 enum ica_status ica_contents_list(const struct ica_result *result, struct ica_contents *out,
                                   struct ica_error *err)
 {
-    size_t n = result->clustering.n_clusters;
+    return ica_contents_list_groups(result, result->clustering.n_clusters, out, err);
+}
+
+enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t n,
+                                         struct ica_contents *out, struct ica_error *err)
+{
     if (n == 0 || !result->descriptions || !*result->descriptions[0].theme) {
         return ICA_OK;
     }

@@ -35,6 +35,12 @@ bool ica_theme_is_other(const char *name);
 enum ica_status ica_contents_list(const struct ica_result *result, struct ica_contents *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same for the first `n` clusters alone: readers get the ungrouped images in a section of their
+ * own. */
+enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t n,
+                                         struct ica_contents *out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
 void ica_contents_clear(struct ica_contents *contents);
 
 /* Replace each theme that has too many groups with several, of groups whose `features` are alike

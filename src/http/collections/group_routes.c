@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/naming/group_names.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/theme_list.h"
@@ -14,6 +15,7 @@
 #include "http/request/parameters.h"
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
+#include "support/json/domain_json.h"
 
 static const char no_group[] = "Group not found in this grouping.";
 
@@ -198,6 +200,103 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     return ica_http_reply_queried(request, queries, group, status, &error);
 }
 
+/* ---- Descriptions that are computed on request ----------------------------------------------- */
+
+#define MAX_DESCRIBED_IMAGES 500
+
+static struct ica_collection_queries *open_grouping(struct ica_http_request *request,
+                                                    struct ica_found_grouping *grouping)
+{
+    uint64_t wanted = 0;
+    return ica_http_parameter_read(request, &grouping_option, &wanted)
+               ? ica_http_open_grouping(request, wanted, grouping)
+               : NULL;
+}
+
+static enum ica_status copy_name(void *context, const struct ica_group *group,
+                                 struct ica_error *err)
+{
+    return ica_buffer_append_text(context,
+                                  group->name   ? group->name
+                                  : group->text ? group->text
+                                                : "",
+                                  err);
+}
+
+enum MHD_Result ica_http_suggestions_reply(struct ica_http_request *request)
+{
+    struct ica_found_grouping grouping;
+    struct ica_collection_queries *queries = open_grouping(request, &grouping);
+    if (!queries) {
+        return ica_http_reply_problem(request);
+    }
+    int64_t id = ica_http_path_number(request, "group");
+    const struct ica_group_query query = {.grouping = grouping.id, .group = &id};
+    struct ica_error error = {0};
+    struct ica_number_list members = {0};
+    struct ica_description description = {0};
+    struct ica_buffer name;
+    ica_buffer_init(&name, SIZE_MAX);
+    enum ica_status status =
+        id < 0 ? ICA_OK : ica_lookup_members(queries, grouping.id, id, SIZE_MAX, &members, &error);
+    status = status ? status : queries->ops->groups(queries, &query, copy_name, &name, &error);
+    ica_collection_queries_close(queries);
+    if (!status && members.n == 0) {
+        status = ica_error_set(&error, ICA_ENOTFOUND, "%s", no_group);
+    } else if (!status) {
+        const struct ica_member_sample sample = ica_member_sample_take(
+            members.items, ica_numbers_sort_unique(members.items, members.n));
+        status = ica_samples_describe(request->service->config.collections,
+                                      ica_http_path_part(&request->parts, "id"), grouping.id,
+                                      &sample, 1, &description, &error);
+    }
+    ica_description_rename(&description, ica_buffer_text(&name));
+    ica_buffer_clear(&name);
+    free(members.items);
+    return ica_http_reply_queried(
+        request, NULL, json_pack("{s:o}", "suggestions", ica_json_suggestions(&description)),
+        status, &error);
+}
+
+enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
+{
+    struct ica_found_grouping grouping;
+    struct ica_collection_queries *queries = open_grouping(request, &grouping);
+    if (!queries) {
+        return ica_http_reply_problem(request);
+    }
+    const struct ica_image_query query = {
+        .grouping = grouping.id,
+        .filter = {.group = &(int64_t){ICA_NO_CLUSTER}, .is_embedded = true, .is_visible = true},
+        .limit = MAX_DESCRIBED_IMAGES};
+    struct ica_error error = {0};
+    struct ica_number_list images = {0};
+    struct ica_member_sample *samples = ica_array_new(query.limit, sizeof *samples);
+    struct ica_description *descriptions = ica_array_new(query.limit, sizeof *descriptions);
+    enum ica_status status = samples && descriptions
+                                 ? ica_lookup_images(queries, &query, &images, &error)
+                                 : ica_error_nomem(&error, "the descriptions");
+    ica_collection_queries_close(queries);
+    for (size_t i = 0; i < images.n; i++) {
+        samples[i] = ica_member_sample_take(&images.items[i], 1);
+    }
+    if (!status) {
+        status = ica_samples_describe(request->service->config.collections,
+                                      ica_http_path_part(&request->parts, "id"), grouping.id,
+                                      samples, images.n, descriptions, &error);
+    }
+    json_t *list = json_array();
+    for (size_t i = 0; i < images.n; i++) {
+        list = ica_http_json_append(list, json_pack("{s:I, s:s}", "id", (json_int_t)images.items[i],
+                                                    "description", descriptions[i].text));
+    }
+    free(images.items);
+    free(samples);
+    free(descriptions);
+    return ica_http_reply_queried(request, NULL, json_pack("{s:o}", "images", list), status,
+                                  &error);
+}
+
 /* ---- GET /v1/collections/{id}/themes --------------------------------------------------------- */
 
 struct visible_themes {
@@ -233,11 +332,7 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
 {
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
-    uint64_t wanted = 0;
-    struct ica_collection_queries *queries =
-        ica_http_parameter_read(request, &grouping_option, &wanted)
-            ? ica_http_open_grouping(request, wanted, &grouping)
-            : NULL;
+    struct ica_collection_queries *queries = open_grouping(request, &grouping);
     if (!queries) {
         return ica_http_reply_problem(request);
     }

@@ -101,6 +101,8 @@ enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request);
 /* group_routes.c */
 enum MHD_Result ica_http_groups_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_group_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_suggestions_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_themes_reply(struct ica_http_request *request);
 
 /* grouping_routes.c */

@@ -216,3 +216,15 @@ json_t *ica_json_duration(const struct ica_image_info *info)
 {
     return info->duration_ms ? json_real(info->duration_ms / 1000.0) : NULL;
 }
+
+json_t *ica_json_suggestions(const struct ica_description *description)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < ICA_MAX_SUGGESTIONS && *description->suggestions[i]; i++) {
+        if (json_array_append_new(list, json_string(description->suggestions[i]))) {
+            json_decref(list);
+            return NULL;
+        }
+    }
+    return list;
+}

@@ -9,6 +9,7 @@
 #include "domain/agreement/agreement.h"
 #include "domain/collection/decision.h"
 #include "domain/collection/settings_text.h"
+#include "domain/description/description.h"
 #include "domain/image/image.h"
 #include "domain/places/gazetteer.h"
 #include "domain/quality/quality.h"
@@ -18,6 +19,9 @@
 
 /* {"rand_index", "precision", "recall", "purity"}. To be released; NULL when memory is short. */
 json_t *ica_json_agreement(const struct ica_agreement *agreement);
+
+/* The next best names, as an array; NULL when out of memory. */
+json_t *ica_json_suggestions(const struct ica_description *description);
 
 /* ---- Place names ---- */
 

@@ -224,6 +224,12 @@ export async function allGroups(id, { members = ALL_MEMBERS, grouping, ...how } 
 export const group = (id, number, which, how) =>
   ask(withQuery(pathOf(id, "groups", number), which), how);
 
+/** @type {(id: string, number: number, grouping: number) => Promise<{suggestions: string[]}>} */
+export const suggestions = (id, number, grouping) => ask(withQuery(pathOf(id, "groups", number, "suggestions"), { grouping }));
+
+/** @type {(id: string, grouping: number) => Promise<{images: {id: number, description: string}[]}>} */
+export const ungrouped = (id, grouping) => ask(withQuery(pathOf(id, "ungrouped"), { grouping }));
+
 /**
  * Regroup from the stored embeddings with other options. With `groups`, those are stored instead.
  * @type {(id: string, revision: Revision, grouping: number,

@@ -276,6 +276,12 @@ export class Collection extends EventTarget {
     this.#take(["setLevel", index, { continued }], relevelled(this.#state, this.#cutter, index), amend);
   }
 
+  /** @returns {Promise<string[]>} names to offer for a group */
+  async suggestionsFor(key) {
+    const { description, suggestions } = this.cluster(key);
+    return [description, ...suggestions];
+  }
+
   /** Name a group; "" brings its description back. */
   rename(key, name) {
     this.#take(["rename", key, name], withName(this.#state, key, name));

@@ -25,7 +25,7 @@ export const criterionOf = ({ strategy, by, into }) =>
  * @type {(settings: Settings, wanted: Settings) => Settings}
  */
 export const withCriterion = (settings, wanted) =>
-  ({ strategy: "auto", ...pick(settings, ["language", "describer", "effort"]), ...wanted });
+  ({ strategy: "auto", ...pick(settings, ["language", "describer", "effort", "vocabulary"]), ...wanted });
 
 /** "Colour", "Subject › Colour" or "hats, shoes". @param {Settings} settings */
 export function criterionName({ strategy, by, into }) {

@@ -96,6 +96,7 @@ export class Cutter {
       score: rest.score ?? null,
       broad: rest.broad,
       evidence: rest.evidence ?? [],
+      suggestions: rest.suggestions,
     });
   }
 
@@ -146,7 +147,7 @@ export class Cutter {
 
   /** A group that the server names as a node only; `rows` in the order of #central. */
   #groupOf(node, rows) {
-    const { rows: rowOf, home, tree } = this.#answer;
+    const { document, rows: rowOf, home, tree } = this.#answer;
     const ofEvent = rows.length === 1 ? this.#titleOfPhoto(rows[0]) : ""; // no node has one row
     const { medoid, description } = tree.texts.get(node) ??
       { medoid: this.#ids[rows[0]], description: ofEvent };
@@ -158,6 +159,7 @@ export class Cutter {
       ...others.filter((row) => home[row] !== home[first])];
     return makeGroup({
       node, description,
+      suggestions: document.clusters[home[first]].suggestions, // A node has none of its own.
       flagged: this.#flagged,
       key: `n${node}`,
       ids: central.map((row) => this.#ids[row]),

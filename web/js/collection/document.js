@@ -25,6 +25,7 @@ function groupCluster(group) {
     score: group.score ?? 0,
     broad: group.broad && !group.renamed,
     evidence: group.evidence,
+    suggestions: group.suggestions,
   };
 }
 
@@ -38,6 +39,7 @@ function looseCluster(answer, clusterOfImage, ids) {
   return {
     image_ids: ids, description: "", size: ids.length, medoid: ids[0],
     representatives: ids.slice(0, 4), persistence: 0, unclustered: true, score: 0, broad: false, evidence: [],
+    suggestions: [],
   };
 }
 

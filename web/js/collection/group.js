@@ -11,6 +11,7 @@ const MAX_NAME_LENGTH = 200;
  * @property {string[]} basis ids of the images that the description is about
  * @property {string} note why it is described otherwise than wanted
  * @property {boolean} broad the description is only a broad one
+ * @property {string[]} suggestions the next best names
  * @property {boolean} renamed
  * @property {string[]} ids most central first
  * @property {string} cover
@@ -40,11 +41,12 @@ export function cleanName(name) {
  * @returns {Group}
  */
 export function makeGroup({ name = "", description = "", note = "", broad = false, ids, representatives = [], node = -1,
-  key, persistence = null, score = null, evidence = [], edited = false, basis = ids, flagged = new Set() }) {
+  key, persistence = null, score = null, evidence = [], suggestions = [], edited = false, basis = ids,
+  flagged = new Set() }) {
   const good = flagged.size > 0 ? ids.filter((id) => !flagged.has(id)) : ids;
   const shown = completed(representatives, good.length > 0 ? good : ids);
   return Object.freeze({
-    key, description, note, broad, basis, ids, evidence, persistence, score, edited, node, flagged,
+    key, description, note, broad, basis, ids, evidence, suggestions, persistence, score, edited, node, flagged,
     title: name || capitalised(description),
     renamed: name !== "",
     cover: shown[0],

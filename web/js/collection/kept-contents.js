@@ -30,6 +30,8 @@ export class KeptContents extends EventTarget {
   #nearest = new Map();
   /** @type {Set<string|null>} keys of the groups being loaded */
   #loading = new Set();
+  /** The descriptions of the ungrouped images, and what they were requested for. */
+  #described = { key: "", texts: /** @type {Map<string, string>} */ (new Map()), loaded: Promise.resolve() };
 
   /** @param {State} state */
   constructor(state) {
@@ -50,6 +52,7 @@ export class KeptContents extends EventTarget {
     this.errors = state.problems;
     this.images.hidden = state.hidden;
     this.learn(null, PRELOADED_UNGROUPED);
+    this.#describeUngrouped();
   }
 
   get id() {
@@ -253,10 +256,34 @@ export class KeptContents extends EventTarget {
     return !this.#groupKeys.has(id) ? null : { id: record?.name ?? id, format: record?.format,
       taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
       duration: record?.duration ?? undefined, camera: record?.camera, place: record?.place, quality: record?.quality,
-      nearest: this.#nearest.get(id) ?? null, copies: [], description: "" };
+      nearest: this.#nearest.get(id) ?? null, copies: [], description: this.#described.texts.get(id) ?? "" };
+  }
+
+  /** Names to offer for a group. @param {string} key */
+  async suggestionsFor(key) {
+    return (await api.suggestions(this.id, Number(key), this.grouping.id)).suggestions;
   }
 
   // ---- Image details ----
+
+  #describeUngrouped() {
+    const { grouping, loose } = this.#state;
+    const described = this.#described;
+    const key = JSON.stringify([grouping?.settings, loose]);
+    if (loose.length === 0 || grouping.due || key === described.key) {
+      return;
+    }
+    described.key = key;
+    described.loaded = described.loaded.then(async () => {
+      if (key === described.key) {
+        const { images } = await api.ungrouped(this.id, grouping.id);
+        described.texts = new Map(images.map(({ id, description }) => [String(id), description]));
+        this.dispatchEvent(new Event("images"));
+      }
+    }).catch(() => {
+      described.key = ""; // File names are shown until the next attempt.
+    });
+  }
 
   /**
    * Load the details of a group's images; null means the ungrouped ones.
@@ -309,6 +336,7 @@ export class KeptContents extends EventTarget {
 
   /** Load all image details, for exports. */
   async complete() {
+    await this.#described.loaded;
     this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }));
   }
 
@@ -326,7 +354,8 @@ export class KeptContents extends EventTarget {
   toDocument() {
     const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
     const parts = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: "", cover: id, group: null, loose: true, theme: other }))];
+      ...this.unclustered.map((id) => ({ ids: [id], title: this.#described.texts.get(id) ?? "", cover: id,
+        group: null, loose: true, theme: other }))];
     const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
     return withThemes({
       language: this.language,

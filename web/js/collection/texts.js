@@ -8,8 +8,8 @@ import { changed } from "./group.js";
  * @typedef {import("./group.js").Group} Group
  * @typedef {import("./edits.js").State} State
  * @typedef {{description?: string, description_note?: string, score?: number, broad?: boolean,
- *   evidence?: {concept: string, weight: number}[]}} Cluster
- * @typedef {Pick<Group, "description"|"note"|"score"|"broad"|"evidence"> & {round: number}} Text
+ *   evidence?: {concept: string, weight: number}[], suggestions?: string[]}} Cluster
+ * @typedef {Pick<Group, "description"|"note"|"score"|"broad"|"evidence"|"suggestions"> & {round: number}} Text
  * @typedef {{round: number, known: Map<string, Text>}} Saved
  */
 
@@ -57,9 +57,9 @@ export class Texts {
   }
 
   /** @param {string[]} ids @param {Cluster} cluster the server's description */
-  set(ids, { description, description_note: note, score, broad = false, evidence }) {
+  set(ids, { description, description_note: note, score, broad = false, evidence, suggestions = [] }) {
     this.#known.set(this.#keyOf(ids), { description: description ?? "", note: note ?? "", score: score ?? null,
-      broad, evidence: evidence ?? [], round: this.#round });
+      broad, evidence: evidence ?? [], suggestions, round: this.#round });
     this.#shown = new WeakMap();
   }
 
@@ -97,7 +97,8 @@ export class Texts {
     if (!text || (text.description === group.description && text.note === group.note && basis === group.basis)) {
       return group;
     }
-    return changed(group, own ? { ...own, basis } : { description: text.description, note: text.note });
+    return changed(group, own ? { ...own, basis }
+      : { description: text.description, note: text.note, suggestions: text.suggestions });
   }
 
   /** @param {string[]} ids */

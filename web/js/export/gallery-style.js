@@ -32,6 +32,7 @@ figure{margin:0;min-width:0;min-height:0;position:relative}
 .cover figure,.frame{background:var(--empty);overflow:hidden;position:relative}
 .frame{aspect-ratio:1;border-radius:8px}
 img{position:absolute;width:100%;height:100%;object-fit:cover}
+figcaption strong{display:block;font-size:14px;line-height:1.3;color:var(--ink);white-space:normal}
 figcaption{font-size:12px;color:var(--soft);padding-top:5px;overflow:hidden;text-overflow:ellipsis;
 white-space:nowrap}
 .none{position:absolute;inset:0;display:grid;place-content:center;color:var(--soft);font-size:13px}

@@ -48,12 +48,13 @@ async function picture(image, id) {
  src="${url}">`;
 }
 
-async function captioned(collection, images, id) {
+async function captioned(collection, images, id, description = "") {
   const image = images.get(id);
   const place = shortNameOfPlace(collection.image(id)?.place ?? {});
   const flags = flagsWithScores(collection.image(id)?.quality);
   return html`<figure><div class="frame">${await picture(image, id)}</div>
-<figcaption><bdi>${baseName(image?.path ?? id)}</bdi>${place ? html`<br>${place}` : ""}${
+<figcaption>${description && html`<strong>${description}</strong>`}<bdi>${
+  baseName(image?.path ?? id)}</bdi>${place ? html`<br>${place}` : ""}${
   flags ? html`<br><b>${flags}</b>` : ""}</figcaption></figure>
 `;
 }
@@ -106,7 +107,7 @@ async function* unclusteredSection(collection, ids, images) {
 <div class="all">
 `;
   for (const id of ids) {
-    yield await captioned(collection, images, id);
+    yield await captioned(collection, images, id, collection.image(id)?.description);
   }
   yield html`</div></section>
 `;

@@ -5,7 +5,7 @@ import { button, element } from "./element.js";
 import { keepFacesWhole } from "./face-crop.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
-import { renameInPlace } from "./rename-field.js";
+import { renameGroup } from "./rename-field.js";
 
 const TEXT_PX = 58; // below the pictures
 const MOSAIC_PX = 240; // A narrower card has one square picture; css/wall.css has the same limit.
@@ -24,7 +24,7 @@ export function cardVersion({ title, ids, representatives, pinned }) {
 export async function renameOnCard(card, key, actions) {
   const link = card.querySelector(".card-open");
   if (link && !link.hidden && !actions.collection.isReadOnly) {
-    actions.rename(key, await renameInPlace(link, actions.titleOf(key)));
+    await renameGroup(link, key, actions);
   }
 }
 

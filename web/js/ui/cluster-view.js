@@ -5,7 +5,7 @@ import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { menuItem, menuOf } from "./menu.js";
 import { photoGrid } from "./photo-grid.js";
-import { renameInPlace } from "./rename-field.js";
+import { renameGroup } from "./rename-field.js";
 import { ALONE, UNUSUAL } from "./route.js";
 
 const WORDS = { [ALONE]: "wall.alone", [UNUSUAL]: "wall.unusual" };
@@ -144,7 +144,7 @@ export class ClusterView extends HTMLElement {
   async rename() {
     const key = this.#key;
     if (this.#actions.canEdit && !WORDS[key] && !this.#title.hidden) {
-      this.#actions.rename(key, await renameInPlace(this.#title, this.#actions.titleOf(key)));
+      await renameGroup(this.#title, key, this.#actions);
     }
   }
 

@@ -13,6 +13,7 @@ import { ThemeCards } from "./theme-views.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const PREVIEW_ROWS = 2;
+const UNGROUPED_ROWS = 6; // In a small set, half of the photos may be here.
 const GLIDE_MS = 320;
 const YEAR_PX = 40;
 const SECOND_LINE_PX = 18; // of an event's title
@@ -26,7 +27,7 @@ class Place {
     this.words = words;
     this.title = element("h3", { id: `place-${key}`, tabIndex: -1 });
     this.all = button("button quiet small", "", () => actions.route.go({ group: key }));
-    this.grid = photoGrid(actions, { captions: true, maxRows: PREVIEW_ROWS,
+    this.grid = photoGrid(actions, { captions: true, maxRows: key === ALONE ? UNGROUPED_ROWS : PREVIEW_ROWS,
       open: (id) => actions.route.go({ image: id }) });
     this.grid.addEventListener("layout", () => {
       this.all.hidden = this.grid.items.length <= this.grid.shown;

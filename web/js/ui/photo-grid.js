@@ -8,7 +8,7 @@ import { picture } from "./picture.js";
 import { selectIn } from "./selection.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
-const CAPTION_PX = 26;
+const CAPTION_PX = 43; // two lines
 
 /** Three a row on a phone, larger where there is room. */
 function leastColumn(width) {
@@ -19,7 +19,7 @@ function leastColumn(width) {
  * @param {import("./actions.js").Actions} actions
  * @param {{open: (id: string) => void, captions?: boolean, maxRows?: number,
  *   describe?: (id: string) => string}} how
- *   captions: a line below each photo; describe: what screen readers say in its place
+ *   captions: a few words below each photo; describe: what screen readers say in its place
  * @returns {VirtualGrid} its items are ids
  */
 export function photoGrid(actions, { open, captions = false, maxRows, describe }) {
@@ -41,7 +41,7 @@ export function photoGrid(actions, { open, captions = false, maxRows, describe }
       { className: "photo", draggable: actions.canEdit },
       picture(actions.images.get(id)),
       element("span", { className: "tick", "aria-hidden": "true" }, icon("check", 18)),
-      captions && element("span", { className: "caption", title: caption(id) }, caption(id))),
+      captions && element("span", { className: "caption two-lines", title: caption(id) }, caption(id))),
     mark: (cell, id) => {
       const selected = selection.kind === "image" && selection.has(id);
       cell.classList.toggle("selected", selected);

@@ -1,7 +1,9 @@
 // Renaming in place: a text field stands where the name was.
 
+import { capitalised } from "../collection/group.js";
 import { t } from "../i18n.js";
 import { element } from "./element.js";
+import { offerNames } from "./name-suggestions.js";
 
 const MAX_LENGTH = 200;
 
@@ -10,20 +12,23 @@ const MAX_LENGTH = 200;
  * @param {HTMLElement} node  comes back when it is over
  * @param {string} name  as it is now
  * @param {string} [label]  of the field
+ * @param {Promise<string[]>} [suggestions]  offered below the field
  * @returns {Promise<string|null>} null: leave it as it was
  */
-export function renameInPlace(node, name, label = t("edit.newName")) {
+export function renameInPlace(node, name, label = t("edit.newName"), suggestions = undefined) {
   return new Promise((resolve) => {
     const field = element("input", { className: "rename", type: "text", value: name,
       maxLength: MAX_LENGTH, autocomplete: "off", spellcheck: true, enterKeyHint: "done",
       "aria-label": label });
     let open = true;
+    let withdraw;
     const close = (value, focus) => {
       if (!open) {
         return;
       }
       open = false;
       node.hidden = false;
+      withdraw?.();
       field.remove();
       if (focus) {
         node.focus({ preventScroll: true });
@@ -44,5 +49,18 @@ export function renameInPlace(node, name, label = t("edit.newName")) {
     node.after(field);
     field.focus();
     field.select();
+    suggestions?.then((names) => {
+      if (field.isConnected && names.length > 0) {
+        withdraw = offerNames(field, names, (chosen) => close(chosen, true));
+      }
+    }, () => {}); // One can still type a name.
   });
+}
+
+/** Rename the group whose title is in `node`, offering its next best names. */
+export async function renameGroup(node, key, actions) {
+  const title = actions.titleOf(key);
+  const others = actions.collection.suggestionsFor(key)
+    .then((names) => [...new Set(names.map(capitalised))].filter((name) => name && name !== title));
+  actions.rename(key, await renameInPlace(node, title, undefined, others));
 }

@@ -66,12 +66,18 @@ static void flags(struct page *page, size_t i)
     }
 }
 
-/* An image with its name, place and flags below, in a grid of all images. */
-static void captioned(struct page *page, size_t i)
+/* An image with its description, if any, name, place and flags below, in a grid of all images. */
+static void captioned(struct page *page, size_t i, const char *description)
 {
     ica_page_html(&page->base, "<figure><div class=\"frame\">");
     image(page, i);
-    ica_page_html(&page->base, "</div><figcaption><bdi>");
+    ica_page_html(&page->base, "</div><figcaption>");
+    if (*description) {
+        ica_page_html(&page->base, "<strong>");
+        ica_page_text(&page->base, description);
+        ica_page_html(&page->base, "</strong>");
+    }
+    ica_page_html(&page->base, "<bdi>");
     ica_page_text(&page->base, ica_page_base_name(page->result->images[i].id));
     ica_page_html(&page->base, "</bdi>");
     struct ica_location location;
@@ -153,55 +159,37 @@ static void group(struct page *page, size_t c, bool is_open)
         count(page, cluster->n_members - n_shown, " more", " more");
         ica_page_html(&page->base, "</summary><div class=\"all\">\n");
         for (size_t m = n_shown; m < cluster->n_members && !page->base.status; m++) {
-            captioned(page, cluster->members[m]);
+            captioned(page, cluster->members[m], "");
         }
         ica_page_html(&page->base, "</div></details>");
     }
     ica_page_html(&page->base, "</section>\n");
 }
 
-/* The images of cluster `c` if it is listed under `theme`, which is "" in a result without any. */
-static size_t size_within(const struct page *page, size_t c, const char *theme)
-{
-    return strcmp(page->result->descriptions[c].theme, theme) == 0
-               ? page->result->clustering.clusters[c].n_members
-               : 0;
-}
-
-static void unclustered(struct page *page, const char *theme)
+static void unclustered(struct page *page)
 {
     const struct ica_clustering *clustering = &page->result->clustering;
     size_t n_alone = 0;
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
-        n_alone += size_within(page, c, theme);
+        n_alone += clustering->clusters[c].n_members;
     }
     if (n_alone == 0) {
         return;
     }
-    ica_page_html(&page->base,
-                  *theme ? "<section class=\"wide\">" : "<section class=\"wide\" id=\"none\">");
+    ica_page_html(&page->base, "<section class=\"wide\" id=\"none\">");
     ica_page_html(&page->base, "<div class=\"title\"><h2>Ungrouped</h2><p>");
     count(page, n_alone, " image", " images");
     ica_page_html(&page->base, strcmp(clustering->strategy, "person") == 0 ? " without these people"
                                                                            : " unlike the others");
     ica_page_html(&page->base, "</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
-        size_t n = size_within(page, c, theme);
+        size_t n = clustering->clusters[c].n_members;
         for (size_t m = 0; m < n && !page->base.status; m++) {
-            captioned(page, clustering->clusters[c].members[m]);
+            captioned(page, clustering->clusters[c].members[m],
+                      n == 1 ? page->result->descriptions[c].text : "");
         }
     }
     ica_page_html(&page->base, "</div></section>\n");
-}
-
-/* The clusters of the theme that are real groups. They come first. */
-static size_t count_groups(const struct page *page, const struct ica_listed_theme *theme)
-{
-    size_t n = 0;
-    while (n < theme->n_clusters && theme->clusters[n] < page->n_groups) {
-        n++;
-    }
-    return n;
 }
 
 /* The most typical image of each of its first groups, or several of each if it has few. */
@@ -223,7 +211,7 @@ static void theme_cover(struct page *page, const struct ica_listed_theme *theme)
 
 static void theme_title(struct page *page, const struct ica_listed_theme *theme)
 {
-    size_t n_groups = count_groups(page, theme);
+    size_t n_groups = theme->n_clusters;
     ica_page_html(&page->base, "<h2>");
     ica_page_text(&page->base, theme->name);
     ica_page_html(&page->base, "</h2><p>");
@@ -238,7 +226,7 @@ static void theme_title(struct page *page, const struct ica_listed_theme *theme)
 static void theme_card(struct page *page, size_t t)
 {
     const struct ica_listed_theme *theme = &page->contents.themes[t];
-    size_t n_groups = count_groups(page, theme);
+    size_t n_groups = theme->n_clusters;
     ica_page_html(&page->base, "<section class=\"theme-card\"><a href=\"#t");
     ica_page_number(&page->base, t);
     ica_page_html(&page->base, "\">");
@@ -258,7 +246,7 @@ static void theme_card(struct page *page, size_t t)
 static void theme_view(struct page *page, size_t t)
 {
     const struct ica_listed_theme *theme = &page->contents.themes[t];
-    size_t n_groups = count_groups(page, theme);
+    size_t n_groups = theme->n_clusters;
     ica_page_html(&page->base, "<div class=\"theme-view\" id=\"t");
     ica_page_number(&page->base, t);
     ica_page_html(&page->base, "\"><div class=\"theme-head\"><a href=\"#\">&larr; All themes</a>");
@@ -267,7 +255,6 @@ static void theme_view(struct page *page, size_t t)
     for (size_t i = 0; i < n_groups && !page->base.status; i++) {
         group(page, theme->clusters[i], n_groups == 1);
     }
-    unclustered(page, theme->name);
     ica_page_html(&page->base, "</div>\n");
 }
 
@@ -283,8 +270,8 @@ static void wall(struct page *page)
         for (size_t c = 0; c < page->n_groups && !page->base.status; c++) {
             group(page, c, false);
         }
-        unclustered(page, "");
     }
+    unclustered(page);
 }
 
 static void videos(struct page *page, const struct ica_buffer *paths)
@@ -391,7 +378,7 @@ static enum ica_status write_gallery(const struct ica_result *result,
            !clustering->clusters[page.n_groups].unclustered) {
         page.n_groups++;
     }
-    page.base.status = ica_contents_list(result, &page.contents, err);
+    page.base.status = ica_contents_list_groups(result, page.n_groups, &page.contents, err);
     top(&page);
     wall(&page);
     videos(&page, options->videos);

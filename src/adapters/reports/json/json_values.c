@@ -158,6 +158,7 @@ json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is
         "score", ica_json_real(description->score),                                              //
         "broad", description->is_broad,                                                          //
         "evidence", evidence_list(description));
+    json = with_member(json, "suggestions", ica_json_suggestions(description));
     json = with_group(json, result, c);
     return ica_clustering_has_events(&result->clustering) ? with_dates(json, result, cluster)
                                                           : json;

@@ -3,14 +3,17 @@
  * then with the slower describer. Names that users gave are not touched. */
 #include "application/collections/naming/group_names.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "application/collections/collection_run.h"
 #include "application/collections/lookups.h"
 #include "application/collections/naming/brand_names.h"
 #include "application/collections/naming/event_titles.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/stages.h"
 
@@ -23,6 +26,7 @@ struct sample_run {
     const char *id; /* collection id */
     struct ica_grouping_options options;
     const struct ica_monitor *monitor; /* may be NULL */
+    bool reads_no_images;
 };
 
 /* One grouping while its groups are named. */
@@ -66,6 +70,11 @@ static enum ica_status list_images(struct images *images, const struct ica_membe
     return ICA_OK;
 }
 
+static int32_t sample_of(const struct images *images, const struct ica_collection_image *image)
+{
+    return images->samples[ica_number_find(images->numbers, images->n, image->number)];
+}
+
 static enum ica_status describe_run(const struct sample_run *self,
                                     const struct ica_collection_run *run,
                                     const struct images *images, size_t n_samples,
@@ -77,15 +86,16 @@ static enum ica_status describe_run(const struct sample_run *self,
     if (!labels) {
         return ica_error_nomem(err, "the groups");
     }
+    bool are_ungrouped = self->reads_no_images && images->n == n_samples;
     for (size_t row = 0; row < run->n; row++) {
-        labels[row] =
-            images->samples[ica_number_find(images->numbers, images->n, run->images[row]->number)];
+        labels[row] = are_ungrouped ? ICA_NOISE : sample_of(images, run->images[row]);
     }
     options.clustering.duplicate_threshold = 0;
-    enum ica_status status =
-        ica_run_finish_groups(run->run, labels, n_samples, NULL, &options, &result, err);
+    enum ica_status status = ica_run_finish_groups(run->run, labels, are_ungrouped ? 0 : n_samples,
+                                                   NULL, &options, &result, err);
     for (size_t c = 0; c < result.clustering.n_clusters; c++) {
-        out[labels[result.clustering.clusters[c].members[0]]] = result.descriptions[c];
+        size_t row = result.clustering.clusters[c].members[0];
+        out[sample_of(images, run->images[row])] = result.descriptions[c];
     }
     ica_result_clear(&result);
     free(labels);
@@ -94,7 +104,7 @@ static enum ica_status describe_run(const struct sample_run *self,
 
 /* Fill the all-zero `out` with one description for each of the `n` samples. It stays empty where
  * the engine's model has embedded none of the images. Fails like a run and the store. */
-static enum ica_status describe_by_samples(const struct sample_run *self,
+static enum ica_status describe_by_samples(struct sample_run *self,
                                            const struct ica_member_sample samples[], size_t n,
                                            struct ica_description out[], struct ica_error *err)
 {
@@ -111,7 +121,9 @@ static enum ica_status describe_by_samples(const struct sample_run *self,
         status = ica_collection_run_open(&run, self->collections, snapshot, images.numbers,
                                          images.n, self->monitor, err);
     }
-    if (!status && self->options.effort != ICA_EFFORT_QUICK) {
+    if (!status && self->reads_no_images) {
+        status = ica_collection_run_use_stored(&run, self->collections, &self->options, err);
+    } else if (!status && self->options.effort != ICA_EFFORT_QUICK) {
         status = ica_collection_run_add_siglip(&run, self->collections, err);
     }
     if (!status && run.n > 0) {
@@ -122,6 +134,59 @@ static enum ica_status describe_by_samples(const struct sample_run *self,
     free(images.numbers);
     free(images.samples);
     return status;
+}
+
+struct settings_lookup {
+    int64_t grouping;
+    struct ica_buffer text;
+};
+
+static enum ica_status copy_settings(void *context, const struct ica_grouping_summary *summary,
+                                     struct ica_error *err)
+{
+    struct settings_lookup *lookup = context;
+    return summary->grouping.id == lookup->grouping
+               ? ica_buffer_append_text(&lookup->text, summary->grouping.settings, err)
+               : ICA_OK;
+}
+
+enum ica_status ica_samples_describe(struct ica_collections *collections, const char *id,
+                                     int64_t grouping, const struct ica_member_sample samples[],
+                                     size_t n, struct ica_description out[], struct ica_error *err)
+{
+    struct sample_run run = {.collections = collections, .id = id, .reads_no_images = true};
+    struct settings_lookup settings = {.grouping = grouping};
+    struct ica_collection_queries *queries = NULL;
+    ica_buffer_init(&settings.text, SIZE_MAX);
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, copy_settings, &settings, err);
+    ica_collection_queries_close(queries);
+    if (!status) {
+        status = ica_grouping_settings_read(ica_buffer_text(&settings.text),
+                                            &ica_collections_config(collections)->grouping,
+                                            &run.options, err);
+    }
+    run.options.clustering =
+        ica_clustering_options_default(); /* no event titles, no merged noise */
+    run.options.clustering.hierarchy = false;
+    status = status || n == 0 ? status : describe_by_samples(&run, samples, n, out, err);
+    ica_buffer_clear(&settings.text);
+    return status;
+}
+
+void ica_description_rename(struct ica_description *description, const char *name)
+{
+    const struct ica_description old = *description;
+    memset(description->suggestions, 0, sizeof description->suggestions);
+    for (size_t i = 0, n = 0; i <= ICA_MAX_SUGGESTIONS && n < ICA_MAX_SUGGESTIONS; i++) {
+        const char *text = i == 0 ? old.text : old.suggestions[i - 1];
+        bool is_new = strcasecmp(text, name) != 0 && (i == 0 || strcmp(text, old.text) != 0);
+        if (*text && is_new && strlen(text) < ICA_MAX_SUGGESTION) {
+            memcpy(description->suggestions[n++], text, strlen(text) + 1);
+        }
+    }
+    (void)snprintf(description->text, sizeof description->text, "%.*s",
+                   (int)ica_text_cut(name, sizeof description->text - 1), name);
 }
 
 /* ---- Naming a batch of groups, distinctly from all others ---- */

@@ -21,4 +21,15 @@ enum ica_status ica_group_names_refine(struct ica_collections *collections, cons
                                        const struct ica_monitor *monitor,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
+/* Describe `n` samples of images into the all-zero `out`, with the options of a grouping. It reads
+ * no image and stores nothing. If all samples are single images, they count as ungrouped. Fails
+ * like a run and the store. */
+enum ica_status ica_samples_describe(struct ica_collections *collections, const char *id,
+                                     int64_t grouping, const struct ica_member_sample samples[],
+                                     size_t n, struct ica_description out[],
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Replace the text with `name`. The former text becomes the first suggestion. */
+void ica_description_rename(struct ica_description *description, const char *name);
+
 #endif

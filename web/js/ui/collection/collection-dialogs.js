@@ -47,13 +47,18 @@ export async function askSettings({ title, hint, submit }, settings, use) {
   options.offer(await info());
   options.fields = settings;
   options.node.setAttribute("open", "");
+  const names = /** @type {HTMLTextAreaElement} */ (element("textarea", { className: "input", id: "vocabulary", rows: 3,
+    value: settings.vocabulary ?? "", spellcheck: false, "aria-describedby": "vocabulary-hint" }));
   const onsubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
     dialog.close();
-    use(Object.fromEntries(Object.entries(options.fields).filter(([, value]) => value !== "")));
+    const vocabulary = /^$|[,\n]/.test(names.value) ? names.value : `${names.value}\n`; // a list of one
+    use(Object.fromEntries(Object.entries({ ...options.fields, vocabulary }).filter(([, value]) => value !== "")));
   };
   const dialog = openSheet(title, [element("p", { className: "hint" }, hint),
     element("form", { onsubmit }, options.node,
+      element("p", { className: "field" }, element("label", { htmlFor: names.id }, t("kept.vocabulary")), names,
+        element("span", { className: "hint", id: "vocabulary-hint" }, t("kept.vocabularyWhy"))),
       element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit" })))]);
 }
 
