@@ -50,6 +50,7 @@ class QuickNames(Case):
         self.start()
         self.server.wait()
         self.first = self.names()
+        self.clocks, self.lights = self.group_of("clock-1"), self.group_of("traffic-light-1")
 
     def test_suggestions_differ_from_the_name(self) -> None:
         group = self.group_of("mug-1.jpg")
@@ -68,6 +69,8 @@ class QuickNames(Case):
         [image] = self.server.get(self.path + "/ungrouped")["images"]
         self.assertEqual([image["id"]], self.images("clock-1"))
         self.assertIn("clock", image["description"])
+        table = subprocess.check_output([support.PROGRAM, "collections", "show", "Things", "--collections", self.store], text=True)
+        self.assertRegex(table, rf"\nungrouped\n +1  {image['description']} +clock-1.jpg\n15 images")
 
     def test_an_unusable_vocabulary_is_refused(self) -> None:
         file = self.folder / "names.txt"
@@ -75,15 +78,14 @@ class QuickNames(Case):
                               ([f"kind {n}x" for n in range(20001)], "limit is 20000")):
             file.write_text("\n".join(names))
             body, kind = support.form_of_parts([support.part(b'name="vocabulary"; filename="a.txt"', file.read_bytes())])
-            for answer in (self.server.send_json("POST", self.path + "/groupings", {"settings": {"vocabulary": names}}),
-                           self.server.request("POST", "/v1/cluster", body, {"Content-Type": kind})):
-                self.assertEqual(answer.status, 422, answer.body)
+            for status, answer in ((400, self.server.send_json("POST", self.path + "/groupings", {"settings": {"vocabulary": names}})),
+                                   (422, self.server.request("POST", "/v1/cluster", body, {"Content-Type": kind}))):
+                self.assertEqual(answer.status, status, answer.body)
                 self.assertIn(reason, answer.json["detail"])
             done = subprocess.run([support.PROGRAM, "cluster", SAMPLES, "--vocabulary", file], capture_output=True, text=True, check=False)
             self.assertIn(reason, done.stderr)
         answer = self.server.send_json("POST", self.path + "/groupings", {"settings": {"vocabulary": str(file)}})
         self.assertIn("not a list", answer.json["detail"])
-        self.clocks, self.lights = self.group_of("clock-1"), self.group_of("traffic-light-1")
 
     def test_merge_split_undo_and_redo(self) -> None:
         self.assertIn("clock", self.first[self.clocks])

@@ -7,7 +7,7 @@
 
 /* Print a snapshot's groups according to --format. If `before` is not NULL, print only those that
  * changed since that snapshot. */
-enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
+enum ica_status ica_collection_print_groups(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot, size_t grouping,
                                             const struct ica_snapshot *before,
                                             struct ica_error *err) ICA_MUST_CHECK;

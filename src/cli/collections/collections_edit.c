@@ -75,7 +75,7 @@ static enum ica_status apply(const struct ica_collection_command *command,
         status = ica_collection_load(command, snapshot->collection.id, &now, err);
     }
     if (!status) {
-        status = ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
+        status = ica_collection_print_groups(command, now, grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     return status;
@@ -446,7 +446,7 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     if (!status && !is_all_said) {
         status = is_about_people && !*command->settings->server
                      ? ica_collection_print_people(command, now, err)
-                     : ica_collection_print_groups(command->settings, now, grouping, snapshot, err);
+                     : ica_collection_print_groups(command, now, grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     ica_snapshot_release(snapshot);

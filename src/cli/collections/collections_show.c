@@ -5,6 +5,7 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/grouping_settings.h"
+#include "application/collections/naming/group_names.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/cluster_output.h"
@@ -20,6 +21,7 @@
 #define MIN_NAME_COLUMNS   36
 #define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
 #define LEFT_COLUMNS       22 /* width before the image names, excluding the group's name */
+#define MAX_UNGROUPED      60 /* more are only counted */
 #define MAX_REPORTED_FILES 10
 
 /* ---- The table of groups --------------------------------------------------------------------- */
@@ -243,12 +245,50 @@ static enum ica_status append_groups(struct ica_buffer *out, const struct ica_sn
     return status;
 }
 
-enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
+static enum ica_status append_ungrouped(struct ica_buffer *out, struct ica_collections *collections,
+                                        const struct ica_snapshot *snapshot, size_t grouping,
+                                        struct ica_error *err)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    struct ica_member_sample samples[MAX_UNGROUPED + 1];
+    const char *paths[MAX_UNGROUPED + 1];
+    size_t n = 0;
+    for (size_t i = 0; i < snapshot->images->n && n <= MAX_UNGROUPED; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        if (groups->groups[i] == ICA_NO_CLUSTER && image->is_embedded && !image->is_hidden) {
+            paths[n] = image->path;
+            samples[n++] = ica_member_sample_take(&image->number, 1);
+        }
+    }
+    struct ica_description texts[MAX_UNGROUPED] = {0};
+    /* The stored groups can be shown even if describing fails. */
+    if (n == 0 || n > MAX_UNGROUPED ||
+        ica_samples_describe(collections, snapshot->collection.id,
+                             snapshot->groupings->items[grouping].id, samples, n, texts,
+                             &(struct ica_error){0}) ||
+        !*texts[0].text) {
+        return ICA_OK;
+    }
+    size_t columns = name_columns_of(groups);
+    enum ica_status status = ica_buffer_append_text(out, "ungrouped\n", err);
+    for (size_t i = 0; i < n && !status; i++) {
+        size_t used = ica_size_min(ica_text_columns(texts[i].text), columns);
+        status = ica_buffer_printf(out, err, "%16d  ", 1);
+        status = status ? status : ica_console_append(out, texts[i].text, columns, err);
+        status = status ? status : ica_buffer_printf(out, err, "%*s  ", (int)(columns - used), "");
+        status = status ? status : ica_console_append(out, paths[i], SIZE_MAX, err);
+        status = status ? status : ica_buffer_append_text(out, "\n", err);
+    }
+    return status;
+}
+
+enum ica_status ica_collection_print_groups(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot, size_t grouping,
                                             const struct ica_snapshot *before,
                                             struct ica_error *err)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    const struct ica_settings *settings = command->settings;
     if (ica_listing_is_wanted(settings)) {
         const char *columns = groups->n_groups > 0 && groups->items[0].theme
                                   ? "group,name,images,pinned,hidden,theme"
@@ -276,6 +316,10 @@ enum ica_status ica_collection_print_groups(const struct ica_settings *settings,
                      : append_groups(&text, snapshot, grouping, before, NULL, name_columns, err);
     }
     ica_theme_list_clear(&themes);
+    if (!status && !before && command->tools.collections &&
+        ica_collections_config(command->tools.collections)->engine->embedder) {
+        status = append_ungrouped(&text, command->tools.collections, snapshot, grouping, err);
+    }
     if (!status) {
         status = append_tally(&text, snapshot, groups, err);
     }
@@ -302,7 +346,7 @@ enum ica_status ica_collection_print_current(const struct ica_collection_command
          ica_collection_find_grouping(snapshot, settings->grouping_name, &found, NULL))) {
         found = 0;
     }
-    status = ica_collection_print_groups(settings, snapshot, found, NULL, err);
+    status = ica_collection_print_groups(command, snapshot, found, NULL, err);
     if (!status && snapshot->groupings->n > 1 && !settings->quiet) {
         const struct ica_grouping *shown = &snapshot->groupings->items[found];
         ica_complain("showing grouping %lld, \"%s\"; `collections groupings` lists the others",
@@ -437,7 +481,7 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
     if (status) {
         return status;
     }
-    status = is_table ? ica_collection_print_groups(settings, snapshot, grouping, NULL, err)
+    status = is_table ? ica_collection_print_groups(command, snapshot, grouping, NULL, err)
                       : write_result(command, snapshot, grouping, err);
     report_unreadable(snapshot, settings);
     ica_snapshot_release(snapshot);

@@ -116,6 +116,7 @@ export function makeAnswer({ n, groups = Math.ceil(Math.sqrt(n)), alone = 0, see
       score: 0.75,
       broad: false,
       evidence: [{ concept: `kind ${c}`, weight: 0.75 }],
+      suggestions: [],
     })),
     images: ids.map((id, row) => ({
       id,

@@ -7,7 +7,7 @@ import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { renameGroup } from "./rename-field.js";
 
-const TEXT_PX = 58; // below the pictures
+const TEXT_PX = 76; // below the pictures, with two lines for the name
 const MOSAIC_PX = 240; // A narrower card has one square picture; css/wall.css has the same limit.
 
 /** @param {number} width of a card in px */
@@ -55,9 +55,9 @@ export function coverCard({ title, covers, lines, place, rename }, actions) {
     href: actions.route.addressOf(place) }, title);
   return element("div", { className: "card", draggable: !actions.collection.isReadOnly }, mosaic,
     element("div", { className: "card-text" },
-      element("h3", {}, link), ...lines.map((line) => element("p", { className: "hint" }, line))),
-    button("icon-button card-rename edits", icon("pencil", 16), rename,
-      { "aria-label": t("edit.renameGroup", { title }), title: t("edit.rename") }));
+      element("h3", {}, link), ...lines.map((line) => element("p", { className: "hint" }, line)),
+      button("icon-button card-rename edits", icon("pencil", 16), rename,
+        { "aria-label": t("edit.renameGroup", { title }), title: t("edit.rename") })));
 }
 
 /**

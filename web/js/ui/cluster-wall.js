@@ -16,7 +16,6 @@ const PREVIEW_ROWS = 2;
 const UNGROUPED_ROWS = 6; // In a small set, half of the photos may be here.
 const GLIDE_MS = 320;
 const YEAR_PX = 40;
-const SECOND_LINE_PX = 18; // of an event's title
 const LAYOUT = { role: "list", minColumn: (width) => (width < 600 ? 136 : 270), gap: 14 };
 
 /** One of the places below the wall: a few of its images, and the way to all of them. */
@@ -113,12 +112,12 @@ export class ClusterWall extends HTMLElement {
   }
 
   #setUpGrid() {
-    const { selection, route, collection: { byEvent } } = this.#actions;
-    this.#grid.className = byEvent ? "wall of-events" : "wall";
+    const { selection, route } = this.#actions;
+    this.#grid.className = "wall";
     this.#grid.configure({
       ...LAYOUT,
       label: t("wall.groups"),
-      rowHeight: (width) => cardHeight(width) + (byEvent ? SECOND_LINE_PX : 0),
+      rowHeight: cardHeight,
       key: ({ key }) => key,
       version: (group) => cardVersion(group) + route.place.theme, // which is in its link
       headings: (groups) => this.#yearHeadings(groups),
