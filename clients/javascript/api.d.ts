@@ -679,8 +679,11 @@ export interface components {
             suggestions: string[];
         };
         UngroupedImages: {
+            /** @description The images that are in no group. */
             images: {
+                /** @description The image's number. */
                 id: number;
+                /** @description What it shows; empty with the describer `none`. */
                 description: string;
             }[];
         };

@@ -123,7 +123,7 @@ static void test_an_edit_of_a_long_list_encodes_few_names(void **state)
     char text[64];
     it->cache_folder = mkdtemp(folder);
     it->encoder.model.dim = 4;
-    for (int i = 0; i < 2000; i++) {
+    for (int i = 0; i < 5000; i++) {
         (void)snprintf(text, sizeof text, "article %d", i);
         assert_int_equal(ica_phrases_add(&it->names, text, strlen(text), NULL), ICA_OK);
     }

@@ -156,6 +156,16 @@ class Served(unittest.TestCase):
                 aisles.rename("Mugs", "Kitchen")
                 self.assertEqual(names(aisles.regroup(effort="quick")), {"Kitchen", "Clocks"})
                 self.assertEqual((names(shop), names(shop.grouping("aisles"))), ({"Candles"}, {"Kitchen", "Clocks"}))
+                with self.assertRaisesRegex(ica.Error, "has 20001 names"):  # too long for a command line
+                    shop.regroup(vocabulary=[f'shelf {number},5" wide' for number in range(20_001)])
+            self.assertRegex(served.grouping("aisles").suggestions("Kitchen")[0], "mug|cup")
+            [kitchen] = [group for group in aisles.groups if group.description == "Kitchen"]
+            self.assertRegex(kitchen.suggestions[0], "mug|cup")
+            with self.assertRaisesRegex(ica.Error, "vocabulary needs SigLIP"):
+                ica.cluster(SAMPLES, vocabulary=["mug"])
+            result = ica.cluster(SAMPLES[:11])
+            self.assertIn("clock", *result.ungrouped.values())
+            self.assertRegex(repr(result), r"\nungrouped\n.*clock")
 
     def test_a_collection_behind_limits_and_a_compressing_proxy(self):
         with tempfile.TemporaryDirectory() as folder:

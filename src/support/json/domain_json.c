@@ -203,8 +203,8 @@ bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings)
     json_object_foreach((json_t *)(uintptr_t)object, name, value)
     {
         struct ica_buffer text;
-        ica_buffer_init(&text, strcmp(name, "vocabulary") == 0 ? ICA_MAX_VOCABULARY_BYTES
-                                                               : ICA_MAX_OPTION_LIST - 1);
+        bool is_short = json_is_array(value) && strcmp(name, "into") == 0;
+        ica_buffer_init(&text, is_short ? ICA_MAX_OPTION_LIST - 1 : ICA_MAX_VOCABULARY_BYTES);
         is_valid = is_valid && write_value(name, value, &text) &&
                    !ica_settings_text_add(settings, name, ica_buffer_text(&text), NULL);
         ica_buffer_clear(&text);
