@@ -9,6 +9,7 @@
 #include "domain/agreement/agreement.h"
 #include "domain/collection/decision.h"
 #include "domain/collection/settings_text.h"
+#include "domain/description/description.h"
 #include "domain/image/image.h"
 #include "domain/places/gazetteer.h"
 #include "domain/quality/quality.h"
@@ -18,6 +19,9 @@
 
 /* {"rand_index", "precision", "recall", "purity"}. To be released; NULL when memory is short. */
 json_t *ica_json_agreement(const struct ica_agreement *agreement);
+
+/* The next best names, as an array; NULL when out of memory. */
+json_t *ica_json_suggestions(const struct ica_description *description);
 
 /* ---- Place names ---- */
 
@@ -52,10 +56,10 @@ bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filter
  * reference; NULL if out of memory. */
 json_t *ica_json_settings(const char *settings);
 
-/* The inverse of ica_json_settings(). Values may also be numbers or booleans, and "into" an array
- * of strings, which become its lines. False for any other value, or if the text would be too
- * long. */
-bool ica_json_settings_text(const json_t *object, char settings[ICA_MAX_GROUPING_SETTINGS + 1]);
+/* The inverse of ica_json_settings(). Values may also be numbers or booleans, and "into" and
+ * "vocabulary" arrays of strings, which become their lines. False for any other value, or if the
+ * text would be too long. Initialises `settings`, which is to be cleared in any case. */
+bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings);
 
 /* A video's length in seconds; NULL for a photo. */
 json_t *ica_json_duration(const struct ica_image_info *info);
