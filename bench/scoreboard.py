@@ -5,8 +5,9 @@
 usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets FOLDER]
 
 BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
-A cell is the score, the number of groups, and the share of images whose group's name points to
-their class. The score is the adjusted Rand index; for a single kind, or kinds among unrelated
+A cell is the score, the number of groups, the share of images whose group's name points to
+their class, and the share under a number or another empty name.
+The score is the adjusted Rand index; for a single kind, or kinds among unrelated
 photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. No method is
 given the number of classes. The suites held-out and unseen run only if named: never tune on them.
 needs: numpy pillow scikit-learn igraph, and what bench_library.py needs
@@ -45,7 +46,7 @@ SUITES = {
     "held-out": ["materials", "rooms", "waste", "scenes3k"],
     "unseen": ["groceries", "tinyimagenet"],
 }
-DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k"]
+DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k", "uploads"]
 GRID_SETS = ["flowers102", "butterflies", "objects67", "shoes", "dishes3k"]
 GRID_KINDS, GRID_SIZES, WORST_CELLS = (1, 3, 10, 30, 100), (3, 10, 30, 100), 8
 PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery": 1,
@@ -55,6 +56,8 @@ MODELS, SIGLIP_DIM = ("efficientnet-lite2", "siglip-base-patch16-224"), 768
 CACHE = photo_sets.PHOTOS / "embeddings"
 NEIGHBOURS = 10
 MIN_NAME_COSINE = 0.5
+EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?$")
+UPLOAD_SIZES, UPLOAD_DRAWS = (20, 60, 150), 10
 COLUMNS, CELL, TITLE = 8, 64, 16
 
 
@@ -67,6 +70,7 @@ class Item(NamedTuple):
 class Group(NamedTuple):
     name: str
     rows: list[int]
+    has_empty_name: bool = False
 
 
 @functools.cache
@@ -124,7 +128,8 @@ def run(programs: pathlib.Path, sets: list[list[Item]], effort: str) -> list[lis
             [programs / "group_embeddings", "cluster", "--effort", effort, *files], text=True)
     results: list[list[Group]] = [[] for _ in sets]
     for number, _, name, *rows in (line.split("\t") for line in output.splitlines()):
-        results[int(number)].append(Group(re.sub(r" \(\d+\)$", "", name), list(map(int, rows))))
+        results[int(number)].append(Group(re.sub(r" \(\d+\)$", "", name), list(map(int, rows)),
+                                          bool(EMPTY_NAME.search(name))))
     return results
 
 
@@ -185,9 +190,13 @@ def named_share(items: list[Item], groups: list[Group]) -> float:
     return n_right / sum(bool(item.kind) for item in items)
 
 
+def empty_share(groups: list[Group]) -> float:
+    return float(np.mean([group.has_empty_name for group in groups for _ in group.rows]))
+
+
 def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> None:
     sheet = Image.new("RGB", (COLUMNS * CELL, len(groups) * (TITLE + CELL)), "white")
-    for line, (name, rows) in enumerate(groups):
+    for line, (name, rows, _) in enumerate(groups):
         top = line * (TITLE + CELL)
         ImageDraw.Draw(sheet).text((2, top), f"{len(rows)} {name}", "black", font_size=TITLE - 2)
         for column, row in enumerate(random.Random(1).sample(rows, min(COLUMNS, len(rows)))):
@@ -199,8 +208,8 @@ def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> No
 
 
 def print_row(name: str, cells: Matrix) -> None:
-    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%}" if named else "")
-             for value, count, named in cells)
+    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} {empty:.0%}" if named else "")
+             for value, count, named, empty in cells)
     print(f"| {name} | {' | '.join(texts)} |", flush=True)
 
 
@@ -212,7 +221,7 @@ def print_suite(args: argparse.Namespace, suite: str) -> None:
     results += [[run_peer(peer, items) for items in sets.values()] for peer in args.peers]
     table = {}
     for (name, items), partitions in zip(sets.items(), zip(*results, strict=True), strict=True):
-        table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups))
+        table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups), empty_share(groups))
                                 for groups in partitions])
         if args.sheets:
             draw_sheet(items, partitions[0], args.sheets / f"{name}.png")
@@ -230,9 +239,16 @@ def print_library(args: argparse.Namespace) -> None:
     cells = []
     for effort in args.effort:
         groups = [bench_library.Group(name, list(map(str, rows)))
-                  for name, rows in run(args.bin, [items], effort)[0]]
+                  for name, rows, _ in run(args.bin, [items], effort)[0]]
         cells.append(f"{bench_library.score(groups, queries, text_encoder())} ({len(groups)})")
     print(f"| flickr8k | {' | '.join(cells)} |")
+
+
+def print_uploads(args: argparse.Namespace) -> None:
+    for size in UPLOAD_SIZES:
+        sets = [random.Random(seed).sample(load(args.bin, "flickr8k"), size) for seed in range(UPLOAD_DRAWS)]
+        shares = (np.mean([empty_share(groups) for groups in run(args.bin, sets, effort)]) for effort in args.effort)
+        print(f"| {size} ordinary photos, empty names | {' | '.join(f'{share:.0%}' for share in shares)} |")
 
 
 def main() -> None:
@@ -240,16 +256,18 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
     parser.add_argument("sets", nargs="*", default=DEFAULT_SETS, metavar="SET",
-                        help=f"a photo set, or one of the suites {', '.join(SUITES)}, grid")
+                        help=f"a photo set, or one of the suites {', '.join(SUITES)}, grid, uploads")
     parser.add_argument("--effort", nargs="+", default=["auto", "normal", "quick"], metavar="LEVEL")
     parser.add_argument("--no-peers", dest="peers", action="store_const", const=[],
                         default=["Leiden", "Ward"])
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
-    print(f"| score (groups) named | {' | '.join(args.effort + args.peers)} |")
+    print(f"| score (groups) named empty | {' | '.join(args.effort + args.peers)} |")
     for suite in args.sets:
         if suite == "flickr8k":
             print_library(args)
+        elif suite == "uploads":
+            print_uploads(args)
         else:
             print_suite(args, suite)
 

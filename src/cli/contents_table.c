@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/description/description.h"
 
 #define MAX_LINES         72 /* the whole table fits on two screens of 40 lines */
 #define MIN_THEME_LINES   2
@@ -171,7 +172,13 @@ static void write_theme(struct table *table, const struct ica_contents_entry gro
     }
     char label[MAX_LABEL];
     (void)snprintf(label, sizeof label, "%zu", n_images);
-    start_line(table, ICA_CONSOLE_BOLD, label, groups[0].theme);
+    char heading[ICA_MAX_THEME];
+    (void)snprintf(heading, sizeof heading, "%s", groups[0].theme);
+    char *examples = strchr(heading, ':');
+    if (examples && ica_text_columns(heading) > table->theme_columns) {
+        examples[strcspn(examples, ",")] = '\0'; /* one whole example reads better than a cut one */
+    }
+    start_line(table, ICA_CONSOLE_BOLD, label, heading);
     size_t n_lines;
     size_t n_shown = count_fitting(table, groups, n, max_lines, &n_lines);
     struct position at = {0};

@@ -313,13 +313,14 @@ static void test_vectors_come_as_they_are_ready(void **state)
     cmocka_unit_test_setup_teardown(test_groups_and_errors, setup, tear_down),                     \
         cmocka_unit_test_setup_teardown(test_numbers_that_are_not_finite, setup, tear_down),       \
         cmocka_unit_test_setup_teardown(test_no_file_and_no_readable_file, setup, tear_down),      \
-        cmocka_unit_test_setup_teardown(test_limits_and_names_are_checked, setup, tear_down),
-cmocka_unit_test_setup_teardown(test_a_server_keeps_the_normal_effort_by_default, setup, tear_down),
-    cmocka_unit_test_setup_teardown(test_monitor_cancels, setup, tear_down),
-    cmocka_unit_test_setup_teardown(test_order_does_not_matter, setup, tear_down),
-    cmocka_unit_test_setup_teardown(test_vectors_come_as_they_are_ready, setup, tear_down)
+        cmocka_unit_test_setup_teardown(test_limits_and_names_are_checked, setup, tear_down),      \
+        cmocka_unit_test_setup_teardown(test_a_server_keeps_the_normal_effort_by_default, setup,   \
+                                        tear_down),                                                \
+        cmocka_unit_test_setup_teardown(test_monitor_cancels, setup, tear_down),                   \
+        cmocka_unit_test_setup_teardown(test_order_does_not_matter, setup, tear_down),             \
+        cmocka_unit_test_setup_teardown(test_vectors_come_as_they_are_ready, setup, tear_down)
 
-        int main(void)
+int main(void)
 {
     const struct CMUnitTest tests[] = {SUITE(set_up_serial), SUITE(set_up_threads)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -208,6 +208,18 @@ static void test_the_first_attributes_are_the_colours_of_pixels(void **state)
     }
 }
 
+static void test_clothes_have_colours_and_cattle_do_not(void **state)
+{
+    static const char *const clothes[] = {
+        "top",  "dress", "skirt", "hat", "coat or jacket", "pair of shorts", "pair of trousers",
+        "shoe", "brogue"};
+    (void)state;
+    for (size_t i = 0; i < sizeof clothes / sizeof *clothes; i++) {
+        assert_true(tree->names[find(clothes[i], "")].has_colour);
+    }
+    assert_false(tree->names[find("cow", "")].has_colour);
+}
+
 static void test_people_get_no_colour_and_no_guess_at_who_they_are(void **state)
 {
     (void)state;
@@ -549,6 +561,7 @@ int main(void)
         TEST(test_a_preferred_name_is_used_only_where_it_fits),
         TEST(test_people_are_not_listed_beside_animals),
         TEST(test_the_first_attributes_are_the_colours_of_pixels),
+        TEST(test_clothes_have_colours_and_cattle_do_not),
         TEST(test_people_get_no_colour_and_no_guess_at_who_they_are),
         TEST(test_a_person_with_an_animal_or_an_object_is_neither),
         TEST(test_a_garment_on_a_model_and_a_dog_at_play_keep_their_names),

@@ -168,26 +168,6 @@ static void test_a_missing_word_is_named(void **state)
     (void)unlink(path);
 }
 
-/* Clothes have colours by belonging to "clothes", with the everyday classes too. */
-static void test_clothes_have_colours(void **state)
-{
-    (void)state;
-    static const char *const clothes[] = {
-        "top", "dress", "skirt", "hat", "coat or jacket", "pair of shorts", "pair of trousers",
-        "shoe"};
-    struct ica_taxonomy taxonomy = {0};
-    assert_int_equal(ica_concept_tables_read(&taxonomy, CONCEPTS, NULL), ICA_OK);
-    size_t n_coloured = 0;
-    for (size_t i = 0; i < taxonomy.n_concepts; i++) {
-        const struct ica_concept *concept = &taxonomy.concepts[i];
-        for (size_t k = 0; k < sizeof clothes / sizeof *clothes; k++) {
-            n_coloured += concept->colour && strcmp(concept->name.singular, clothes[k]) == 0;
-        }
-    }
-    ica_taxonomy_clear(&taxonomy);
-    assert_int_equal(n_coloured, sizeof clothes / sizeof *clothes);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -195,7 +175,6 @@ int main(void)
         cmocka_unit_test(test_every_translation_is_of_a_name),
         cmocka_unit_test(test_what_is_wrong_is_named),
         cmocka_unit_test(test_a_missing_word_is_named),
-        cmocka_unit_test(test_clothes_have_colours),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

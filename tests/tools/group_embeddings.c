@@ -5,7 +5,7 @@
  *
  * A file has a row per image: the default model's embedding, then SigLIP's. The run gets the latter
  * only for the images that it asks SigLIP about. Prints a line per group, with tabs between the
- * file's index, the theme, the name and the rows. Names lack colours, which come from pixels. */
+ * file's index, the theme, the name and the rows. Colours come from SigLIP alone. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,6 +64,10 @@ static enum ica_status replace_siglip(struct ica_error *err)
                                     .crop = {.short_side = 1, .size = 1},
                                     .metric = &program.metric}};
     memcpy(siglip.model.weights_sha256, program.metric.weights_sha256, ICA_SHA256_TEXT_SIZE);
+    if (program.siglip) { /* --vocabulary needs the installed text encoder */
+        memcpy(siglip.model.version, ica_second_embedder_model(program.siglip)->version,
+               sizeof siglip.model.version);
+    }
     struct ica_describer **end = program.describers;
     while (*end) {
         end++;

@@ -127,11 +127,13 @@ struct namer {
 /* The shared attributes that may be said of the draft's name. Most are said only `to_contrast`. */
 static uint64_t find_sayable(const struct namer *self, const struct group *group, bool to_contrast)
 {
-    const struct ica_name unknown = {.has_colour = true, .is_natural = group->n_candidates > 0};
+    const struct ica_name unknown = {.has_colour = group->n_candidates == 0};
     const struct ica_name *name =
         group->draft.name < self->tree->n_names ? &self->tree->names[group->draft.name] : &unknown;
     const char *noun = name->nouns[ICA_LANGUAGE_EN].singular;
-    bool is_thing = !group->shows_people && group->draft.second == ICA_NO_NAME;
+    uint16_t second = group->draft.second;
+    bool is_thing =
+        !group->shows_people && (second == ICA_NO_NAME || self->tree->names[second].has_material);
     bool allows[ICA_ATTRIBUTE_KINDS] = {
         /* Pixels alone would give a plant the colour of its surroundings. */
         [ICA_ATTRIBUTE_COLOUR] = is_thing && name->has_colour &&
@@ -179,18 +181,21 @@ static bool is_nearly_all(size_t part, size_t n)
 
 static void survey(const struct ica_tested_members *members, struct group *group)
 {
-    size_t counts[ICA_MAX_ATTRIBUTES] = {0};
     size_t n_people = 0;
     for (size_t m = 0; m < members->n; m++) {
         n_people += members->scores[m]->shows_person;
         group->is_estimate |= members->scores[m]->is_estimate;
-        for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
-            counts[i] += members->scores[m]->attributes >> i & 1;
-        }
     }
     for (size_t i = 0; i < ICA_MAX_ATTRIBUTES; i++) {
-        group->shared |= (uint64_t)is_nearly_all(counts[i], members->n) << i;
-        group->lacking |= (uint64_t)is_nearly_all(members->n - counts[i], members->n) << i;
+        size_t n_clear = 0;
+        size_t n_plausible = 0;
+        for (size_t m = 0; m < members->n; m++) {
+            n_clear += members->scores[m]->attributes.clear >> i & 1;
+            n_plausible += members->scores[m]->attributes.plausible >> i & 1;
+        }
+        group->shared |=
+            (uint64_t)(2 * n_clear > members->n && is_nearly_all(n_plausible, members->n)) << i;
+        group->lacking |= (uint64_t)is_nearly_all(members->n - n_clear, members->n) << i;
     }
     group->shows_people = !is_nearly_all(members->n - n_people, members->n);
 }
@@ -344,16 +349,25 @@ static void add_attributes(const struct namer *self, const size_t same[], size_t
     }
 }
 
-static void take_next_name(const struct namer *self, size_t c)
+/* The user's name stays, and the best of the tree's follows it: "Shirts, polo shirts". Any other
+ * gives way to a runner-up that is free and no broader, unless this group `has_best_claim` to it.
+ */
+static void take_next_name(const struct namer *self, size_t c, bool has_best_claim)
 {
-    const struct group *group = &self->groups[c];
-    for (size_t i = 1; i < group->n_candidates && !group->is_fixed; i++) {
+    struct group *group = &self->groups[c];
+    uint16_t name = group->draft.name;
+    size_t n_names = self->tree->n_names;
+    for (size_t i = 1; i < group->n_candidates && group->candidates[i].is_true && !group->is_fixed;
+         i++) {
         const struct ica_candidate *next = &group->candidates[i];
-        bool is_vaguer = group->draft.name >= self->tree->n_names
-                             ? next->name < self->tree->n_names
-                             : ica_name_implies(&self->tree->names[group->draft.name], next->name);
-        if (next->is_true && !is_vaguer && next->worth >= RUNNER_UP * group->candidates[0].worth &&
-            (!self->is_taken[next->name] || next->second != ICA_NO_NAME)) {
+        if (name >= n_names && next->name < n_names && next->second == ICA_NO_NAME) {
+            group->draft.second = next->name;
+            ica_draft_write(self->input, group->draft, self->out[c].text, ICA_MAX_DESCRIPTION);
+            return;
+        }
+        bool is_broader = name < n_names && ica_name_implies(&self->tree->names[name], next->name);
+        if (!has_best_claim && next->worth >= RUNNER_UP * group->candidates[0].worth &&
+            (next->second != ICA_NO_NAME || (!self->is_taken[next->name] && !is_broader))) {
             take_name(self, c, next);
             return;
         }
@@ -384,8 +398,8 @@ static void add_detail(const struct namer *self, const size_t same[], size_t n, 
     if (detail >= FIRST_FACT) {
         add_facts(self, same, n, (enum ica_fact)(detail - FIRST_FACT));
     } else if (detail == NEXT_NAME) {
-        for (size_t k = 1; k < n; k++) {
-            take_next_name(self, same[k]);
+        for (size_t k = 0; k < n; k++) {
+            take_next_name(self, same[k], k == 0);
         }
     } else {
         add_attributes(self, same, n, kinds[detail]);

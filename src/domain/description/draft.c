@@ -38,7 +38,7 @@ static void put_attributes(struct writer *self, enum ica_attribute_kind first,
     }
 }
 
-static void put_name(struct writer *self, uint16_t index)
+static void put_name(struct writer *self, uint16_t index, bool adds_and)
 {
     const struct ica_wording *wording = &self->tree->wordings[self->language];
     const struct ica_name *name = index == ICA_NO_NAME ? NULL : &self->tree->names[index];
@@ -47,7 +47,7 @@ static void put_name(struct writer *self, uint16_t index)
     const char *blank = self->draft.is_blank
                             ? ica_forms_text(&wording->blank, self->noun, self->draft.is_single)
                             : "";
-    put(self, *self->text ? ica_wording_and(wording, noun) : "");
+    put(self, adds_and ? ica_wording_and(wording, noun) : "");
     put(self, wording->adjectives_before ? blank : noun);
     put_attributes(self, ICA_ATTRIBUTE_COLOUR, ICA_ATTRIBUTE_MATERIAL);
     put(self, wording->adjectives_before ? noun : blank);
@@ -57,19 +57,19 @@ static void put_name(struct writer *self, uint16_t index)
 void ica_draft_write(const struct ica_naming_input *input, struct ica_draft draft, char *text,
                      size_t size)
 {
-    struct writer self = {.tree = input->scored.tree, .language = input->language, .draft = draft};
-    if (draft.name == ICA_NO_NAME || draft.name < self.tree->n_names) {
-        put_name(&self, draft.name);
-    } else { /* the gender of the user's word is unknown, so its colour follows it */
-        self.noun = &(const struct ica_noun){0};
-        self.draft.is_single = true;
+    const struct ica_name_tree *tree = input->scored.tree;
+    struct writer self = {tree, input->language, draft,
+                          .noun = &tree->wordings[input->language].picture};
+    bool is_preferred = draft.name != ICA_NO_NAME && draft.name >= self.tree->n_names;
+    if (is_preferred) {
         (void)snprintf(self.text, sizeof self.text, "%s%s",
                        input->scored.preferred.texts[draft.name - self.tree->n_names],
-                       draft.attributes ? "," : "");
-        put_attributes(&self, ICA_ATTRIBUTE_COLOUR, ICA_ATTRIBUTE_MATERIAL);
+                       draft.second == ICA_NO_NAME ? "" : ",");
+    } else {
+        put_name(&self, draft.name, false);
     }
     if (draft.second != ICA_NO_NAME) {
-        put_name(&self, draft.second);
+        put_name(&self, draft.second, !is_preferred);
     }
     put_attributes(&self, ICA_ATTRIBUTE_SETTING, ICA_ATTRIBUTE_VIEW);
     (void)snprintf(text, size, "%.*s", (int)ica_text_cut(self.text, size - 1), self.text);

@@ -7,7 +7,8 @@
 
 struct ica_draft {
     uint16_t name;       /* as in a candidate (true_names.h); ICA_NO_NAME for "pictures" */
-    uint16_t second;     /* the other name of a mixed group, or ICA_NO_NAME */
+    uint16_t second;     /* the other name of a mixed group, what qualifies a preferred name, or
+                            ICA_NO_NAME */
     uint64_t attributes; /* a bit for each of the tree's */
     bool is_single;
     bool is_blank;

@@ -49,7 +49,7 @@ static void write_heading(const struct divider *self, size_t part, const char *t
     size_t used = (size_t)snprintf(text, sizeof text, "%s", theme);
     size_t n_examples = 0;
     for (int is_broad = 0; is_broad < 2 && n_examples == 0; is_broad++) {
-        for (size_t i = 0; i < self->n && n_examples < N_EXAMPLES; i++) {
+        for (size_t i = 0; i < self->n && n_examples < (is_broad ? 1 : N_EXAMPLES); i++) {
             const struct ica_description *group = &descriptions[self->clusters[i]];
             if (self->parts[i] == part && group->is_broad == is_broad) {
                 used += (size_t)snprintf(text + used, sizeof text - used, "%s %s",

@@ -171,6 +171,7 @@ static void mark_kinds(struct ica_name_tree *tree)
     uint16_t animal = ica_name_find(tree, "animal", "");
     uint16_t pet = ica_name_find(tree, "pet", "");
     uint16_t jewellery = ica_name_find(tree, "piece of jewellery", "");
+    uint16_t jeans = ica_name_find(tree, "jeans", "");
     uint16_t plant = ica_name_find(tree, "plant", "");
     uint16_t food = ica_name_find(tree, "item of food", "");
     for (size_t i = 0; i < tree->n_names; i++) {
@@ -185,7 +186,8 @@ static void mark_kinds(struct ica_name_tree *tree)
             name->is_animal || ica_name_implies(name, plant) || ica_name_implies(name, food);
         /* Jewellery has names of its own for gold and silver. */
         name->has_colour &= !name->is_person && !ica_name_implies(name, jewellery);
-        name->has_material &= name->has_colour;
+        name->has_material &=
+            name->has_colour && !ica_name_implies(name, jeans); /* no "denim jeans" */
         name->reward = find_reward(tree, name);
     }
 }

@@ -8,11 +8,13 @@
 #include "domain/description/zero_shot/name_scores.h"
 #include "domain/vectors/dot.h"
 
-#define PIXEL_WEIGHT 3.0 /* logits for a colour that fills the picture */
+#define PIXEL_WEIGHT 2.0 /* logits for a colour that fills the picture; twice that without SigLIP  \
+                          */
 #define MIN_LEAD     0.3
+#define CLOSE_COLOUR 1.5
 
-uint64_t ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
-                             const struct ica_colour_shares *colours)
+struct ica_attributes ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
+                                          const struct ica_colour_shares *colours)
 {
     size_t dim = tree->vocabulary->dim;
     double logits[ICA_MAX_ATTRIBUTES] = {0};
@@ -22,16 +24,19 @@ uint64_t ica_attributes_find(const struct ica_name_tree *tree, const float *sigl
                     ica_dot(siglip, tree->attribute_embeddings + i * dim, dim) / length;
     }
     for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
-        logits[i] += PIXEL_WEIGHT * sqrt((double)colours->share[i]);
+        logits[i] += (siglip ? 1 : 2) * PIXEL_WEIGHT * sqrt((double)colours->share[i]);
     }
-    uint64_t found = 0;
+    struct ica_attributes found = {0};
     for (size_t i = 0; i < tree->n_attributes; i++) {
-        bool holds = *tree->attributes[i].words[ICA_LANGUAGE_EN] != '-';
-        for (size_t k = 0; k < tree->n_attributes && holds; k++) {
-            holds = k == i || tree->attributes[k].kind != tree->attributes[i].kind ||
-                    logits[i] >= logits[k] + MIN_LEAD;
+        double lead = *tree->attributes[i].words[ICA_LANGUAGE_EN] == '-' ? -HUGE_VAL : HUGE_VAL;
+        for (size_t k = 0; k < tree->n_attributes; k++) {
+            if (k != i && tree->attributes[k].kind == tree->attributes[i].kind) {
+                lead = fmin(lead, logits[i] - logits[k]);
+            }
         }
-        found |= (uint64_t)holds << i;
+        found.clear |= (uint64_t)(lead > (i < ICA_COLOUR_COUNT ? 0 : MIN_LEAD)) << i;
+        found.plausible |= (uint64_t)(lead > (i < ICA_COLOUR_COUNT ? -CLOSE_COLOUR : MIN_LEAD))
+                           << i;
     }
     return found;
 }

@@ -5,9 +5,14 @@
 
 #include "domain/description/words/name_tree.h"
 
-/* Returns a bit for each of the tree's attributes that holds, at most one of each kind. Without
- * SigLIP's embedding, only a colour can. */
-uint64_t ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
-                             const struct ica_colour_shares *colours);
+/* A bit for each of the tree's attributes. */
+struct ica_attributes {
+    uint64_t clear;     /* at most one of each kind */
+    uint64_t plausible; /* these, and the colours that come close: navy passes for black or blue */
+};
+
+/* Without SigLIP's embedding, only colours are found. */
+struct ica_attributes ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
+                                          const struct ica_colour_shares *colours);
 
 #endif

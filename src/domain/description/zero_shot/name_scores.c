@@ -21,7 +21,6 @@
 
 #include "base/memory.h"
 #include "base/top_k.h"
-#include "domain/description/zero_shot/attributes.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/events/calendar.h"
 #include "domain/stages.h"
@@ -29,7 +28,7 @@
 
 #define SHARPNESS             0.8 /* below 1, because several names can be true at once */
 #define N_BEST                32  /* the rest of the list is for the classifier's names */
-#define UNUSABLE_PENALTY      2.0
+#define MILD_PENALTY          2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
 #define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
@@ -42,9 +41,8 @@
 #define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
-#define PREFERRED_BONUS       3.0 /* added to the logits of the user's names */
-#define BLOCK_NAMES           4   /* names kept in L1 cache while all images are scored */
-#define BLOCKS_PER_ROUND      64  /* blocks between progress reports */
+#define BLOCK_NAMES           4  /* names kept in L1 cache while all images are scored */
+#define BLOCKS_PER_ROUND      64 /* blocks between progress reports */
 
 /* The log-odds that any name fits an image, from tools/training/fit_search.py. Its best names count
  * against its mean logit, since a blurred image is close to every text and a studio shot to none.
@@ -89,7 +87,7 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
     if (condition->kind == ICA_CONDITION_NONE) {
         /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
         bool is_unusable = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
-        return is_unusable ? UNUSABLE_PENALTY : 0;
+        return is_unusable ? MILD_PENALTY : 0;
     }
     if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
         capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
@@ -244,16 +242,18 @@ static void detect_people(const struct ica_scoring *scoring, size_t row, const f
 }
 
 /* The user's names compete with each other, and with the best of the tree's, whose logit is
- * `rival`. */
+ * `rival`. They have no bias, which is their head start. Estimates match odd phrases, and must lead
+ * clearly. */
 static void list_preferred(const double cosines[], size_t n, double rival,
                            struct ica_name_scores *out)
 {
     struct candidate best[ICA_MAX_PREFERRED];
     struct ica_top_k top = {best, 0, ICA_MAX_PREFERRED, sizeof *best, best_first};
     double total = 1;
+    rival += out->is_estimate ? MILD_PENALTY : 0;
     for (size_t i = 0; i < n; i++) {
-        ica_top_k_offer(&top, &(struct candidate){(uint16_t)i, ICA_LOGIT_PER_COSINE * cosines[i] +
-                                                                   PREFERRED_BONUS - rival});
+        ica_top_k_offer(
+            &top, &(struct candidate){(uint16_t)i, ICA_LOGIT_PER_COSINE * cosines[i] - rival});
     }
     for (size_t i = 0; i < top.n; i++) {
         total += exp(best[i].logit);

@@ -7,7 +7,7 @@
 #include "base/error.h"
 #include "base/parallel.h"
 #include "base/scratch.h"
-#include "domain/description/words/name_tree.h"
+#include "domain/description/zero_shot/attributes.h"
 #include "domain/features.h"
 
 #define ICA_MAX_SCORED_NAMES 40
@@ -30,12 +30,12 @@ struct ica_name_scores {
         uint16_t name;
         float share;
     } preferred[ICA_MAX_PREFERRED];
-    uint64_t attributes; /* see attributes.h */
-    float mean_logit;    /* over all names */
-    float clothing;      /* the share of garments, before a person ruled them out */
-    uint16_t n;          /* 0 for a blank image, or if nothing is known */
-    bool is_estimate;    /* based on an estimated SigLIP embedding */
-    bool shows_person;   /* a person is the subject, so names of things are excluded */
+    struct ica_attributes attributes;
+    float mean_logit;  /* over all names */
+    float clothing;    /* the share of garments, before a person ruled them out */
+    uint16_t n;        /* 0 for a blank image, or if nothing is known */
+    bool is_estimate;  /* based on an estimated SigLIP embedding */
+    bool shows_person; /* a person is the subject, so names of things are excluded */
 };
 
 /* Everything is borrowed, and has one entry per row of `features`. */
