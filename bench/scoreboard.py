@@ -56,7 +56,7 @@ MODELS, SIGLIP_DIM = ("efficientnet-lite2", "siglip-base-patch16-224"), 768
 CACHE = photo_sets.PHOTOS / "embeddings"
 NEIGHBOURS = 10
 MIN_NAME_COSINE = 0.5
-EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?$")
+EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?\b")
 UPLOAD_SIZES, UPLOAD_DRAWS = (20, 60, 150), 10
 COLUMNS, CELL, TITLE = 8, 64, 16
 

@@ -69,17 +69,17 @@ class MainJob(unittest.TestCase):
 
     def test_names_say_the_kind(self):
         n_named = sum(kind.split()[-1] in group.name for group in cluster(ALL) for kind in group.kinds)
-        self.assertGreater(n_named / len(ALL), 0.57)
+        self.assertGreater(n_named / len(ALL), 0.62)
 
     def test_few_images_have_an_empty_name(self):
-        empty = [group for group in cluster(ALL) if re.search(r"\d\)$|^(other|more|unnamed) |pictures?$", group.name)]
+        empty = [group for group in cluster(ALL) if re.search(r"\d\)$|^(other|more|unnamed) |picture", group.name)]
         self.assertLess(sum(len(group.kinds) for group in empty) / len(ALL), 0.1)
 
     def test_rare_kinds_have_their_own_words(self):
         self.assertLessEqual({"okapis", "ibises", "stegosauruses"}, {group.name for group in cluster(ALL)})
 
-    def test_colours_tell_namesakes_apart(self):
-        self.assertLessEqual({"red peppers", "yellow peppers"}, {group.name for group in cluster(ALL)})
+    def test_varieties_are_told_apart(self):
+        self.assertLessEqual({"green apples", "red apples"}, {group.name for group in cluster(ALL)})
 
     def test_a_long_theme_is_divided(self):
         groups = [group for group in cluster(GROCERIES, "--clusters", "150") if len(group.kinds) > 1]

@@ -167,7 +167,7 @@ static void take_name(const struct namer *self, size_t c, const struct ica_candi
     group->draft.second = candidate->second;
     group->draft.is_single = self->input->clustering->clusters[c].n_members ==
                              (candidate->second == ICA_NO_NAME ? 1 : 2);
-    group->draft.attributes = find_sayable(self, group, false);
+    group->draft.attributes = find_sayable(self, group, candidate->name == ICA_NO_NAME);
     out->score = candidate->support;
     out->is_broad = name ? name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES
                          : candidate->name == ICA_NO_NAME;

@@ -32,7 +32,7 @@
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
 #define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
-#define BREED_LEAD            1.0  /* the most by which a breed's logit exceeds all others */
+#define BREED_LEAD            1.0  /* the most by which a breed's logit exceeds its theme's */
 #define PEOPLE_WEIGHT         1.5  /* scales the people classifier's log-odds */
 #define PERSON_SHARE          0.15 /* share of the evidence that makes a person the subject */
 #define PERSON_ODDS           0.5  /* so do these log-odds, unless pets have PET_SHARE */
@@ -128,29 +128,42 @@ static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name
     return scores->shows_person && tree->themes[tree->names[name].theme].is_things;
 }
 
+/* Rule out all breeds but the best. The other names of its theme are raised to within BREED_LEAD of
+ * it; lowering it instead would turn Chihuahuas into foxes. */
+static void keep_best_breed(const struct ica_name_tree *tree, double logits[])
+{
+    struct candidate breed = {.logit = -HUGE_VAL};
+    for (uint16_t i = 0; i < tree->n_names; i++) {
+        if (tree->names[i].level == ICA_CONCEPT_BREED) {
+            breed = logits[i] > breed.logit ? (struct candidate){i, logits[i]} : breed;
+            logits[i] = -HUGE_VAL;
+        }
+    }
+    uint16_t theme = tree->names[breed.name].theme;
+    double gap = HUGE_VAL;
+    for (size_t i = 0; i < tree->n_everyday; i++) {
+        gap = tree->names[i].theme == theme ? fmin(gap, breed.logit - logits[i]) : gap;
+    }
+    for (size_t i = 0; i < tree->n_everyday && gap > BREED_LEAD; i++) {
+        logits[i] += tree->names[i].theme == theme ? gap - BREED_LEAD : 0;
+    }
+    logits[breed.name] = breed.logit;
+}
+
 /* `logits` has one per name. */
 static void list_best(const struct ica_name_tree *tree, const double logits[], double weight,
                       struct ica_name_scores *out)
 {
     struct candidate best[N_BEST];
-    struct candidate breed = {.name = ICA_NO_NAME, .logit = -HUGE_VAL};
     struct ica_top_k top = {best, 0, N_BEST, sizeof *best, best_first};
     double highest = -HUGE_VAL;
     for (uint16_t i = 0; i < tree->n_names; i++) {
-        const struct candidate candidate = {i, logits[i]};
-        if (!isfinite(logits[i]) || is_ruled_out(tree, out, i)) {
-            continue;
-        }
-        if (tree->names[i].level == ICA_CONCEPT_BREED) {
-            breed = logits[i] > breed.logit ? candidate : breed;
-        } else if (top.n < N_BEST || logits[i] > best[0].logit) { /* the heap's worst is first */
-            ica_top_k_offer(&top, &candidate);
+        bool is_better =
+            top.n < N_BEST || logits[i] > best[0].logit; /* the heap's worst is first */
+        if (is_better && isfinite(logits[i]) && !is_ruled_out(tree, out, i)) {
+            ica_top_k_offer(&top, &(struct candidate){i, logits[i]});
             highest = fmax(highest, logits[i]);
         }
-    }
-    if (breed.name != ICA_NO_NAME) {
-        breed.logit = fmin(breed.logit, highest + BREED_LEAD);
-        ica_top_k_offer(&top, &breed);
     }
     ica_top_k_sort(&top);
     double total = 0;
@@ -315,6 +328,7 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
     if (out->is_estimate && has_classes(scoring)) {
         penalise_animals(scoring, row, cosines);
     }
+    keep_best_breed(tree, cosines);
     list_names(scoring, row, cosines, out);
     out->clothing = (float)weigh_subjects(tree, out).clothing;
     if ((double)out->clothing < CLOTHING_SHARE) {

@@ -19,12 +19,13 @@
 
 #define MIN_EMBEDDED         5   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT              0.2 /* a member agrees with this support, relative to its best name's */
-#define MIN_AGREEING         0.6
-#define MIN_SUPPORT          0.3
-#define MIN_ESTIMATE_SUPPORT 0.5
+#define MIN_SUPPORT          0.2
+#define MIN_ESTIMATE_SUPPORT 0.42
+#define MIN_PREFERRED_SUPPORT 0.3
 #define DOUBT_POWER          0.3 /* low, since catalogue shots are far from every text */
 #define CONTRAST_POWER       0.3
 #define SCENE_WEIGHT         0.4 /* people would rather name a group's activity than its setting */
+#define BREED_WEIGHT 2.0 /* an image's scores limit the lead of its breed */
 #define PREFERRED_REWARD     10.0
 #define MIN_PART             0.25 /* the share of the members that each of two names needs for itself */
 #define PAIR_REWARD          0.8
@@ -80,7 +81,9 @@ static double pool_evidence(struct ica_name_tester *tester,
     }
     for (size_t i = 0; i < mean->n; i++) {
         float *share = &mean->of[mean->names[i]];
-        double weight = names[mean->names[i]].subject == ICA_NO_NAME ? 1 : SCENE_WEIGHT;
+        const struct ica_name *name = &names[mean->names[i]];
+        bool is_breed = name->is_pet && name->level == ICA_CONCEPT_BREED && members->n > 1;
+        double weight = is_breed ? BREED_WEIGHT : name->subject != ICA_NO_NAME ? SCENE_WEIGHT : 1;
         *share = (float)pow((double)*share / fit * weight, 2 - 1 / (double)members->n);
         total += (double)*share;
     }
@@ -176,7 +179,7 @@ static struct ica_candidate find_pair(const struct ica_name_tester *tester,
         if (worth > best.worth && may_join(tester->tree, a->name, b->name) &&
             a->support >= b->support && is_part(of_a & ~of_b, n_members) &&
             is_part(of_b & ~of_a, n_members) && !is_part(of_a & of_b, n_members) &&
-            __builtin_popcount(of_a | of_b) >= MIN_AGREEING * (double)n_members) {
+            __builtin_popcount(of_a | of_b) >= (1 - MIN_PART) * (double)n_members) {
             best = (struct ica_candidate){a->name, b->name, true, fmin(1, a->support + b->support),
                                           worth};
         }
@@ -203,19 +206,23 @@ static void offer_preferred(const struct ica_name_tree *tree,
         }
         if (is_first) {
             ica_top_k_offer(top, &(struct ica_candidate){(uint16_t)(tree->n_names + own->name),
-                                                         ICA_NO_NAME, support >= MIN_SUPPORT,
+                                                         ICA_NO_NAME, support >= MIN_PREFERRED_SUPPORT,
                                                          support, PREFERRED_REWARD * support});
         }
     }
 }
 
-/* A photo of people has many true names, which share its evidence. The small model is often sure of
- * a wrong thing. */
-static double min_support(const struct ica_name *name, bool is_estimate)
+/* Doubt between two flowers matters less than doubt between a lamp and a ghost, so a name needs more
+ * support where its broader names have little. A photo of people has many true names, which share
+ * its evidence. The small model is often sure of a wrong thing. */
+static double min_support(const struct ica_name_tester *tester, const struct ica_name *name, bool is_estimate)
 {
-    double least =
-        is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
-    return name->is_person || name->subject != ICA_NO_NAME ? least / 3 : least;
+    float field = 0;
+    for (size_t k = 0; k < name->n_broader; k++) {
+        field = fmaxf(field, tester->group.of[name->broader[k]]);
+    }
+    double least = is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
+    return (name->is_person || name->subject != ICA_NO_NAME ? least / 2 : least) / (double)field;
 }
 
 size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
@@ -229,7 +236,7 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
     for (size_t i = 0; i < tester->group.n; i++) {
         struct ica_candidate candidate = weigh(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[candidate.name];
-        double least = min_support(name, members->scores[0]->is_estimate);
+        double least = min_support(tester, name, members->scores[0]->is_estimate);
         if (!name->is_sayable) {
             continue;
         }
@@ -237,8 +244,7 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
             ica_top_k_offer(&top_nouns, &candidate);
         }
         candidate.is_true = candidate.support * trust >= least &&
-                            __builtin_popcount(tester->agreeing[candidate.name]) >=
-                                MIN_AGREEING * (double)members->n;
+                            2 * (size_t)__builtin_popcount(tester->agreeing[candidate.name]) > members->n;
         ica_top_k_offer(&top, &candidate);
     }
     ica_top_k_sort(&top_nouns);
