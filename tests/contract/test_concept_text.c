@@ -245,7 +245,7 @@ static void test_equal_texts_are_told_apart(void **state)
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
     begin_cluster(answer);
     add(answer, 5, COAT, 0.9F, ICA_COLOUR_BLUE);
-    expect_texts(answer, (const char *const[]){"dogs", "dogs (2)", "blue trench coats",
+    expect_texts(answer, (const char *const[]){"dogs", "poodles and corgis", "blue trench coats",
                                                "blue trench coats (2)"});
 }
 

@@ -280,7 +280,7 @@ static void test_real_photos(void **state)
         {"dalmatian/", "dogs"},         {"umbrella/", "umbrellas"},
         {"binocular/", "binoculars"},   {"grand_piano/", "pianos"},
         {"bonsai/", "potted plants"},   {"tick/", "ticks"},
-        {"windsor_chair/", "chairs"},   {"crayfish/", "crabs and lobsters"},
+        {"windsor_chair/", "chairs"},   {"crayfish/", "lobsters and crayfish"},
         {"brontosaurus/", "dinosaurs"},
     };
     const char *shared = getenv("ICA_TEST_PHOTOS");

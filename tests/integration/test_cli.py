@@ -380,7 +380,7 @@ class CliTest(unittest.TestCase):
 
     def test_a_group_of_many_kinds_is_not_named_after_one(self):
         answer = json.loads(run("cluster", ROOT / "samples", "--strategy", "kmeans", "--clusters", "1", "--format", "json").stdout)
-        self.assertRegex(answer["clusters"][0]["description"], "^other photos|^household items| and ")
+        self.assertRegex(answer["clusters"][0]["description"], "^unnamed group|^household items| and ")
 
     def test_another_classifier_looks_for_a_model_without_one(self):
         weights = pathlib.Path(PROGRAM).parents[1] / "share" / "image-cluster-ai" / "weights"

@@ -17,18 +17,18 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 
-#define MIN_EMBEDDED         5   /* real SigLIP embeddings needed to ignore the estimated ones */
-#define MIN_FIT              0.2 /* a member agrees with this support, relative to its best name's */
-#define MIN_SUPPORT          0.2
-#define MIN_ESTIMATE_SUPPORT 0.42
+#define MIN_EMBEDDED          5   /* real SigLIP embeddings needed to ignore the estimated ones */
+#define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
+#define MIN_SUPPORT           0.2
+#define MIN_ESTIMATE_SUPPORT  0.42
 #define MIN_PREFERRED_SUPPORT 0.3
-#define DOUBT_POWER          0.3 /* low, since catalogue shots are far from every text */
-#define CONTRAST_POWER       0.3
-#define SCENE_WEIGHT         0.4 /* people would rather name a group's activity than its setting */
-#define BREED_WEIGHT 2.0 /* an image's scores limit the lead of its breed */
-#define PREFERRED_REWARD     10.0
-#define MIN_PART             0.25 /* the share of the members that each of two names needs for itself */
-#define PAIR_REWARD          0.8
+#define DOUBT_POWER           0.3 /* low, since catalogue shots are far from every text */
+#define CONTRAST_POWER        0.3
+#define SCENE_WEIGHT          0.4 /* people would rather name a group's activity than its setting */
+#define BREED_WEIGHT          2.0 /* an image's scores limit the lead of its breed */
+#define PREFERRED_REWARD      10.0
+#define MIN_PART              0.25 /* the share of the members that each of two names needs for itself */
+#define PAIR_REWARD           0.8
 
 struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
                                              const struct ica_cluster *cluster)
@@ -205,23 +205,28 @@ static void offer_preferred(const struct ica_name_tree *tree,
             }
         }
         if (is_first) {
-            ica_top_k_offer(top, &(struct ica_candidate){(uint16_t)(tree->n_names + own->name),
-                                                         ICA_NO_NAME, support >= MIN_PREFERRED_SUPPORT,
-                                                         support, PREFERRED_REWARD * support});
+            ica_top_k_offer(top,
+                            &(struct ica_candidate){(uint16_t)(tree->n_names + own->name),
+                                                    ICA_NO_NAME, support >= MIN_PREFERRED_SUPPORT,
+                                                    support, PREFERRED_REWARD * support});
         }
     }
 }
 
-/* Doubt between two flowers matters less than doubt between a lamp and a ghost, so a name needs more
- * support where its broader names have little. A photo of people has many true names, which share
- * its evidence. The small model is often sure of a wrong thing. */
-static double min_support(const struct ica_name_tester *tester, const struct ica_name *name, bool is_estimate)
+/* Doubt between two flowers matters less than doubt between a lamp and a ghost, so a name needs
+ * more support where its broader names have little. A photo of people has many true names, which
+ * share its evidence. The small model is often sure of a wrong thing. */
+static double min_support(const struct ica_name_tester *tester, const struct ica_name *name,
+                          const struct ica_tested_members *members)
 {
+    bool is_estimate = members->scores[0]->is_estimate;
     float field = 0;
     for (size_t k = 0; k < name->n_broader; k++) {
         field = fmaxf(field, tester->group.of[name->broader[k]]);
     }
-    double least = is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
+    double least =
+        is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
+    least /= members->n == 1 ? 4 : 1; /* pooling does not sharpen the evidence of one image */
     return (name->is_person || name->subject != ICA_NO_NAME ? least / 2 : least) / (double)field;
 }
 
@@ -236,15 +241,17 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
     for (size_t i = 0; i < tester->group.n; i++) {
         struct ica_candidate candidate = weigh(tester, tester->group.names[i]);
         const struct ica_name *name = &tester->tree->names[candidate.name];
-        double least = min_support(tester, name, members->scores[0]->is_estimate);
+        double least = min_support(tester, name, members);
         if (!name->is_sayable) {
             continue;
         }
-        if (is_plain_noun(name) && 2 * candidate.support * trust >= least) {
+        /* In a mixed group, both a name and its broader ones have half the support. */
+        if (is_plain_noun(name) && 4 * candidate.support * trust >= least) {
             ica_top_k_offer(&top_nouns, &candidate);
         }
-        candidate.is_true = candidate.support * trust >= least &&
-                            2 * (size_t)__builtin_popcount(tester->agreeing[candidate.name]) > members->n;
+        candidate.is_true =
+            candidate.support * trust >= least &&
+            2 * (size_t)__builtin_popcount(tester->agreeing[candidate.name]) > members->n;
         ica_top_k_offer(&top, &candidate);
     }
     ica_top_k_sort(&top_nouns);
