@@ -134,10 +134,11 @@ static uint64_t find_sayable(const struct namer *self, const struct group *group
     uint16_t second = group->draft.second;
     bool is_thing =
         !group->shows_people && (second == ICA_NO_NAME || self->tree->names[second].has_material);
+    /* Pixels alone tell only the colour of what fills the picture, as clothes and furniture do. */
+    bool knows_colour = !group->is_estimate || name->has_material || name == &unknown;
     bool allows[ICA_ATTRIBUTE_KINDS] = {
-        /* Pixels alone would give a plant the colour of its surroundings. */
-        [ICA_ATTRIBUTE_COLOUR] = is_thing && name->has_colour &&
-                                 (!name->is_natural || (to_contrast && !group->is_estimate)),
+        [ICA_ATTRIBUTE_COLOUR] =
+            is_thing && name->has_colour && knows_colour && (to_contrast || !name->is_natural),
         [ICA_ATTRIBUTE_PATTERN] = is_thing && name->has_material,
         [ICA_ATTRIBUTE_MATERIAL] = is_thing && name->has_material,
         [ICA_ATTRIBUTE_SETTING] = to_contrast && !*name->phrases[ICA_LANGUAGE_EN],

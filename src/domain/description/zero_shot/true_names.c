@@ -219,6 +219,9 @@ static void offer_preferred(const struct ica_name_tree *tree,
 static double min_support(const struct ica_name_tester *tester, const struct ica_name *name,
                           const struct ica_tested_members *members)
 {
+    if (members->n == 1) { /* pooling does not sharpen the evidence of one image */
+        return MIN_SUPPORT / 4;
+    }
     bool is_estimate = members->scores[0]->is_estimate;
     float field = 0;
     for (size_t k = 0; k < name->n_broader; k++) {
@@ -226,7 +229,6 @@ static double min_support(const struct ica_name_tester *tester, const struct ica
     }
     double least =
         is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
-    least /= members->n == 1 ? 4 : 1; /* pooling does not sharpen the evidence of one image */
     return (name->is_person || name->subject != ICA_NO_NAME ? least / 2 : least) / (double)field;
 }
 
