@@ -12,8 +12,7 @@
 #include "adapters/describers/concepts/wording_table.h"
 #include "base/memory.h"
 
-#define SIZE_PENALTY 0.2F  /* the exponent by which a name's reward falls with its size */
-#define BROAD_REWARD 0.75F /* "dogs and cats" says more than "pets" */
+#define SIZE_PENALTY 0.2F /* the exponent by which a name's reward falls with its size */
 
 static enum ica_status take_row(struct ica_name_tree *tree, const struct ica_name_row *row,
                                 size_t i, struct ica_error *err)
@@ -160,7 +159,10 @@ static float find_reward(const struct ica_name_tree *tree, const struct ica_name
         const struct ica_name *broader = &tree->names[name->broader[k]];
         size = broader->level == ICA_CONCEPT_BASIC ? ica_size_min(size, broader->size + 1U) : size;
     }
-    return powf((float)size, -SIZE_PENALTY) * (name->level > ICA_CONCEPT_BASIC ? BROAD_REWARD : 1);
+    /* People are content with "bottles" or "bears", but not with "rooms", "sports" or "pets". */
+    bool is_thing = tree->themes[name->theme].is_things || name->is_natural || name->has_colour;
+    bool is_vague = name->level > ICA_CONCEPT_BASIC || !is_thing;
+    return powf((float)size, is_vague ? -2 * SIZE_PENALTY : -SIZE_PENALTY);
 }
 
 /* "Person" is also above hats and skis, which only hint at one; those keep their own theme. */

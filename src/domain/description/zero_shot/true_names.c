@@ -20,9 +20,9 @@
 #define MIN_EMBEDDED          5   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
 #define MIN_SUPPORT           0.2
-#define MIN_ESTIMATE_SUPPORT  0.42
+#define MIN_ESTIMATE_SUPPORT  0.3
 #define MIN_PREFERRED_SUPPORT 0.3
-#define DOUBT_POWER           0.3 /* low, since catalogue shots are far from every text */
+#define DOUBT_POWER           0.3 /* low, since SigLIP puts catalogue shots far from every text */
 #define CONTRAST_POWER        0.3
 #define SCENE_WEIGHT          0.4 /* people would rather name a group's activity than its setting */
 #define BREED_WEIGHT          2.0 /* an image's scores limit the lead of its breed */
@@ -238,7 +238,8 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
     struct ica_candidate nouns[ICA_MAX_CANDIDATES];
     struct ica_top_k top_nouns = {nouns, 0, ICA_MAX_CANDIDATES, sizeof *nouns, best_first};
     struct ica_top_k top = {out, 0, ICA_MAX_CANDIDATES, sizeof *out, best_first};
-    double trust = pow(pool_evidence(tester, members), DOUBT_POWER);
+    bool are_estimates = members->scores[0]->is_estimate && members->n > 1;
+    double trust = pow(pool_evidence(tester, members), are_estimates ? 1 : DOUBT_POWER);
     find_agreeing(tester, members);
     for (size_t i = 0; i < tester->group.n; i++) {
         struct ica_candidate candidate = weigh(tester, tester->group.names[i]);
