@@ -8,8 +8,9 @@
 #include "domain/description/zero_shot/name_scores.h"
 #include "domain/vectors/dot.h"
 
-#define PIXEL_WEIGHT 2.0 /* logits for a colour that fills the picture; twice that without SigLIP  \
-                          */
+/* All in logits. A colour that fills the picture gets PIXEL_WEIGHT, or twice that without SigLIP.
+ */
+#define PIXEL_WEIGHT 2.0
 #define MIN_LEAD     0.3
 #define CLOSE_COLOUR 1.5
 

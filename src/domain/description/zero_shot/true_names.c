@@ -187,6 +187,7 @@ static struct ica_candidate find_pair(const struct ica_name_tester *tester,
     return best;
 }
 
+/* Offer each of the user's names once, with its mean share over the members. */
 static void offer_preferred(const struct ica_name_tree *tree,
                             const struct ica_tested_members *members, struct ica_top_k *top)
 {
