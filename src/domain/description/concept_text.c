@@ -96,9 +96,7 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 #define MONITOR_STEP      64
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
 #define ATTRIBUTE_SHARE   0.8
-#define RUNNER_UP                                                                                  \
-    0.4 /* the worth, relative to the best name's, at which another may replace it                 \
-         */
+#define RUNNER_UP         0.4 /* the share of the best name's worth that its stand-in needs */
 
 struct group {
     struct ica_candidate candidates[ICA_MAX_CANDIDATES];

@@ -5,8 +5,7 @@
 #include "domain/themes/continuum.h"
 
 #define MIN_PEOPLE_SHARE 0.2 /* of the images that are in no distinct group */
-#define MAX_LEFTOVERS                                                                              \
-    100 /* more images without a name are too many to list, and are pooled by theme */
+#define MAX_LEFTOVERS    100 /* if more images have no name, they are pooled by theme */
 
 bool ica_is_continuum(const struct ica_visual_groups *visual, const struct ica_name_scores scores[])
 {
