@@ -21,8 +21,13 @@ static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
 {
     size_t used = strlen(text);
     bool is_new = true;
-    for (const char *at = text; *at && is_new; at++) {
-        is_new = strncasecmp(at, fact, strlen(fact)) != 0;
+    char words[ICA_MAX_DESCRIPTION]; /* folder names have lost their hyphens */
+    for (size_t i = 0; i <= used; i++) {
+        words[i] = (char)(text[i] == '-' ? ' ' : text[i]);
+    }
+    for (size_t i = 0; i < used && is_new; i++) {
+        is_new = strncasecmp(text + i, fact, strlen(fact)) != 0 &&
+                 strncasecmp(words + i, fact, strlen(fact)) != 0;
     }
     if (is_new && used + strlen(", ") + strlen(fact) < ICA_MAX_DESCRIPTION) {
         (void)snprintf(text + used, ICA_MAX_DESCRIPTION - used, ", %s", fact);

@@ -255,15 +255,15 @@ static void detect_people(const struct ica_scoring *scoring, size_t row, const f
 }
 
 /* The user's names compete with each other, and with the best of the tree's, whose logit is
- * `rival`. They have no bias, which is their head start. Estimates match odd phrases, and must lead
- * clearly. */
+ * `rival`. They have no bias, which is their head start. An estimate matches some name of a long
+ * list by chance, so it loses that. */
 static void list_preferred(const double cosines[], size_t n, double rival,
                            struct ica_name_scores *out)
 {
     struct candidate best[ICA_MAX_PREFERRED];
     struct ica_top_k top = {best, 0, ICA_MAX_PREFERRED, sizeof *best, best_first};
     double total = 1;
-    rival += out->is_estimate ? MILD_PENALTY : 0;
+    rival += out->is_estimate ? log((double)n + 1) / 3 : 0;
     for (size_t i = 0; i < n; i++) {
         ica_top_k_offer(
             &top, &(struct candidate){(uint16_t)i, ICA_LOGIT_PER_COSINE * cosines[i] - rival});
