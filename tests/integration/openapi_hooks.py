@@ -71,6 +71,8 @@ def filter_failure(_context, failure, case, response):
     kind = type(failure).__name__
     if case.path.startswith("/v1/collections") and kind == "RejectedPositiveData":
         return False  # revisions, pages and what makes sense of the groups at hand: no schema says it
+    if kind == "RejectedPositiveData" and b'"field":"vocabulary"' in response.content:
+        return not case.body.get("vocabulary")  # any vocabulary needs SigLIP, which this server lacks
     if case.path == "/v1/keys/rotate" and kind == "RejectedPositiveData":
         return len(case.body["key"].encode()) <= 63  # the limit is in bytes; a schema counts characters
     if kind == "AcceptedNegativeData" and (response.status_code == 412 or case.path.endswith("/images")):
