@@ -28,7 +28,7 @@
 
 #define SHARPNESS             0.8 /* below 1, because several names can be true at once */
 #define N_BEST                32  /* the rest of the list is for the classifier's names */
-#define MILD_PENALTY          2.0
+#define UNUSABLE_PENALTY      2.0
 #define UNCONFIRMED_PENALTY   4.0
 #define CONTRADICTED_PENALTY  10.0
 #define ANIMAL_PROBABILITY    0.6  /* animals are penalised below this */
@@ -87,7 +87,7 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
     if (condition->kind == ICA_CONDITION_NONE) {
         /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
         bool is_unusable = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
-        return is_unusable ? MILD_PENALTY : 0;
+        return is_unusable ? UNUSABLE_PENALTY : 0;
     }
     if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
         capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
