@@ -319,8 +319,8 @@ static enum phrase explain_auto(struct writer *writer)
     set_percent(writer, "own", 0, findings->certainty.own);
     set_percent(writer, "next", 0, findings->certainty.next);
     return writer->clustering->n == 1        ? SINGLE
-           : findings->is_by_names           ? BY_NAMES
            : findings->found.n_clusters == 0 ? NOTHING
+           : findings->is_by_names           ? BY_NAMES
            : findings->found.n_alone > 0     ? SOME_DIVIDED
            : findings->found.n_clusters == 1 ? ALL_ALIKE
                                              : ALL_DIVIDED;

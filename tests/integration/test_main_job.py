@@ -19,7 +19,7 @@ import photo_sets
 
 TOOL = pathlib.Path(os.environ["ICA_TEST_PROGRAM"]).with_name("group_embeddings")
 DIM = 2048
-Group = collections.namedtuple("Group", "theme name kinds")
+Group = collections.namedtuple("Group", "theme name kinds rows")
 
 
 def load(name):
@@ -40,7 +40,7 @@ def cluster(photos, *options):
         file.write(b"\x93NUMPY\1\0" + struct.pack("<H", len(header)) + header + numbers.tobytes())
         file.flush()
         output = subprocess.check_output([TOOL, "cluster", *options, file.name], text=True)
-    return [Group(theme, name, [photos[int(row)][0] for row in rows])
+    return [Group(theme, name, [photos[int(row)][0] for row in rows], set(rows))
             for _, theme, name, *rows in (line.split("\t") for line in output.splitlines())]
 
 
@@ -62,10 +62,25 @@ class MainJob(unittest.TestCase):
         self.assertTrue(cluster(ALL) == cluster(ALL, "--effort", "best"))
 
     def test_the_order_of_the_images_does_not_matter(self):
-        self.assertTrue(cluster(ALL) == cluster(ALL[::-1], "--threads", "1"))
+        self.assertTrue([group[:3] for group in cluster(ALL)]
+                        == [group[:3] for group in cluster(ALL[::-1], "--threads", "1")])
 
     def test_a_few_kinds_stay_whole(self):
         self.assertGreater(adjusted_rand_index(cluster(OBJECTS[:80])), 0.85)
+
+    def test_twenty_photos_find_their_pairs_and_leave_the_rest_alone(self):
+        draws = [OBJECTS[start:start + 120:8] + OBJECTS[start + 1:start + 41:8] for start in range(0, 480, 120)]
+        self.assertGreater(sum(adjusted_rand_index(cluster(photos)) for photos in draws) / len(draws), 0.72)
+
+    def test_the_parts_of_a_long_theme_are_coarser_groups(self):
+        groups = [group for group in cluster(GROCERIES, "--clusters", "150") if ": " in group.theme]
+        for count in "4", "12":
+            for coarse in cluster(GROCERIES, "--clusters", count):
+                inside = {group.theme for group in groups if group.rows <= coarse.rows}
+                outside = {group.theme for group in groups if not group.rows <= coarse.rows}
+                for theme in inside & outside:  # then the coarser group lies within this part
+                    self.assertEqual([theme], [t for t in inside if t.startswith(theme.split(":")[0])])
+        self.assertTrue(groups)
 
     def test_names_say_the_kind(self):
         n_named = sum(kind.split()[-1] in group.name for group in cluster(ALL) for kind in group.kinds)

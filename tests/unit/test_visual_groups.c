@@ -35,6 +35,17 @@ static size_t find(size_t n)
             labels[found.items[g].items[i]] = g;
         }
     }
+    size_t n_roots = 0;
+    for (size_t i = 0; i < n; i++) { /* each group is one tree */
+        size_t root = i;
+        for (size_t depth = 0; visual.joins[root].b != root; depth++) {
+            assert_true(depth < n);
+            root = visual.joins[root].b;
+        }
+        assert_int_equal(labels[visual.all.items[i]], labels[visual.all.items[root]]);
+        n_roots += root == i;
+    }
+    assert_int_equal(n_roots, found.n);
     ica_visual_groups_clear(&visual);
     return found.n;
 }

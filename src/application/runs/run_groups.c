@@ -72,10 +72,7 @@ static void class_roots_end(struct ica_run_features *features, int file)
 
 /* ---- Grouping ---- */
 
-/* Among so few images, most neighbours are unrelated, and the calibrated pair model does better. */
-#define MAX_PAIRWISE_IMAGES      50
-#define MAX_PAIRWISE_WITH_SIGLIP 30
-#define CHECKED_MEMBERS          6 /* images embedded per group if SigLIP only names the groups */
+#define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
 
 bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)
 {
@@ -133,7 +130,8 @@ static enum ica_status finish_groups(const struct ica_run_grouping *grouping,
             visual->groups[groups.items[g].items[0]] = ICA_NOISE;
         }
     }
-    const struct ica_found_groups found = {visual->groups, visual->n_groups, {.is_by_names = true}};
+    const struct ica_found_groups found = {
+        visual->groups, visual->n_groups, {.is_by_names = true}, visual->joins};
     return ica_clustering_of_found(visual->features, &found, &grouping->options->clustering,
                                    grouping->scores->work, out, err);
 }
@@ -148,13 +146,7 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     enum ica_status status = ica_clustering_options_check(&options->clustering, err);
     status = status ? status : ica_run_scores_embed_doubtful(scores, err);
     status = status ? status : ica_run_scores_best_features(scores, &features, err);
-    if (status) {
-        return status;
-    }
-    if (features->n <= (features->is_mapped ? MAX_PAIRWISE_WITH_SIGLIP : MAX_PAIRWISE_IMAGES)) {
-        return ica_clustering_run(features, &options->clustering, scores->work, out, err);
-    }
-    status = ica_visual_groups_find(features, scores->work, &visual, err);
+    status = status ? status : ica_visual_groups_find(features, scores->work, &visual, err);
     if (!status && options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0) {
         status = sort_continuum(grouping, &visual, err);
     }

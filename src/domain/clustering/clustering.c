@@ -140,6 +140,7 @@ static enum ica_status take_groups(struct job *job, const int32_t groups[], size
     if (!status) {
         status = ica_partition_compact(partition, err);
     }
+    partition->joins = job->found ? job->found->joins : NULL;
     return status ? status : ica_rate(partition, &job->rows, job->work, err);
 }
 

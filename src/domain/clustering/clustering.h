@@ -88,6 +88,7 @@ struct ica_found_groups {
     const int32_t *groups; /* as for ica_clustering_of_groups() */
     size_t n_groups;
     struct ica_findings findings;
+    const struct ica_edge *joins; /* as in struct ica_partition; may be NULL */
 };
 
 /* Like ica_clustering_run(), but starting from `found`: the granularity and the noise policy

@@ -25,6 +25,9 @@ struct ica_partition {
     double *persistence;    /* owned, n_clusters: >= 0 */
     struct ica_edge *edges; /* owned, n - 1, or NULL: the strategy's own tree, of which its clusters
                                are a cut, in the order in which rows join */
+    /* Borrowed, n, or NULL: the strategy's tree within its clusters. Row i is `a` of joins[i], and
+     * also `b` if it is a root. The weights are comparable to Ward's costs. */
+    const struct ica_edge *joins;
     size_t stops[ICA_MAX_STOPS]; /* numbers of groups at which that tree has a natural cut, or 0 */
     /* Clusters follow one another in time. They keep their order, and the nearest other cluster is
      * the one before or the one after. */

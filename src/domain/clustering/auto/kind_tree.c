@@ -6,6 +6,7 @@
  * keeps most of its weight to itself. The constants were chosen with bench/scoreboard.py. */
 #include "domain/clustering/auto/kind_tree.h"
 
+#include <float.h>
 #include <math.h>
 #include <string.h>
 
@@ -15,10 +16,11 @@
 
 #define N_NEIGHBOURS    15
 #define DISTANCE_OFFSET 0.3 /* keeps one close neighbour from taking all of an image's weight */
+#define CLOSE_DISTANCE  0.5 /* up to here, the second neighbour weighs as much as the first */
 #define WEIGHT_POWER    8
 #define SELF_WEIGHT     0.43 /* a leaf's self-loop, relative to the sum of its links */
 #define COPY_DISTANCE   0.1  /* near-duplicates are closer than this, after centring */
-#define CLASS_WEIGHT    0.7
+#define CLASS_WEIGHT    0.9
 /* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
  * subject. */
 #define CENTRE_PRIOR 10
@@ -82,7 +84,8 @@ static void make_leaves(const struct builder *self, const struct ica_features *f
             float *vector = self->vectors + n++ * self->dim;
             (void)ica_unit_length(embedding, features->dim, vector);
             for (size_t k = 0; k < features->n_everyday; k++) {
-                vector[features->dim + k] = weight * everyday_classes(features, rows.items[i])[k];
+                vector[features->dim + k] =
+                    weight * sqrtf(everyday_classes(features, rows.items[i])[k]);
             }
             (void)ica_unit_length(vector, self->dim, vector);
             for (size_t k = 0; k < self->dim; k++) {
@@ -191,9 +194,9 @@ static void add_links(const struct builder *self, const struct ica_neighbour nea
     while (k > 0 && near[k - 1].row == ICA_NO_NEIGHBOUR) {
         k--;
     }
-    for (size_t j = 0; j < k; j++) { /* the nearest two get the full weight */
-        double ratio = (near[ica_size_min(j, 1)].distance + DISTANCE_OFFSET) /
-                       (near[j].distance + DISTANCE_OFFSET);
+    for (size_t j = 0; j < k; j++) {
+        double full = fmin(near[ica_size_min(j, 1)].distance, CLOSE_DISTANCE);
+        double ratio = (full + DISTANCE_OFFSET) / (near[j].distance + DISTANCE_OFFSET);
         weights[j] = 1;
         for (int i = 0; i < WEIGHT_POWER; i++) { /* pow() rounds differently in each library */
             weights[j] *= ratio;
@@ -276,11 +279,19 @@ static double centre_term(const struct builder *self, const struct part *part)
            ica_dot(self->centre, self->centre, self->dim) / 2;
 }
 
-static void add_branch(const struct builder *self, struct part *part, double joining_cosine)
+/* The sum of the squared distances from the part's images to their mean. */
+static double scatter(const struct builder *self, const struct part *part)
+{
+    return part->squares - ica_dot(part->sum, part->sum, self->dim) / part->size;
+}
+
+static void add_branch(const struct builder *self, struct part *part, double joining_cosine,
+                       double cost)
 {
     part->branch = self->tree->n_branches++;
     struct ica_branch *branch = &self->tree->branches[part->branch];
-    *branch = (struct ica_branch){.size = part->size, .joining_cosine = joining_cosine};
+    *branch =
+        (struct ica_branch){.size = part->size, .cost = cost, .joining_cosine = joining_cosine};
     if (part->size > 1) {
         double products =
             (ica_dot(part->sum, part->sum, self->dim) - part->squares) / (part->size - 1);
@@ -337,8 +348,10 @@ static void join_parts(const struct builder *self, size_t first, size_t second)
     tree->branches[a->branch].parent = tree->branches[b->branch].parent = tree->n_branches;
     double cosine = ica_dot(a->sum, b->sum, self->dim) / (a->size * b->size) +
                     centre_term(self, a) + centre_term(self, b);
+    double before = scatter(self, a) + scatter(self, b);
+    double below = fmax(tree->branches[a->branch].cost, tree->branches[b->branch].cost);
     add_part(a, b, self->dim);
-    add_branch(self, a, cosine);
+    add_branch(self, a, cosine, fmax(scatter(self, a) - before, below * (1 + DBL_EPSILON)));
 }
 
 /* Follow nearest parts until the chain meets itself, and join those two. Only a tie makes it meet
@@ -369,7 +382,7 @@ static void grow(const struct builder *self)
         part->n_leaves = 1;
         part->first = leaf;
         part->next = NONE;
-        add_branch(self, part, 1);
+        add_branch(self, part, 1, fmax(0, scatter(self, part)) / part->size);
     }
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
         if (self->parts[leaf].first == leaf) {

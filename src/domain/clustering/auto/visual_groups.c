@@ -11,6 +11,7 @@
 #include "domain/clustering/auto/visual_groups.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "domain/clustering/auto/kind_tree.h"
 #include "domain/clustering/canonical_order.h"
@@ -24,9 +25,12 @@
 #define COSINE_WEIGHT    2.5
 #define MANY_KINDS       30  /* with this many, cohesion has half its weight */
 #define SPLINTER_PENALTY 0.2 /* discounts branches below the typical size */
-/* Parts that are less alike are never one group. The default model alone has higher cosines. */
-#define UNRELATED_COSINE        0.43
-#define UNRELATED_SIGLIP_COSINE 0.33
+/* Among fewer images, many neighbours are unrelated, so isolation counts less. */
+#define FEW_IMAGES 48.0
+/* Parts that are less alike are never one group. With SigLIP, the limit falls from the first value
+ * for a pair, which is often alike by chance, towards the second for a large branch. */
+#define UNRELATED_COSINE        0.4
+#define UNRELATED_SIGLIP_COSINE 0.25
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
 #define DISTINCT_COSINE    0.8
@@ -34,10 +38,12 @@
 struct cut {
     struct ica_kind_tree tree;
     double min_cosine;
+    double isolation_weight;
     double n_kinds;
     double typical_size;
     /* Per branch: */
     size_t *groups; /* the chosen branch that it is in, or SIZE_MAX above the cut */
+    size_t *heads;  /* the position of one of its images, or SIZE_MAX */
     double *sums;   /* all zero between uses */
 };
 
@@ -52,7 +58,8 @@ static double worth(const struct cut *self, const struct ica_branch *branch)
         CENTRED_WEIGHT * sqrt(branch->centred_cosine) + COSINE_WEIGHT * branch->cosine;
     double shortfall = fmax(0, log(self->typical_size / branch->size));
     return branch->size *
-           (branch->isolation + cohesion * self->n_kinds / (self->n_kinds + MANY_KINDS)) /
+           (self->isolation_weight * branch->isolation +
+            cohesion * self->n_kinds / (self->n_kinds + MANY_KINDS)) /
            (1 + SPLINTER_PENALTY * shortfall * shortfall);
 }
 
@@ -61,8 +68,10 @@ static void choose_branches(struct cut *self)
     const struct ica_branch *branches = self->tree.branches;
     for (size_t b = 0; b < self->tree.n_branches; b++) {
         double whole = worth(self, &branches[b]);
+        double min_cosine =
+            self->min_cosine + (UNRELATED_COSINE - self->min_cosine) * 2 / branches[b].size;
         bool is_kept = b < self->tree.n_leaves ||
-                       (whole >= self->sums[b] && branches[b].joining_cosine >= self->min_cosine);
+                       (whole >= self->sums[b] && branches[b].joining_cosine >= min_cosine);
         self->groups[b] = is_kept ? b : SIZE_MAX;
         if (branches[b].parent) {
             self->sums[branches[b].parent] += is_kept ? whole : self->sums[b];
@@ -102,6 +111,55 @@ static void vote(const struct cut *self, size_t leaf)
     }
 }
 
+/* ---- The tree below the cut ---- */
+
+/* Join the image at position `from`, with all that have joined it, to a branch. */
+static void join(const struct cut *self, size_t from, size_t branch, double cost,
+                 struct ica_edge joins[])
+{
+    self->heads[branch] = self->heads[branch] == SIZE_MAX ? from : self->heads[branch];
+    joins[from] = (struct ica_edge){.a = from, .b = self->heads[branch], .weight = cost};
+}
+
+static bool is_in_parents_group(const struct cut *self, size_t branch)
+{
+    size_t parent = self->tree.branches[branch].parent;
+    return parent && self->groups[parent] == self->groups[branch];
+}
+
+/* Where a leaf hangs once it has been voted into another group: beside its closest old member. */
+static size_t new_sibling(const struct cut *self, size_t leaf)
+{
+    struct ica_link best = {.to = (uint32_t)self->groups[leaf]};
+    for (size_t e = self->tree.starts[leaf]; e < self->tree.starts[leaf + 1]; e++) {
+        const struct ica_link link = self->tree.links[e];
+        if (self->groups[link.to] == self->groups[leaf] && is_in_parents_group(self, link.to) &&
+            link.overlap > best.overlap) {
+            best = link;
+        }
+    }
+    return best.to;
+}
+
+static void list_joins(const struct cut *self, struct ica_visual_groups *out)
+{
+    const struct ica_kind_tree *tree = &self->tree;
+    memset(self->heads, 0xFF, tree->n_branches * sizeof *self->heads);
+    for (size_t i = 0; i < out->all.n; i++) {
+        size_t leaf = tree->leaves[out->all.items[i]];
+        join(self, i, leaf, tree->branches[leaf].cost, out->joins);
+    }
+    for (size_t b = 0; b < tree->n_branches; b++) {
+        size_t parent = tree->branches[b].parent;
+        if (self->groups[b] != SIZE_MAX && self->groups[b] != b && self->heads[b] != SIZE_MAX) {
+            bool has_stayed = is_in_parents_group(self, b);
+            size_t to = has_stayed ? parent : new_sibling(self, b);
+            join(self, self->heads[b], to,
+                 tree->branches[has_stayed ? to : tree->branches[to].parent].cost, out->joins);
+        }
+    }
+}
+
 static void cut_tree(struct cut *self, struct ica_visual_groups *out)
 {
     const struct ica_kind_tree *tree = &self->tree;
@@ -133,6 +191,8 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     struct ica_scratch scratch = {0};
     struct cut cut = {.min_cosine =
                           features->is_mapped ? UNRELATED_SIGLIP_COSINE : UNRELATED_COSINE,
+                      .isolation_weight = fmin(1, (double)n / FEW_IMAGES),
+                      .heads = ica_scratch_array(&scratch, 2 * n, sizeof *cut.heads),
                       .n_kinds = FIRST_KINDS,
                       .typical_size = FIRST_SIZE_SCALE * sqrt((double)n),
                       .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
@@ -141,6 +201,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
     out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
+    out->joins = ica_scratch_array(&out->memory, n, sizeof *out->joins);
     enum ica_status status = out->memory.failed || scratch.failed
                                  ? ica_error_nomem(err, "the clustering")
                                  : ica_canonical_order(features, out->all.items, err);
@@ -148,6 +209,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
         status ? status : ica_kind_tree_build(features, out->all, work, &scratch, &cut.tree, err);
     if (!status) {
         cut_tree(&cut, out);
+        list_joins(&cut, out);
     }
     ica_scratch_clear(&scratch);
     return status;

@@ -15,7 +15,8 @@ struct ica_visual_groups {
     struct ica_rows all; /* every row, sorted by content */
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
-    bool *is_distinct; /* per row */
+    bool *is_distinct;      /* per row */
+    struct ica_edge *joins; /* the tree below the cut, as in struct ica_partition */
 };
 
 /* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */

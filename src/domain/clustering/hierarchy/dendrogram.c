@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Some strategies find their groups as a cut of a tree; that tree then is the answer. For all other
- * groups Ward's method makes one: within each group from single rows up to the group, the joins of
- * all groups ordered by cost, and above that from the groups up to one. Joins are in the order in
- * which they are made, so any number of them is a clustering.
+/* Some strategies find their groups as a cut of a tree; that tree then is the answer. Otherwise
+ * Ward's method adds what the strategy's tree lacks: within each group from single rows up to the
+ * group, the joins of all groups ordered by cost, and above that from the groups up to one. Joins
+ * are in the order in which they are made, so any number of them is a clustering.
  *
  * Average linkage would leave the outliers and small groups alone until the end, so that coarse
  * cuts are one huge group and many tiny ones. 600 photos of 30 kinds of object, cut into the 9
@@ -101,9 +101,27 @@ static bool is_cut(const struct groups *groups, const struct ica_edge *edges)
     return true;
 }
 
+/* Copy the joins within group `g`, and return their number. Identical rows are adjacent, and join
+ * before all others. */
+static size_t copy_joins(const struct groups *groups, size_t g, const struct ica_means *rows,
+                         const struct ica_edge *joins, struct ica_edge *edges)
+{
+    size_t n = 0;
+    for (size_t m = groups->begins[g]; joins && m < groups->begins[g + 1]; m++) {
+        struct ica_edge edge = joins[groups->members[m]];
+        if (edge.a > 0 && ica_cosine_distance_same(&rows->directions, edge.a - 1, edge.a)) {
+            edge = (struct ica_edge){edge.a, edge.a - 1, 0, .twins = true};
+        }
+        if (edge.a != edge.b && groups->numbers[edge.b] == g) {
+            edges[n++] = edge;
+        }
+    }
+    return n;
+}
+
 static enum ica_status join_within(const struct groups *groups, const struct ica_means *rows,
-                                   struct ica_work work, struct ica_edge *edges,
-                                   struct ica_error *err)
+                                   const struct ica_edge *joins, struct ica_work work,
+                                   struct ica_edge *edges, struct ica_error *err)
 {
     size_t n_edges = 0;
     for (size_t g = 0; g < groups->n_groups; g++) {
@@ -112,7 +130,7 @@ static enum ica_status join_within(const struct groups *groups, const struct ica
             continue;
         }
         enum ica_status status = ica_clustering_look(work.monitor, groups->n, groups->n, err);
-        if (!status) {
+        if (!status && copy_joins(groups, g, rows, joins, edges + n_edges) < size - 1) {
             status = ica_ward_tree(rows, groups->members + groups->begins[g], size, work, groups->n,
                                    edges + n_edges, err);
         }
@@ -124,52 +142,47 @@ static enum ica_status join_within(const struct groups *groups, const struct ica
     return ica_edges_sort(edges, n_edges, err);
 }
 
-static enum ica_status join_groups(const struct groups *groups, const struct ica_means *rows,
-                                   struct ica_work work, struct ica_edge *edges,
-                                   struct ica_error *err)
+enum ica_status ica_dendrogram_above(const struct ica_means *rows, const size_t *members,
+                                     const size_t *begins, size_t n, struct ica_work work,
+                                     struct ica_edge *edges, struct ica_error *err)
 {
     struct ica_means means = {0};
-    size_t n = groups->n_groups;
     size_t *numbers = ica_array_new(n, sizeof *numbers);
-    enum ica_status status = ica_clustering_look(work.monitor, groups->n, groups->n, err);
-    if (status) {
-        goto out;
-    }
-    status = numbers ? ica_means_init_groups(&means, rows, groups->members, groups->begins, n, err)
-                     : ica_error_nomem(err, "a dendrogram");
-    if (status) {
-        goto out;
+    if (!numbers) {
+        return ica_error_nomem(err, "a dendrogram");
     }
     ica_index_fill(numbers, n);
-    status = ica_ward_tree(&means, numbers, n, work, groups->n, edges, err);
-    for (size_t i = 0; !status && i + 1 < n; i++) {
-        edges[i].a = groups->members[groups->begins[edges[i].a]];
-        edges[i].b = groups->members[groups->begins[edges[i].b]];
-    }
-out:
+    enum ica_status status = ica_clustering_look(work.monitor, rows->base.n, rows->base.n, err);
+    status = status ? status : ica_means_init_groups(&means, rows, members, begins, n, err);
+    status = status ? status : ica_ward_tree(&means, numbers, n, work, rows->base.n, edges, err);
     ica_means_clear(&means);
     free(numbers);
     return status;
 }
 
-enum ica_status ica_dendrogram_build(const struct ica_means *rows, const int32_t *labels,
-                                     size_t n_labels, const struct ica_edge *own,
-                                     struct ica_work work, struct ica_edge *edges, size_t *n_within,
+enum ica_status ica_dendrogram_build(const struct ica_means *rows,
+                                     const struct ica_partition *partition, struct ica_work work,
+                                     struct ica_edge *edges, size_t *n_within,
                                      struct ica_error *err)
 {
     struct groups groups;
     size_t n = rows->base.n;
-    enum ica_status status = groups_init(&groups, labels, n, n_labels, err);
+    enum ica_status status = groups_init(&groups, partition->labels, n, partition->n_clusters, err);
     if (status) {
         return status;
     }
     *n_within = n - groups.n_groups;
-    if (own && is_cut(&groups, own)) {
-        memcpy(edges, own, (n - 1) * sizeof *edges);
+    if (partition->edges && is_cut(&groups, partition->edges)) {
+        memcpy(edges, partition->edges, (n - 1) * sizeof *edges);
     } else {
-        status = join_within(&groups, rows, work, edges, err);
+        status = join_within(&groups, rows, partition->joins, work, edges, err);
         if (!status) {
-            status = join_groups(&groups, rows, work, edges + *n_within, err);
+            status = ica_dendrogram_above(rows, groups.members, groups.begins, groups.n_groups,
+                                          work, edges + *n_within, err);
+        }
+        for (size_t i = *n_within; !status && i + 1 < n; i++) {
+            edges[i].a = groups.members[groups.begins[edges[i].a]];
+            edges[i].b = groups.members[groups.begins[edges[i].b]];
         }
     }
     groups_clear(&groups);

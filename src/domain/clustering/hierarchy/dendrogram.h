@@ -17,13 +17,18 @@
 /* ---- Dendrogram (dendrogram.c) ----
  * Builds a dendrogram over all images that has a given clustering as a cut. */
 
-/* Fill `edges` with the n - 1 merges of all rows. The first `*n_within` of them give the groups of
- * `labels`, where rows with labels outside 0 to n_labels - 1 are alone. `own` is NULL or a tree
- * that is taken as it is if the groups are a cut of it. ICA_ECANCELLED, ICA_ENOMEM. */
-enum ica_status ica_dendrogram_build(const struct ica_means *rows, const int32_t *labels,
-                                     size_t n_labels, const struct ica_edge *own,
-                                     struct ica_work work, struct ica_edge *edges, size_t *n_within,
+/* Fill `edges` with the n - 1 merges of all rows. The first `*n_within` of them give the clusters
+ * of `partition`, whose own tree is kept as far as it fits them. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_dendrogram_build(const struct ica_means *rows,
+                                     const struct ica_partition *partition, struct ica_work work,
+                                     struct ica_edge *edges, size_t *n_within,
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Only the n - 1 merges above `n` groups, which are given as for ica_means_init_groups(). The
+ * edges hold numbers of groups. */
+enum ica_status ica_dendrogram_above(const struct ica_means *rows, const size_t *members,
+                                     const size_t *begins, size_t n, struct ica_work work,
+                                     struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;
 
 /* groups[i] = number of row i's group after the first `n_merges` of the `edges` over `n` rows, from
  * 0 in the order of the lowest rows. Returns how many groups there are. `groups` has room for n. */

@@ -57,8 +57,7 @@ static enum ica_status build_merges(struct ica_hierarchy *out,
     if (status) {
         goto out;
     }
-    status = ica_dendrogram_build(&means, partition->labels, partition->n_clusters,
-                                  partition->edges, work, edges, &out->n_chosen, err);
+    status = ica_dendrogram_build(&means, partition, work, edges, &out->n_chosen, err);
     if (status) {
         goto out;
     }

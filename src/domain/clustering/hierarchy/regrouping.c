@@ -26,8 +26,7 @@ enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
     if (status) {
         goto out;
     }
-    status = ica_dendrogram_build(&means, partition->labels, partition->n_clusters,
-                                  partition->edges, work, edges, &n_within, err);
+    status = ica_dendrogram_build(&means, partition, work, edges, &n_within, err);
     if (status) {
         goto out;
     }
