@@ -17,7 +17,7 @@ IMAGE_SUFFIXES = (".jpg", ".jpeg", ".png", ".webp", ".gif", ".tif", ".tiff", ".b
 SPEED_VARIABLES = ("OPENBLAS_CORETYPE", "OPENBLAS_L2_SIZE", "OPENBLAS_NUM_THREADS",
                    "OMP_NUM_THREADS", "MKL_NUM_THREADS")
 
-Run = collections.namedtuple("Run", "wall_s worked_s peak_bytes stdout")
+Run = collections.namedtuple("Run", "wall_s worked_s peak_bytes stdout stderr")
 
 
 def clean_environment(**changes):
@@ -65,10 +65,11 @@ def run(command, **options):
         wall_s = time.monotonic() - start
         process.returncode = os.waitstatus_to_exitcode(status)
         log.seek(0)
+        messages = log.read().decode(errors="replace")
         if process.returncode:
             sys.exit("%s ended with %d: %s" % (" ".join(map(str, command[:3])), process.returncode,
-                                               log.read().decode(errors="replace")[-2000:]))
-    return Run(wall_s, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024, out.decode())
+                                               messages[-2000:]))
+    return Run(wall_s, usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024, out.decode(), messages)
 
 
 def machine():

@@ -34,6 +34,7 @@ import numpy.typing as npt
 import photo_sets
 from PIL import Image, ImageDraw, ImageOps
 from sklearn.metrics import adjusted_rand_score, silhouette_score
+from sklearn.neighbors import kneighbors_graph
 
 Matrix: TypeAlias = npt.NDArray[Any]
 
@@ -73,18 +74,25 @@ class Group(NamedTuple):
     has_empty_name: bool = False
 
 
-@functools.cache
-def load(programs: pathlib.Path, name: str) -> list[Item]:
-    photos, file = photo_sets.load(name), CACHE / f"{name}.npy"
+def embed_once(programs: pathlib.Path, folder: pathlib.Path, photos: list[pathlib.Path], name: str) -> pathlib.Path:
+    """The cached file that has both models' embeddings of these photos of the folder."""
+    file = CACHE / f"{name}.npy"
     if not file.exists():
         rows: dict[str, list[float]] = collections.defaultdict(list)
         for model in MODELS:
             output = subprocess.check_output([programs / "image-cluster-ai", "embed", "--recursive",
-                                              "--model", model, photo_sets.folder(name)])
+                                              "--model", model, folder])
             for line in map(json.loads, output.splitlines()):
                 rows[line["path"]] += line["embedding"]
-        CACHE.mkdir(exist_ok=True)
-        np.save(file, np.array([rows[str(photo.file)] for photo in photos], np.float32))
+        CACHE.mkdir(parents=True, exist_ok=True)
+        np.save(file, np.array([rows[str(photo)] for photo in photos], np.float32))
+    return file
+
+
+@functools.cache
+def load(programs: pathlib.Path, name: str) -> list[Item]:
+    photos = photo_sets.load(name)
+    file = embed_once(programs, photo_sets.folder(name), [photo.file for photo in photos], name)
     return [Item(photo.file, "".join(photo.labels[:1]), row)
             for photo, row in zip(photos, np.load(file), strict=True)]
 
@@ -136,13 +144,13 @@ def run(programs: pathlib.Path, sets: list[list[Item]], effort: str) -> list[lis
 def leiden(rows: Matrix) -> Matrix:
     """Communities of the graph of shared neighbours, as Scanpy and Seurat find them."""
     igraph: Any = importlib.import_module("igraph")
-    near = np.zeros((len(rows), len(rows)), np.float32)
-    np.put_along_axis(near, np.argsort(-rows @ rows.T, axis=1)[:, :NEIGHBOURS + 1], 1, axis=1)
-    shared = near @ near.T
-    weights = np.triu(shared / (2 * NEIGHBOURS + 2 - shared) * np.maximum(near, near.T), 1)
+    near = kneighbors_graph(rows, min(NEIGHBOURS + 1, len(rows)), include_self=True)
+    shared = (near @ near.T).multiply(near.maximum(near.T)).tocsr().sorted_indices().tocoo()
+    is_edge = shared.row < shared.col
+    weights = shared.data[is_edge] / (2 * NEIGHBOURS + 2 - shared.data[is_edge])
     random.seed(0)
-    graph = igraph.Graph(len(rows), np.argwhere(weights).tolist())
-    return np.array(graph.community_leiden("modularity", weights[weights > 0].tolist()).membership)
+    graph = igraph.Graph(len(rows), np.column_stack([shared.row, shared.col])[is_edge].tolist())
+    return np.array(graph.community_leiden("modularity", weights.tolist()).membership)
 
 
 def ward(rows: Matrix) -> Matrix:

@@ -12,6 +12,7 @@
 
 #include "adapters/describers/concepts/weight_table.h"
 #include "application/describing/describers.h"
+#include "base/log.h"
 #include "domain/description/concepts/everyday_classes.h"
 #include "program/program.h"
 #include "support/memory_decoder.h"
@@ -122,6 +123,7 @@ static enum ica_status group_rows(size_t file, size_t n, struct ica_error *err)
     }
     status = status ? status : ica_run_finish(run, &settings.grouping, &result, err);
     print_groups(file, &result);
+    ica_log(ICA_LOG_INFO, "timing", "grouped in %.2f s", result.timings.cluster_s);
     ica_result_clear(&result);
     ica_run_close(run);
     return status;
@@ -151,6 +153,7 @@ int main(int argc, char **argv)
                       ica_weight_table_read(&classifier, ICA_DATA_DIR "/concepts",
                                             "imagenet.weights.tsv", &err) ||
                       replace_siglip(&err);
+    ica_log_set_level(settings.log_level);
     settings.grouping.clustering.duplicate_threshold = 0;
     for (size_t file = 0; file < settings.n_paths && !has_failed; file++) {
         has_failed = group_file(file, &err) != ICA_OK;

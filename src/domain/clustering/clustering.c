@@ -268,6 +268,17 @@ static enum ica_status find_duplicates(const struct job *job, struct ica_error *
     return ICA_OK;
 }
 
+static void keep_tree(struct job *job)
+{
+    struct ica_clustering *out = job->out;
+    out->edges = job->partition.edges;
+    job->partition.edges = NULL;
+    for (size_t i = 0; out->edges && i + 1 < out->n; i++) {
+        out->edges[i].a = (size_t)out->memberships[job->order[out->edges[i].a]].cluster;
+        out->edges[i].b = (size_t)out->memberships[job->order[out->edges[i].b]].cluster;
+    }
+}
+
 static enum ica_status finish(struct job *job, struct ica_error *err)
 {
     struct ica_clustering *out = job->out;
@@ -287,6 +298,9 @@ static enum ica_status finish(struct job *job, struct ica_error *err)
     if (!status && job->options->hierarchy && is_affordable) {
         status =
             ica_hierarchy_build(&out->hierarchy, partition, &job->rows, job->order, job->work, err);
+    }
+    if (!status) {
+        keep_tree(job);
     }
     if (!status && job->features->captures && job->options->duplicate_threshold > 0) {
         struct ica_features by_content = *job->features; /* copies may have different dates */
@@ -379,6 +393,7 @@ void ica_clustering_clear(struct ica_clustering *clustering)
     }
     free(clustering->clusters);
     free(clustering->memberships);
+    free(clustering->edges);
     ica_hierarchy_clear(&clustering->hierarchy);
     ica_near_duplicates_clear(&clustering->near_duplicates);
     *clustering = (struct ica_clustering){0};

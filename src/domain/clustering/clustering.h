@@ -58,6 +58,9 @@ struct ica_clustering {
     char strategy[32]; /* the strategy that ran: "hdbscan", "poc", "auto", ... */
     struct ica_neighbour_quality neighbours; /* accuracy of the neighbour search */
     struct ica_findings findings;
+    /* Owned, or NULL: the n - 1 merges of the tree that was cut, with each row's cluster for the
+     * row. Without one, ica_dendrogram_above() gives the tree. */
+    struct ica_edge *edges;
     /* The dendrogram. Empty unless requested, and above ICA_MAX_HIERARCHY_ROWS rows except with
      * `events`. */
     struct ica_hierarchy hierarchy;

@@ -80,7 +80,7 @@ static void divide(const struct divider *self)
     size_t n_clusters = self->result->clustering.n_clusters;
     size_t n_wanted = (size_t)sqrt((double)self->n);
     size_t low = 0;
-    size_t high = n_clusters;
+    size_t high = self->result->clustering.edges ? self->result->clustering.n : n_clusters;
     for (size_t n_parts; (n_parts = cut(self, (low + high) / 2)) != n_wanted;) {
         *(n_parts > n_wanted ? &low : &high) = (low + high) / 2;
     }
@@ -126,7 +126,7 @@ enum ica_status ica_themes_divide(struct ica_result *result, const struct ica_fe
 {
     size_t n = result->clustering.n_clusters;
     struct ica_contents contents = {0};
-    struct divider self = {.result = result};
+    struct divider self = {.result = result, .edges = result->clustering.edges};
     self.clusters = ica_scratch_array(&self.scratch, n, sizeof *self.clusters);
     self.parts = ica_scratch_array(&self.scratch, n, sizeof *self.parts);
     self.is_used = ica_scratch_array(&self.scratch, n, sizeof *self.is_used);

@@ -72,23 +72,28 @@ __attribute__((no_sanitize("thread"))) void KERNEL_NAME(const float *a, const fl
     }
 }
 
-/* Elements of a row that are packed at once, so that the output stays in cache. */
-#define RUN 16
+#define QUAD 4
+#define RUN  64 /* elements of a row that are packed at once, so that the output stays in cache */
 
-static inline __attribute__((always_inline)) void pack_run(const float *const *rows,
-                                                           const double *scales, size_t n_rows,
-                                                           size_t begin, size_t length, float *pack)
+typedef float quad __attribute__((vector_size(QUAD * sizeof(float))));
+
+/* Scale QUAD elements of QUAD rows, and transpose them in registers. */
+static inline __attribute__((always_inline)) void
+pack_tile(const float *const *rows, const double *scales, size_t k, float *pack)
 {
-    float run[ICA_PACK_ROWS][RUN];
-    for (size_t r = 0; r < n_rows; r++) {
-        for (size_t k = 0; k < length; k++) {
-            run[r][k] = (float)((double)rows[r][begin + k] * scales[r]);
+    quad q[QUAD];
+#pragma GCC unroll 4
+    for (size_t r = 0; r < QUAD; r++) {
+        float scaled[QUAD];
+        for (size_t i = 0; i < QUAD; i++) {
+            scaled[i] = (float)((double)rows[r][k + i] * scales[r]);
         }
+        memcpy(&q[r], scaled, sizeof scaled);
     }
-    for (size_t k = 0; k < length; k++) {
-        for (size_t r = 0; r < n_rows; r++) {
-            pack[(begin + k) * ICA_PACK_ROWS + r] = run[r][k];
-        }
+#pragma GCC unroll 4
+    for (size_t i = 0; i < QUAD; i++) {
+        const quad column = {q[0][i], q[1][i], q[2][i], q[3][i]};
+        memcpy(pack + (k + i) * ICA_PACK_ROWS, &column, sizeof column);
     }
 }
 
@@ -96,11 +101,20 @@ __attribute__((no_sanitize("thread"))) void KERNEL_PACK(const float *const *rows
                                                         const double *scales, size_t n_rows,
                                                         size_t depth, float *pack)
 {
-    size_t begin = 0;
-    for (; n_rows == ICA_PACK_ROWS && depth - begin >= RUN; begin += RUN) {
-        pack_run(rows, scales, ICA_PACK_ROWS, begin, RUN, pack);
+    size_t tiled_rows = n_rows - n_rows % QUAD;
+    size_t tiled_depth = depth - depth % RUN;
+    for (size_t begin = 0; begin < tiled_depth; begin += RUN) {
+        size_t ahead = begin + RUN < tiled_depth ? RUN : 0;
+        for (size_t r = 0; r < tiled_rows; r += QUAD) {
+            for (size_t k = begin; k < begin + RUN; k += QUAD) {
+                __builtin_prefetch(rows[r + k / QUAD % QUAD] + k + ahead);
+                pack_tile(rows + r, scales + r, k, pack + r);
+            }
+        }
     }
-    for (; begin < depth; begin += RUN) {
-        pack_run(rows, scales, n_rows, begin, depth - begin < RUN ? depth - begin : RUN, pack);
+    for (size_t r = 0; r < n_rows; r++) {
+        for (size_t k = r < tiled_rows ? tiled_depth : 0; k < depth; k++) {
+            pack[k * ICA_PACK_ROWS + r] = (float)((double)rows[r][k] * scales[r]);
+        }
     }
 }

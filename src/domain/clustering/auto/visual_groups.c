@@ -27,8 +27,7 @@
 #define SPLINTER_PENALTY 0.2 /* discounts branches below the typical size */
 /* Among fewer images, many neighbours are unrelated, so isolation counts less. */
 #define FEW_IMAGES 48.0
-/* Parts that are less alike are never one group. With SigLIP, the limit falls from the first value
- * for a pair, which is often alike by chance, towards the second for a large branch. */
+/* Parts that are less alike are never one group. With SigLIP, the limit lies between the two. */
 #define UNRELATED_COSINE        0.4
 #define UNRELATED_SIGLIP_COSINE 0.25
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
@@ -52,14 +51,26 @@ size_t ica_min_group_size(size_t n_images)
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
 
+/* From 0 towards 1, the more kinds there are. */
+static double strictness(const struct cut *self)
+{
+    return self->n_kinds / (self->n_kinds + MANY_KINDS);
+}
+
+/* A few images are often alike by chance, so a pair must reach the higher limit. */
+static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
+{
+    double share = fmax(2 / branch->size, strictness(self) * strictness(self));
+    return branch->joining_cosine >= share * UNRELATED_COSINE + (1 - share) * self->min_cosine;
+}
+
 static double worth(const struct cut *self, const struct ica_branch *branch)
 {
     double cohesion =
         CENTRED_WEIGHT * sqrt(branch->centred_cosine) + COSINE_WEIGHT * branch->cosine;
     double shortfall = fmax(0, log(self->typical_size / branch->size));
     return branch->size *
-           (self->isolation_weight * branch->isolation +
-            cohesion * self->n_kinds / (self->n_kinds + MANY_KINDS)) /
+           (self->isolation_weight * branch->isolation + cohesion * strictness(self)) /
            (1 + SPLINTER_PENALTY * shortfall * shortfall);
 }
 
@@ -68,10 +79,8 @@ static void choose_branches(struct cut *self)
     const struct ica_branch *branches = self->tree.branches;
     for (size_t b = 0; b < self->tree.n_branches; b++) {
         double whole = worth(self, &branches[b]);
-        double min_cosine =
-            self->min_cosine + (UNRELATED_COSINE - self->min_cosine) * 2 / branches[b].size;
         bool is_kept = b < self->tree.n_leaves ||
-                       (whole >= self->sums[b] && branches[b].joining_cosine >= min_cosine);
+                       (whole >= self->sums[b] && has_related_parts(self, &branches[b]));
         self->groups[b] = is_kept ? b : SIZE_MAX;
         if (branches[b].parent) {
             self->sums[branches[b].parent] += is_kept ? whole : self->sums[b];

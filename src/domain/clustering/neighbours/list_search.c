@@ -3,6 +3,7 @@
  * meets all bands of others. */
 #include "domain/clustering/neighbours/list_search.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #include "base/memory.h"
@@ -48,7 +49,8 @@ static void take_row(const struct ica_list_search *search, uint32_t row, const u
     }
     for (size_t j = 0; j < n_others; j++) {
         bool itself = search->rows == search->others && others[j] == row;
-        if (products[j] < limit || itself) {
+        if (products[j] < limit || itself ||
+            !ica_neighbour_wanted(search->lists, row, others[j], -HUGE_VAL)) {
             continue;
         }
         double distance = ica_cosine_distance_across(search->rows, row, search->others, others[j]);
