@@ -85,6 +85,9 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
     if (!status) {
         status = open_run(run, purpose, &reason);
     }
+    if (!status && !only_embeds(purpose)) {
+        ica_run_expect(run->run, &run->settings.base.grouping, ICA_MAX_IMAGES);
+    }
     if (status) {
         icai_run_close(run);
         run = NULL;
@@ -105,6 +108,9 @@ int icai_run_add_paths(struct icai_run *run, const char *const paths[], size_t n
     if (!status) {
         status = ica_feed_find(&run->feed, &run->settings.base, (char *const *)(uintptr_t)paths, n,
                                &reason);
+    }
+    if (!status && !run->feed.every_name) { /* which is set if the run only embeds */
+        ica_run_expect(run->run, &run->settings.base.grouping, ica_feed_count_images(&run->feed));
     }
     if (!status) {
         status = ica_feed_run(&run->feed, &run->engine, run->run, &reason);

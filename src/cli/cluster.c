@@ -84,6 +84,7 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
         ica_cluster_run_open(&job->run, &job->engine, job->settings, thumbnail_side,
                              &job->feed.files, &job->progress.monitor, err);
     if (!status) {
+        ica_run_expect(job->run, &grouping, ica_feed_count_images(&job->feed));
         status = ica_feed_run(&job->feed, &job->engine, job->run, err);
     }
     if (!status) { /* dates and positions in sidecars bear on names too */

@@ -202,6 +202,17 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     return with_limit(status, err);
 }
 
+size_t ica_feed_count_images(const struct ica_feed *feed)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < feed->found.n_items; i++) {
+        const struct ica_found *found = &feed->found.items[i];
+        n += found->named || ica_is_image_name(found->path) ||
+             (feed->settings->videos && found->is_video);
+    }
+    return n;
+}
+
 enum ica_status ica_feed_run(struct ica_feed *feed, const struct ica_engine *engine,
                              struct ica_run *run, struct ica_error *err)
 {

@@ -40,6 +40,9 @@ enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *
                               char *const paths[], size_t n_paths,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* How many of the files that were found seem to be images, by their names. */
+size_t ica_feed_count_images(const struct ica_feed *feed);
+
 /* Add the files to `run`, which uses `engine`. An unreadable file is not fatal. Fails with
  * ICA_EINVALID (no images, or too many), ICA_ECANCELLED (interrupted) or ICA_ENOMEM. */
 enum ica_status ica_feed_run(struct ica_feed *feed, const struct ica_engine *engine,

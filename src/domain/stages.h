@@ -14,7 +14,7 @@
  */
 #define ICA_STAGE_PHRASES "phrases" /* done: phrases */
 
-/* The command line shows these parts of "clustering" on their own. */
+/* The command line shows these parts of "embedding" and "clustering" on their own. */
 #define ICA_STAGE_SIGLIP     "SigLIP"     /* done: images that were not cached */
 #define ICA_STAGE_VOCABULARY "vocabulary" /* done: names that were not cached */
 

@@ -32,6 +32,8 @@ struct ica_decode_request {
     bool header_only;
     bool metadata_only;   /* fill `info` and `notes` from the whole file, without its pixels */
     struct ica_crop crop; /* the model's resize rule */
+    /* another model's rule, applied to the pixels that are decoded for `crop`; size 0 = none */
+    struct ica_crop second_crop;
     /* decode at full size and resize once, as PyTorch's transforms do; otherwise large images may
      * be downscaled while decoding, which is faster */
     bool exact;
@@ -62,6 +64,7 @@ struct ica_decoded {
     /* The model's input: upright sRGB, crop.size x crop.size. An elongated image gives several such
      * crops, stacked vertically (multi_crop.h). */
     struct ica_pixels model;
+    struct ica_pixels second_model; /* likewise for `second_crop`, or empty */
     struct ica_pixels thumbnail;    /* upright sRGB, or empty */
     struct ica_miniature miniature; /* upright, or empty */
     char *notes;                    /* title and keywords: domain/image/photo_notes.h */
@@ -95,6 +98,7 @@ static inline enum ica_status ica_decoder_decode(struct ica_decoder *self,
 static inline void ica_decoded_clear(struct ica_decoded *decoded)
 {
     ica_pixels_clear(&decoded->model);
+    ica_pixels_clear(&decoded->second_model);
     ica_pixels_clear(&decoded->thumbnail);
     ica_miniature_clear(&decoded->miniature);
     free(decoded->notes);

@@ -178,6 +178,8 @@ enum ica_status ica_program_open_cascade(struct program *program, bool is_server
     if (!siglip) {
         return ICA_OK;
     }
+    const struct ica_embedder *usual = ica_model_set_embedder(program->models, ICA_DEFAULT_MODEL);
+    siglip->model.crop.shared_side = usual ? usual->model.crop.short_side : 0;
     struct ica_feature_cache *cache =
         is_server ? NULL : program->features; /* uploads leave no trace on disk */
     enum ica_status status = ica_second_embedder_open(&program->siglip, siglip, cache, err);

@@ -724,6 +724,34 @@ static void test_exact_pixels_obey_the_limit(void **state)
     free(file.bytes);
 }
 
+static void test_a_second_model_gets_the_picture_that_it_would_get_alone(void **state)
+{
+    static const char *const names[] = {"orientation-6.jpg", "orientation-6.webp", "16-bit.png"};
+    const struct fixture *fixture = *state;
+    const struct ica_crop first = {.short_side = 8, .size = 6};
+    const struct ica_crop second = {
+        .short_side = 4, .size = 4, .rule = ICA_RESIZE_STRETCH, .shared_side = first.short_side};
+    for (size_t i = 0; i < 2 * (sizeof names / sizeof *names); i++) {
+        struct test_file file = test_file_read(names[i / 2]);
+        struct ica_decode_request request = {
+            .bytes = file.bytes, .size_bytes = file.size, .crop = second, .exact = i % 2};
+        struct ica_decoded alone = {0};
+        struct ica_decoded both = {0};
+        assert_int_equal(ica_decoder_decode(fixture->decoder, &request, &alone, NULL), ICA_OK);
+        request.crop = first;
+        request.second_crop = second;
+        assert_int_equal(ica_decoder_decode(fixture->decoder, &request, &both, NULL), ICA_OK);
+        assert_null(alone.second_model.samples);
+        assert_int_equal(both.model.width, first.size);
+        assert_int_equal(both.second_model.height, second.size);
+        assert_memory_equal(both.second_model.samples, alone.model.samples,
+                            second.size * ica_pixels_row_bytes(&alone.model));
+        ica_decoded_clear(&alone);
+        ica_decoded_clear(&both);
+        free(file.bytes);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -748,6 +776,7 @@ int main(void)
         cmocka_unit_test(test_extreme_shapes),
         cmocka_unit_test(test_no_thumbnail_unless_wanted),
         cmocka_unit_test(test_both_sides_can_be_stretched),
+        cmocka_unit_test(test_a_second_model_gets_the_picture_that_it_would_get_alone),
         cmocka_unit_test(test_padding_is_srgb_and_upright),
         cmocka_unit_test(test_exact_pixels_are_resized_once),
         cmocka_unit_test(test_refuses_what_is_no_image),

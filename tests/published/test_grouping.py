@@ -20,13 +20,13 @@ CONCEPTS = pathlib.Path(os.environ["ICA_TEST_PHOTOS"]) / "concepts/photos"
 SIDE = 96
 
 
-def texture(kind, number):
+def texture(kind, number, side=SIDE):
     """A grey BMP of noise in cells, whose shape depends on the kind."""
     width, height = ((1, 1), (SIDE, 2), (2, SIDE), (16, 16))[kind]
     rng = random.Random(f"{kind} {number}")
     cells = collections.defaultdict(lambda: bytes([rng.randrange(70, 190)] * 3))
-    pixels = b"".join(cells[x // width, y // height] for y in range(SIDE) for x in range(SIDE))
-    fields = (54 + len(pixels), 0, 54, 40, SIDE, SIDE, 24 << 16 | 1, 0, 0, 0, 0, 0, 0)
+    pixels = b"".join(cells[x // width, y // height] for y in range(side) for x in range(side))
+    fields = (54 + len(pixels), 0, 54, 40, side, side, 24 << 16 | 1, 0, 0, 0, 0, 0, 0)
     return b"BM" + b"".join(field.to_bytes(4, "little") for field in fields) + pixels
 
 
@@ -68,6 +68,34 @@ class Grouping(unittest.TestCase):
             result = self.run_program("cluster", self.photos, "--themes", themes, "--format", "json")
             self.assertEqual(groups_of(json.loads(result)), kinds)
         self.assertIn("SigLIP saw 40 of 40.", self.run_program("cluster", self.photos))
+
+    def count_reads(self, *arguments):
+        """How often the program reads a texture, which it does for each decoding, and its output."""
+        if subprocess.run(["strace", "-o", os.devnull, "true"], capture_output=True, check=False).returncode:
+            self.skipTest("processes cannot be traced here")
+        trace = self.folder / "trace"
+        only_photos = [f"--trace-path={photo}" for photo in self.photos.iterdir()]
+        output = subprocess.check_output(
+            ["strace", "-f", "-o", trace, "-e", "trace=read", *only_photos, support.PROGRAM, *arguments, "--quiet",
+             "--models-dir", self.models, "--cache-dir", self.folder / "cache"], text=True)
+        return trace.read_text().count('"BM'), output
+
+    def test_both_models_share_one_decoding(self):
+        for kind in range(4):  # so large that SigLIP by itself would shrink them further than the default model
+            (self.photos / f"{kind}.bmp").write_bytes(texture(kind, 0, 900))
+        cluster = ("cluster", self.photos, "--format", "json", "--no-cache", "--clusters", "2")
+        n_shared, shared = self.count_reads(*cluster)
+        self.assertEqual(n_shared, 4)
+        manifest = json.loads((self.models / SIGLIP / "manifest.json").read_text())
+        room_for_one = max(file.get("memory", 0) for file in manifest["files"] if file["name"] == manifest["int8_graph"])
+        n_apart, apart = self.count_reads(*cluster, "--model-memory", str(room_for_one))
+        self.assertEqual(n_apart, 8)
+        self.assertEqual(json.loads(shared)["clusters"], json.loads(apart)["clusters"])
+
+    def test_a_new_collection_decodes_each_file_once(self):
+        for kind in range(4):
+            self.add_textures(kind, [0])
+        self.assertEqual(self.count_reads("collections", "add", self.photos, "--collections", self.folder / "store")[0], 4)
 
     def test_a_collection_stores_what_siglip_saw(self):
         self.add_textures(0, range(6))

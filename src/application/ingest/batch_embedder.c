@@ -167,6 +167,7 @@ enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error 
         .miniature_pixels = batch->preview_side ? ICA_MINIATURE_PIXELS : 0,
         .thumbnails = batch->preview_side ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
         .is_background = batch->is_background,
+        .feeds_siglip = batch->feeds_siglip,
         .thumbnail_side = batch->preview_side,
     };
     enum ica_status status = ica_run_open(&embedding.run, batch->engine, &options, &monitor, err);

@@ -53,6 +53,7 @@ struct ica_batch {
     uint32_t preview_side; /* 0: neither previews nor miniatures are wanted */
     bool reads_videos;     /* else videos count as other files */
     bool is_background;    /* yield to all other runs */
+    bool feeds_siglip;     /* as in struct ica_run_options */
 
     const struct ica_monitor *monitor; /* may be NULL */
     size_t done;                       /* progress of the whole update before this batch */

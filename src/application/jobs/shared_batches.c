@@ -272,6 +272,7 @@ static enum ica_status run_or_wait(const struct sharing *sharing, struct ica_err
                                       .id = whole->id,
                                       .folder = whole->folder,
                                       .monitor = whole->monitor,
+                                      .feeds_siglip = whole->feeds_siglip,
                                       .done = whole->done + sharing->totals.n_done,
                                       .total = whole->total};
     struct ica_job_batch batch = {0};

@@ -131,6 +131,17 @@ bool ica_model_set_is_loaded(struct ica_model_set *set, const struct ica_embedde
     return ica_residents_is_loaded(set->residents, &lazy->resident);
 }
 
+bool ica_model_set_holds_both(const struct ica_model_set *set, const struct ica_model *a,
+                              const struct ica_model *b)
+{
+    uint64_t bytes = 0;
+    for (size_t i = 0; i < set->n; i++) {
+        const struct ica_model *model = &set->images[i].base.model;
+        bytes += model == a || model == b ? set->images[i].resident.bytes : 0;
+    }
+    return set->config.max_bytes == 0 || bytes <= set->config.max_bytes;
+}
+
 void ica_model_set_unload_idle(struct ica_model_set *set)
 {
     ica_residents_unload_idle(set->residents);

@@ -75,6 +75,10 @@ enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open
 /* Whether its image tower is in memory at the moment. */
 bool ica_model_set_is_loaded(struct ica_model_set *set, const struct ica_embedder *embedder);
 
+/* Whether the models of two of the set's embedders fit into its memory limit together. */
+bool ica_model_set_holds_both(const struct ica_model_set *set, const struct ica_model *a,
+                              const struct ica_model *b);
+
 /* Unload models that have been idle too long. Call periodically. */
 void ica_model_set_unload_idle(struct ica_model_set *set);
 

@@ -37,6 +37,8 @@ struct ica_run {
     double started_s;
     bool has_loaded_model;
     bool has_known_images; /* they bring their quality along, if they have one */
+    size_t n_expected;
+    size_t shared_budget; /* of more files than this, SigLIP sees only a sample */
     struct ica_image_ids ids;
     /* Files in the order they came */
     struct ica_run_item **items;
@@ -64,6 +66,8 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
     run->context.thumbnail_side = options->thumbnail_side;
     run->context.thumbnails_are_cut = options->thumbnails_are_cut;
     atomic_init(&run->context.thumbnails, (int)options->thumbnails);
+    atomic_init(&run->context.feeds_siglip, options->feeds_siglip);
+    run->shared_budget = SIZE_MAX;
     run->options = *options;
     run->monitor = monitor;
     run->ids.are_lines = options->ids_are_lines;
@@ -91,7 +95,16 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
                              "The model must be chosen before the first image is sent.");
     }
     run->context.engine.embedder = embedder;
+    atomic_store(&run->context.feeds_siglip, false); /* that was decided for the other model */
     return ICA_OK;
+}
+
+void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
+                    size_t n_images)
+{
+    run->n_expected = n_images;
+    run->shared_budget = ica_run_scores_shared_budget(&run->context.engine, *options);
+    atomic_store(&run->context.feeds_siglip, n_images <= run->shared_budget);
 }
 
 static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
@@ -100,11 +113,18 @@ static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
     return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
-/* Tell the monitor how many files are embedded. */
+/* Tell the monitor how many files are embedded. SigLIP's stage leaves out the cached ones, which
+ * would make a resumed run seem almost done. */
 static bool report_embedding(struct ica_run *run)
 {
-    return ica_monitor_step(run->monitor, ICA_STAGE_EMBEDDING, atomic_load(&run->context.n_done),
-                            run->n_items);
+    const struct ica_run_context *context = &run->context;
+    size_t n_siglip = atomic_load(&context->n_siglip);
+    size_t n_done = atomic_load(&context->n_done);
+    if (context->engine.has_siglip_stage && n_siglip > 0 && atomic_load(&context->feeds_siglip)) {
+        size_t n_left = (run->n_expected > run->n_items ? run->n_expected : run->n_items) - n_done;
+        return ica_monitor_step(run->monitor, ICA_STAGE_SIGLIP, n_siglip, n_siglip + n_left);
+    }
+    return ica_monitor_step(run->monitor, ICA_STAGE_EMBEDDING, n_done, run->n_items);
 }
 
 /* A cache hit is for one file; its numbers are freed unless an item has them. */
@@ -136,6 +156,9 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     if (!item) {
         free(id);
         return ica_error_nomem(err, "an image");
+    }
+    if (run->n_items == run->shared_budget) {
+        atomic_store(&run->context.feeds_siglip, false);
     }
     if (run->n_items == ICA_SMALL_RUN && run->context.miniature_pixels) {
         ica_miniature_file_open(&run->context.miniatures);

@@ -87,6 +87,7 @@ struct ica_run_options {
     bool exact_pixels;    /* preprocess exactly as PyTorch's transforms do: ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
     bool is_background;   /* the files of all other runs go first */
+    bool feeds_siglip;    /* fill SigLIP's cache from the same decoding, for a later run */
     /* recompute known images' flags and foreign score, which depend on the set */
     bool rescores_foreign;
     enum ica_thumbnails thumbnails;
@@ -156,6 +157,12 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
  * added. */
 enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *embedder,
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Say that about `n_images` (ICA_MAX_IMAGES if unknown) will be grouped with `options`. If SigLIP
+ * is to see them all, it embeds the files that follow from the same decoding as the run's model. A
+ * wrong forecast costs only time. */
+void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
+                    size_t n_images);
 
 /* Load the run's model now, unless the features of the next file were cached. Called before
  * ica_run_add(), it makes a broken model one error of the run instead of an error of each image.

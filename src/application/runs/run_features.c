@@ -23,6 +23,10 @@ void ica_run_features_clear(struct ica_run_features *features)
         ica_miniature_clear(&features->miniatures[i]);
     }
     free(features->miniatures);
+    for (size_t i = 0; features->siglip && i < features->view.n; i++) {
+        free(features->siglip[i]);
+    }
+    free(features->siglip);
     *features = (struct ica_run_features){0};
 }
 
@@ -41,9 +45,10 @@ static enum ica_status init(struct ica_run_features *features, size_t n,
         model->n_classes ? ica_array_new(n_probabilities, sizeof(float)) : NULL;
     features->colours = ica_array_new(n, sizeof *features->colours);
     features->is_blank = ica_array_new(n, sizeof *features->is_blank);
+    features->siglip = ica_array_new(n, sizeof *features->siglip);
     features->miniatures =
         context->miniature_pixels ? ica_array_new(n, sizeof *features->miniatures) : NULL;
-    if (!features->embeddings || !features->colours || !features->is_blank ||
+    if (!features->embeddings || !features->colours || !features->is_blank || !features->siglip ||
         (context->miniature_pixels && !features->miniatures) ||
         (model->n_classes && !features->probabilities)) {
         return ica_error_nomem(err, "the embeddings");
@@ -101,6 +106,8 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
                n_classes * sizeof(float));
     }
     features->colours[row] = item->colours;
+    features->siglip[row] = item->siglip;
+    item->siglip = NULL;
     features->is_blank[row] = ica_quality_has(&item->image.quality, ICA_FAULT_BLANK);
     if (features->miniatures) {
         ica_miniature_file_put(&item->context->miniatures, &item->miniature); /* of a large run */

@@ -25,6 +25,7 @@ static size_t bytes_kept(const struct ica_run_item *item)
 {
     const struct ica_model *model = &item->context->engine.embedder->model;
     size_t floats = item->features ? model->dim + model->n_classes : 0;
+    floats += item->siglip ? ica_second_embedder_model(item->context->engine.siglip)->dim : 0;
     size_t miniature = item->miniature.samples ? ica_miniature_size(&item->miniature) : 0;
     return sizeof *item + floats * sizeof(float) + miniature + item->image.thumbnail.capacity;
 }
@@ -51,6 +52,25 @@ static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels 
     }
     item->features = features;
     return ICA_OK;
+}
+
+/* A failure is left to the later pass (run_scores.c), which tries again and reports it. */
+static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels *picture)
+{
+    struct ica_run_context *context = item->context;
+    struct ica_second_embedder *siglip = context->engine.siglip;
+    const struct ica_second_image image = {item->image.sha256, context->exact_pixels};
+    item->siglip = ica_array_new(ica_second_embedder_model(siglip)->dim, sizeof *item->siglip);
+    if (!item->siglip || ica_second_embedder_find(siglip, image, item->siglip)) {
+        return;
+    }
+    if (ica_second_embedder_embed(siglip, image, picture, item->siglip, NULL)) {
+        atomic_store(&context->feeds_siglip, false);
+        free(item->siglip);
+        item->siglip = NULL;
+    } else {
+        atomic_fetch_add(&context->n_siglip, 1);
+    }
 }
 
 /* The colours of all that the model sees: each square has its subject near its centre. */
@@ -121,6 +141,9 @@ static enum ica_status decode(struct ica_run_item *item, const struct ica_video 
         .defers_blur = true,
     };
     choose_thumbnail(item->context, &request);
+    if (atomic_load(&item->context->feeds_siglip)) {
+        request.second_crop = ica_second_embedder_model(engine->siglip)->crop;
+    }
     enum ica_status status =
         video->path ? ica_video_decode(engine->videos, video, &request, decoded, &item->error)
                     : ica_decoder_decode(engine->decoder, &request, decoded, &item->error);
@@ -178,6 +201,9 @@ static enum ica_status process(struct ica_run_item *item)
     if (!status && decoded.miniature.samples && item->miniature_pixels) {
         take_miniature(item, &decoded.miniature);
     }
+    if (!status && decoded.second_model.samples) {
+        embed_with_siglip(item, &decoded.second_model);
+    }
     if (status) {
         free(item->features);
         item->features = NULL;
@@ -194,7 +220,7 @@ static enum ica_status assess_only(struct ica_run_item *item)
     const struct ica_decode_request request = {
         .bytes = item->file.data,
         .size_bytes = item->file.size,
-        .crop = {.short_side = engine->embedder->model.crop.short_side, .size = 1},
+        .crop = {.short_side = ica_crop_decoded_side(engine->embedder->model.crop), .size = 1},
         .assesses_quality = true,
     };
     struct ica_decoded decoded = {0};
@@ -264,6 +290,7 @@ void ica_run_item_free(struct ica_run_item *item)
         free(item->image.path_bytes);
         free(item->image.notes);
         free(item->features);
+        free(item->siglip);
         ica_miniature_clear(&item->miniature);
         free(item);
     }

@@ -19,11 +19,13 @@ struct ica_run_context {
     struct ica_miniature_file miniatures; /* spill file of a large run */
     uint32_t thumbnail_side;
     bool thumbnails_are_cut;
-    atomic_int thumbnails;   /* enum ica_thumbnails */
-    atomic_bool cancelled;   /* items that have not begun are skipped */
-    atomic_size_t n_decoded; /* items whose file is not needed any more */
-    atomic_size_t n_done;    /* items that were processed or rejected */
-    atomic_size_t n_bytes;   /* memory used by all items */
+    atomic_int thumbnails;    /* enum ica_thumbnails */
+    atomic_bool cancelled;    /* items that have not begun are skipped */
+    atomic_size_t n_decoded;  /* items whose file is not needed any more */
+    atomic_size_t n_done;     /* items that were processed or rejected */
+    atomic_size_t n_bytes;    /* memory used by all items */
+    atomic_bool feeds_siglip; /* SigLIP embeds each file that is decoded */
+    atomic_size_t n_siglip;   /* items that it embedded */
 };
 
 /* Made by the run's thread; between queueing and the end of its task it belongs to one worker. */
@@ -41,6 +43,7 @@ struct ica_run_item {
     struct ica_miniature miniature;            /* empty unless wanted */
     struct ica_miniature_file *miniature_file; /* spill file; borrowed; NULL = keep in memory */
     float *features; /* owned: embedding, then class probabilities; NULL when unreadable */
+    float *siglip;   /* owned: SigLIP's embedding, or NULL */
     struct ica_error error;
     atomic_bool is_done; /* it belongs to the run's thread again */
 };

@@ -29,6 +29,35 @@ struct batch {
     bool was_computed[BATCH];
 };
 
+static size_t budget_of(enum ica_effort effort)
+{
+    return effort == ICA_EFFORT_BEST    ? SIZE_MAX
+           : effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
+                                        : ICA_NORMAL_BUDGET;
+}
+
+size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
+                                    struct ica_grouping_options options)
+{
+    struct ica_describer *describer = NULL;
+    if (ica_engine_settle_options(engine, &options, &describer, NULL) ||
+        options.effort == ICA_EFFORT_QUICK || !ica_engine_has_siglip(engine)) {
+        return 0;
+    }
+    const struct ica_model *model = &engine->embedder->model;
+    const struct ica_model *siglip = ica_second_embedder_model(engine->siglip);
+    const struct ica_vocabulary *vocabulary = NULL;
+    bool is_default_model = !ica_vocabulary_get(engine->vocabulary, &vocabulary, NULL) &&
+                            ica_weight_rows_fit(&vocabulary->projection, model);
+    bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
+    bool sees_all = options.clustering.strategy == ICA_STRATEGY_AUTO ||
+                    ica_grouping_has_categories(&options) ||
+                    (is_cascade && options.effort == ICA_EFFORT_BEST);
+    /* Otherwise the two would unload each other at every image. */
+    bool has_room = !engine->models || ica_model_set_holds_both(engine->models, model, siglip);
+    return is_default_model && sees_all && has_room ? budget_of(options.effort) : 0;
+}
+
 static enum ica_status detect_capabilities(struct ica_run_scores *self,
                                            const struct ica_grouping_options *options,
                                            struct ica_error *err)
@@ -42,9 +71,7 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self,
     }
     self->is_default_model = ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model);
     self->is_siglip_model = ica_vocabulary_fits(vocabulary, &engine->embedder->model);
-    self->budget = effort == ICA_EFFORT_BEST    ? SIZE_MAX
-                   : effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
-                                                : ICA_NORMAL_BUDGET;
+    self->budget = budget_of(effort);
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
     bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
@@ -68,6 +95,7 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
                                     .colours = images->colours,
                                     .features = features,
                                     .pictures = pictures,
+                                    .computed = images->siglip,
                                     .store = store,
                                     .rows.images = result->images,
                                     .work = {&engine->executor->parallel, monitor},
@@ -77,7 +105,6 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
     struct ica_capture *captures = ica_scratch_array(&self->scratch, n, sizeof *captures);
     self->scores = ica_scratch_array(&self->scratch, self->rows.tree ? n : 0, sizeof *self->scores);
     self->siglip = ica_scratch_array(&self->scratch, n, sizeof *self->siglip);
-    self->computed = ica_scratch_array(&self->scratch, n, sizeof *self->computed);
     if (self->scratch.failed) {
         return ica_error_nomem(err, "the scores of names");
     }
@@ -102,6 +129,10 @@ static void embed_one(void *context, size_t i)
     struct ica_error *err = &batch->failures[i];
     const struct ica_model *model = ica_second_embedder_model(siglip);
     size_t row = batch->rows[i];
+    if (self->computed[row]) {
+        self->siglip[row] = self->computed[row];
+        return;
+    }
     const struct ica_second_image image = {self->rows.images[row].sha256, self->pictures->is_exact};
     float *embedding = ica_array_new(model->dim, sizeof *embedding);
     enum ica_status status = embedding ? ICA_OK : ica_error_nomem(err, "an embedding");
@@ -376,9 +407,6 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
 
 void ica_run_scores_clear(struct ica_run_scores *self)
 {
-    for (size_t row = 0; self->computed && row < self->features->n; row++) {
-        free(self->computed[row]);
-    }
     ica_scratch_clear(&self->scratch);
     *self = (struct ica_run_scores){0};
 }

@@ -25,11 +25,18 @@ struct ica_run_scores {
     struct ica_scratch scratch;
     struct ica_name_scores *scores;
     const float **siglip; /* per row, its embedding or NULL */
-    float **computed;     /* per row; the SigLIP embeddings that this struct owns */
+    /* Per row; the run's features own them. One from the first pass counts only once its row is
+     * chosen, like a cached one. */
+    float **computed;
     struct ica_siglip_store store;
     double fastest_s; /* SigLIP's time per image in its fastest uncached batch, or 0 */
     bool is_stale;    /* embeddings were added since the scores were computed */
 };
+
+/* The size of the largest set in which SigLIP will embed every image, if it can share the decoding
+ * with the engine's model; else 0. */
+size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
+                                    struct ica_grouping_options options);
 
 /* Everything is borrowed. `pictures` may be NULL. `store` may be all zero. `*self` is to be cleared
  * whatever is returned. ICA_EMODEL (the vocabulary is damaged), ICA_ENOMEM. */

@@ -177,6 +177,9 @@ enum ica_status ica_video_decode(const struct ica_video_reader *reader,
     side = side > request->thumbnail_side ? side : request->thumbnail_side;
     status = take_frames(reader, video->fd, &facts, side, &board, err);
     status = status ? status : ica_video_model_input(&board, request->crop, &out->model, err);
+    if (!status && request->second_crop.size) {
+        status = ica_video_model_input(&board, request->second_crop, &out->second_model, err);
+    }
     if (!status && request->thumbnail_side) {
         status = ica_resize_fit(ica_storyboard_cover(&board), request->thumbnail_side,
                                 &out->thumbnail, err);

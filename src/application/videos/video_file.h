@@ -49,7 +49,8 @@ enum ica_status ica_video_model_input(const struct ica_storyboard *board, struct
 /* The side of frames from which a model's input is made. */
 static inline uint32_t ica_video_side_for(struct ica_crop crop)
 {
-    return 4 * crop.short_side; /* at 16:9, over twice the model's resolution, as for photos */
+    /* At 16:9, over twice the model's resolution, as for photos. */
+    return 4 * ica_crop_decoded_side(crop);
 }
 
 #endif

@@ -43,7 +43,16 @@ struct ica_crop {
     enum ica_resize_filter filter;
     enum ica_side_rounding rounding;
     uint8_t padding[3]; /* RGB fill colour for ICA_RESIZE_PAD */
+    /* Another model's `short_side`, or 0. Images are decoded at the size that it needs, so the
+     * picture is the same whether or not the two models share a decoding. */
+    uint32_t shared_side;
 };
+
+/* The side that decides how far an image may shrink while it is decoded. */
+static inline uint32_t ica_crop_decoded_side(struct ica_crop crop)
+{
+    return crop.shared_side > crop.short_side ? crop.shared_side : crop.short_side;
+}
 
 /* Fails with ICA_EINVALID unless `crop` meets the conditions above. */
 enum ica_status ica_crop_check(struct ica_crop crop, struct ica_error *err) ICA_MUST_CHECK;

@@ -164,6 +164,11 @@ static enum ica_status end_option(struct ica_http_upload *upload, struct ica_err
     if (!status && upload->options.embedder) {
         status = ica_run_set_embedder(upload->run, upload->options.embedder, err);
     }
+    /* Until this field comes, the client may still ask for less effort than the server's. */
+    if (!status && strcmp(upload->option->name, "effort") == 0) {
+        ica_run_expect(upload->run, &upload->options.grouping,
+                       upload->service->shared->limits.max_images);
+    }
     if (status) {
         note_option(upload);
     } else if (upload->options.thumbnails) {

@@ -67,7 +67,7 @@ static uint32_t wanted_short_side(const struct ica_decode_request *request, uint
     if (request->exact) {
         return WHOLE;
     }
-    uint64_t model = (uint64_t)request->crop.short_side * DETAIL;
+    uint64_t model = (uint64_t)ica_crop_decoded_side(request->crop) * DETAIL;
     if (request->crop.rule == ICA_RESIZE_PAD) {
         model = shorter_of(model, info);
     }
@@ -82,7 +82,7 @@ static uint32_t wanted_short_side(const struct ica_decode_request *request, uint
 static uint64_t model_side(const struct ica_decode_request *request,
                            const struct ica_image_info *info)
 {
-    uint32_t side = request->crop.short_side;
+    uint32_t side = ica_crop_decoded_side(request->crop);
     return request->crop.rule == ICA_RESIZE_PAD ? shorter_of(side, info) : side;
 }
 
@@ -154,16 +154,17 @@ static enum ica_status make_square(struct local_decoder *decoder,
 /* Square `i` of the `n` of a long picture, into its place in `out`. */
 static enum ica_status add_square(struct local_decoder *decoder, const struct ica_raster_sink *sink,
                                   struct ica_crop crop, uint32_t i, uint32_t n,
-                                  struct ica_decoded *out, struct ica_error *err)
+                                  unsigned orientation, struct ica_pixels *out,
+                                  struct ica_error *err)
 {
     struct ica_pixels whole = {0};
     struct ica_pixels square = {0};
     enum ica_status status = ica_picture_square(&sink->raster, i, n, &whole, err);
     if (!status) {
-        status = make_square(decoder, sink, &whole, out->info.orientation, crop, &square, err);
+        status = make_square(decoder, sink, &whole, orientation, crop, &square, err);
     }
     if (!status) {
-        memcpy(ica_pixels_row(&out->model, i * crop.size), square.samples,
+        memcpy(ica_pixels_row(out, i * crop.size), square.samples,
                crop.size * ica_pixels_row_bytes(&square));
     }
     ica_pixels_clear(&square);
@@ -173,17 +174,16 @@ static enum ica_status add_square(struct local_decoder *decoder, const struct ic
 
 static enum ica_status make_model_picture(struct local_decoder *decoder,
                                           const struct ica_raster_sink *sink, struct ica_crop crop,
-                                          struct ica_decoded *out, struct ica_error *err)
+                                          const struct ica_image_info *info, struct ica_pixels *out,
+                                          struct ica_error *err)
 {
-    uint32_t n = ica_picture_squares(crop, out->info.width, out->info.height);
+    uint32_t n = ica_picture_squares(crop, info->width, info->height);
     if (n == 1) {
-        return make_square(decoder, sink, &sink->raster, out->info.orientation, crop, &out->model,
-                           err);
+        return make_square(decoder, sink, &sink->raster, info->orientation, crop, out, err);
     }
-    enum ica_status status =
-        ica_pixels_init(&out->model, crop.size, n * crop.size, ICA_PIXELS_RGB, err);
+    enum ica_status status = ica_pixels_init(out, crop.size, n * crop.size, ICA_PIXELS_RGB, err);
     for (uint32_t i = 0; i < n && !status; i++) {
-        status = add_square(decoder, sink, crop, i, n, out, err);
+        status = add_square(decoder, sink, crop, i, n, info->orientation, out, err);
     }
     return status;
 }
@@ -347,7 +347,11 @@ static enum ica_status decode_picture(struct local_decoder *decoder, const struc
     }
     out->info.incomplete = sink.incomplete;
     if (!status) {
-        status = make_model_picture(decoder, &sink, request->crop, out, err);
+        status = make_model_picture(decoder, &sink, request->crop, &out->info, &out->model, err);
+    }
+    if (!status && request->second_crop.size) {
+        status = make_model_picture(decoder, &sink, request->second_crop, &out->info,
+                                    &out->second_model, err);
     }
     if (!status && thumbnail_side) {
         status = make_small_picture(decoder, &sink, thumbnail_side, out->info.orientation,
@@ -413,7 +417,9 @@ static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_
                               struct ica_decoded *out, struct ica_error *err)
 {
     struct local_decoder *decoder = (struct local_decoder *)self;
-    if (ica_crop_check(request->crop, NULL) || request->thumbnail_side > ICA_MAX_THUMBNAIL_SIDE) {
+    if (ica_crop_check(request->crop, NULL) ||
+        (request->second_crop.size && ica_crop_check(request->second_crop, NULL)) ||
+        request->thumbnail_side > ICA_MAX_THUMBNAIL_SIDE) {
         return ica_error_set(err, ICA_EINVALID, "The requested image size is zero or too large.");
     }
     if (request->size_bytes == 0) {

@@ -106,6 +106,7 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
     flat->notes_bytes = decoded->notes ? strlen(decoded->notes) : 0;
     bool fits =
         put_pixels(&shared, &decoded->model, &flat->model) &&
+        put_pixels(&shared, &decoded->second_model, &flat->second_model) &&
         put_pixels(&shared, &decoded->thumbnail, &flat->thumbnail) &&
         put(&shared, miniature->samples, miniature->samples ? ica_miniature_size(miniature) : 0) &&
         put(&shared, decoded->notes, flat->notes_bytes);
@@ -161,6 +162,15 @@ static enum ica_status read_pixels(struct ica_decode_memory *shared, struct ica_
         memcpy(pixels->samples, samples, sides.height * ica_pixels_row_bytes(pixels));
     }
     return status;
+}
+
+static enum ica_status read_squares(struct ica_decode_memory *shared, struct ica_side_lengths sides,
+                                    uint32_t side, struct ica_pixels *pixels, struct ica_error *err)
+{
+    if (sides.width != side || !sides.height || sides.height % side) {
+        return fail_forged(err);
+    }
+    return read_pixels(shared, sides, side, ICA_MAX_PICTURE_SQUARES * side, pixels, err);
 }
 
 static enum ica_status read_miniature(struct ica_decode_memory *shared,
@@ -229,12 +239,12 @@ static enum ica_status read_pictures(const struct ica_flat_decoded *flat,
                                      struct ica_decode_memory *shared, struct ica_decoded *out,
                                      struct ica_error *err)
 {
-    uint32_t side = request->crop.size;
-    if (flat->model.width != side || !flat->model.height || flat->model.height % side) {
-        return fail_forged(err);
-    }
     enum ica_status status =
-        read_pixels(shared, flat->model, side, ICA_MAX_PICTURE_SQUARES * side, &out->model, err);
+        read_squares(shared, flat->model, request->crop.size, &out->model, err);
+    if (!status && request->second_crop.size) {
+        status = read_squares(shared, flat->second_model, request->second_crop.size,
+                              &out->second_model, err);
+    }
     if (!status && flat->thumbnail.width) {
         uint32_t longest = ica_cut_thumbnail_side(request->thumbnail_side, ICA_MAX_SIDE, 1);
         status = read_pixels(shared, flat->thumbnail, longest, longest, &out->thumbnail, err);

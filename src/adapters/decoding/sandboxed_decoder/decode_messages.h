@@ -30,7 +30,7 @@ struct ica_side_lengths {
 };
 
 /* struct ica_decoded in types for which any bit pattern is safe to read. Shared memory holds, in
- * order: the model's input, the thumbnail, the miniature (a tiny copy for comparing
+ * order: the models' inputs, the thumbnail, the miniature (a tiny copy for comparing
  * near-duplicates) and the notes. */
 struct ica_flat_decoded {
     char format[16];
@@ -49,6 +49,7 @@ struct ica_flat_decoded {
     int32_t rating;
     uint32_t traits;
     struct ica_side_lengths model;
+    struct ica_side_lengths second_model;
     struct ica_side_lengths thumbnail;
     struct ica_side_lengths miniature;
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];

@@ -8,6 +8,7 @@
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/derived/duplicate_sets.h"
+#include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/collections/naming/group_names.h"
 #include "application/collections/update/grouping_update.h"
@@ -16,6 +17,7 @@
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "application/jobs/shared_batches.h"
+#include "application/runs/run_scores.h"
 #include "application/videos/collection_videos.h"
 #include "base/deadline.h"
 #include "base/memory.h"
@@ -34,6 +36,7 @@ struct update {
     struct ica_folder_files files;
     struct ica_snapshot_images *images; /* includes missing files and non-images */
     struct ica_image_work work;
+    bool feeds_siglip;
     bool has_stored;
 };
 
@@ -79,6 +82,41 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
                                         update->folder ? &update->files : NULL, err);
 }
 
+static enum ica_status check_grouping(void *context, const struct ica_grouping_summary *summary,
+                                      struct ica_error *err)
+{
+    struct update *update = context;
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    const struct ica_grouping *grouping = &summary->grouping;
+    struct ica_grouping_options options;
+    char model[ICA_MAX_MODEL_NAME];
+    (void)err;
+    if (grouping->is_due &&
+        !ica_grouping_settings_read(grouping->settings, &config->grouping, &options, NULL)) {
+        size_t n = update->work.n_there + update->work.n_tasks;
+        ica_grouping_settings_model(grouping->settings, model);
+        update->feeds_siglip |=
+            !*model && n <= ica_run_scores_shared_budget(config->engine, options);
+    }
+    return ICA_OK;
+}
+
+/* Find out whether a grouping will have SigLIP embed every image. The embeddings would wait for it
+ * in the cache on disk, where a server puts none. */
+static enum ica_status plan_siglip(struct update *update, struct ica_error *err)
+{
+    const struct ica_engine *engine = ica_collections_config(update->collections)->engine;
+    if (engine->is_server || !engine->features) {
+        return ICA_OK;
+    }
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status =
+        ica_collections_query(update->collections, update->collection.id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, check_grouping, update, err);
+    ica_collection_queries_close(queries);
+    return status;
+}
+
 static enum ica_status ingest_images(struct update *update, struct ica_error *err)
 {
     struct ica_image_work *work = &update->work;
@@ -87,6 +125,7 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
         .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
+        .feeds_siglip = update->feeds_siglip,
         .total = work->n_tasks,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
@@ -148,6 +187,7 @@ static void update_clear(struct update *update)
 static enum ica_status update_images(struct update *update, struct ica_error *err)
 {
     enum ica_status status = find_work(update, err);
+    status = status ? status : plan_siglip(update, err);
     if (!status) {
         status = ingest_images(update, err);
     }

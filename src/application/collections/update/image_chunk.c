@@ -306,6 +306,7 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
         .max_upload_bytes = config->max_file_bytes,
         .preview_side = ICA_PREVIEW_SIDE,
         .reads_videos = ica_engine_reads_videos(chunk->engine),
+        .feeds_siglip = intake->feeds_siglip,
         .monitor = intake->monitor,
         .done = intake->done,
         .total = intake->total,

@@ -65,8 +65,9 @@ struct ica_image_intake {
     const char *id;
     struct ica_image_folder *folder; /* NULL for uploads */
     const struct ica_monitor *monitor;
-    int64_t batch; /* the job batch that the next chunk completes; 0: none */
-    size_t done;   /* images processed, out of `total` */
+    bool feeds_siglip; /* as in struct ica_run_options */
+    int64_t batch;     /* the job batch that the next chunk completes; 0: none */
+    size_t done;       /* images processed, out of `total` */
     size_t total;
     size_t n_seen;                    /* images embedded */
     size_t n_failed;                  /* unreadable files */
