@@ -124,6 +124,13 @@ target_link_libraries(ica_test_served PRIVATE ica_options
   PUBLIC ica_test_support ica_http ica_adapter_system_clock ica_adapter_sqlite)
 ica_tests(http ica_test_served)
 
+# This test replaces ports inside the C API's engine, which the shared library hides.
+set(capi_sources capi.c engine.c result.c run.c)
+list(TRANSFORM capi_sources PREPEND ${PROJECT_SOURCE_DIR}/src/capi/)
+target_sources(contract_decode_count PRIVATE ${capi_sources})
+target_include_directories(contract_decode_count PRIVATE ${PROJECT_SOURCE_DIR}/include)
+target_link_libraries(contract_decode_count PRIVATE ica_test_served ica_program)
+
 # Fuzzing: one libFuzzer target per entry for bytes from outside, and the folder where it begins: that of
 # its name, unless one is said here. fuzz/run.sh tells how much is tried.
 set(ICA_FUZZ_CORPUS_decoder ${CMAKE_CURRENT_SOURCE_DIR}/data/images)

@@ -60,7 +60,8 @@ struct icai_run {
     struct ica_engine engine;
     struct ica_feed feed; /* supplies the images given by path */
     struct ica_run *run;
-    size_t n_contents; /* images that were given as bytes or features */
+    size_t n_contents;   /* images that were given as bytes or features */
+    size_t max_pictures; /* that the run keeps for SigLIP */
 };
 
 struct icai_result {

@@ -87,6 +87,7 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
     }
     if (!status && !only_embeds(purpose)) {
         ica_run_expect(run->run, &run->settings.base.grouping, ICA_MAX_IMAGES);
+        run->max_pictures = ica_run_keep_pictures(run->run, &run->settings.base.grouping);
     }
     if (status) {
         icai_run_close(run);
@@ -109,8 +110,8 @@ int icai_run_add_paths(struct icai_run *run, const char *const paths[], size_t n
         status = ica_feed_find(&run->feed, &run->settings.base, (char *const *)(uintptr_t)paths, n,
                                &reason);
     }
-    if (!status && !run->feed.every_name) { /* which is set if the run only embeds */
-        ica_run_expect(run->run, &run->settings.base.grouping, ica_feed_count_images(&run->feed));
+    if (!status && ica_feed_count_images(&run->feed) > run->max_pictures) {
+        ica_run_drop_pictures(run->run); /* SigLIP reads its sample again */
     }
     if (!status) {
         status = ica_feed_run(&run->feed, &run->engine, run->run, &reason);
@@ -192,6 +193,8 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     struct ica_sidecars sidecars = {{&ica_xmp_sidecar, ica_takeout_json_read}, run->feed.names};
     if (run->n_contents == 0) {
         ica_sidecars_attach(&sidecars, run->run);
+    } else if (icai_run_size(run) > run->max_pictures) {
+        ica_run_drop_pictures(run->run); /* or the groups would depend on which came first */
     }
     if (!status) {
         options->clustering.hierarchy = !groups;

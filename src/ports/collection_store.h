@@ -58,6 +58,7 @@ struct ica_collection_change {
     const struct ica_model *model;        /* the model that computed the images' features */
     const struct ica_image_entry *images; /* inserted, or replaced by number */
     size_t n_images;
+    int64_t *numbers; /* gets the number of each of `images`; may be NULL */
     const struct ica_image_quality *qualities; /* replaced; unknown numbers are ignored */
     size_t n_qualities;
     const struct ica_batch_report *batch; /* NULL: none */

@@ -42,7 +42,8 @@ static inline enum ica_status ica_file_source_read(struct ica_file_source *self,
  * (multi_crop.h), or, if crop.size is 0, a limit on the longer side. */
 struct ica_picture_size {
     struct ica_crop crop;
-    uint32_t max_side; /* smaller images are not enlarged */
+    uint32_t max_side;  /* smaller images are not enlarged */
+    bool is_for_siglip; /* `crop` is SigLIP's, whose picture the run may have kept */
 };
 
 struct ica_pictures {

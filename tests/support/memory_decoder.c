@@ -45,6 +45,9 @@ static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_
         return ICA_OK;
     }
     enum ica_status status = fill(&out->model, request->crop.size, colour, err);
+    if (!status && request->second_crop.size) {
+        status = fill(&out->second_model, request->second_crop.size, colour, err);
+    }
     if (!status && request->thumbnail_side && !request->foreign_only) {
         status = fill(&out->thumbnail, 1, colour, err);
     }

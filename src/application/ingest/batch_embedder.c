@@ -145,6 +145,7 @@ static enum ica_status forward_result(void *context, const struct ica_run_findin
         result.outcome = ICA_BATCH_EMBEDDED;
         result.features = finding->features;
         result.preview = finding->thumbnail;
+        result.siglip = finding->siglip;
     } else {
         result.failure = finding->failure;
     }

@@ -40,6 +40,7 @@ struct ica_batch_result {
     enum ica_batch_outcome outcome;
     const struct ica_image_features *features; /* if embedded */
     const struct ica_buffer *preview;          /* if embedded; empty unless asked for */
+    const float *siglip;                       /* SigLIP's embedding, or NULL */
     const struct ica_error *failure;           /* if unreadable or failed */
     const struct ica_format *format;           /* if not an image; NULL: unknown */
 };

@@ -39,6 +39,8 @@ struct ica_run {
     bool has_known_images; /* they bring their quality along, if they have one */
     size_t n_expected;
     size_t shared_budget; /* of more files than this, SigLIP sees only a sample */
+    size_t max_pictures;  /* kept for SigLIP, of the first files */
+    bool has_picture_file;
     struct ica_image_ids ids;
     /* Files in the order they came */
     struct ica_run_item **items;
@@ -96,6 +98,7 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
     }
     run->context.engine.embedder = embedder;
     atomic_store(&run->context.feeds_siglip, false); /* that was decided for the other model */
+    ica_run_drop_pictures(run);
     return ICA_OK;
 }
 
@@ -105,6 +108,22 @@ void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *opti
     run->n_expected = n_images;
     run->shared_budget = ica_run_scores_shared_budget(&run->context.engine, *options);
     atomic_store(&run->context.feeds_siglip, n_images <= run->shared_budget);
+}
+
+size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options)
+{
+    size_t budget = run->options.files ? ica_run_scores_budget(&run->context.engine, *options) : 0;
+    run->max_pictures = ica_size_min(budget, ICA_AMPLE_BUDGET);
+    if (run->max_pictures > 0 && !run->has_picture_file) {
+        ica_miniature_file_open(&run->context.pictures);
+        run->has_picture_file = true;
+    }
+    return run->max_pictures;
+}
+
+void ica_run_drop_pictures(struct ica_run *run)
+{
+    run->max_pictures = 0;
 }
 
 static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
@@ -165,6 +184,8 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     }
     item->miniature_file = run->n_items >= ICA_SMALL_RUN ? &run->context.miniatures : NULL;
     item->miniature_pixels = run->n_items < ICA_MAX_MINIATURES ? run->context.miniature_pixels : 0;
+    item->keeps_picture =
+        run->n_items < run->max_pictures && !atomic_load(&run->context.feeds_siglip);
     item->key = run->next_key;
     ica_cache_lookup_apply(item, &run->next_is);
     forget_next(run, false);
@@ -555,6 +576,8 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
         status = ica_run_features_add_captures(features, result, err);
     }
     ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
+    pictures.kept = run->max_pictures > 0 ? features->pictures : NULL;
+    pictures.kept_in = &run->context.pictures.base;
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options, features, result,
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,
@@ -669,6 +692,7 @@ enum ica_status ica_run_embed_ready(struct ica_run *run, ica_run_visit *visit, v
             .features = ica_run_item_features(item, &features) ? &features : NULL,
             .failure = &item->error,
             .thumbnail = &item->image.thumbnail,
+            .siglip = item->siglip,
         };
         status = visit(context, &finding, err);
         run->items[run->n_visited++] = NULL;
@@ -702,6 +726,7 @@ void ica_run_close(struct ica_run *run)
     free(run->items);
     forget_next(run, true);
     ica_miniature_file_close(&run->context.miniatures);
+    ica_miniature_file_close(&run->context.pictures);
     ica_image_ids_clear(&run->ids);
     free(run);
 }

@@ -87,7 +87,7 @@ struct ica_run_options {
     bool exact_pixels;    /* preprocess exactly as PyTorch's transforms do: ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
     bool is_background;   /* the files of all other runs go first */
-    bool feeds_siglip;    /* fill SigLIP's cache from the same decoding, for a later run */
+    bool feeds_siglip;    /* for ica_run_embed(): SigLIP embeds each file that is decoded */
     /* recompute known images' flags and foreign score, which depend on the set */
     bool rescores_foreign;
     enum ica_thumbnails thumbnails;
@@ -163,6 +163,14 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
  * wrong forecast costs only time. */
 void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
                     size_t n_images);
+
+/* For callers that cannot tell yet what SigLIP will embed: keep its pictures of the files that
+ * follow in a temporary file, as many as `options` let it see, up to ICA_AMPLE_BUDGET. Returns that
+ * number. */
+size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options);
+
+/* Keep no more pictures, and use none of those kept. */
+void ica_run_drop_pictures(struct ica_run *run);
 
 /* Load the run's model now, unless the features of the next file were cached. Called before
  * ica_run_add(), it makes a broken model one error of the run instead of an error of each image.
@@ -283,6 +291,7 @@ struct ica_run_finding {
     const struct ica_image_features *features; /* NULL if the file failed */
     const struct ica_error *failure;           /* set if `features` is NULL */
     const struct ica_buffer *thumbnail;        /* empty unless asked for */
+    const float *siglip;                       /* SigLIP's embedding, or NULL */
 };
 
 /* A status other than ICA_OK ends the visit. */

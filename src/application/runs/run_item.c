@@ -7,6 +7,7 @@
 
 #include "application/models/embed_picture.h"
 #include "application/videos/video_file.h"
+#include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -70,6 +71,19 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
         item->siglip = NULL;
     } else {
         atomic_fetch_add(&context->n_siglip, 1);
+    }
+}
+
+static void keep_picture(struct ica_run_item *item, const struct ica_pixels *picture)
+{
+    if (ica_miniature_file_write(&item->context->pictures, picture->samples,
+                                 picture->height * ica_pixels_row_bytes(picture),
+                                 &item->picture.place)) {
+        item->picture.height = picture->height;
+    } else if (!atomic_exchange(&item->context->has_lost_picture, true)) {
+        ica_log(ICA_LOG_WARNING, "runs",
+                "Cannot write to the temporary folder (TMPDIR), so SigLIP sees only the images "
+                "that can be read again.");
     }
 }
 
@@ -141,7 +155,7 @@ static enum ica_status decode(struct ica_run_item *item, const struct ica_video 
         .defers_blur = true,
     };
     choose_thumbnail(item->context, &request);
-    if (atomic_load(&item->context->feeds_siglip)) {
+    if (item->keeps_picture || atomic_load(&item->context->feeds_siglip)) {
         request.second_crop = ica_second_embedder_model(engine->siglip)->crop;
     }
     enum ica_status status =
@@ -202,7 +216,7 @@ static enum ica_status process(struct ica_run_item *item)
         take_miniature(item, &decoded.miniature);
     }
     if (!status && decoded.second_model.samples) {
-        embed_with_siglip(item, &decoded.second_model);
+        (item->keeps_picture ? keep_picture : embed_with_siglip)(item, &decoded.second_model);
     }
     if (status) {
         free(item->features);

@@ -19,13 +19,21 @@ struct ica_run_context {
     struct ica_miniature_file miniatures; /* spill file of a large run */
     uint32_t thumbnail_side;
     bool thumbnails_are_cut;
-    atomic_int thumbnails;    /* enum ica_thumbnails */
-    atomic_bool cancelled;    /* items that have not begun are skipped */
-    atomic_size_t n_decoded;  /* items whose file is not needed any more */
-    atomic_size_t n_done;     /* items that were processed or rejected */
-    atomic_size_t n_bytes;    /* memory used by all items */
-    atomic_bool feeds_siglip; /* SigLIP embeds each file that is decoded */
-    atomic_size_t n_siglip;   /* items that it embedded */
+    atomic_int thumbnails;              /* enum ica_thumbnails */
+    atomic_bool cancelled;              /* items that have not begun are skipped */
+    atomic_size_t n_decoded;            /* items whose file is not needed any more */
+    atomic_size_t n_done;               /* items that were processed or rejected */
+    atomic_size_t n_bytes;              /* memory used by all items */
+    atomic_bool feeds_siglip;           /* SigLIP embeds each file that is decoded */
+    atomic_size_t n_siglip;             /* items that it embedded */
+    struct ica_miniature_file pictures; /* spill file of the pictures kept for SigLIP */
+    atomic_bool has_lost_picture;
+};
+
+/* SigLIP's picture from the first decoding, in the context's `pictures`. */
+struct ica_kept_picture {
+    uint64_t place;
+    uint32_t height; /* 0: there is none */
 };
 
 /* Made by the run's thread; between queueing and the end of its task it belongs to one worker. */
@@ -35,7 +43,9 @@ struct ica_run_item {
     struct ica_buffer file; /* empty once decoded */
     char *video_path;       /* owned; NULL for a photo. A video is not in `file`. */
     size_t n_bytes;         /* this item's share of the context's `n_bytes` */
+    bool keeps_picture;
     /* Result */
+    struct ica_kept_picture picture;
     struct ica_result_image image;
     struct ica_colour_shares colours;
     struct ica_feature_key key; /* cache key; "" = do not cache */

@@ -36,26 +36,36 @@ static size_t budget_of(enum ica_effort effort)
                                         : ICA_NORMAL_BUDGET;
 }
 
+size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options)
+{
+    struct ica_describer *describer = NULL;
+    const struct ica_vocabulary *vocabulary = NULL;
+    if (ica_engine_settle_options(engine, &options, &describer, NULL) ||
+        options.effort == ICA_EFFORT_QUICK || !ica_engine_has_siglip(engine) ||
+        ica_vocabulary_get(engine->vocabulary, &vocabulary, NULL) ||
+        !ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model)) {
+        return 0;
+    }
+    return budget_of(options.effort);
+}
+
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
                                     struct ica_grouping_options options)
 {
     struct ica_describer *describer = NULL;
-    if (ica_engine_settle_options(engine, &options, &describer, NULL) ||
-        options.effort == ICA_EFFORT_QUICK || !ica_engine_has_siglip(engine)) {
+    size_t budget = ica_run_scores_budget(engine, options);
+    if (budget == 0 || ica_engine_settle_options(engine, &options, &describer, NULL)) {
         return 0;
     }
     const struct ica_model *model = &engine->embedder->model;
     const struct ica_model *siglip = ica_second_embedder_model(engine->siglip);
-    const struct ica_vocabulary *vocabulary = NULL;
-    bool is_default_model = !ica_vocabulary_get(engine->vocabulary, &vocabulary, NULL) &&
-                            ica_weight_rows_fit(&vocabulary->projection, model);
     bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
     bool sees_all = options.clustering.strategy == ICA_STRATEGY_AUTO ||
                     ica_grouping_has_categories(&options) ||
                     (is_cascade && options.effort == ICA_EFFORT_BEST);
     /* Otherwise the two would unload each other at every image. */
     bool has_room = !engine->models || ica_model_set_holds_both(engine->models, model, siglip);
-    return is_default_model && sees_all && has_room ? budget_of(options.effort) : 0;
+    return sees_all && has_room ? budget : 0;
 }
 
 static enum ica_status detect_capabilities(struct ica_run_scores *self,
@@ -138,8 +148,8 @@ static void embed_one(void *context, size_t i)
     enum ica_status status = embedding ? ICA_OK : ica_error_nomem(err, "an embedding");
     if (!status && !ica_second_embedder_find(siglip, image, embedding)) {
         struct ica_pixels pixels = {0};
-        status = ica_pictures_get(self->pictures, row,
-                                  &(struct ica_picture_size){.crop = model->crop}, &pixels, err);
+        const struct ica_picture_size size = {.crop = model->crop, .is_for_siglip = true};
+        status = ica_pictures_get(self->pictures, row, &size, &pixels, err);
         batch->was_computed[i] = !status;
         status =
             status ? status : ica_second_embedder_embed(siglip, image, &pixels, embedding, err);

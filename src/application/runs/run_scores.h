@@ -33,8 +33,10 @@ struct ica_run_scores {
     bool is_stale;    /* embeddings were added since the scores were computed */
 };
 
-/* The size of the largest set in which SigLIP will embed every image, if it can share the decoding
- * with the engine's model; else 0. */
+/* How many images SigLIP may see, if it can share the decoding with the engine's model; else 0. */
+size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options);
+
+/* The same, but 0 unless SigLIP will embed every image of such a set and can do so at once. */
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
                                     struct ica_grouping_options options);
 

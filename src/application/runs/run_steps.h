@@ -83,13 +83,15 @@ enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct
 
 /* ---- Pictures (run_pictures.c) ----
  * The pictures port over the files of a run: each picture is read and decoded again when it is
- * asked for, so that none is kept. */
+ * asked for, unless it was kept for SigLIP. */
 
 struct ica_run_pictures {
     struct ica_pictures base;
     const struct ica_engine *engine;
     struct ica_file_source *files;
-    const struct ica_result *result; /* maps rows to files */
+    const struct ica_result *result;     /* maps rows to files */
+    const struct ica_kept_picture *kept; /* per row; NULL: none */
+    const struct ica_miniature_source *kept_in;
 };
 
 /* The arguments must outlive `pictures`, which needs no cleanup. */

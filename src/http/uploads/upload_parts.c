@@ -164,11 +164,6 @@ static enum ica_status end_option(struct ica_http_upload *upload, struct ica_err
     if (!status && upload->options.embedder) {
         status = ica_run_set_embedder(upload->run, upload->options.embedder, err);
     }
-    /* Until this field comes, the client may still ask for less effort than the server's. */
-    if (!status && strcmp(upload->option->name, "effort") == 0) {
-        ica_run_expect(upload->run, &upload->options.grouping,
-                       upload->service->shared->limits.max_images);
-    }
     if (status) {
         note_option(upload);
     } else if (upload->options.thumbnails) {
@@ -200,6 +195,9 @@ enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload, struct 
     if (upload->refusal.status) {
         upload->first_refused |= ica_run_counts(upload->run).received == 0;
         return ica_run_reject(upload->run, name, upload->name.size, &upload->refusal, err);
+    }
+    if (upload->keeps_all_files) { /* later fields may still ask for less effort */
+        (void)ica_run_keep_pictures(upload->run, &upload->options.grouping);
     }
     return ica_run_add(upload->run, name, upload->name.size, &upload->file, err);
 }

@@ -11,6 +11,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/collections/naming/group_names.h"
+#include "application/collections/update/grouping_steps.h"
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/image_identity.h"
 #include "application/collections/update/image_steps.h"
@@ -36,7 +37,6 @@ struct update {
     struct ica_folder_files files;
     struct ica_snapshot_images *images; /* includes missing files and non-images */
     struct ica_image_work work;
-    bool feeds_siglip;
     bool has_stored;
 };
 
@@ -82,38 +82,47 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
                                         update->folder ? &update->files : NULL, err);
 }
 
-static enum ica_status check_grouping(void *context, const struct ica_grouping_summary *summary,
-                                      struct ica_error *err)
+/* Whether the grouping needs SigLIP's embedding of each new image. One that is sorted by names
+ * spends the effort on the new images alone; others spend it on the whole collection. */
+static bool needs_siglip(const struct ica_collections_config *config,
+                         const struct ica_grouping *grouping, size_t n_new, size_t n_all)
 {
-    struct update *update = context;
-    const struct ica_collections_config *config = ica_collections_config(update->collections);
-    const struct ica_grouping *grouping = &summary->grouping;
     struct ica_grouping_options options;
     char model[ICA_MAX_MODEL_NAME];
-    (void)err;
-    if (grouping->is_due &&
-        !ica_grouping_settings_read(grouping->settings, &config->grouping, &options, NULL)) {
-        size_t n = update->work.n_there + update->work.n_tasks;
-        ica_grouping_settings_model(grouping->settings, model);
-        update->feeds_siglip |=
-            !*model && n <= ica_run_scores_shared_budget(config->engine, options);
-    }
-    return ICA_OK;
+    ica_grouping_settings_model(grouping->settings, model);
+    bool is_sorted = !grouping->is_due && ica_grouping_is_sorted(grouping);
+    bool may_regroup = grouping->is_due || grouping->n_reviewed > 0 ||
+                       ica_grouping_is_by_category(grouping->settings);
+    return (is_sorted || may_regroup) && !*model &&
+           !ica_grouping_settings_read(grouping->settings, &config->grouping, &options, NULL) &&
+           (is_sorted ? n_new : n_all) <= ica_run_scores_shared_budget(config->engine, options);
 }
 
-/* Find out whether a grouping will have SigLIP embed every image. The embeddings would wait for it
- * in the cache on disk, where a server puts none. */
-static enum ica_status plan_siglip(struct update *update, struct ica_error *err)
+static enum ica_status plan_siglip(const struct update *update, bool *feeds_siglip,
+                                   struct ica_error *err)
 {
-    const struct ica_engine *engine = ica_collections_config(update->collections)->engine;
-    if (engine->is_server || !engine->features) {
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    size_t n_new = 0;
+    size_t n_unlisted = 0; /* of them; uploads and changed files are in the snapshot already */
+    for (size_t i = 0; i < update->work.n_tasks; i++) {
+        const struct ica_image_task *task = &update->work.tasks[i];
+        if (!ica_image_task_is_done(task) &&
+            (!task->file || task->file->named || task->file->is_video)) {
+            n_new++;
+            n_unlisted += !task->known || !ica_image_counts(task->known);
+        }
+    }
+    if (n_new == 0 || !config->engine->siglip) {
         return ICA_OK;
     }
-    struct ica_collection_queries *queries = NULL;
+    struct ica_snapshot *snapshot = NULL;
     enum ica_status status =
-        ica_collections_query(update->collections, update->collection.id, &queries, err);
-    status = status ? status : queries->ops->groupings(queries, check_grouping, update, err);
-    ica_collection_queries_close(queries);
+        ica_collections_snapshot(update->collections, update->collection.id, &snapshot, err);
+    for (size_t i = 0; !status && i < snapshot->groupings->n; i++) {
+        *feeds_siglip |= needs_siglip(config, &snapshot->groupings->items[i], n_new,
+                                      snapshot->images->n + n_unlisted);
+    }
+    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -125,12 +134,12 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
         .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
-        .feeds_siglip = update->feeds_siglip,
         .total = work->n_tasks,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
                                                                         work, update->summary, err)
                                             : ICA_OK;
+    status = status ? status : plan_siglip(update, &intake.feeds_siglip, err);
     if (!status) {
         status = update->jobs
                      ? ica_shared_batches_run(&intake, update->jobs, update->lease, work, err)
@@ -187,7 +196,6 @@ static void update_clear(struct update *update)
 static enum ica_status update_images(struct update *update, struct ica_error *err)
 {
     enum ica_status status = find_work(update, err);
-    status = status ? status : plan_siglip(update, err);
     if (!status) {
         status = ingest_images(update, err);
     }

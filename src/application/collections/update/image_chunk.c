@@ -23,6 +23,7 @@ struct slot {
     struct ica_image_entry *entry;
     bool is_unreadable; /* nothing is stored, so the next update tries again */
     struct ica_image_features features;
+    struct ica_image_features siglip; /* owns its numbers, which may be NULL */
     struct ica_buffer preview;
     char problem[ICA_MAX_ERROR_TEXT];
     char tags[MAX_TAGS_BYTES];
@@ -34,6 +35,7 @@ struct chunk {
     const struct ica_model *model;
     struct ica_image_entry entries[ICA_IMAGE_CHUNK];
     struct slot slots[ICA_IMAGE_CHUNK]; /* one per entry */
+    int64_t numbers[ICA_IMAGE_CHUNK];   /* of the entries that were stored */
     size_t n;
 };
 
@@ -62,6 +64,21 @@ static enum ica_status copy_features(struct slot *slot, const struct ica_image_f
     if (source->miniature.width) { /* else its duplicates are found by embedding alone */
         (void)ica_miniature_load(&source->miniature, &slot->features.miniature);
     }
+    return ICA_OK;
+}
+
+static enum ica_status copy_siglip(const struct chunk *chunk, struct slot *slot,
+                                   const float *source, struct ica_error *err)
+{
+    size_t dim = ica_second_embedder_model(chunk->engine->siglip)->dim;
+    float *numbers = ica_array_new(dim, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "an embedding");
+    }
+    memcpy(numbers, source, dim * sizeof *numbers);
+    slot->siglip = (struct ica_image_features){
+        .colours = slot->features.colours, .n_numbers = dim, .numbers = numbers};
+    memcpy(slot->siglip.sha256, slot->features.sha256, sizeof slot->siglip.sha256);
     return ICA_OK;
 }
 
@@ -118,6 +135,9 @@ static enum ica_status fill_entry(struct chunk *chunk, struct slot *slot,
     struct ica_image_entry *entry = slot->entry;
     const struct ica_image_features *features = result->features;
     enum ica_status status = copy_features(slot, features, err);
+    if (!status && result->siglip) {
+        status = copy_siglip(chunk, slot, result->siglip, err);
+    }
     if (!status) {
         status =
             ica_buffer_append(&slot->preview, result->preview->data, result->preview->size, err);
@@ -348,6 +368,7 @@ static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
     struct ica_collection_change change = {.batch = intake->batch ? &report : NULL,
                                            .model = chunk->model,
                                            .images = chunk->entries,
+                                           .numbers = chunk->numbers,
                                            .is_quiet = true};
     for (size_t i = 0; i < chunk->n; i++) {
         if (!chunk->slots[i].is_unreadable) {
@@ -357,6 +378,25 @@ static enum ica_status store_entries(struct chunk *chunk, struct ica_error *err)
     return change.n_images > 0 || change.batch
                ? store->ops->change(store, intake->id, 0, &change, NULL, err)
                : ICA_OK;
+}
+
+/* A failure only costs time: the grouping embeds what is not stored. */
+static void store_siglip(const struct chunk *chunk, struct ica_vector_store *vectors)
+{
+    struct ica_vector_entry entries[ICA_IMAGE_CHUNK];
+    size_t n = 0;
+    size_t n_stored = 0;
+    for (size_t i = 0; i < chunk->n; i++) {
+        const struct slot *slot = &chunk->slots[i];
+        if (!slot->is_unreadable && slot->siglip.numbers) {
+            entries[n++] = (struct ica_vector_entry){chunk->numbers[n_stored], &slot->siglip};
+        }
+        n_stored += !slot->is_unreadable;
+    }
+    if (n > 0) {
+        (void)vectors->ops->put(vectors, chunk->intake->id,
+                                ica_second_embedder_model(chunk->engine->siglip), entries, n, NULL);
+    }
 }
 
 static enum ica_status process_chunk(struct ica_image_intake *intake,
@@ -378,10 +418,14 @@ static enum ica_status process_chunk(struct ica_image_intake *intake,
     if (!status) {
         status = store_entries(chunk, err);
     }
+    if (!status) {
+        store_siglip(chunk, config->store->vectors);
+    }
     intake->done += n;
     for (size_t i = 0; i < chunk->n; i++) {
         free(chunk->slots[i].features.numbers);
         free(chunk->slots[i].features.notes);
+        free(chunk->slots[i].siglip.numbers);
         ica_miniature_clear(&chunk->slots[i].features.miniature);
         ica_buffer_clear(&chunk->slots[i].preview);
     }

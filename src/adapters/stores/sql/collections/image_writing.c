@@ -140,6 +140,9 @@ static enum ica_status put_image(struct image_writer *writer, size_t i, struct i
     ica_binder_int(&binder, image->info.facts.traits);
     ica_binder_int(&binder, image->info.duration_ms);
     ica_binder_bool(&binder, !entry->features && !image->problem); /* it stays embedded */
+    if (writer->change->numbers) {
+        writer->change->numbers[i] = writer->numbers[i];
+    }
     return ica_database_enqueue(writer->database, binder.statement, err);
 }
 

@@ -1,0 +1,311 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One decoding of a file feeds both models, however the file arrives. The default model is real,
+ * SigLIP is a stand-in, and pictures are of one colour (memory_decoder.h). */
+#include "support/cmocka_all.h"
+
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "adapters/system/folder/walked_folder.h"
+#include "application/collections/update/collection_update.h"
+#include "application/describing/describers.h"
+#include "capi/capi.h"
+#include "support/http/served.h"
+#include "support/memory_decoder.h"
+#include "support/sql/test_stores.h"
+
+#define N        8 /* more than SigLIP sees of a group that it only names */
+#define MAX_TEXT 100
+
+static struct icai_engine *engine;
+static struct ica_decoder *memory_decoder;
+static struct ica_embedder siglip;
+static atomic_size_t n_decoded;
+static atomic_size_t n_embedded; /* by SigLIP */
+static char folder[MAX_TEXT / 2];
+
+static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_request *request,
+                              struct ica_decoded *out, struct ica_error *err)
+{
+    (void)self;
+    n_decoded += !request->header_only;
+    enum ica_status status = ica_decoder_decode(memory_decoder, request, out, err);
+    out->quality.is_measured = request->assesses_quality; /* or a collection would ask again */
+    return status;
+}
+
+static enum ica_status embed(struct ica_embedder *self, size_t n, const struct ica_pixels images[],
+                             float *vectors,
+                             float *logits, /* NOLINT(readability-non-const-parameter) */
+                             struct ica_error *err)
+{
+    (void)logits;
+    (void)err;
+    n_embedded += n;
+    memset(vectors, 0, n * self->model.dim * sizeof *vectors);
+    for (size_t i = 0; i < n; i++) {
+        vectors[i * self->model.dim + images[i].samples[0]] = 1;
+    }
+    return ICA_OK;
+}
+
+static int open_engine(void **state)
+{
+    static const struct ica_decoder_ops decoder_ops = {.decode = decode};
+    static const struct ica_embedder_ops embedder_ops = {.name = "stand-in", .embed = embed};
+    static struct ica_decoder decoder = {.ops = &decoder_ops};
+    (void)state;
+    assert_int_equal(icai_engine_open(&engine, NULL, NULL), 0);
+    struct program *program = &engine->program;
+    siglip = (struct ica_embedder){&embedder_ops,
+                                   {.name = ICA_SIGLIP_MODEL,
+                                    .dim = program->metric.dim,
+                                    .crop = {.short_side = 2, .size = 2},
+                                    .metric = &program->metric}};
+    memcpy(siglip.model.weights_sha256, program->metric.weights_sha256, ICA_SHA256_TEXT_SIZE);
+    struct ica_describer **end = program->describers;
+    while (*end) {
+        end++;
+    }
+    if (!program->siglip) {
+        assert_int_equal(ica_cascade_describer_open(end, program->describers[0], NULL), ICA_OK);
+    }
+    assert_int_equal(ica_memory_decoder_open(&memory_decoder, NULL), ICA_OK);
+    engine->ports.decoder = &decoder;
+    engine->ports.features = NULL;
+    engine->ports.siglip = NULL;
+    return 0;
+}
+
+static int close_engine(void **state)
+{
+    (void)state;
+    ica_second_embedder_close(engine->ports.siglip);
+    ica_decoder_destroy(memory_decoder);
+    icai_engine_close(engine);
+    return 0;
+}
+
+/* Also empties SigLIP's cache, which would hide a second decoding. */
+static void start_counting(void)
+{
+    ica_second_embedder_close(engine->ports.siglip);
+    assert_int_equal(ica_second_embedder_open(&engine->ports.siglip, &siglip, NULL, NULL), ICA_OK);
+    n_decoded = n_embedded = 0;
+}
+
+static const char *photo(int i)
+{
+    static char text[MAX_TEXT];
+    (void)snprintf(text, sizeof text, "rgb %d %d 90", 20 * i, 250 - 20 * i);
+    return text;
+}
+
+static void write_photo(int i)
+{
+    char path[MAX_TEXT];
+    (void)snprintf(path, sizeof path, "%s/%d.jpg", folder, i);
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    assert_true(fputs(photo(i), file) >= 0);
+    assert_int_equal(fclose(file), 0);
+}
+
+static int set_up(void **state)
+{
+    (void)state;
+    (void)snprintf(folder, sizeof folder, "/tmp/ica-decode-count-XXXXXX");
+    assert_non_null(mkdtemp(folder));
+    for (int i = 0; i < N; i++) {
+        write_photo(i);
+    }
+    start_counting();
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    char command[MAX_TEXT];
+    (void)state;
+    (void)snprintf(command, sizeof command, "rm -r %s", folder);
+    return system(command);
+}
+
+static struct icai_run *open_run(const char *option)
+{
+    struct icai_run *run = NULL;
+    assert_int_equal(
+        icai_run_open(&run, engine, ICAI_CLUSTER, (const char *[]){option, NULL}, NULL, NULL), 0);
+    return run;
+}
+
+static struct icai_run *add_paths(struct icai_run *run)
+{
+    assert_int_equal(icai_run_add_paths(run, (const char *[]){folder}, 1, NULL), 0);
+    return run;
+}
+
+static struct icai_run *add_bytes(struct icai_run *run)
+{
+    for (int i = 0; i < N; i++) {
+        assert_int_equal(icai_run_add_image(run, "a.jpg", photo(i), strlen(photo(i)), NULL), 0);
+    }
+    return run;
+}
+
+/* Cluster and close the run, and check that SigLIP got each image's own picture. */
+static void assert_shared(struct icai_run *run)
+{
+    struct icai_result *result = NULL;
+    assert_int_equal(icai_run_cluster(run, &result, NULL), 0);
+    assert_int_equal(n_decoded, N);
+    assert_int_equal(n_embedded, N);
+    float *embedding = test_calloc(siglip.model.dim, sizeof *embedding);
+    for (size_t i = 0; i < N; i++) {
+        const struct ica_second_image image = {result->base.images[i].sha256, false};
+        assert_true(ica_second_embedder_find(engine->ports.siglip, image, embedding));
+        assert_true(embedding[20 * i] > 0);
+    }
+    test_free(embedding);
+    icai_result_close(result);
+    icai_run_close(run);
+}
+
+static void test_a_known_number_of_files(void **state)
+{
+    (void)state;
+    struct icai_run *run = open_run(NULL);
+    ica_run_drop_pictures(run->run);
+    ica_run_expect(run->run, &run->settings.base.grouping, N); /* as the command line does */
+    assert_shared(add_paths(run));
+}
+
+static void test_paths_and_bytes(void **state)
+{
+    (void)state;
+    assert_shared(add_paths(open_run(NULL)));
+    start_counting();
+    assert_shared(add_bytes(open_run(NULL)));
+}
+
+static void test_beyond_the_budget_the_first_bytes_are_not_preferred(void **state)
+{
+    (void)state;
+    struct icai_run *run = add_bytes(open_run("effort=normal"));
+    struct icai_result *result = NULL;
+    while (icai_run_size(run) <= ICA_NORMAL_BUDGET) {
+        assert_int_equal(icai_run_add_image(run, "bad.jpg", "x", 1, NULL), 0);
+    }
+    assert_int_equal(icai_run_cluster(run, &result, NULL), 0);
+    assert_int_equal(n_embedded, 0);
+    icai_result_close(result);
+    icai_run_close(run);
+}
+
+static void test_describing_embeds_only_a_sample(void **state)
+{
+    (void)state;
+    struct icai_run *run = add_paths(open_run(NULL));
+    struct icai_result *result = NULL;
+    assert_int_equal(icai_run_describe(run, (const int32_t[N]){0}, 1, &result, NULL), 0);
+    assert_int_equal(n_decoded, N);
+    assert_in_range(n_embedded, 1, N - 1);
+    icai_result_close(result);
+    icai_run_close(run);
+}
+
+#define PART "--b\r\nContent-Disposition: form-data; name="
+
+static void upload(const char *last_fields)
+{
+    char body[2 * N * MAX_TEXT];
+    char reply[SERVED_MAX_REPLY];
+    size_t used = 0;
+    for (int i = 0; i < N; i++) {
+        used += (size_t)snprintf(body + used, sizeof body - used,
+                                 PART "files; filename=a.jpg\r\n\r\n%s\r\n", photo(i));
+    }
+    (void)snprintf(body + used, sizeof body - used, "%s--b--\r\n", last_fields);
+    served_engine = engine->ports;
+    served_engine.is_server = true;
+    struct ica_http_config config = served_config();
+    config.grouping = ica_grouping_options_default();
+    struct ica_http_server *server = served_open_with(&config);
+    assert_int_equal(served_request(server, "POST", "/v1/cluster",
+                                    "Content-Type: multipart/form-data; boundary=b\r\n", body,
+                                    reply),
+                     200);
+    served_close(server);
+    assert_int_equal(n_decoded, N);
+}
+
+static void test_uploads(void **state)
+{
+    (void)state;
+    upload("");
+    assert_int_equal(n_embedded, N);
+    start_counting();
+    upload(PART "effort\r\n\r\nquick\r\n");
+    assert_int_equal(n_embedded, 0);
+}
+
+static enum ica_status open_folder(void *context, const char *path, struct ica_image_folder **out,
+                                   struct ica_error *err)
+{
+    static const struct ica_walked_folder_options options = {.max_file_bytes = MAX_TEXT};
+    (void)context;
+    return ica_walked_folder_open(out, path, &options, err);
+}
+
+static void test_a_new_and_a_growing_collection(void **state)
+{
+    (void)state;
+    char path[MAX_TEXT];
+    (void)snprintf(path, sizeof path, "%s/.store.db", folder);
+    struct ica_engine ports = engine->ports;
+    ports.is_server = true;
+    struct ica_collection_store *store = test_collection_store_open(path);
+    const struct ica_collections_config config = {.engine = &ports,
+                                                  .store = store,
+                                                  .grouping = ica_grouping_options_default(),
+                                                  .max_file_bytes = MAX_TEXT,
+                                                  .open_folder = open_folder};
+    struct ica_collections *collections = NULL;
+    struct ica_collection collection;
+    assert_int_equal(ica_collections_open(&collections, &config, NULL), ICA_OK);
+    assert_int_equal(
+        ica_collections_create(collections, "Family", folder, "", "", &collection, NULL), ICA_OK);
+    for (int n = N; n <= N + 1; n++) {
+        struct ica_collection_summary summary;
+        struct ica_queue_progress stored = {0};
+        assert_int_equal(ica_collection_update(collections, NULL, NULL, collection.id, false, NULL,
+                                               &summary, NULL),
+                         ICA_OK);
+        assert_int_equal(n_decoded, n);
+        assert_int_equal(n_embedded, n);
+        assert_int_equal(
+            store->queue->ops->progress(store->queue, &siglip.model, collection.id, &stored, NULL),
+            ICA_OK);
+        assert_int_equal(stored.done, n);
+        write_photo(n);
+    }
+    ica_collections_close(collections);
+    store->ops->destroy(store);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(test_a_known_number_of_files),
+        TEST(test_paths_and_bytes),
+        TEST(test_beyond_the_budget_the_first_bytes_are_not_preferred),
+        TEST(test_describing_embeds_only_a_sample),
+        TEST(test_uploads),
+        TEST(test_a_new_and_a_growing_collection),
+    };
+    return cmocka_run_group_tests(tests, open_engine, close_engine);
+}
