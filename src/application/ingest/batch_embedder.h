@@ -40,6 +40,7 @@ struct ica_batch_result {
     enum ica_batch_outcome outcome;
     const struct ica_image_features *features; /* if embedded */
     const struct ica_buffer *preview;          /* if embedded; empty unless asked for */
+    const float *siglip;                       /* SigLIP's embedding, or NULL */
     const struct ica_error *failure;           /* if unreadable or failed */
     const struct ica_format *format;           /* if not an image; NULL: unknown */
 };
@@ -53,6 +54,7 @@ struct ica_batch {
     uint32_t preview_side; /* 0: neither previews nor miniatures are wanted */
     bool reads_videos;     /* else videos count as other files */
     bool is_background;    /* yield to all other runs */
+    bool feeds_siglip;     /* as in struct ica_run_options */
 
     const struct ica_monitor *monitor; /* may be NULL */
     size_t done;                       /* progress of the whole update before this batch */

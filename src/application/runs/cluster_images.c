@@ -37,6 +37,10 @@ struct ica_run {
     double started_s;
     bool has_loaded_model;
     bool has_known_images; /* they bring their quality along, if they have one */
+    size_t n_expected;
+    size_t shared_budget; /* of more files than this, SigLIP sees only a sample */
+    size_t max_pictures;  /* kept for SigLIP, of the first files */
+    bool has_picture_file;
     struct ica_image_ids ids;
     /* Files in the order they came */
     struct ica_run_item **items;
@@ -64,6 +68,8 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
     run->context.thumbnail_side = options->thumbnail_side;
     run->context.thumbnails_are_cut = options->thumbnails_are_cut;
     atomic_init(&run->context.thumbnails, (int)options->thumbnails);
+    atomic_init(&run->context.feeds_siglip, options->feeds_siglip);
+    run->shared_budget = SIZE_MAX;
     run->options = *options;
     run->monitor = monitor;
     run->ids.are_lines = options->ids_are_lines;
@@ -91,7 +97,33 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
                              "The model must be chosen before the first image is sent.");
     }
     run->context.engine.embedder = embedder;
+    atomic_store(&run->context.feeds_siglip, false); /* that was decided for the other model */
+    ica_run_drop_pictures(run);
     return ICA_OK;
+}
+
+void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
+                    size_t n_images)
+{
+    run->n_expected = n_images;
+    run->shared_budget = ica_run_scores_shared_budget(&run->context.engine, *options);
+    atomic_store(&run->context.feeds_siglip, n_images <= run->shared_budget);
+}
+
+size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options)
+{
+    size_t budget = run->options.files ? ica_run_scores_budget(&run->context.engine, *options) : 0;
+    run->max_pictures = ica_size_min(budget, ICA_AMPLE_BUDGET);
+    if (run->max_pictures > 0 && !run->has_picture_file) {
+        ica_miniature_file_open(&run->context.pictures);
+        run->has_picture_file = true;
+    }
+    return run->max_pictures;
+}
+
+void ica_run_drop_pictures(struct ica_run *run)
+{
+    run->max_pictures = 0;
 }
 
 static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
@@ -100,11 +132,18 @@ static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
     return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
 }
 
-/* Tell the monitor how many files are embedded. */
+/* Tell the monitor how many files are embedded. SigLIP's stage leaves out the cached ones, which
+ * would make a resumed run seem almost done. */
 static bool report_embedding(struct ica_run *run)
 {
-    return ica_monitor_step(run->monitor, ICA_STAGE_EMBEDDING, atomic_load(&run->context.n_done),
-                            run->n_items);
+    const struct ica_run_context *context = &run->context;
+    size_t n_siglip = atomic_load(&context->n_siglip);
+    size_t n_done = atomic_load(&context->n_done);
+    if (context->engine.has_siglip_stage && n_siglip > 0 && atomic_load(&context->feeds_siglip)) {
+        size_t n_left = (run->n_expected > run->n_items ? run->n_expected : run->n_items) - n_done;
+        return ica_monitor_step(run->monitor, ICA_STAGE_SIGLIP, n_siglip, n_siglip + n_left);
+    }
+    return ica_monitor_step(run->monitor, ICA_STAGE_EMBEDDING, n_done, run->n_items);
 }
 
 /* A cache hit is for one file; its numbers are freed unless an item has them. */
@@ -137,11 +176,16 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
         free(id);
         return ica_error_nomem(err, "an image");
     }
+    if (run->n_items == run->shared_budget) {
+        atomic_store(&run->context.feeds_siglip, false);
+    }
     if (run->n_items == ICA_SMALL_RUN && run->context.miniature_pixels) {
         ica_miniature_file_open(&run->context.miniatures);
     }
     item->miniature_file = run->n_items >= ICA_SMALL_RUN ? &run->context.miniatures : NULL;
     item->miniature_pixels = run->n_items < ICA_MAX_MINIATURES ? run->context.miniature_pixels : 0;
+    item->keeps_picture =
+        run->n_items < run->max_pictures && !atomic_load(&run->context.feeds_siglip);
     item->key = run->next_key;
     ica_cache_lookup_apply(item, &run->next_is);
     forget_next(run, false);
@@ -532,6 +576,8 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
         status = ica_run_features_add_captures(features, result, err);
     }
     ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
+    pictures.kept = run->max_pictures > 0 ? features->pictures : NULL;
+    pictures.kept_in = &run->context.pictures.base;
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options, features, result,
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,
@@ -646,6 +692,7 @@ enum ica_status ica_run_embed_ready(struct ica_run *run, ica_run_visit *visit, v
             .features = ica_run_item_features(item, &features) ? &features : NULL,
             .failure = &item->error,
             .thumbnail = &item->image.thumbnail,
+            .siglip = item->siglip,
         };
         status = visit(context, &finding, err);
         run->items[run->n_visited++] = NULL;
@@ -679,6 +726,7 @@ void ica_run_close(struct ica_run *run)
     free(run->items);
     forget_next(run, true);
     ica_miniature_file_close(&run->context.miniatures);
+    ica_miniature_file_close(&run->context.pictures);
     ica_image_ids_clear(&run->ids);
     free(run);
 }

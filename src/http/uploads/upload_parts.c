@@ -196,6 +196,9 @@ enum ica_status ica_http_upload_add_file(struct ica_http_upload *upload, struct 
         upload->first_refused |= ica_run_counts(upload->run).received == 0;
         return ica_run_reject(upload->run, name, upload->name.size, &upload->refusal, err);
     }
+    if (upload->keeps_all_files) { /* later fields may still ask for less effort */
+        (void)ica_run_keep_pictures(upload->run, &upload->options.grouping);
+    }
     return ica_run_add(upload->run, name, upload->name.size, &upload->file, err);
 }
 
