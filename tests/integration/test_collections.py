@@ -236,6 +236,28 @@ class Collections(CollectionTest):
             server.wait()
             self.assertEqual({server.group_of(shop, name[:-4]) for name, _ in late}, {first})
 
+    def test_a_grown_collection_is_reviewed_and_keeps_its_corrections(self):
+        early = [(name, content) for name, content in support.samples() if name[-5] in "123"]
+        late = [one for one in support.samples() if one not in early]
+        with Keeper("--collections", str(self.store)) as server:
+            shop = server.create("Shop")
+
+            def add(images):
+                """Returns the grouping's reason, which only regrouping rewrites."""
+                server.send(shop, images)
+                server.wait()
+                return server.get(shop)["groupings"][0]["reason"]
+
+            first = add(early)
+            clocks, balloons, mushrooms = (server.group_of(shop, f"{kind}-1") for kind in ("clock", "balloon", "mushroom"))
+            server.decide(shop, kind="name", group=mushrooms, text="Fungi")
+            server.decide(shop, kind="gather", group=clocks, groups=[balloons])
+            self.assertEqual(add(late), first)
+            self.assertNotEqual(add(photos(("red", 24))), first)  # 36 images have come since
+            self.assertEqual({server.group_of(shop, f"{kind}-{n}") for kind in ("clock", "balloon") for n in range(1, 6)}, {clocks})
+            self.assertEqual(server.group_of(shop, "mushroom-5"), mushrooms)
+            self.assertEqual(server.get(f"{shop}/groups/{mushrooms}")["name"], "Fungi")
+
     @local_store_only
     def test_formats(self):
         """Stores of every earlier format open without loss."""

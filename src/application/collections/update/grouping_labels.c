@@ -79,8 +79,8 @@ bool ica_grouping_lacks_keys(const struct ica_grouping *grouping)
     return lacks;
 }
 
-static const struct ica_assignment *find_assignment(const struct ica_grouping *grouping,
-                                                    int64_t image)
+const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
+                                                          int64_t image)
 {
     const struct ica_assignment wanted = {.image = image};
     return grouping->n_assignments == 0
@@ -200,7 +200,7 @@ static bool is_waiting(const struct labelling *self, const struct ica_assignment
 
 static const struct ica_assignment *old_assignment(const struct labelling *self, size_t row)
 {
-    return find_assignment(self->grouping, self->run.images[row]->number);
+    return ica_grouping_find_assignment(self->grouping, self->run.images[row]->number);
 }
 
 static void place(struct labelling *self, size_t row, int64_t group)
@@ -408,7 +408,8 @@ static bool has_new_images(const struct ica_snapshot_images *images,
 {
     bool has_new = false;
     for (size_t i = 0; i < images->n && !has_new; i++) {
-        has_new = images->items[i].is_embedded && !find_assignment(grouping, images->numbers[i]);
+        has_new = images->items[i].is_embedded &&
+                  !ica_grouping_find_assignment(grouping, images->numbers[i]);
     }
     return has_new;
 }
@@ -421,7 +422,8 @@ static enum ica_status choose_images(struct labelling *self, struct ica_number_l
     size_t n_waiting = 0;
     enum ica_status status = ICA_OK;
     for (size_t i = images->n; i-- > 0 && !status;) {
-        const struct ica_assignment *old = find_assignment(self->grouping, images->numbers[i]);
+        const struct ica_assignment *old =
+            ica_grouping_find_assignment(self->grouping, images->numbers[i]);
         bool is_chosen = !old;
         if (old && is_waiting(self, old)) {
             is_chosen = n_waiting++ < MAX_WAITING;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Brings a grouping up to date with its collection, from scratch or incrementally (growth). A
- * review regroups it after SigLIP has embedded more images; a trial regroups a small
- * collection to see whether it now has themes. A group's text is its generated name. */
+ * review regroups it after the collection has grown or SigLIP has embedded more of it. A group's
+ * text is its generated name. */
 #include "application/collections/update/grouping_update.h"
 
 #include <stdlib.h>
@@ -14,10 +14,14 @@
 #include "base/log.h"
 #include "base/memory.h"
 
-#define FIRST_TRIAL_SIZE 128
-#define LAST_TRIAL_SIZE  1024
+/* Growth is less accurate than regrouping, so a review is due once it has placed a twentieth of the
+ * images; or half, if the groups then need new captions. A fixed share keeps the amortised cost per
+ * image constant. A handful of photos never rearranges a small collection. */
+#define GROWN_PARTS           20
+#define CAPTIONED_GROWN_PARTS 2
+#define MIN_GROWN             32
 
-/* A review is due after SigLIP has embedded another quarter of the collection, or at the end of the
+/* One is also due after SigLIP has embedded another quarter of the collection, or at the end of the
  * pass another twentieth. */
 #define REVIEW_PARTS      4
 #define LAST_REVIEW_PARTS 20
@@ -32,15 +36,17 @@ struct update {
     bool is_described;           /* the clustering run also writes the texts */
     enum ica_text_origin origin; /* how the stored group names were made */
     bool is_final;               /* no slower describer will replace them */
-    bool is_trial;  /* the groups are stored only if they are more than the pair model's */
+    bool is_review;
     bool is_growth; /* the groups are found again with the same settings */
     bool is_by_category;
     bool follows_siglip; /* more SigLIP embeddings would improve the groups */
+    bool is_by_subject;  /* `auto`, with a model that can be compared with names */
     size_t n_ids;
     size_t n_reviewed; /* images that the background pass has embedded, if this is its review */
     struct ica_category_examples examples;
-    int32_t *labels; /* owned, per row of the run: the cluster, or a group that was kept */
-    int64_t *ids;    /* owned, per label */
+    int32_t *labels;   /* owned, per row of the run: the cluster, or a group that was kept */
+    int64_t *ids;      /* owned, per label */
+    int64_t *followed; /* owned, per row in a review: see follow_moves() */
     struct ica_assignment *assignments; /* owned */
     struct ica_group_text *texts;       /* owned */
 };
@@ -73,6 +79,70 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     }
 }
 
+struct tally {
+    size_t n_older; /* images that a decision could have moved */
+    size_t n_moved;
+    size_t n_witnesses;
+};
+
+static void follow_move(struct update *update, const struct ica_collection_run *run,
+                        const struct ica_decision *move, struct tally tallies[], int64_t old_ids[])
+{
+    for (size_t row = 0; row < run->n; row++) { /* older images come first */
+        if (update->labels[row] == ICA_NOISE) {
+            continue;
+        }
+        struct tally *tally = &tallies[update->labels[row]];
+        int64_t number = run->images[row]->number;
+        if (number <= move->last_image) {
+            tally->n_older++;
+            tally->n_moved += ica_number_find(move->images, move->n_images, number) != SIZE_MAX;
+            tally->n_witnesses +=
+                ica_number_find(move->witnesses, move->n_witnesses, number) != SIZE_MAX;
+        } else if (2 * tally->n_moved > tally->n_older &&
+                   2 * tally->n_witnesses <= move->n_witnesses) {
+            update->followed[row] = move->group;
+            old_ids[row] = ICA_NO_CLUSTER; /* its cluster must not inherit that group's id */
+        }
+    }
+}
+
+/* A merge, split or move lists only the images of its time. If it took most of a cluster to another
+ * group, the cluster's later images follow. `followed` gets that group, or ICA_NO_CLUSTER. */
+static enum ica_status follow_moves(struct update *update, const struct ica_collection_run *run,
+                                    size_t n_clusters, int64_t old_ids[], struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = update->snapshot;
+    struct tally *tallies = ica_array_new(n_clusters, sizeof *tallies);
+    update->followed = ica_array_new(run->n, sizeof *update->followed);
+    if (!tallies || !update->followed) {
+        free(tallies);
+        return ica_error_nomem(err, "a grouping");
+    }
+    for (size_t row = 0; row < run->n; row++) {
+        update->followed[row] = ICA_NO_CLUSTER;
+    }
+    for (size_t d = 0; d < snapshot->decisions->n; d++) {
+        const struct ica_decision *move = &snapshot->decisions->items[d];
+        if (move->kind == ICA_DECISION_GATHER && !move->is_undone &&
+            move->scope == ica_grouping_scope(&update->out) &&
+            ica_decided_groups_find(&snapshot->groups[update->grouping], move->group)) {
+            memset(tallies, 0, n_clusters * sizeof *tallies);
+            follow_move(update, run, move, tallies, old_ids);
+        }
+    }
+    free(tallies);
+    return ICA_OK;
+}
+
+static int64_t group_of_row(const struct update *update, size_t row)
+{
+    if (update->followed && update->followed[row] != ICA_NO_CLUSTER) {
+        return update->followed[row];
+    }
+    return update->labels[row] == ICA_NOISE ? ICA_NO_CLUSTER : update->ids[update->labels[row]];
+}
+
 /* A category that has lost its images keeps its text and so its id, as do groups that users made.
  * In a review, the groups that were kept for their corrections keep their texts. */
 static void keep_other_texts(struct update *update, size_t n_clusters)
@@ -98,12 +168,11 @@ static void convert_result(struct update *update, const struct ica_collection_ru
         const struct ica_cluster *cluster = &result->clustering.clusters[c];
         bool has_members = false;
         for (size_t m = 0; m < cluster->n_members; m++) {
-            int32_t label = update->labels[cluster->members[m]];
-            has_members |= label == (int32_t)c;
-            update->assignments[out->n_assignments++] = (struct ica_assignment){
-                .image = run->images[cluster->members[m]]->number,
-                .group = label == ICA_NOISE ? ICA_NO_CLUSTER : update->ids[label],
-                .position = (uint32_t)m};
+            has_members |= update->labels[cluster->members[m]] == (int32_t)c;
+            update->assignments[out->n_assignments++] =
+                (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
+                                        .group = group_of_row(update, cluster->members[m]),
+                                        .position = (uint32_t)m};
         }
         if (has_members && update->is_described) {
             const struct ica_description *description = &result->descriptions[c];
@@ -120,7 +189,7 @@ static void convert_result(struct update *update, const struct ica_collection_ru
             }
         }
     }
-    if ((update->is_by_category && update->is_growth) || update->n_reviewed > 0) {
+    if ((update->is_by_category && update->is_growth) || update->is_review) {
         keep_other_texts(update, result->clustering.n_clusters);
     }
     qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
@@ -170,6 +239,7 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
     }
     if (!status) {
         find_old_groups(update, run, old_ids);
+        status = update->is_review ? follow_moves(update, run, n_clusters, old_ids, err) : ICA_OK;
     }
     if (!status && update->is_growth) {
         status = ica_events_keep_decided(&update->snapshot->groups[update->grouping], old_ids,
@@ -207,6 +277,9 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
     bool is_slow = describer && describer->ops->looks_at_pictures;
     bool is_siglip = vocabulary && ica_vocabulary_fits(vocabulary, &engine->embedder->model);
     ica_grouping_settings_model(update->out.settings, model);
+    bool is_default = vocabulary && !*model &&
+                      ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model);
+    update->is_by_subject = is_auto && (is_default || is_siglip);
     /* Any other grouping-specific model only finds the groups: naming/group_names.h describes them
      * like those of any other grouping, unless their describer needs that model's text encoder. */
     update->is_described = !*model || (is_siglip && is_auto) ||
@@ -303,37 +376,47 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     if (!status && update->is_by_category) {
         set_examples(update, &run);
     }
-    update->is_growth = !update->out.is_due && !update->is_trial;
+    update->is_growth = !update->out.is_due;
     if (!status && run.n > 0) {
         status = ica_run_finish(run.run, &options, &result, err);
     }
-    if (!status) {
-        status = update->is_trial && !result.clustering.findings.is_by_names
-                     ? add_new_images(update, err)
-                     : store_result(update, &run, &result, err);
-    }
+    status = status ? status : store_result(update, &run, &result, err);
     ica_result_clear(&result);
     ica_collection_run_close(&run);
     return status;
 }
 
-/* A collection that began too small for themes gets another chance each time it doubles, as long as
- * it is small and nobody has corrected it. */
-static bool may_need_themes(const struct update *update)
+/* The new images, plus those that growth has put into groups; 0 if none is new. */
+static size_t count_grown(const struct ica_snapshot *snapshot, const struct ica_grouping *grouping)
 {
+    const struct ica_snapshot_images *images = snapshot->images;
+    size_t n_new = 0;
+    size_t n_placed = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        const struct ica_assignment *old =
+            ica_grouping_find_assignment(grouping, images->numbers[i]);
+        n_new += !old && images->items[i].is_embedded;
+        n_placed += old && old->group != ICA_NO_CLUSTER && old->position == ICA_LAST_POSITION;
+    }
+    return n_new > 0 ? n_new + n_placed : 0;
+}
+
+/* A process that lacks the grouping's describer or SigLIP would make it worse, so only grows it. */
+static bool is_outgrown(struct update *update)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
     const struct ica_grouping *grouping = &update->out;
     struct ica_grouping_options options;
-    bool has_doubled = false;
-    for (size_t size = FIRST_TRIAL_SIZE; size <= LAST_TRIAL_SIZE; size *= 2) {
-        has_doubled |= grouping->n_assignments < size && update->snapshot->images->n >= size;
+    size_t n_grown = count_grown(update->snapshot, grouping);
+    bool is_imported = grouping->n_texts > 0 && grouping->texts[0].origin == ICA_TEXT_FIXED;
+    if (n_grown < MIN_GROWN || is_imported || ica_grouping_lacks_keys(grouping) ||
+        (grouping->n_reviewed > 1 && !ica_engine_has_siglip(config->engine)) ||
+        ica_grouping_settings_read(grouping->settings, &config->grouping, &options, NULL) ||
+        choose_describer(update, config->engine, &options, NULL)) {
+        return false;
     }
-    return has_doubled && !ica_grouping_has_themes(grouping) &&
-           update->snapshot->decisions->n == 0 &&
-           (grouping->n_texts == 0 || grouping->texts[0].origin != ICA_TEXT_FIXED) &&
-           !ica_grouping_settings_read(grouping->settings,
-                                       &ica_collections_config(update->collections)->grouping,
-                                       &options, NULL) &&
-           options.clustering.strategy == ICA_STRATEGY_AUTO && options.themes != ICA_THEMES_OFF;
+    size_t parts = update->is_final ? GROWN_PARTS : CAPTIONED_GROWN_PARTS;
+    return update->is_by_subject && n_grown * parts >= update->snapshot->images->n;
 }
 
 static enum ica_status sort_into_categories(struct update *update, struct ica_error *err)
@@ -365,9 +448,8 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
         return sort_into_categories(update, err);
     }
     if (!grouping->is_due && !ica_grouping_is_by_event(grouping->settings)) {
-        update->is_trial = update->n_reviewed == 0 && may_need_themes(update);
-        return update->is_trial || update->n_reviewed > 0 ? regroup(update, err)
-                                                          : add_new_images(update, err);
+        update->is_review = update->n_reviewed > 0 || is_outgrown(update);
+        return update->is_review ? regroup(update, err) : add_new_images(update, err);
     }
     bool is_current = !grouping->is_due &&
                       grouping->captures_stamp == ica_captures_stamp(update->snapshot->images);
@@ -394,6 +476,7 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
     free(update.examples.texts);
     free(update.labels);
     free(update.ids);
+    free(update.followed);
     free(update.assignments);
     free(update.texts);
     ica_snapshot_release(update.snapshot);

@@ -5,10 +5,10 @@
 
 #include "application/collections/collections.h"
 
-/* Regroup all images if the grouping is due; groups that persist keep their ids. Else put new
- * images into the existing groups, or create new ones; see also grouping_steps.h. Nothing is
- * decoded unless the grouping has its own model. Fails with ICA_ENOTFOUND, ICA_ECANCELLED,
- * ICA_ENOMEM, or an error of the store. */
+/* Regroup all images if the grouping is due or outgrown; groups that persist keep their ids. Else
+ * put new images into the existing groups, or create new ones; see also grouping_steps.h. Images
+ * are decoded only for SigLIP or the grouping's own model. Fails with ICA_ENOTFOUND,
+ * ICA_ECANCELLED, ICA_ENOMEM, or an error of the store. */
 enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
