@@ -149,6 +149,16 @@ int icai_run_features(struct icai_run *run, icai_features_visit *visit, void *co
 int icai_run_add_features(struct icai_run *run, const char *name,
                           const struct icai_features *features, struct icai_error *err);
 
+/* How many images a run to cluster would embed with SigLIP, given its options: 0 if it does not use
+ * SigLIP as a second model, SIZE_MAX for all. */
+size_t icai_run_siglip_budget(const struct icai_run *run);
+
+/* Give a run to cluster the embeddings of the model siglip-base-patch16-224, which it cannot
+ * compute from features: `dim` numbers or NULL for each image, after the last one was added. All is
+ * borrowed until the run is closed. They are ignored if the budget is 0. */
+int icai_run_set_siglip(struct icai_run *run, const float *const embeddings[], size_t dim,
+                        struct icai_error *err);
+
 /* Find the near-duplicates among `n` images, as icai_run_cluster() does: close embeddings,
  * confirmed by their miniatures. If one of two has an empty miniature, only almost equal embeddings
  * count; if `miniatures` is NULL, the threshold alone decides, as in icai_cluster_vectors(). `sets`

@@ -115,15 +115,21 @@ class Engine:
         with self._run([], _Purpose.EXTRACT_FEATURES, False, options) as (watching, run):
             return features.extract(watching, run, names, contents)
 
+    def siglip_budget(self, **options: Option) -> int:
+        """The most images that cluster() would embed with SigLIP as a second model, given these options."""
+        with self._run([], _Purpose.CLUSTER, False, options) as (_, run):
+            return int(native.library.icai_run_siglip_budget(run))
+
     def cluster_features(self, table: "pa.Table", *, progress: bool = True, **options: Option) -> Result:
         """Like cluster(), but on a table from features(), so nothing is decoded or embedded again.
-        Describers that need the images fall back to the stored features."""
+        Describers that need the images fall back to the stored features. An added column `siglip` can hold SigLIP's embeddings."""
         from . import features
 
         result = ctypes.c_void_p()
         with self._run([], _Purpose.CLUSTER, progress, options) as (watching, run):
             features.add_to_run(run, table)
-            watching.call("icai_run_cluster", run, ctypes.byref(result))
+            with features.lend_siglip(run, table):
+                watching.call("icai_run_cluster", run, ctypes.byref(result))
         return Result(result, self)
 
     def describe_features(self, table: "pa.Table", labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
@@ -144,7 +150,8 @@ class Engine:
         handle = ctypes.c_void_p()
         with self._run([], _Purpose.CLUSTER, False, {**options, "duplicate_threshold": 0}) as (watching, run):
             features.add_to_run(run, table)
-            watching.call("icai_run_describe", run, pointer(groups), len(distinct), ctypes.byref(handle))
+            with features.lend_siglip(run, table):
+                watching.call("icai_run_describe", run, pointer(groups), len(distinct), ctypes.byref(handle))
         result = Result(handle, self)
         return {int(label): result.groups[found] for label, found in zip(given, result.labels, strict=True) if label >= 0 and found >= 0}
 

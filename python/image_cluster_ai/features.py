@@ -3,6 +3,7 @@
 
 import ctypes
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from itertools import pairwise, repeat
 from typing import Any
 
@@ -64,9 +65,9 @@ def extract(watching: Watch, run: ctypes.c_void_p, names: Sequence[str], content
     return pa.Table.from_pylist(rows, schema())
 
 
-def embeddings_of(table: pa.Table) -> npt.NDArray[np.float32]:
-    """The column `embedding` as a matrix, without the rows that have none."""
-    column = table["embedding"].drop_null().combine_chunks()
+def embeddings_of(table: pa.Table, name: str = "embedding") -> npt.NDArray[np.float32]:
+    """A column as a matrix, without the rows that have none."""
+    column = table[name].drop_null().combine_chunks()
     if not len(column):
         return np.empty((0, 0), np.float32)
     return np.ascontiguousarray(column.flatten().to_numpy(zero_copy_only=False), np.float32).reshape(len(column), -1)
@@ -100,6 +101,18 @@ def add_to_run(run: ctypes.c_void_p, table: pa.Table) -> None:
         else:
             stored = native.Features(embedding=vector.ctypes.data, dim=len(vector), details=details, miniature=miniature)
         native.call("icai_run_add_features", run, _encode(path), ctypes.byref(stored))
+
+
+@contextmanager
+def lend_siglip(run: ctypes.c_void_p, table: pa.Table) -> Iterator[None]:
+    """Let a run that has the table's rows use the column `siglip`, if there is one, until the block ends."""
+    if "siglip" in table.column_names:
+        matrix = embeddings_of(table, "siglip")
+        rows = iter(matrix)
+        addresses = [next(rows).ctypes.data if is_valid else None for is_valid in table["siglip"].is_valid().to_pylist()]
+        pointers = (ctypes.c_void_p * len(table))(*addresses)
+        native.call("icai_run_set_siglip", run, pointers, matrix.shape[1])
+    yield
 
 
 def near_duplicates(table: pa.Table, **options: Option) -> npt.NDArray[np.int32]:

@@ -64,6 +64,8 @@ _DECLARATIONS = {
     "icai_run_describe": (c_int, c_void_p, POINTER(c_int32), c_size_t, _OUT),
     "icai_run_features": (c_int, c_void_p, VISIT, c_void_p),
     "icai_run_add_features": (c_int, c_void_p, c_char_p, POINTER(Features)),
+    "icai_run_siglip_budget": (c_size_t, c_void_p),
+    "icai_run_set_siglip": (c_int, c_void_p, POINTER(c_void_p), c_size_t),
     "icai_near_duplicates": (c_int, POINTER(c_float), c_size_t, c_size_t, POINTER(Bytes), _TEXTS, POINTER(Monitor),
                              POINTER(c_int32)),
     "icai_run_close": (None, c_void_p),

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Exports images' features from a run, and adds stored features to one. */
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "capi/capi.h"
 #include "capi/stored_features.h"
+#include "domain/vectors/dot.h"
 
 /* limit for one image's details or miniature (a tiny copy for comparing near-duplicates) */
 #define MAX_STORED_BYTES ((size_t)64 << 20)
@@ -98,5 +100,46 @@ int icai_run_add_features(struct icai_run *run, const char *name,
         status = add_readable(run, name, features, &reason);
     }
     run->n_contents += !status;
+    return ica_capi_finish(status, &reason, err);
+}
+
+size_t icai_run_siglip_budget(const struct icai_run *run)
+{
+    struct ica_grouping_options options = run->settings.base.grouping;
+    struct ica_describer *describer = NULL;
+    if (!ica_engine_has_siglip(&run->engine) ||
+        ica_model_is_called(&run->engine.embedder->model, ICA_SIGLIP_MODEL) ||
+        ica_engine_settle_options(&run->engine, &options, &describer, NULL) ||
+        options.effort == ICA_EFFORT_QUICK) {
+        return 0;
+    }
+    return options.effort == ICA_EFFORT_BEST    ? SIZE_MAX
+           : options.effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
+                                                : ICA_NORMAL_BUDGET;
+}
+
+static enum ica_status set_siglip(struct icai_run *run, const float *const embeddings[], size_t dim,
+                                  struct ica_error *err)
+{
+    size_t wanted = ica_second_embedder_model(run->engine.siglip)->dim;
+    for (size_t i = 0; i < icai_run_size(run); i++) {
+        const float *row = embeddings[i];
+        if (row && (dim != wanted || !isnormal(ica_dot(row, row, dim)))) {
+            return ica_error_set(
+                err, ICA_EINVALID,
+                "The SigLIP embedding of image %zu must be %zu finite numbers, not all zero.", i,
+                wanted);
+        }
+    }
+    ica_run_set_siglip_store(run->run, (struct ica_siglip_store){.known = embeddings});
+    return ICA_OK;
+}
+
+int icai_run_set_siglip(struct icai_run *run, const float *const embeddings[], size_t dim,
+                        struct icai_error *err)
+{
+    struct ica_error reason = {0};
+    enum ica_status status =
+        icai_run_siglip_budget(run) > 0 ? set_siglip(run, embeddings, dim, &reason) : ICA_OK;
     return ica_capi_finish(status, &reason, err);
 }

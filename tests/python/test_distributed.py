@@ -18,15 +18,34 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import ray_environment
+import tiny_checkpoint
 
 ROOT = ray_environment.ROOT
 SAMPLES = sorted((ROOT / "samples").glob("*.jpg"))
+SIGLIP = "siglip-base-patch16-224"
 STORED = ROOT / "tests/data/checkpoint-1"  # the _checkpoint of stored_dataset() in format 1
 
 
 def stored_dataset():
     return ray.data.from_arrow(pa.table({"path": ["clock.jpg", "broken.jpg"],
                                          "bytes": [(ROOT / "samples/clock-1.jpg").read_bytes(), b"not an image"]}))
+
+
+def install_stand_in(folder):
+    """Install a tiny SigLIP with random weights, and tables that claim to be made for it. Returns the engine's options."""
+    with mock.patch.multiple(tiny_checkpoint, WIDTH=768, LAYERS=1), mock.patch.dict(tiny_checkpoint.VISION, hidden_size=768, num_hidden_layers=1):
+        checkpoint = tiny_checkpoint.write("siglip-vision", folder / "checkpoint")
+    subprocess.run([os.environ["ICA_TEST_PROGRAM"], "models", "add", checkpoint, "--name", SIGLIP, "--models-dir", folder / "store"],
+                   check=True, capture_output=True)
+    manifest = folder / "store" / SIGLIP / "manifest.json"
+    own, published = (next(file["sha256"] for file in json.loads(path.read_text())["files"] if file["name"] == "model.safetensors")
+                      for path in (manifest, ROOT / f"models/{SIGLIP}.json"))
+    for path in [*ROOT.glob("data/concepts/**/*.*"), ROOT / "models/efficientnet-lite2.json"]:
+        copy = folder / str(path.relative_to(ROOT)).removeprefix("data/").replace(published[:16], own[:16])
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        copy.write_bytes(path.read_bytes().replace(published.encode(), own.encode()))
+    (folder / "weights").symlink_to(ROOT / "deps/models")
+    return {"models_dir": folder / "store", "data_dir": folder}
 
 
 def contents(folder):
@@ -84,6 +103,41 @@ class Runs(Case):
         paths = self.table("images")["path"].to_pylist()
         self.assertEqual((len(paths), len(set(paths))), (len(SAMPLES) + 2,) * 2)
         self.assertEqual((self.output / "notes.txt").read_text(), "mine")
+
+    def test_the_workers_embed_with_siglip_as_the_effort_allows(self):
+        options = install_stand_in(self.folder / "data")
+        engine = ica.Engine(**options)
+        self.assertEqual([engine.siglip_budget(effort=effort) for effort in ("quick", "normal", "auto")], [0, 640, 10_000])
+
+        def stored():
+            return {path: (pq.read_metadata(path).num_rows, path.stat().st_mtime_ns) for path in self.output.glob("_checkpoint/features/*")}
+
+        def compare(effort):
+            self.cluster(SAMPLES[:10], effort=effort, **options)
+            self.assertEqual(self.table("clusters").to_pylist(), tables.clusters_of(engine.cluster(SAMPLES[:10], effort=effort)).to_pylist())
+            return self.table("clusters")
+
+        self.assertNotEqual(compare("quick"), compare("auto"))
+        before = stored()
+        compare("best")
+        self.assertEqual(stored(), before)
+        with mock.patch.object(ica.Engine, "siglip_budget", return_value=3):
+            self.cluster(SAMPLES[:10], single_machine_limit=0, clusters=2, duplicate_threshold=0, **options)
+        self.assertCountEqual([n_rows for n_rows, _ in stored().values()], [10, 10, 3])
+
+        row = engine.features(["a"], [SAMPLES[0].read_bytes()])
+        for bad in ([1.0], [np.nan] * 768):
+            with self.assertRaisesRegex(ica.InvalidInputError, "768 finite numbers"):
+                engine.cluster_features(row.append_column("siglip", pa.array([bad])))
+
+    def test_a_run_continues_if_siglip_fails(self):
+        options = install_stand_in(self.folder / "data")
+        shutil.copytree(STORED, self.output / "_checkpoint")
+        for graph in options["models_dir"].glob("*/*.onnx"):
+            graph.write_bytes(graph.read_bytes()[::-1])
+        with self.assertLogs("image_cluster_ai") as logged:
+            self.assertEqual(self.cluster(stored_dataset(), **options).n_reused_shards, 1)
+        self.assertRegex(logged.output[0], "Continuing without SigLIP: .*clock.jpg.*damaged")
 
     def test_the_embedder_maps_batches_and_its_output_can_be_clustered(self):
         items = [{"path": path.name, "bytes": path.read_bytes(), "label": number} for number, path in enumerate(SAMPLES[:6])]

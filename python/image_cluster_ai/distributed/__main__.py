@@ -26,7 +26,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--exclude", metavar="PATTERN", action="append", default=[], help="skip files and folders that match; can be repeated")
     parser.add_argument("--embeddings", action="store_true", help="add the column `embedding` to OUTPUT/images")
     parser.add_argument("--single-machine-limit", metavar="N", type=int, default=SINGLE_MACHINE_LIMIT,
-                        help="group up to N images on the driver, exactly as `image-cluster-ai cluster` does (default: %(default)s)")
+                        help="group up to N images on the driver, as `image-cluster-ai cluster` does (default: %(default)s)")
     parser.add_argument("-q", "--quiet", action="store_true", help="print errors only")
     shared = parser.add_argument_group("as in `image-cluster-ai cluster --help-all`")
     for name in NAMES:

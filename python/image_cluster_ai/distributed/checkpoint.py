@@ -2,7 +2,8 @@
 """The OUTPUT folder of a run: who owns it, the checkpoint in it, and how results are replaced.
 
     _checkpoint/run.json              the format and the settings that the features depend on; marks the folder as ours
-    _checkpoint/features/KEY.parquet  the features of one finished shard; KEY changes with the shard's data
+    _checkpoint/features/KEY.parquet  the features of one finished shard; KEY changes with the shard's data.
+                                      SigLIP's sample of a shard is such a file too, under a KEY of its own
     _checkpoint/scratch/              unfinished files, removed at the start and the end of a run
     _checkpoint/attempts/KEY.N        an attempt at a shard that is running or crashed; removed with scratch/
     images/ clusters/ errors/         part-NUMBER.parquet
@@ -119,7 +120,8 @@ class Output:
         return finished
 
     def is_finished(self, key: str) -> bool:
-        return self._exists(f"{_FEATURES}/{key}.parquet")
+        """As for finished(), a shard without any readable image is not."""
+        return self._exists(f"{_FEATURES}/{key}.parquet") and self.count_features([key])[0].images > 0
 
     @contextmanager
     def attempt(self, key: str) -> Iterator[int]:

@@ -12,6 +12,7 @@ import pyarrow as pa
 import ray.data
 
 from .. import features
+from ..errors import InvalidInputError
 from .checkpoint import Counts, Output
 
 _ROWS_PER_PART = 16_384
@@ -78,6 +79,12 @@ class FeatureTable:
         for key in self._with_errors:
             for batch in self.output.read_features(key, ["path", "error"]):
                 yield from unreadable(batch).to_pylist()
+
+    def check_readable(self) -> None:
+        if not self.n_images:
+            first = next(self.errors(), None)
+            raise InvalidInputError(f"No image could be read ({self.n_errors:,} errors). First error: {first['path']}: {first['error']}"
+                                    if first else "No images found in the input.")
 
     def gather(self) -> pa.Table:
         """All rows and columns, in this process."""

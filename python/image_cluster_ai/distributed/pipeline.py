@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
+from functools import partial
 from itertools import islice
 
 import pyarrow as pa
@@ -25,6 +26,7 @@ from .grouping import check_options
 from .progress import Progress
 from .results import Groups, group_on_driver, group_on_workers
 from .settings import SINGLE_MACHINE_LIMIT, Settings
+from .siglip import add_siglip
 from .sources import DatasetSource, FileSource, Source
 
 _CONTEXT = {
@@ -98,13 +100,6 @@ def _list_files(source: datasets.Source, output: Output, column: str | None, exc
     return FileSource(locations, column, exclude)
 
 
-def _check_readable(table: FeatureTable) -> None:
-    if not table.n_images:
-        first = next(table.errors(), None)
-        raise InvalidInputError(f"No image could be read ({table.n_errors:,} errors). First error: {first['path']}: {first['error']}"
-                                if first else "No images found in the input.")
-
-
 def _report(table: FeatureTable, groups: Groups, source: Source, engine: Engine) -> str:
     pictured = set(report.pictured_images(groups.clusters)) if table.has_pixels else set()
     wanted = {row: path for row, path in groups.representatives.items() if path in pictured}
@@ -121,7 +116,7 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
 
     `source` is a Ray Dataset of images or embeddings, or paths and URIs of folders, tar shards and Parquet files. `column` says
     which column holds the data, where that is ambiguous. `output` is new, empty, or from an earlier run, which is then resumed.
-    `embeddings` adds them to the table `images`. Up to `single_machine_limit` images get exactly the single-machine result.
+    `embeddings` adds them to the table `images`. Up to `single_machine_limit` images are grouped as on a single machine.
     Without a Ray session, one is opened on the cluster at `address`, or else on this machine. `options` are the engine's."""
     settings = Settings.of(options)
     folder = Output(output)
@@ -136,9 +131,10 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
             images: Source = files or DatasetSource(source, column)
             shards, n_reused = images.embed(folder, {**settings.engine, **settings.decoding}, status)
             table = FeatureTable(folder, shards)
-            _check_readable(table)
+            table.check_readable()
             group = group_on_driver if table.n_images <= single_machine_limit else group_on_workers
-            groups = group(table, engine, settings, status, embeddings=embeddings)
+            refine = partial(add_siglip, images, folder, settings, status, engine.siglip_budget(**settings.naming))
+            groups = group(table, engine, settings, status, refine, embeddings=embeddings)
             folder.write_part("clusters", 0, groups.clusters)
             status.stage("Writing the report")
             folder.write(REPORT, _report(table, groups, images, engine).encode())

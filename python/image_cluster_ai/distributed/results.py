@@ -31,11 +31,12 @@ def _images_schema(embeddings: bool) -> pa.Schema:
     return tables.IMAGES.append(tables.EMBEDDING) if embeddings else tables.IMAGES
 
 
-def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, *, embeddings: bool) -> Groups:
-    """Exactly what cluster() gives for the same images."""
-    progress.stage(f"Grouping {table.n_images:,} images on this machine")
+def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+                    embeddings: bool) -> Groups:
+    """What cluster() gives for the same images."""
     gathered = table.gather()
-    rows = readable(gathered)
+    rows = refine(readable(gathered))
+    progress.stage(f"Grouping {table.n_images:,} images on this machine")
     options = {**settings.grouping, **settings.duplicates}
     if table.has_pixels:
         result = engine.cluster_features(rows, progress=False, **options, **settings.naming)
@@ -56,13 +57,14 @@ def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, pro
                   len(result.duplicates))
 
 
-def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, *, embeddings: bool) -> Groups:
+def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+                     embeddings: bool) -> Groups:
     """The driver sees only samples, exemplars and representatives."""
     def join_features(exemplars: pa.Table, options: Mapping[str, Option]) -> npt.ArrayLike:
         return engine.cluster_features(exemplars, progress=False, describer="none", **options).labels
 
     progress.stage(f"Grouping {table.n_images:,} images on the workers")
-    described = ["path", "details"] if table.has_pixels else []
+    described = ["path", "sha256", "details"] if table.has_pixels else []
     scan = grouping_stages.scanner(table.dataset(["embedding", *described]))
     model = find_groups(scan, table.n_images, settings.grouping, join_columns=described,
                         join=join_features if table.has_pixels else join_embeddings)
@@ -74,7 +76,7 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
     names = [naming.Name()] * len(model.sizes)
     if table.has_pixels:
         progress.stage(f"Naming {len(names):,} groups")
-        names = naming.name_groups(engine, scan, model.representatives, **settings.naming)
+        names = naming.name_groups(engine, scan, model.representatives, refine, **settings.naming)
 
     progress.stage("Assigning the images")
     table.output.remove_results()

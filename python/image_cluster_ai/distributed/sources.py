@@ -6,7 +6,7 @@ import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol, TypeAlias
 
 import numpy as np
 import pyarrow as pa
@@ -28,6 +28,8 @@ _IMAGES_PER_SHARD = 256
 _EMBEDDINGS_PER_SHARD = 16_384
 _MAX_CRASHES = 3  # per shard
 
+Sample: TypeAlias = Mapping[int, str]  # the paths of some images, by id
+
 
 class Embedded(NamedTuple):
     shards: list[tuple[str, Counts]]  # the key and counts of every shard, in order
@@ -35,15 +37,22 @@ class Embedded(NamedTuple):
 
 
 class Source(Protocol):
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
-        """Checkpoint the shards that are missing."""
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress, sample: Sample | None = None) -> Embedded:
+        """Checkpoint the shards that are missing. With a `sample`, only its images, under keys that include the option `model`."""
 
-    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
+    def fetch(self, paths: Sample) -> Iterator[Row]:
         """Read a few images again, given their ids and paths."""
 
 
 def _rows_of(images: ray.data.Dataset) -> Iterator[Row]:
     return (Row(row["path"], row["bytes"]) for row in images.iter_rows())
+
+
+def _rows_by_shard(sample: Sample) -> dict[int, list[int]]:
+    rows = defaultdict(list)
+    for number, row in map(locate_row, sorted(sample)):
+        rows[number].append(row)
+    return rows
 
 
 def _cpus_per_node() -> list[int]:
@@ -85,14 +94,19 @@ class _Checkpointer:
             return self._output.write_features(key, map(self._features, batches), features.schema())
 
 
+class _Task(NamedTuple):
+    key: str
+    shard: datasets.Shard
+    rows: list[int] | None = None  # None means all
+
+
 class EmbedShards(_Checkpointer):
     def __call__(self, batch: pa.Table) -> dict[str, list[int]]:
-        shards = map(pickle.loads, batch["item"].to_pylist())
-        return {"rows": [self._store(shard.key, shard.name, (pa.Table.from_batches([rows]) for rows in datasets.read_shard(shard)))
-                         for shard in shards]}
+        return {"rows": [self._store(key, shard.name, (pa.Table.from_batches([found]) for found in datasets.read_shard(shard, rows)))
+                         for key, shard, rows in map(pickle.loads, batch["item"].to_pylist())]}
 
 
-def _embed_shards(shards: Sequence[datasets.Shard], output: Output, options: Mapping[str, Option], progress: Progress) -> None:
+def _embed_shards(shards: Sequence[_Task], output: Output, options: Mapping[str, Option], progress: Progress) -> None:
     cpus = _cpus_per_node() or [1]  # an autoscaling cluster may have no workers yet
     threads = max(1, min(sum(cpus) // len(shards), *cpus))  # more than 1 if there are fewer shards than CPUs
     pool = ray.data.ActorPoolStrategy(min_size=1, max_size=len(shards), max_tasks_in_flight_per_actor=2,
@@ -111,10 +125,15 @@ class FileSource:
     def __init__(self, locations: datasets.Source, column: str | None, exclude: Sequence[str]) -> None:
         self._shards = datasets.list_shards(locations, column=column, exclude=exclude, images_per_shard=_IMAGES_PER_SHARD)
 
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
-        keys = [shard.key for shard in self._shards]
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress, sample: Sample | None = None) -> Embedded:
+        if sample is None:
+            tasks = [_Task(shard.key, shard) for shard in self._shards]
+        else:
+            parts = [(self._shards[number], rows) for number, rows in _rows_by_shard(sample).items()]
+            tasks = [_Task(checkpoint_key(f"{options['model']} {shard.key} {rows}".encode()), shard, rows) for shard, rows in parts]
+        keys = [task.key for task in tasks]
         counts = output.finished(keys)
-        pending = {key: shard for key, shard in zip(keys, self._shards, strict=True) if key not in counts}
+        pending = {task.key: task for task in tasks if task.key not in counts}
         n_reused = len(keys) - len(pending)
         progress.stage(f"Embedding {len(pending):,} of {len(keys):,} shards" + (f"; {n_reused:,} are in the checkpoint" if n_reused else ""))
         if pending:
@@ -122,17 +141,13 @@ class FileSource:
             counts.update(zip(pending, output.count_features(list(pending)), strict=True))
         return Embedded([(key, counts[key]) for key in keys], n_reused)
 
-    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
-        wanted: dict[int, list[int]] = defaultdict(list)
-        for number, row in map(locate_row, paths):
-            wanted[number].append(row)
-
+    def fetch(self, paths: Sample) -> Iterator[Row]:
         def read_again(batch: pa.Table) -> Iterator[pa.Table]:
             for shard, rows in map(pickle.loads, batch["item"].to_pylist()):
                 for found in datasets.read_shard(shard, rows):
                     yield pa.Table.from_batches([found])
 
-        shards = tasks_over([(self._shards[number], rows) for number, rows in wanted.items()])
+        shards = tasks_over([(self._shards[number], rows) for number, rows in _rows_by_shard(paths).items()])
         return _rows_of(shards.map_batches(read_again, batch_format="pyarrow", batch_size=None))
 
 
@@ -146,18 +161,20 @@ def _embedding_rows(table: pa.Table, column: str, dimensions: int) -> pa.Table:
                      "error": pa.array([row.error for row in rows], pa.string())})
 
 
-def _content_key(rows: pa.Table) -> str:
+def _content_key(rows: pa.Table, prefix: str) -> str:
     data = rows["bytes"].to_pylist() if "bytes" in rows.column_names else [features.embeddings_of(rows).tobytes()]
-    labels = ascii([rows.column_names, rows["path"].to_pylist(), rows["error"].to_pylist()])
+    labels = prefix + ascii([rows.column_names, rows["path"].to_pylist(), rows["error"].to_pylist()])
     return checkpoint_key(labels.encode(), *(part or b"" for part in data))
 
 
 class EmbedBlocks(_Checkpointer):
-    def __call__(self, block: pa.Table, prepare: Callable[[pa.Table], pa.Table], shard_rows: int) -> dict[str, Any]:
+    def __call__(self, block: pa.Table, prepare: Callable[[pa.Table], pa.Table], shard_rows: int, prefix: str) -> dict[str, Any]:
         keys, firsts, counts = [], [], []
         for start in range(0, len(block), shard_rows):
             rows = prepare(block.slice(start, shard_rows))
-            keys.append(_content_key(rows))
+            if not len(rows):
+                continue
+            keys.append(_content_key(rows, prefix))
             firsts.append(rows["path"][0].as_py())
             counts.append(self._store(keys[-1], f"the rows starting at {firsts[-1]}", iter([rows])))
         return {"key": keys, "first": firsts, "rows": counts}
@@ -192,11 +209,23 @@ class DatasetSource:
         first = next((value for value in values if value is not None), None)
         return len(first) if isinstance(first, (list, np.ndarray)) and np.ndim(first) == 1 else 0
 
-    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress) -> Embedded:
+    def _prepare_only(self, sample: Sample) -> Callable[[pa.Table], pa.Table]:
+        prepare, wanted = self._prepare, pa.array(sample.values(), pa.string())
+
+        def read_again(block: pa.Table) -> pa.Table:
+            rows = prepare(block)
+            return rows.filter(pc.is_in(rows["path"], wanted))
+
+        return read_again
+
+    def embed(self, output: Output, options: Mapping[str, Option], progress: Progress, sample: Sample | None = None) -> Embedded:
+        if sample and not self._has_images:
+            raise InvalidInputError("The dataset has features, but no images.")
+        prepare, prefix = (self._prepare, "") if sample is None else (self._prepare_only(sample), options["model"])
         progress.stage("Embedding the dataset")
         # The pool starts small and Ray grows it, because the dataset's own stages need CPUs too.
         stored = self._dataset.map_batches(
-            EmbedBlocks, fn_constructor_args=(output, options, 1), fn_args=(self._prepare, self._shard_rows), batch_format="pyarrow",
+            EmbedBlocks, fn_constructor_args=(output, options, 1), fn_args=(prepare, self._shard_rows, prefix), batch_format="pyarrow",
             batch_size=None, compute=ray.data.ActorPoolStrategy(min_size=1), num_cpus=1)
         shards, n_rows, n_reused = [], 0, 0
         for shard in stored.iter_rows():
@@ -206,12 +235,6 @@ class DatasetSource:
         keys = [key for _, key in sorted(shards)]
         return Embedded(list(zip(keys, output.count_features(keys), strict=True)), n_reused)
 
-    def fetch(self, paths: Mapping[int, str]) -> Iterator[Row]:
-        prepare, wanted = self._prepare, pa.array(paths.values(), pa.string())
-
-        def read_again(block: pa.Table) -> pa.Table:
-            rows = prepare(block)
-            return rows.filter(pc.is_in(rows["path"], wanted))
-
+    def fetch(self, paths: Sample) -> Iterator[Row]:
         if self._has_images:
-            yield from _rows_of(self._dataset.map_batches(read_again, batch_format="pyarrow", batch_size=None))
+            yield from _rows_of(self._dataset.map_batches(self._prepare_only(paths), batch_format="pyarrow", batch_size=None))
