@@ -113,9 +113,7 @@ size_t icai_run_siglip_budget(const struct icai_run *run)
         options.effort == ICA_EFFORT_QUICK) {
         return 0;
     }
-    return options.effort == ICA_EFFORT_BEST    ? SIZE_MAX
-           : options.effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
-                                                : ICA_NORMAL_BUDGET;
+    return ica_effort_budget(options.effort);
 }
 
 static enum ica_status set_siglip(struct icai_run *run, const float *const embeddings[], size_t dim,

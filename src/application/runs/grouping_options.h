@@ -24,6 +24,13 @@ enum ica_effort {
 #define ICA_NORMAL_BUDGET 640 /* images per run */
 #define ICA_AMPLE_BUDGET  10000
 
+static inline size_t ica_effort_budget(enum ica_effort effort)
+{
+    return effort == ICA_EFFORT_BEST    ? SIZE_MAX
+           : effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
+                                        : ICA_NORMAL_BUDGET;
+}
+
 enum ica_themes { ICA_THEMES_AUTO, ICA_THEMES_ON, ICA_THEMES_OFF };
 
 /* Can be the first member of a larger options struct; the option table's offsets then apply to that

@@ -29,13 +29,6 @@ struct batch {
     bool was_computed[BATCH];
 };
 
-static size_t budget_of(enum ica_effort effort)
-{
-    return effort == ICA_EFFORT_BEST    ? SIZE_MAX
-           : effort == ICA_EFFORT_AMPLE ? ICA_AMPLE_BUDGET
-                                        : ICA_NORMAL_BUDGET;
-}
-
 size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options)
 {
     struct ica_describer *describer = NULL;
@@ -46,7 +39,7 @@ size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_groupin
         !ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model)) {
         return 0;
     }
-    return budget_of(options.effort);
+    return ica_effort_budget(options.effort);
 }
 
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
@@ -81,7 +74,7 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self,
     }
     self->is_default_model = ica_weight_rows_fit(&vocabulary->projection, &engine->embedder->model);
     self->is_siglip_model = ica_vocabulary_fits(vocabulary, &engine->embedder->model);
-    self->budget = budget_of(effort);
+    self->budget = ica_effort_budget(effort);
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
     bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
