@@ -60,7 +60,7 @@ static double strictness(const struct cut *self)
 /* A few images are often alike by chance, so a pair must reach the higher limit. */
 static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
 {
-    double share = fmax(2 / branch->size, strictness(self) * strictness(self));
+    double share = fmax(2 / branch->size, strictness(self));
     return branch->joining_cosine >= share * UNRELATED_COSINE + (1 - share) * self->min_cosine;
 }
 
