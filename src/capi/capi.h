@@ -61,7 +61,7 @@ struct icai_run {
     struct ica_feed feed; /* supplies the images given by path */
     struct ica_run *run;
     size_t n_contents;   /* images that were given as bytes or features */
-    size_t max_pictures; /* that the run keeps for SigLIP */
+    size_t max_pictures; /* the most pictures that the run keeps for SigLIP */
 };
 
 struct icai_result {

@@ -38,8 +38,8 @@ struct ica_run {
     bool has_loaded_model;
     bool has_known_images; /* they bring their quality along, if they have one */
     size_t n_expected;
-    size_t shared_budget; /* of more files than this, SigLIP sees only a sample */
-    size_t max_pictures;  /* kept for SigLIP, of the first files */
+    size_t shared_budget; /* the most files that SigLIP embeds as they are decoded */
+    size_t max_pictures;  /* the most pictures that are kept for SigLIP */
     bool has_picture_file;
     struct ica_image_ids ids;
     /* Files in the order they came */
@@ -97,7 +97,7 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
                              "The model must be chosen before the first image is sent.");
     }
     run->context.engine.embedder = embedder;
-    atomic_store(&run->context.feeds_siglip, false); /* that was decided for the other model */
+    atomic_store(&run->context.feeds_siglip, false);
     ica_run_drop_pictures(run);
     return ICA_OK;
 }

@@ -25,7 +25,7 @@ struct ica_run_context {
     atomic_size_t n_done;               /* items that were processed or rejected */
     atomic_size_t n_bytes;              /* memory used by all items */
     atomic_bool feeds_siglip;           /* SigLIP embeds each file that is decoded */
-    atomic_size_t n_siglip;             /* items that it embedded */
+    atomic_size_t n_siglip;             /* items that SigLIP embedded */
     struct ica_miniature_file pictures; /* spill file of the pictures kept for SigLIP */
     atomic_bool has_lost_picture;
 };

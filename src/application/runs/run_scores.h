@@ -25,8 +25,8 @@ struct ica_run_scores {
     struct ica_scratch scratch;
     struct ica_name_scores *scores;
     const float **siglip; /* per row, its embedding or NULL */
-    /* Per row; the run's features own them. One from the first pass counts only once its row is
-     * chosen, like a cached one. */
+    /* SigLIP's embeddings per row, owned by the run's features. One from the first pass counts
+     * only once its row is chosen, like a cached one. */
     float **computed;
     struct ica_siglip_store store;
     double fastest_s; /* SigLIP's time per image in its fastest uncached batch, or 0 */
@@ -36,7 +36,7 @@ struct ica_run_scores {
 /* How many images SigLIP may see, if it can share the decoding with the engine's model; else 0. */
 size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options);
 
-/* The same, but 0 unless SigLIP will embed every image of such a set and can do so at once. */
+/* The size of the largest set whose images SigLIP all embeds as they are decoded; may be 0. */
 size_t ica_run_scores_shared_budget(const struct ica_engine *engine,
                                     struct ica_grouping_options options);
 

@@ -103,7 +103,7 @@ static enum ica_status plan_siglip(const struct update *update, bool *feeds_sigl
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
     size_t n_new = 0;
-    size_t n_unlisted = 0; /* of them; uploads and changed files are in the snapshot already */
+    size_t n_unlisted = 0; /* new images that the snapshot does not have yet */
     for (size_t i = 0; i < update->work.n_tasks; i++) {
         const struct ica_image_task *task = &update->work.tasks[i];
         if (!ica_image_task_is_done(task) &&

@@ -35,7 +35,7 @@ struct chunk {
     const struct ica_model *model;
     struct ica_image_entry entries[ICA_IMAGE_CHUNK];
     struct slot slots[ICA_IMAGE_CHUNK]; /* one per entry */
-    int64_t numbers[ICA_IMAGE_CHUNK];   /* of the entries that were stored */
+    int64_t numbers[ICA_IMAGE_CHUNK];   /* image numbers that the store gave the entries */
     size_t n;
 };
 
