@@ -153,7 +153,7 @@ int main(int argc, char **argv)
                       ica_weight_table_read(&classifier, ICA_DATA_DIR "/concepts",
                                             "imagenet.weights.tsv", &err) ||
                       replace_siglip(&err);
-    ica_log_set_level(settings.log_level);
+    ica_log_set_level((enum ica_log_level)settings.log_level);
     settings.grouping.clustering.duplicate_threshold = 0;
     for (size_t file = 0; file < settings.n_paths && !has_failed; file++) {
         has_failed = group_file(file, &err) != ICA_OK;
