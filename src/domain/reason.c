@@ -136,9 +136,9 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
         "{grouped} de las {images} forman {groups}, la división más clara encontrada: en promedio, "
         "una imagen tiene un {own} de coincidencia con su grupo y un {next} con las más parecidas "
         "fuera de él."),
-    [BY_NAMES] = IN("The {images} were sorted by what they show into {groups}.",
-                    "As {images} foram separadas pelo que mostram em {groups}.",
-                    "Las {images} se repartieron según lo que muestran en {groups}."),
+    [BY_NAMES] = IN("The {images} were sorted by what they show into {found}.",
+                    "As {images} foram separadas pelo que mostram em {found}.",
+                    "Las {images} se repartieron según lo que muestran en {found}."),
 
     [EMPTY_CATEGORIES] = IN(" No image fits:", " Nenhuma imagem para:", " Ninguna imagen para:"),
     [GUESSED_CATEGORIES] = IN(" Only guessed:", " Apenas palpites:", " Solo conjeturas:"),

@@ -158,6 +158,14 @@ static void test_names_are_composed_in_every_language(void **state)
     assert_string_equal(describe(ICA_LANGUAGE_ES), "caballos en la nieve; cocinas");
 }
 
+static void test_a_scene_of_several_has_no_singular(void **state)
+{
+    (void)state;
+    add(1, "dog", "playing together");
+    add(1, "horse", "in the snow");
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "dogs playing together; horse in the snow");
+}
+
 static void test_a_name_that_fits_only_a_part_gives_way(void **state)
 {
     (void)state;
@@ -556,6 +564,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
     const struct CMUnitTest tests[] = {
         TEST(test_names_are_composed_in_every_language),
+        TEST(test_a_scene_of_several_has_no_singular),
         TEST(test_a_name_that_fits_only_a_part_gives_way),
         TEST(test_an_untranslated_name_stands_beside_its_parent),
         TEST(test_a_preferred_name_is_used_only_where_it_fits),

@@ -73,6 +73,12 @@ static void test_auto(void **state)
           "2 de las 3 imágenes forman 1 grupo, la división más clara encontrada: en promedio, una "
           "imagen tiene un 74" NBSP "% de coincidencia con su grupo y un 1" NBSP
           "% con las más parecidas fuera de él. 1 no se comparó con todas las demás."}},
+        {AUTO,
+         {.n = 9, .findings = {.found = {2, 3}, .is_by_names = true}},
+         {"The 9 images were sorted by what they show into 2 groups and 3 ungrouped images.",
+          "As 9 imagens foram separadas pelo que mostram em 2 grupos e 3 imagens sem grupo.",
+          "Las 9 imágenes se repartieron según lo que muestran en 2 grupos y 3 imágenes sin "
+          "grupo."}},
     };
     check(examples, ICA_ARRAY_LEN(examples));
 }

@@ -43,7 +43,8 @@ static void put_name(struct writer *self, uint16_t index, bool adds_and)
     const struct ica_wording *wording = &self->tree->wordings[self->language];
     const struct ica_name *name = index == ICA_NO_NAME ? NULL : &self->tree->names[index];
     self->noun = name ? &name->nouns[self->language] : &wording->picture;
-    const char *noun = ica_noun_text(self->noun, self->draft.is_single);
+    const char *noun =
+        ica_noun_text(self->noun, self->draft.is_single && !(name && name->is_plural));
     const char *blank = self->draft.is_blank
                             ? ica_forms_text(&wording->blank, self->noun, self->draft.is_single)
                             : "";

@@ -200,6 +200,7 @@ static enum ica_status read_scenes(struct reader *reader, struct ica_error *err)
         scene->has_colour = scene->has_material = false;
         scene->subject = subject;
         scene->is_obvious = strcmp(reader->table.fields[SCENE_USE], "obvious") == 0;
+        scene->is_plural = strcmp(reader->table.fields[SCENE_USE], "plural") == 0;
         scene->is_sayable &= strcmp(reader->table.fields[SCENE_USE], "hidden") != 0;
         reader->implied[index] = reader->table.fields[SCENE_IMPLIES];
         status = read_words(&reader->table, scene->phrases, err);
