@@ -116,6 +116,30 @@ static void test_finds_most_neighbours(void **state)
     check_recall(400, 8, 1);                 /* one cell: all pairs */
 }
 
+static void test_a_contracted_graph_fills_the_places_of_merged_rows(void **state)
+{
+    (void)state;
+    enum { N = 300, COPIES = 3 };
+    struct fixture f;
+    struct fixture copies = {.n = (size_t)N * COPIES};
+    struct ica_neighbour_lists lists;
+    const struct ica_graph_options options = options_of(ica_product_kernel_best(), NULL);
+    size_t numbers[N * COPIES];
+    make(&f, N, 20);
+    for (size_t i = 0; i < copies.n; i++) {
+        numbers[i] = i / COPIES;
+    }
+    assert_int_equal(ica_cosine_distance_init(&copies.rows, f.matrix, copies.n, DIM, numbers, NULL),
+                     ICA_OK);
+    find(&copies, options.kernel, NULL, &lists);
+    assert_int_equal(ica_neighbour_graph_contract(&f.rows, &options, numbers, &lists, NULL),
+                     ICA_OK);
+    assert_true(true_recall(&f, &lists) >= 0.95);
+    ica_neighbour_lists_clear(&lists);
+    clear(&copies);
+    clear(&f);
+}
+
 static void test_kernels_and_threads_do_not_matter(void **state)
 {
     (void)state;
@@ -184,6 +208,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_products_are_near_the_truth),
         cmocka_unit_test(test_finds_most_neighbours),
+        cmocka_unit_test(test_a_contracted_graph_fills_the_places_of_merged_rows),
         cmocka_unit_test(test_kernels_and_threads_do_not_matter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -48,6 +48,7 @@ struct builder {
     struct part *parts;
     double *tally; /* per leaf; all zero between uses */
     size_t *stack;
+    size_t *numbers; /* per leaf: its number once copies are merged */
 };
 
 /* ---- Leaves ---- */
@@ -120,7 +121,7 @@ static void add_part(struct part *to, const struct part *part, size_t dim)
     to->n_leaves += part->n_leaves;
 }
 
-/* Replace `lists`. They stay empty for a single leaf. */
+/* Fill `lists`, or update them after a merge of copies. They are empty for a single leaf. */
 static enum ica_status find_neighbours(const struct builder *self, struct ica_work work,
                                        struct ica_neighbour_lists *lists, struct ica_error *err)
 {
@@ -136,10 +137,15 @@ static enum ica_status find_neighbours(const struct builder *self, struct ica_wo
     for (size_t leaf = 0; leaf < n; leaf++) {
         self->stack[leaf] = self->parts[leaf].vector;
     }
-    ica_neighbour_lists_clear(lists);
     enum ica_status status =
         ica_cosine_distance_init(&distances, self->vectors, n, self->dim, self->stack, err);
-    status = status || n < 2 ? status : ica_neighbour_graph(&distances, &options, lists, err);
+    if (status || n < 2) {
+        ica_neighbour_lists_clear(lists);
+    } else if (lists->n > 0) {
+        status = ica_neighbour_graph_contract(&distances, &options, self->numbers, lists, err);
+    } else {
+        status = ica_neighbour_graph(&distances, &options, lists, err);
+    }
     for (size_t leaf = 0; leaf < lists->n; leaf++) {
         ica_neighbours_sort(lists, leaf);
     }
@@ -152,7 +158,7 @@ static enum ica_status find_neighbours(const struct builder *self, struct ica_wo
 static bool merge_copies(const struct builder *self, const struct ica_neighbour_lists *lists,
                          size_t n_rows)
 {
-    size_t *numbers = self->stack;
+    size_t *numbers = self->numbers;
     size_t n = 0;
     for (size_t leaf = 0; leaf < lists->n; leaf++) {
         const struct ica_neighbour *near = ica_neighbours_of(lists, leaf);
@@ -408,7 +414,8 @@ enum ica_status ica_kind_tree_build(const struct ica_features *features, struct 
                                  .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
                                  .parts = ica_scratch_array(memory, n, sizeof *self.parts),
                                  .tally = ica_scratch_array(memory, n, sizeof *self.tally),
-                                 .stack = ica_scratch_array(memory, n, sizeof *self.stack)};
+                                 .stack = ica_scratch_array(memory, n, sizeof *self.stack),
+                                 .numbers = ica_scratch_array(memory, n, sizeof *self.numbers)};
     double *lengths = ica_scratch_array(memory, n, sizeof *lengths);
     if (memory->failed) {
         return ica_error_nomem(err, "the clustering");

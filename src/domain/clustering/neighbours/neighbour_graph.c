@@ -156,6 +156,28 @@ enum ica_status ica_neighbour_graph(const struct ica_cosine_distance *rows,
     return status;
 }
 
+enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *rows,
+                                             const struct ica_graph_options *options,
+                                             const size_t numbers[],
+                                             struct ica_neighbour_lists *lists,
+                                             struct ica_error *err)
+{
+    struct ica_neighbour_lists old = *lists;
+    *lists = (struct ica_neighbour_lists){0};
+    enum ica_status status = ica_neighbour_lists_init(lists, rows->base.n, options->k, err);
+    for (size_t i = 0; !status && i < old.n * old.k; i++) {
+        size_t row = numbers[i / old.k];
+        size_t other = old.items[i].row == ICA_NO_NEIGHBOUR ? row : numbers[old.items[i].row];
+        if (other != row) {
+            (void)ica_neighbour_offer(lists, row, (uint32_t)other,
+                                      ica_cosine_distance_across(rows, row, rows, other));
+        }
+    }
+    ica_neighbour_lists_clear(&old);
+    const struct ica_list_search search = search_of(rows, options, lists);
+    return status ? status : ica_neighbour_round(&search, &(bool){false}, err);
+}
+
 /* Of `n` neighbours found, those no farther than the `k`-th true one; `row` itself is none. */
 static size_t count_true(const struct ica_neighbour *found, const struct ica_neighbour *truth,
                          size_t k, uint32_t row)

@@ -33,6 +33,14 @@ enum ica_status ica_neighbour_graph(const struct ica_cosine_distance *rows,
                                     struct ica_neighbour_lists *lists,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* Replace a graph's `lists` after some of its rows were merged, which is quicker than a new graph:
+ * the old row i is now a part of row `numbers[i]`. Clear them even after a failure. ICA_ENOMEM. */
+enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *rows,
+                                             const struct ica_graph_options *options,
+                                             const size_t numbers[],
+                                             struct ica_neighbour_lists *lists,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
 /* The share of the true nearest neighbours that sorted `lists` have, from `n_sample` of the rows,
  * drawn evenly and compared with all. A neighbour counts as true if it is no farther than the
  * farthest true one. ICA_ENOMEM. */
