@@ -78,14 +78,16 @@ def embed_once(programs: pathlib.Path, folder: pathlib.Path, photos: list[pathli
     """The cached file that has both models' embeddings of these photos of the folder."""
     file = CACHE / f"{name}.npy"
     if not file.exists():
-        rows: dict[str, list[float]] = collections.defaultdict(list)
+        rows: dict[str, list[Matrix]] = collections.defaultdict(list)
         for model in MODELS:
-            output = subprocess.check_output([programs / "image-cluster-ai", "embed", "--recursive",
-                                              "--model", model, folder])
-            for line in map(json.loads, output.splitlines()):
-                rows[line["path"]] += line["embedding"]
+            with tempfile.TemporaryFile() as output:
+                subprocess.check_call([programs / "image-cluster-ai", "embed", "--recursive", "--model", model, folder],
+                                      stdout=output)
+                output.seek(0)
+                for line in map(json.loads, output):
+                    rows[line["path"]].append(np.array(line["embedding"], np.float32))
         CACHE.mkdir(parents=True, exist_ok=True)
-        np.save(file, np.array([rows[str(photo)] for photo in photos], np.float32))
+        np.save(file, [np.concatenate(rows[str(photo)]) for photo in photos])
     return file
 
 
