@@ -96,6 +96,10 @@ class MainJob(unittest.TestCase):
     def test_varieties_are_told_apart(self):
         self.assertLessEqual({"green apples", "red apples"}, {group.name for group in cluster(ALL)})
 
+    def test_a_group_with_weak_evidence_has_the_theme_of_its_name(self):
+        themes = {group.name: group.theme for group in cluster(ALL, "--effort", "quick")}
+        self.assertNotIn("Other photos", (themes["pandas"], themes["roosters"]))
+
     def test_a_long_theme_is_divided(self):
         groups = [group for group in cluster(GROCERIES, "--clusters", "150") if len(group.kinds) > 1]
         sizes = collections.Counter(group.theme for group in groups)

@@ -223,6 +223,10 @@ enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
             const struct ica_cluster *cluster = &clustering->clusters[c];
             uint16_t theme =
                 ica_theme_of_images(rows->tree, rows->scores, cluster->members, cluster->n_members);
+            /* Blurred horses may be too faint for any theme, and still be named "horses". */
+            if (theme == ICA_NO_THEME && result->descriptions[c].has_noun) {
+                theme = rows->tree->names[result->descriptions[c].noun].theme;
+            }
             for (size_t m = 0; m < cluster->n_members; m++) {
                 found[cluster->members[m]].theme = theme;
             }

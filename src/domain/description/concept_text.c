@@ -168,6 +168,8 @@ static void take_name(const struct namer *self, size_t c, const struct ica_candi
                              (candidate->second == ICA_NO_NAME ? 1 : 2);
     group->draft.attributes = find_sayable(self, group, candidate->name == ICA_NO_NAME);
     out->score = candidate->support;
+    out->has_noun = name && candidate->second == ICA_NO_NAME;
+    out->noun = candidate->name;
     out->is_broad = name ? name->level > ICA_CONCEPT_BASIC || name->size > MAX_SUBJECT_NAMES
                          : candidate->name == ICA_NO_NAME;
     ica_draft_write(self->input, group->draft, out->text, sizeof out->text);

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "domain/events/occasions.h"
 
@@ -32,6 +33,8 @@ struct ica_description {
     /* The heading that the cluster is listed under: "Dogs". In one result either all clusters have
      * a theme, or none has and this is "". */
     char theme[ICA_MAX_THEME];
+    bool has_noun; /* the text is built on one name of the vocabulary, which is `noun` */
+    uint16_t noun;
     struct ica_evidence evidence[ICA_MAX_EVIDENCE]; /* strongest first */
     size_t n_evidence;
     char suggestions[ICA_MAX_SUGGESTIONS][ICA_MAX_SUGGESTION]; /* the next best names, then "" */
