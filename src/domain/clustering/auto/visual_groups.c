@@ -18,8 +18,8 @@
 
 #define MIN_GROUP_SIZE   3
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
-#define N_CUTS           12   /* enough for the typical size to settle, even at a thousand */
-#define N_VOTES          3
+#define N_ROUNDS         3    /* the vote runs this often, and the cut at least as often */
+#define MAX_CUTS         12
 #define FIRST_KINDS      8   /* the first cut assumes this many kinds */
 #define FIRST_SIZE_SCALE 0.2 /* the size that it assumes, per root of the set's size */
 #define CENTRED_WEIGHT   8   /* cohesion's two terms are weighted relative to isolation */
@@ -173,10 +173,14 @@ static void list_joins(const struct cut *self, struct ica_visual_groups *out)
 static void cut_tree(struct cut *self, struct ica_visual_groups *out)
 {
     const struct ica_kind_tree *tree = &self->tree;
-    for (int round = 0; round < N_CUTS; round++) {
+    /* Kinds of a thousand take many cuts to reach. Ever finer cuts would end in pairs. */
+    bool is_growing = false;
+    for (int round = 0; round < (is_growing ? MAX_CUTS : N_ROUNDS); round++) {
+        double before = self->typical_size;
         choose_branches(self);
+        is_growing = self->typical_size > before;
     }
-    for (int round = 0; round < N_VOTES; round++) {
+    for (int round = 0; round < N_ROUNDS; round++) {
         for (size_t leaf = 0; leaf < tree->n_leaves; leaf++) {
             /* Two leaves have most of their links outside, even if they are a kind. */
             if (tree->branches[self->groups[leaf]].size > 2 * tree->branches[leaf].size) {
