@@ -37,7 +37,7 @@ endif()
 # The thread sanitizer finds nothing where there is one thread.
 set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.h|served\\.h|inference\\.h|engines\\.h|sqlite_index\\.h")
 # These compare long computations with reference results. Shorter tests run the same threads.
-set(ICA_ONLY_COMPARES "/test_(growth_reference|auto_reference|parity)\\.c$")
+set(ICA_ONLY_COMPARES "/test_(growth_reference|parity)\\.c$")
 
 # ica_tests(KIND libraries...): one executable and one test per KIND/test_*.c.
 function(ica_tests kind)
@@ -327,7 +327,7 @@ endforeach()
 # become free one at a time, and it would wait until they are all done.
 set(slow_tests integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
-  browser/progress integration/videos integration/collection_faults style/c unit/clustering unit/growth contract/auto_reference fuzz/decoder)
+  browser/progress integration/videos integration/collection_faults style/c unit/clustering fuzz/decoder)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)

@@ -10,7 +10,6 @@
 #include "domain/image/miniature.h"
 
 struct ica_capture;
-struct ica_weight_rows;
 
 /* A borrowed view; row i of both matrices belongs to image i. All values are finite. */
 struct ica_features {
@@ -20,12 +19,8 @@ struct ica_features {
     size_t n_classes;        /* 0 when the model has no classifier */
     size_t n_everyday; /* how many of the last classes are everyday classes (struct ica_model) */
     const float *probabilities; /* n x n_classes, each row sums to 1; NULL when n_classes is 0 */
-    /* Square roots of the probabilities, or NULL to compute them on demand. They may overwrite
-     * `probabilities`, which is then good only for ordering rows. */
-    const float *class_roots;
-    const struct ica_weight_rows *metric; /* the model's learnt linear metric, or NULL */
-    bool is_mapped;     /* a learnt metric has already been applied to the embeddings */
-    bool is_image_text; /* the model has a text encoder, as CLIP and SigLIP do */
+    bool is_mapped;             /* the embeddings are SigLIP's in its learnt metric, and more */
+    bool is_image_text;         /* the model has a text encoder, as CLIP and SigLIP do */
     /* n small thumbnails that confirm near-duplicates; NULL: the embeddings alone decide. */
     const struct ica_miniature *miniatures;
     /* n precomputed ids of near-duplicate sets, negative for other images; NULL: search for the

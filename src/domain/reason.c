@@ -31,8 +31,6 @@ enum phrase {
     MANY_NEIGHBOURS,
     ONE_ASKED,
     MANY_ASKED,
-    ONE_GIVEN_UP,
-    MANY_GIVEN_UP,
     ONE_UNDATED,
     MANY_UNDATED,
     ONE_RETIMED,
@@ -40,10 +38,7 @@ enum phrase {
     /* What `auto` found */
     SINGLE,
     NOTHING,
-    ALL_ALIKE,
-    ALL_DIVIDED,
-    SOME_DIVIDED,
-    BY_NAMES,
+    SORTED,
     EMPTY_CATEGORIES,
     GUESSED_CATEGORIES,
     POOR_NAMES,
@@ -90,12 +85,6 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [MANY_NEIGHBOURS] = IN("{n} neighbours", "{n} vizinhos", "{n} vecinos"),
     [ONE_ASKED] = IN("{n} group requested", "{n} grupo pedido", "{n} grupo pedido"),
     [MANY_ASKED] = IN("{n} groups requested", "{n} grupos pedidos", "{n} grupos pedidos"),
-    [ONE_GIVEN_UP] =
-        IN(" {n} was not compared with all others.", " {n} não foi comparada com todas as outras.",
-           " {n} no se comparó con todas las demás."),
-    [MANY_GIVEN_UP] = IN(" {n} were not compared with all others.",
-                         " {n} não foram comparadas com todas as outras.",
-                         " {n} no se compararon con todas las demás."),
     [ONE_UNDATED] =
         IN(" {n} image is undated.", " {n} imagem não tem data.", " {n} imagen no tiene fecha."),
     [MANY_UNDATED] = IN(" {n} images are undated.", " {n} imagens não têm data.",
@@ -113,32 +102,9 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [NOTHING] = IN("None of the {images} is similar enough to another to form a group.",
                    "Nenhuma das {images} é parecida o suficiente com outra para formar um grupo.",
                    "Ninguna de las {images} se parece lo suficiente a otra para formar un grupo."),
-    [ALL_ALIKE] = IN("All {images} form one group: on average, two of them match with a "
-                     "probability of {own}, and no split would be clearer.",
-                     "As {images} formam um só grupo: em média, duas delas têm {own} de "
-                     "correspondência, e nenhuma divisão seria mais clara.",
-                     "Las {images} forman un solo grupo: en promedio, dos de ellas tienen un {own} "
-                     "de coincidencia, y ninguna división sería más clara."),
-    [ALL_DIVIDED] =
-        IN("All {images} fell into {groups}, the clearest split found: on average, an image's "
-           "match is {own} with its own group and {next} with the closest images outside it.",
-           "As {images} formam {groups}, a divisão mais clara encontrada: em média, uma imagem tem "
-           "{own} de correspondência com o seu grupo e {next} com as mais parecidas fora dele.",
-           "Las {images} forman {groups}, la división más clara encontrada: en promedio, una "
-           "imagen tiene un {own} de coincidencia con su grupo y un {next} con las más parecidas "
-           "fuera de él."),
-    [SOME_DIVIDED] = IN(
-        "{grouped} of {images} fell into {groups}, the clearest split found: on average, an "
-        "image's match is {own} with its own group and {next} with the closest images outside it.",
-        "{grouped} das {images} formam {groups}, a divisão mais clara encontrada: em média, uma "
-        "imagem tem {own} de correspondência com o seu grupo e {next} com as mais parecidas fora "
-        "dele.",
-        "{grouped} de las {images} forman {groups}, la división más clara encontrada: en promedio, "
-        "una imagen tiene un {own} de coincidencia con su grupo y un {next} con las más parecidas "
-        "fuera de él."),
-    [BY_NAMES] = IN("The {images} were sorted by what they show into {found}.",
-                    "As {images} foram separadas pelo que mostram em {found}.",
-                    "Las {images} se repartieron según lo que muestran en {found}."),
+    [SORTED] = IN("The {images} were sorted by what they show into {found}.",
+                  "As {images} foram separadas pelo que mostram em {found}.",
+                  "Las {images} se repartieron según lo que muestran en {found}."),
 
     [EMPTY_CATEGORIES] = IN(" No image fits:", " Nenhuma imagem para:", " Ninguna imagen para:"),
     [GUESSED_CATEGORIES] = IN(" Only guessed:", " Apenas palpites:", " Solo conjeturas:"),
@@ -313,17 +279,11 @@ static void set_tally(struct writer *writer, const char *name, const struct ica_
     }
 }
 
-static enum phrase explain_auto(struct writer *writer)
+static enum phrase explain_auto(const struct ica_clustering *clustering)
 {
-    const struct ica_findings *findings = &writer->clustering->findings;
-    set_percent(writer, "own", 0, findings->certainty.own);
-    set_percent(writer, "next", 0, findings->certainty.next);
-    return writer->clustering->n == 1        ? SINGLE
-           : findings->found.n_clusters == 0 ? NOTHING
-           : findings->is_by_names           ? BY_NAMES
-           : findings->found.n_alone > 0     ? SOME_DIVIDED
-           : findings->found.n_clusters == 1 ? ALL_ALIKE
-                                             : ALL_DIVIDED;
+    return clustering->n == 1                           ? SINGLE
+           : clustering->findings.found.n_clusters == 0 ? NOTHING
+                                                        : SORTED;
 }
 
 static enum phrase explain_hdbscan(struct writer *writer)
@@ -378,7 +338,7 @@ static enum phrase explain(struct writer *writer)
 {
     switch (writer->options->strategy) {
     case ICA_STRATEGY_AUTO:
-        return explain_auto(writer);
+        return explain_auto(writer->clustering);
     case ICA_STRATEGY_AGGLOMERATIVE:
         return explain_agglomerative(writer);
     case ICA_STRATEGY_KMEANS:
@@ -393,15 +353,10 @@ static enum phrase explain(struct writer *writer)
     }
 }
 
-/* Write a caveat if the search was approximate or incomplete; returns the length. */
+/* Write a caveat if the search was approximate; returns the length. */
 static size_t write_caveat(struct writer *writer, char *out, size_t size)
 {
     const struct ica_neighbour_quality *neighbours = &writer->clustering->neighbours;
-    size_t n_given_up = writer->clustering->findings.certainty.n_given_up;
-    if (n_given_up > 0) {
-        set_integer(writer, "n", n_given_up);
-        return write_phrase(writer, n_given_up == 1 ? ONE_GIVEN_UP : MANY_GIVEN_UP, out, size);
-    }
     if (neighbours->approximate) {
         set_percent(writer, "recall", 1, neighbours->recall);
         return write_phrase(writer,

@@ -249,14 +249,13 @@ static void test_any_order_with_twins(void **state)
     }
 }
 
-static void check_samples(size_t n, size_t number, size_t sample_size)
+static void check_large(size_t n, size_t number)
 {
     struct test_random random = {9};
     struct ica_clustering_options options = options_number(number);
     struct ica_parallel threads = test_threads(2);
     struct images images;
     struct images shuffled;
-    options.sample_size = sample_size;
     random_images(&images, n, 8, 0.35, 50, &random);
     size_t *order = calloc(n, sizeof *order);
     assert_non_null(order);
@@ -277,17 +276,16 @@ static void check_samples(size_t n, size_t number, size_t sample_size)
     images_clear(&images);
 }
 
-/* More images than a sample holds. The samples of 2 end with images left. */
-static void test_samples(void **state)
+/* Enough images for the approximate search of neighbours. */
+static void test_large_sets(void **state)
 {
     (void)state;
-    check_samples(600, 0, 128);
-    check_samples(400, 5, 20);
-    check_samples(300, 10, 2);
+    check_large(600, 0);
+    check_large(400, 5);
+    check_large(300, 10);
 }
 
-/* Six images each of more groups than a sample has images: most groups are met with one image. */
-static void test_more_groups_than_a_sample(void **state)
+static void test_many_small_groups(void **state)
 {
     (void)state;
     enum { N_GROUPS = 100, SIZE = 6, WIDE = 256 };
@@ -309,7 +307,6 @@ static void test_more_groups_than_a_sample(void **state)
         .features = {.n = N_GROUPS * SIZE, .dim = WIDE, .embeddings = embeddings[0]},
     };
     struct ica_clustering_options options = ica_clustering_options_default();
-    options.sample_size = N_GROUPS / 2;
     struct ica_clustering result = cluster(&images, &options, NULL);
     check_form(&result, N_GROUPS * SIZE);
     assert_int_equal(result.n_clusters, N_GROUPS);
@@ -361,36 +358,32 @@ static void one_hot_image(struct images *images, size_t i, size_t hot)
 }
 
 /* Two images that are one, among images that have nothing in common with it: a group that is sure
- * of itself, also where a small sample knows only one of the two, or neither. */
+ * of itself. */
 static void test_twins_among_strangers(void **state)
 {
     (void)state;
     for (size_t n = 3; n <= DIM; n++) {
-        for (size_t sample_size = 0; sample_size < n; sample_size += 2) {
-            struct images images;
-            images_init(&images, n);
-            for (size_t i = 0; i < n; i++) {
-                one_hot_image(&images, i, i == n - 1 ? 0 : i);
-            }
-            struct ica_clustering_options options = ica_clustering_options_default();
-            options.sample_size = sample_size;
-            struct ica_clustering result = cluster(&images, &options, NULL);
-            check_form(&result, n);
-            const struct ica_membership *twins[] = {result.memberships, result.memberships + n - 1};
-            assert_int_equal(twins[0]->cluster, twins[1]->cluster);
-            assert_false(twins[0]->noise);
-            assert_int_equal(result.clusters[twins[0]->cluster].n_members, 2);
-            for (size_t i = 0; i < 2; i++) {
-                assert_true(twins[i]->probability == 1 && twins[i]->outlier_score == 0);
-            }
-            ica_clustering_clear(&result);
-            images_clear(&images);
+        struct images images;
+        images_init(&images, n);
+        for (size_t i = 0; i < n; i++) {
+            one_hot_image(&images, i, i == n - 1 ? 0 : i);
         }
+        struct ica_clustering_options options = ica_clustering_options_default();
+        struct ica_clustering result = cluster(&images, &options, NULL);
+        check_form(&result, n);
+        const struct ica_membership *twins[] = {result.memberships, result.memberships + n - 1};
+        assert_int_equal(twins[0]->cluster, twins[1]->cluster);
+        assert_false(twins[0]->noise);
+        assert_int_equal(result.clusters[twins[0]->cluster].n_members, 2);
+        for (size_t i = 0; i < 2; i++) {
+            assert_true(twins[i]->probability == 1 && twins[i]->outlier_score == 0);
+        }
+        ica_clustering_clear(&result);
+        images_clear(&images);
     }
 }
 
-/* Where each round settles its sample alone, the rounds end before the images do. */
-static void test_rounds_are_bounded(void **state)
+static void test_unrelated_images_stay_alone(void **state)
 {
     (void)state;
     enum { N_STRANGERS = 300, WIDE = 128 };
@@ -405,10 +398,9 @@ static void test_rounds_are_bounded(void **state)
         .features = {.n = N_STRANGERS, .dim = WIDE, .embeddings = embeddings[0]},
     };
     struct ica_clustering_options options = ica_clustering_options_default();
-    options.sample_size = 2;
     struct ica_clustering result = cluster(&images, &options, NULL);
     check_form(&result, N_STRANGERS);
-    assert_in_range(result.findings.certainty.n_given_up, 1, N_STRANGERS);
+    assert_int_equal(result.findings.found.n_alone, N_STRANGERS);
     ica_clustering_clear(&result);
 }
 
@@ -686,11 +678,6 @@ static void test_invalid_options(void **state)
     options.strategy = (enum ica_strategy)(ICA_STRATEGY_KMEANS + 1);
     expect_invalid(&images, &options, "strategy");
     options.strategy = ICA_STRATEGY_AUTO;
-    options.sample_size = 1;
-    expect_invalid(&images, &options, "sample size");
-    options.sample_size = ICA_MAX_SAMPLE_SIZE + 1;
-    expect_invalid(&images, &options, "sample size");
-    options.sample_size = 0;
     images.features.n = 0;
     expect_invalid(&images, &options, "images");
     images_clear(&images);
@@ -751,7 +738,6 @@ static void test_cancellation(void **state)
     random_images(&images, 200, 6, 0.4, 0, &random);
     for (size_t number = 0; number < test_rounds(15); number++) {
         struct ica_clustering_options options = options_number(number);
-        options.sample_size = 90;
         size_t n_looks = count_looks(&images, &options);
         assert_in_range(n_looks, 7, 1000);
         for (size_t steps = 0; steps < n_looks; steps++) {
@@ -773,11 +759,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_any_order_and_threads),
         cmocka_unit_test(test_any_order_with_twins),
-        cmocka_unit_test(test_samples),
-        cmocka_unit_test(test_more_groups_than_a_sample),
+        cmocka_unit_test(test_large_sets),
+        cmocka_unit_test(test_many_small_groups),
         cmocka_unit_test(test_more_than_a_matrix),
         cmocka_unit_test(test_twins_among_strangers),
-        cmocka_unit_test(test_rounds_are_bounded),
+        cmocka_unit_test(test_unrelated_images_stay_alone),
         cmocka_unit_test(test_identical_images),
         cmocka_unit_test(test_zero_vectors),
         cmocka_unit_test(test_representatives),

@@ -78,7 +78,6 @@ static void test_auto_takes_a_number(void **state)
         const struct ica_features features = {.n = n, .dim = DIM, .embeddings = values};
         struct ica_clustering_options options = ica_clustering_options_default();
         options.n_clusters = 1 + test_random_below(&random, n - n_twins);
-        options.sample_size = round % 2 ? 10 : 0;
         struct ica_clustering result;
         assert_int_equal(ica_clustering_run(&features, &options, ICA_WORK_ALONE, &result, NULL),
                          ICA_OK);

@@ -20,7 +20,6 @@ static const struct {
     struct ica_clustering_options options; /* unset members as by default */
 } cases[] = {
     {"auto", {.strategy = ICA_STRATEGY_AUTO}},
-    {"auto, in samples", {.strategy = ICA_STRATEGY_AUTO, .sample_size = 60}},
     {"auto, finer", {.strategy = ICA_STRATEGY_AUTO, .granularity = 0.4}},
     {"hdbscan", {.strategy = ICA_STRATEGY_HDBSCAN, .min_cluster_size = 4}},
     {"hdbscan, leaf", {.strategy = ICA_STRATEGY_HDBSCAN, .selection = ICA_SELECTION_LEAF}},
@@ -49,7 +48,6 @@ static struct ica_clustering_options options_of(size_t number)
     all.noise = own.noise ? own.noise : all.noise;
     all.selection = own.selection ? own.selection : all.selection;
     all.min_cluster_size = own.min_cluster_size ? own.min_cluster_size : all.min_cluster_size;
-    all.sample_size = own.sample_size;
     all.linkage = own.linkage ? own.linkage : all.linkage;
     all.n_clusters = own.n_clusters;
     all.distance_threshold = own.distance_threshold > 0 ? own.distance_threshold : -1;

@@ -326,7 +326,6 @@ static void test_too_many_rows(void **state)
     struct test_rows rows = test_rows_random(ICA_MAX_HIERARCHY_ROWS + 1, 4, 0.01, &random);
     struct ica_clustering_options options = ica_clustering_options_default();
     options.hierarchy = true;
-    options.sample_size = 64;
     struct ica_clustering result = cluster(&rows, &options, NULL);
     assert_int_equal(result.hierarchy.n, 0);
     ica_clustering_clear(&result);

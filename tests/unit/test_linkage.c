@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Average linkage against the textbook algorithm, and the sorted sums of scalar products. */
+/* Ward's linkage against the textbook algorithm, and the sorted sums of scalar products. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,20 +12,30 @@
 
 #define N 40
 
-static double mean_distance(const struct ica_distance_matrix *matrix, const size_t *groups,
-                            size_t a, size_t b)
+static double weights[N];
+
+/* The sum of squares of the union of groups `a` and `b`, from the costs of its pairs. */
+static double scatter(const struct ica_distance_matrix *matrix, const size_t *groups, size_t a,
+                      size_t b)
 {
     double sum = 0;
     size_t count = 0;
     for (size_t i = 0; i < N; i++) {
-        for (size_t j = 0; j < N; j++) {
-            if (groups[i] == a && groups[j] == b) {
-                sum += *ica_distance_matrix_at(matrix, i, j);
-                count++;
+        if (groups[i] == a || groups[i] == b) {
+            count++;
+            for (size_t j = 0; j < i; j++) {
+                sum += groups[j] == a || groups[j] == b ? *ica_distance_matrix_at(matrix, i, j) : 0;
             }
         }
     }
-    return sum / (double)count;
+    return 2 * sum / (double)count;
+}
+
+static double cost(const struct ica_distance_matrix *matrix, const size_t *groups, size_t a,
+                   size_t b)
+{
+    return scatter(matrix, groups, a, b) - scatter(matrix, groups, a, a) -
+           scatter(matrix, groups, b, b);
 }
 
 /* Join the two nearest groups, looking at all pairs of rows each time. */
@@ -34,10 +44,8 @@ static struct ica_edge naive_step(const struct ica_distance_matrix *matrix, size
     struct ica_edge best = {.weight = HUGE_VAL};
     for (size_t a = 0; a < N; a++) {
         for (size_t b = a + 1; b < N; b++) {
-            if (groups[a] == a && groups[b] == b &&
-                mean_distance(matrix, groups, a, b) < best.weight) {
-                best = (struct ica_edge){
-                    .a = a, .b = b, .weight = mean_distance(matrix, groups, a, b)};
+            if (groups[a] == a && groups[b] == b && cost(matrix, groups, a, b) < best.weight) {
+                best = (struct ica_edge){.a = a, .b = b, .weight = cost(matrix, groups, a, b)};
             }
         }
     }
@@ -59,9 +67,9 @@ static void test_linkage_is_the_naive_one(void **state)
         assert_int_equal(ica_distance_matrix_init(&matrix, N, NULL), ICA_OK);
         assert_int_equal(ica_distance_matrix_init(&copy, N, NULL), ICA_OK);
         for (size_t i = 0; i < N * (N - 1) / 2; i++) {
-            matrix.values[i] = copy.values[i] = test_random_double(&random) - 0.5;
+            matrix.values[i] = copy.values[i] = test_random_double(&random);
         }
-        assert_int_equal(ica_average_linkage(&copy, edges, NULL), ICA_OK);
+        assert_int_equal(ica_ward_linkage(&copy, weights, edges, NULL), ICA_OK);
         ica_index_fill(groups, N);
         for (size_t i = 0; i + 1 < N; i++) {
             struct ica_edge expected = naive_step(&matrix, groups);
@@ -79,7 +87,7 @@ static void test_equal_distances(void **state)
     struct ica_distance_matrix matrix;
     struct ica_edge edges[N];
     assert_int_equal(ica_distance_matrix_init(&matrix, N, NULL), ICA_OK);
-    assert_int_equal(ica_average_linkage(&matrix, edges, NULL), ICA_OK);
+    assert_int_equal(ica_ward_linkage(&matrix, weights, edges, NULL), ICA_OK);
     for (size_t i = 0; i + 1 < N; i++) {
         assert_true(edges[i].a < edges[i].b);
         assert_true(edges[i].weight == 0);
@@ -93,7 +101,7 @@ static void test_single_row(void **state)
     struct ica_distance_matrix matrix;
     struct ica_edge edge;
     assert_int_equal(ica_distance_matrix_init(&matrix, 1, NULL), ICA_OK);
-    assert_int_equal(ica_average_linkage(&matrix, &edge, NULL), ICA_OK);
+    assert_int_equal(ica_ward_linkage(&matrix, weights, &edge, NULL), ICA_OK);
     ica_distance_matrix_clear(&matrix);
     assert_int_equal(ica_distance_matrix_init(&matrix, ICA_MAX_DISTANCE_MATRIX + 1, NULL),
                      ICA_EINVALID);
@@ -183,6 +191,9 @@ static void test_sort_is_stable(void **state)
 
 int main(void)
 {
+    for (size_t i = 0; i < N; i++) {
+        weights[i] = 1;
+    }
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_linkage_is_the_naive_one),
         cmocka_unit_test(test_equal_distances),

@@ -36,7 +36,7 @@ static void test_auto(void **state)
     (void)state;
     static const struct example examples[] = {
         {AUTO,
-         {.n = 1, .findings = {.found = {1, 0}, .certainty = {.own = 1}}},
+         {.n = 1, .findings = {.found = {1, 0}}},
          {"There is only one image, so it forms its own group.",
           "Há apenas uma imagem, que forma o seu próprio grupo.",
           "Solo hay una imagen, que forma su propio grupo."}},
@@ -46,35 +46,7 @@ static void test_auto(void **state)
           "Nenhuma das 5 imagens é parecida o suficiente com outra para formar um grupo.",
           "Ninguna de las 5 imágenes se parece lo suficiente a otra para formar un grupo."}},
         {AUTO,
-         {.n = 5, .findings = {.found = {1, 0}, .certainty = {0.874, 0, 0}}},
-         {"All 5 images form one group: on average, two of them match with a probability of 87 %, "
-          "and no split would be clearer.",
-          "As 5 imagens formam um só grupo: em média, duas delas têm 87% de correspondência, e "
-          "nenhuma divisão seria mais clara.",
-          "Las 5 imágenes forman un solo grupo: en promedio, dos de ellas tienen un 87" NBSP
-          "% de coincidencia, y ninguna división sería más clara."}},
-        {AUTO,
-         {.n = 30, .findings = {.found = {6, 0}, .certainty = {0.96, 0.04, 0}}},
-         {"All 30 images fell into 6 groups, the clearest split found: on average, an image's "
-          "match is 96 % with its own group and 4 % with the closest images outside it.",
-          "As 30 imagens formam 6 grupos, a divisão mais clara encontrada: em média, uma imagem "
-          "tem 96% de correspondência com o seu grupo e 4% com as mais parecidas fora dele.",
-          "Las 30 imágenes forman 6 grupos, la división más clara encontrada: en promedio, una "
-          "imagen tiene un 96" NBSP "% de coincidencia con su grupo y un 4" NBSP
-          "% con las más parecidas fuera de él."}},
-        {AUTO,
-         {.n = 3, .findings = {.found = {1, 1}, .certainty = {0.74, 0.01, 1}}},
-         {"2 of 3 images fell into 1 group, the clearest split found: on average, an image's match "
-          "is 74 % with its own group and 1 % with the closest images outside it. 1 was not "
-          "compared with all others.",
-          "2 das 3 imagens formam 1 grupo, a divisão mais clara encontrada: em média, uma imagem "
-          "tem 74% de correspondência com o seu grupo e 1% com as mais parecidas fora dele. 1 não "
-          "foi comparada com todas as outras.",
-          "2 de las 3 imágenes forman 1 grupo, la división más clara encontrada: en promedio, una "
-          "imagen tiene un 74" NBSP "% de coincidencia con su grupo y un 1" NBSP
-          "% con las más parecidas fuera de él. 1 no se comparó con todas las demás."}},
-        {AUTO,
-         {.n = 9, .findings = {.found = {2, 3}, .is_by_names = true}},
+         {.n = 9, .findings = {.found = {2, 3}}},
          {"The 9 images were sorted by what they show into 2 groups and 3 ungrouped images.",
           "As 9 imagens foram separadas pelo que mostram em 2 grupos e 3 imagens sem grupo.",
           "Las 9 imágenes se repartieron según lo que muestran en 2 grupos y 3 imágenes sin "
@@ -234,11 +206,7 @@ static void test_the_longest_fit(void **state)
     struct ica_clustering clustering = {
         .n = INT32_MAX,
         .neighbours = {.recall = 0.899},
-        .findings = {.found = many,
-                     .before = many,
-                     .after = more,
-                     .certainty = {1, 1, 0},
-                     .n_retimed = INT32_MAX},
+        .findings = {.found = many, .before = many, .after = more, .n_retimed = INT32_MAX},
     };
     struct ica_clustering_options options = {
         .min_cluster_size = ICA_MAX_MIN_CLUSTER_SIZE,
@@ -250,9 +218,7 @@ static void test_the_longest_fit(void **state)
     };
     size_t longest = 0;
     for (int strategy = ICA_STRATEGY_AUTO; strategy <= ICA_STRATEGY_EVENTS; strategy++) {
-        bool is_auto = strategy == ICA_STRATEGY_AUTO;
         options.strategy = (enum ica_strategy)strategy;
-        clustering.findings.certainty.n_given_up = is_auto ? INT32_MAX : 0;
         clustering.neighbours.approximate = strategy == ICA_STRATEGY_HDBSCAN;
         for (int language = 0; language < ICA_LANGUAGE_COUNT; language++) {
             char text[ICA_MAX_REASON];

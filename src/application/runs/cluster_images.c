@@ -508,7 +508,7 @@ static enum ica_status name_groups(struct ica_run *run, const struct ica_run_gro
     if (run->preview.show && (is_captioner || (is_cascade && !has_used_names))) {
         status = preview(run, grouping, result, err);
     }
-    if (!status && describer && !is_captioner && !result->clustering.findings.is_by_names) {
+    if (!status && describer && !is_captioner && !has_used_names) {
         status = ica_run_check_groups(grouping, &result->clustering, err);
     }
     return status ? status : describe(run, grouping, describer, result, err);

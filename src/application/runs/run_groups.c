@@ -2,75 +2,9 @@
 /* Finds a run's groups and themes (parent categories). */
 #include "application/runs/run_steps.h"
 
-#include <math.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
-
 #include "application/runs/run_features.h"
-#include "base/file_io.h"
-#include "base/memory.h"
 #include "domain/themes/contents.h"
 #include "domain/themes/continuum.h"
-
-/* ---- Roots of class probabilities ----
- * Grouping compares the square roots of class probabilities, describing needs the probabilities. In
- * a large run the two take the same memory, one after the other: meanwhile the probabilities are
- * spilled to an unlinked temporary file. */
-
-static size_t count(const struct ica_run_features *features)
-{
-    return features->view.n * features->view.n_classes;
-}
-
-/* Replace the probabilities with their square roots. Returns the spill file's descriptor, or 0,
- * with nothing changed, if it cannot be written. */
-static int class_roots_begin(struct ica_run_features *features)
-{
-    const char *folder;
-    size_t n = count(features);
-    int file = features->view.n > ICA_SMALL_RUN && n > 0 ? ica_temporary_file_open(&folder) : 0;
-    if (file <= 0) {
-        return 0;
-    }
-    if (ica_file_write_all(file, features->probabilities, n * sizeof(float), NULL)) {
-        (void)close(file);
-        return 0;
-    }
-    for (size_t i = 0; i < n; i++) {
-        features->probabilities[i] = sqrtf(features->probabilities[i]);
-    }
-    features->view.class_roots = features->probabilities;
-    return file;
-}
-
-static bool read_all(int file, float *numbers, size_t size)
-{
-    size_t done = 0;
-    for (ssize_t n = 1; n > 0 && done != size;) {
-        n = pread(file, (char *)numbers + done, size - done, (off_t)done);
-        done += n > 0 ? (size_t)n : 0;
-    }
-    return done == size;
-}
-
-/* Restore the probabilities from `file` and close it. Does nothing for 0. */
-static void class_roots_end(struct ica_run_features *features, int file)
-{
-    size_t n = count(features);
-    if (file == 0) {
-        return;
-    }
-    if (!read_all(file, features->probabilities, n * sizeof(float))) {
-        for (size_t i = 0; i < n; i++) { /* squaring restores them, up to rounding */
-            features->probabilities[i] *= features->probabilities[i];
-        }
-    }
-    (void)close(file);
-    features->view.class_roots = NULL;
-}
-
-/* ---- Grouping ---- */
 
 #define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
 
@@ -116,26 +50,6 @@ static enum ica_status sort_continuum(const struct ica_run_grouping *grouping,
     return ica_continuum_sort(visual, scores->rows.tree, scores->scores, labels, err);
 }
 
-static enum ica_status finish_groups(const struct ica_run_grouping *grouping,
-                                     struct ica_visual_groups *visual, struct ica_clustering *out,
-                                     struct ica_error *err)
-{
-    const struct ica_row_groups groups =
-        ica_rows_divide(visual->all, visual->groups, visual->n_groups, &visual->memory);
-    if (visual->memory.failed) {
-        return ica_error_nomem(err, "the clustering");
-    }
-    for (size_t g = 0; g < groups.n; g++) {
-        if (groups.items[g].n == 1) {
-            visual->groups[groups.items[g].items[0]] = ICA_NOISE;
-        }
-    }
-    const struct ica_found_groups found = {
-        visual->groups, visual->n_groups, {.is_by_names = true}, visual->joins};
-    return ica_clustering_of_found(visual->features, &found, &grouping->options->clustering,
-                                   grouping->scores->work, out, err);
-}
-
 static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
                                         struct ica_clustering *out, struct ica_error *err)
 {
@@ -143,6 +57,7 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     struct ica_run_scores *scores = grouping->scores;
     const struct ica_features *features = NULL;
     struct ica_visual_groups visual = {0};
+    struct ica_found_groups found = {0};
     enum ica_status status = ica_clustering_options_check(&options->clustering, err);
     status = status ? status : ica_run_scores_embed_doubtful(scores, err);
     status = status ? status : ica_run_scores_best_features(scores, &features, err);
@@ -150,7 +65,10 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     if (!status && options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0) {
         status = sort_continuum(grouping, &visual, err);
     }
-    status = status ? status : finish_groups(grouping, &visual, out, err);
+    status = status ? status : ica_visual_groups_finish(&visual, &found, err);
+    status = status ? status
+                    : ica_clustering_of_found(features, &found, &options->clustering, scores->work,
+                                              out, err);
     ica_visual_groups_clear(&visual);
     return status;
 }
@@ -158,15 +76,10 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
 enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
                                     struct ica_clustering *out, struct ica_error *err)
 {
-    if (ica_run_grouping_uses_names(grouping)) {
-        return group_by_subject(grouping, out, err);
-    }
-    const struct ica_clustering_options *options = &grouping->options->clustering;
-    int file = options->strategy == ICA_STRATEGY_AUTO ? class_roots_begin(grouping->features) : 0;
-    enum ica_status status =
-        ica_clustering_run(&grouping->features->view, options, grouping->scores->work, out, err);
-    class_roots_end(grouping->features, file);
-    return status;
+    return ica_run_grouping_uses_names(grouping)
+               ? group_by_subject(grouping, out, err)
+               : ica_clustering_run(&grouping->features->view, &grouping->options->clustering,
+                                    grouping->scores->work, out, err);
 }
 
 enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,

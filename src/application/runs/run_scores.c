@@ -16,8 +16,10 @@
 
 #define BATCH ICA_SIGLIP_BATCH /* images between two calls of the monitor */
 
-/* The default model sees textures that SigLIP misses. Chosen with bench/scoreboard.py. */
+/* What counts beside SigLIP's embedding. The default model sees textures that SigLIP misses, and
+ * the names' scores tell a kind from its colour or setting. Chosen with bench/scoreboard.py. */
 #define DEFAULT_MODEL_WEIGHT 0.63F
+#define NAMES_WEIGHT         0.52F
 #define DOUBTFUL_SHARE       0.15F              /* an image is doubtful if its best name has less */
 #define DOUBTFUL_RATE        8                  /* how much more often such images are sampled */
 #define GOLDEN_RATIO         0.6180339887498949 /* its multiples spread evenly, modulo 1 */
@@ -348,16 +350,18 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struc
     return status ? status : embed_by_priority(self, order, priorities, err);
 }
 
-/* Write a row's SigLIP embedding in the learnt metric, followed by the default model's. */
+/* Write a row's SigLIP embedding in the learnt metric, its scores, and the default model's. */
 static void join_row(const struct ica_run_scores *self, const struct ica_weight_rows *metric,
                      size_t row, const float *siglip, float out[])
 {
-    size_t dim = self->joined.dim - metric->n;
+    size_t dim = self->joined.dim - metric->n - ICA_NAME_VECTOR_DIM;
+    float *own = out + metric->n + ICA_NAME_VECTOR_DIM;
     ica_weight_rows_apply(metric, siglip, out);
     (void)ica_unit_length(out, metric->n, out);
-    (void)ica_unit_length(self->features->embeddings + row * dim, dim, out + metric->n);
+    ica_name_scores_hash(&self->scores[row], NAMES_WEIGHT, out + metric->n);
+    (void)ica_unit_length(self->features->embeddings + row * dim, dim, own);
     for (size_t k = 0; k < dim; k++) {
-        out[metric->n + k] *= DEFAULT_MODEL_WEIGHT;
+        own[k] *= DEFAULT_MODEL_WEIGHT;
     }
 }
 
@@ -369,11 +373,12 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
     const struct ica_weight_rows *metric =
         self->is_default_model && n_seen > 0
             ? ica_second_embedder_model(self->engine->siglip)->metric
-            : own->metric;
-    if (!metric) {
-        return ICA_OK;
+            : self->engine->embedder->model.metric;
+    enum ica_status status = metric ? ica_run_scores_update(self, err) : ICA_OK;
+    if (status || !metric) {
+        return status;
     }
-    size_t dim = metric->n + (self->is_default_model ? own->dim : 0);
+    size_t dim = metric->n + ICA_NAME_VECTOR_DIM + (self->is_default_model ? own->dim : 0);
     float *joined = ica_scratch_array(&self->scratch, own->n, dim * sizeof *joined);
     float *estimates =
         ica_scratch_array(&self->scratch, ICA_ESTIMATE_BLOCK, metric->dim * sizeof *estimates);
@@ -388,11 +393,10 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .for_duplicates = own};
     *out = &self->joined;
     struct ica_estimator *estimator = NULL;
-    enum ica_status status =
-        n_seen == own->n
-            ? ICA_OK
-            : ica_estimator_fit(&estimator, own, &self->rows.tree->vocabulary->projection,
-                                self->siglip, metric->dim, self->work.parallel, err);
+    status = n_seen == own->n
+                 ? ICA_OK
+                 : ica_estimator_fit(&estimator, own, &self->rows.tree->vocabulary->projection,
+                                     self->siglip, metric->dim, self->work.parallel, err);
     for (size_t row = 0; row < own->n && !status; row++) {
         size_t at = row % ICA_ESTIMATE_BLOCK;
         if (estimator && at == 0 &&

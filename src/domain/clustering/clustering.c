@@ -4,7 +4,7 @@
  *   1. check the parameters and that all numbers are finite
  *   2. put the images into an order by content            canonical_order.h
  *   3. distances between them, as they are asked for      cosine_distance.h
- *   4. the strategy                                       hdbscan.h, auto_clustering.h,
+ *   4. the strategy                                       hdbscan.h, visual_groups.h,
  *                                                         agglomerative.h, spherical_kmeans.h,
  *                                                         events.h
  *   5. finer or coarser, if asked for                     dendrogram.h
@@ -24,7 +24,7 @@
 #include "base/memory.h"
 #include "domain/clustering/agglomerative/agglomerative.h"
 #include "domain/clustering/arrangement.h"
-#include "domain/clustering/auto/auto_clustering.h"
+#include "domain/clustering/auto/visual_groups.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/density/hdbscan.h"
 #include "domain/clustering/hierarchy/dendrogram.h"
@@ -41,6 +41,7 @@ struct job {
     const int32_t *groups; /* that are known, by row of the features; NULL: they are to be found */
     size_t n_groups;
     const struct ica_found_groups *found; /* stands in for the strategy; may be NULL */
+    struct ica_visual_groups visual;      /* what `auto` found, if it ran here */
     size_t *order; /* of the images by content: row i here is row order[i] of the features */
     struct ica_cosine_distance rows;
     struct ica_partition partition;
@@ -72,13 +73,6 @@ static enum ica_status order_rows(struct job *job, const struct ica_features *fe
 
 /* ---- The strategies ---------------------------------------------------------------------------
  */
-
-static enum ica_status run_auto(struct job *job, struct ica_error *err)
-{
-
-    return ica_auto_clustering_run(job->features, job->order, &job->rows, job->options->sample_size,
-                                   job->work, &job->partition, &job->out->findings.certainty, err);
-}
 
 static enum ica_status run_density(struct job *job, struct ica_error *err)
 {
@@ -126,34 +120,41 @@ static enum ica_status run_events(struct job *job, struct ica_error *err)
     return ica_events_run(&input, job->work, &job->partition, &job->out->findings, err);
 }
 
-static enum ica_status take_groups(struct job *job, const int32_t groups[], size_t n_groups,
+static enum ica_status take_groups(struct job *job, struct ica_found_groups found,
                                    struct ica_error *err)
 {
     struct ica_partition *partition = &job->partition;
     enum ica_status status = ica_partition_init(partition, job->features->n, err);
     for (size_t i = 0; i < partition->n && !status; i++) {
-        partition->labels[i] = groups[job->order[i]];
+        partition->labels[i] = found.groups[job->order[i]];
     }
     if (!status) {
-        status = ica_partition_resize(partition, n_groups, err);
+        status = ica_partition_resize(partition, found.n_groups, err);
     }
     if (!status) {
         status = ica_partition_compact(partition, err);
     }
-    partition->joins = job->found ? job->found->joins : NULL;
+    partition->joins = found.joins;
     return status ? status : ica_rate(partition, &job->rows, job->work, err);
+}
+
+static enum ica_status run_auto(struct job *job, struct ica_error *err)
+{
+    struct ica_found_groups found = {0};
+    enum ica_status status = ica_visual_groups_find(job->features, job->work, &job->visual, err);
+    status = status ? status : ica_visual_groups_finish(&job->visual, &found, err);
+    return status ? status : take_groups(job, found, err);
 }
 
 static enum ica_status run_strategy(struct job *job, struct ica_error *err)
 {
     if (job->groups && job->options->strategy != ICA_STRATEGY_EVENTS) {
-        return take_groups(job, job->groups, job->n_groups, err);
+        return take_groups(job, (struct ica_found_groups){job->groups, job->n_groups, NULL}, err);
     }
     (void)snprintf(job->out->strategy, sizeof job->out->strategy, "%s",
                    ica_strategy_name(job->options->strategy));
     if (job->found) {
-        job->out->findings = job->found->findings;
-        return take_groups(job, job->found->groups, job->found->n_groups, err);
+        return take_groups(job, *job->found, err);
     }
     switch (job->options->strategy) {
     case ICA_STRATEGY_AUTO:
@@ -338,6 +339,7 @@ static enum ica_status run(struct job *job, struct ica_error *err)
         status = finish(job, err);
     }
     ica_partition_clear(&job->partition);
+    ica_visual_groups_clear(&job->visual);
     ica_cosine_distance_clear(&job->rows);
     free(job->order);
     if (status) {

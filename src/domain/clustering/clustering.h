@@ -20,8 +20,8 @@
 #include "domain/features.h"
 
 /* One image's cluster and scores. The meaning of `probability` and `outlier_score` depends on the
- * strategy; for HDBSCAN they are its membership strength and GLOSH, for auto see auto_clustering.c,
- * and for agglomerative, k-means and clusters that a granularity has changed see rating.h. */
+ * strategy; for HDBSCAN they are its membership strength and GLOSH, and for the others and for
+ * clusters that a granularity has changed see rating.h. */
 struct ica_membership {
     int32_t cluster; /* index into clusters[]; after the noise policy never ICA_NOISE */
     int32_t nearest; /* nearest other cluster by mean cosine distance, never an unclustered one;
@@ -86,16 +86,8 @@ enum ica_status ica_clustering_of_groups(const struct ica_features *features,
                                          struct ica_work work, struct ica_clustering *out,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Groups that were found by other means, in place of the strategy. */
-struct ica_found_groups {
-    const int32_t *groups; /* as for ica_clustering_of_groups() */
-    size_t n_groups;
-    struct ica_findings findings;
-    const struct ica_edge *joins; /* as in struct ica_partition; may be NULL */
-};
-
-/* Like ica_clustering_run(), but starting from `found`: the granularity and the noise policy
- * apply. */
+/* Like ica_clustering_run(), with `found` in place of the strategy: the granularity and the noise
+ * policy apply. */
 enum ica_status ica_clustering_of_found(const struct ica_features *features,
                                         const struct ica_found_groups *found,
                                         const struct ica_clustering_options *options,

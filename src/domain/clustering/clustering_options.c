@@ -147,11 +147,6 @@ enum ica_status ica_clustering_options_check(const struct ica_clustering_options
                                  expected);
         }
     }
-    if (options->sample_size != 0 && (options->sample_size < ICA_MIN_SAMPLE_SIZE ||
-                                      options->sample_size > ICA_MAX_SAMPLE_SIZE)) {
-        return ica_error_set(err, ICA_EINVALID, "The sample size must be %d to %d.",
-                             ICA_MIN_SAMPLE_SIZE, ICA_MAX_SAMPLE_SIZE);
-    }
     return ICA_OK;
 }
 

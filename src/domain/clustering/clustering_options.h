@@ -18,9 +18,6 @@
 #define ICA_MAX_MIN_CLUSTER_SIZE     1000000
 #define ICA_DEFAULT_MIN_CLUSTER_SIZE 5
 #define ICA_MAX_MIN_SAMPLES          1000
-#define ICA_MIN_SAMPLE_SIZE          2
-#define ICA_MAX_SAMPLE_SIZE          4096
-#define ICA_DEFAULT_SAMPLE_SIZE      2000
 #define ICA_MAX_CLUSTERS_ASKED       1000000
 #define ICA_MAX_DISTANCE_THRESHOLD   100000
 #define ICA_MAX_SEED                 4294967295
@@ -54,9 +51,6 @@ struct ica_clustering_options {
     double distance_threshold;
     /* For ICA_STRATEGY_KMEANS: seeds the initial centres */
     uint64_t seed;
-    /* For ICA_STRATEGY_AUTO: how many images of a larger set are compared pairwise at a time; 0 =
-     * ICA_DEFAULT_SAMPLE_SIZE */
-    size_t sample_size;
     /* Where to cut the dendrogram (ica_granularity_clusters()): -1 = one cluster, 0 = the
      * strategy's choice, 1 = all singletons. Noise images count as singletons, unless
      * ICA_NOISE_ASSIGN assigns them first. Singletons after the cut are noise, which

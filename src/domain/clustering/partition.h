@@ -34,6 +34,13 @@ struct ica_partition {
     bool is_sequence;
 };
 
+/* Groups by row of the features, before they become a partition. Everything is borrowed. */
+struct ica_found_groups {
+    const int32_t *groups; /* below `n_groups`, or ICA_NOISE; a group may be empty */
+    size_t n_groups;
+    const struct ica_edge *joins; /* as in struct ica_partition; may be NULL */
+};
+
 /* Allocate `n` zeroed rows and no clusters. Fails with ICA_ENOMEM. */
 enum ica_status ica_partition_init(struct ica_partition *partition, size_t n,
                                    struct ica_error *err) ICA_MUST_CHECK;

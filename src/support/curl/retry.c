@@ -2,7 +2,7 @@
 /* Exponential backoff with jitter from a hash. */
 #include "support/curl/retry.h"
 
-#include <stdint.h>
+#include "base/random.h"
 
 bool ica_retry_status(long http_status)
 {
@@ -19,15 +19,6 @@ bool ica_retry_status(long http_status)
     }
 }
 
-/* The finalizer of SplitMix64, as a number in [0, 1). */
-static double hash(uint64_t x)
-{
-    x = (x ^ x >> 30) * UINT64_C(0xBF58476D1CE4E5B9);
-    x = (x ^ x >> 27) * UINT64_C(0x94D049BB133111EB);
-    x ^= x >> 31;
-    return (double)(x >> 11) * 0x1p-53;
-}
-
 double ica_retry_delay_s(double first_s, size_t attempt, size_t who, double retry_after_s)
 {
     double delay_s = first_s;
@@ -35,7 +26,7 @@ double ica_retry_delay_s(double first_s, size_t attempt, size_t who, double retr
         delay_s *= 2;
     }
     delay_s = delay_s < ICA_MAX_BACKOFF_S ? delay_s : ICA_MAX_BACKOFF_S;
-    uint64_t seed = ((uint64_t)who + 1) * UINT64_C(0x9E3779B97F4A7C15) + attempt;
-    delay_s *= 0.75 + 0.5 * hash(seed);
+    struct ica_random random = {(uint64_t)who * UINT64_C(0x9E3779B97F4A7C15) + attempt};
+    delay_s *= 0.75 + 0.5 * ica_random_real(&random);
     return delay_s > retry_after_s ? delay_s : retry_after_s;
 }

@@ -329,8 +329,7 @@ static enum ica_status read_features(struct ica_collections *collections, struct
 
 /* The old assignments, updated for ungrouped images that now have a group, plus those of the new
  * images. New members come last in their group. */
-static struct ica_assignment *make_assignments(const struct grower *grower,
-                                               const struct ica_growth *growth, size_t *n)
+static struct ica_assignment *make_assignments(const struct grower *grower, size_t *n)
 {
     const struct ica_grouping *grouping = grower->grouping;
     struct ica_assignment *assignments =
@@ -344,11 +343,11 @@ static struct ica_assignment *make_assignments(const struct grower *grower,
     *n = grouping->n_assignments;
     for (size_t row = 0; row < grower->n; row++) {
         struct ica_assignment place = {.image = grower->numbers[row],
-                                       .group = merged_group_of(grower, growth->clusters[row]),
+                                       .group = merged_group_of(grower, grower->clusters[row]),
                                        .position = UINT32_MAX};
         if (row >= grower->n_known) {
             assignments[(*n)++] = place;
-        } else if (growth->changes[row] != ICA_GROWTH_KEPT) {
+        } else if (place.group >= grower->snapshot->collection.next_group) {
             *(struct ica_assignment *)bsearch(&place, assignments, grouping->n_assignments,
                                               sizeof *assignments, ica_assignment_compare) = place;
         }
@@ -359,14 +358,14 @@ static struct ica_assignment *make_assignments(const struct grower *grower,
 
 /* New groups get their texts afterwards: naming/group_names.h. */
 static enum ica_status store_grouping(struct ica_collections *collections,
-                                      const struct grower *grower, const struct ica_growth *growth,
+                                      const struct grower *grower, int64_t next_group,
                                       struct ica_error *err)
 {
     struct ica_grouping out = *grower->grouping;
-    struct ica_assignment *assignments = make_assignments(grower, growth, &out.n_assignments);
+    struct ica_assignment *assignments = make_assignments(grower, &out.n_assignments);
     out.assignments = assignments;
     enum ica_status status =
-        assignments ? ica_grouping_put(collections, grower->snapshot, &out, growth->next_id, err)
+        assignments ? ica_grouping_put(collections, grower->snapshot, &out, next_group, err)
                     : ica_error_nomem(err, "a grouping");
     free(assignments);
     return status;
@@ -378,31 +377,21 @@ static enum ica_status grow(struct ica_collections *collections, const struct gr
                             const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    const struct ica_growth_input input = {
-        .features =
-            {
-                .n = grower->n,
-                .dim = grower->model->dim,
-                .embeddings = grower->embeddings,
-                .n_classes = grower->model->n_classes,
-                .n_everyday = grower->model->n_everyday,
-                .metric = grower->model->metric,
-                .is_image_text = grower->model->text.input[0] != 0,
-                .probabilities = grower->model->n_classes ? grower->probabilities : NULL,
-            },
-        .n_known = grower->n_known,
-        .clusters = grower->clusters,
-        .next_id = grower->snapshot->collection.next_group,
+    const struct ica_model *model = grower->model;
+    const struct ica_features features = {
+        .n = grower->n,
+        .dim = model->dim,
+        .embeddings = grower->embeddings,
+        .n_classes = model->n_classes,
+        .n_everyday = model->n_everyday,
+        .probabilities = model->n_classes ? grower->probabilities : NULL,
+        .is_image_text = model->text.input[0] != 0,
     };
-    struct ica_growth growth = {0};
+    const struct ica_work work = {&config->engine->executor->parallel, monitor};
+    int64_t next_group = grower->snapshot->collection.next_group;
     enum ica_status status =
-        ica_growth_run(&input, (struct ica_work){&config->engine->executor->parallel, monitor},
-                       &growth, NULL, err);
-    if (!status) {
-        status = store_grouping(collections, grower, &growth, err);
-    }
-    ica_growth_clear(&growth);
-    return status;
+        ica_growth_run(&features, grower->n_known, work, grower->clusters, &next_group, err);
+    return status ? status : store_grouping(collections, grower, next_group, err);
 }
 
 enum ica_status ica_grouping_grow(struct ica_collections *collections,

@@ -2,7 +2,7 @@
 /* Linkage by nearest-neighbour chains (Benzecri 1982; Murtagh 1983, "A survey of recent advances in
  * hierarchical clustering algorithms"). From any group follow nearest neighbours until two groups
  * are each other's nearest: they merge, since no later merge can bring anything nearer to either.
- * That holds for average linkage and for Ward's method ("Hierarchical grouping to optimize an
+ * That holds for Ward's method ("Hierarchical grouping to optimize an
  * objective function", 1963). Distances are updated in place (Lance and Williams 1967). Merges come
  * out of order and are sorted at the end. O(n^2) time, and no memory beside the matrix but O(n). */
 #include "domain/clustering/agglomerative/linkage.h"
@@ -17,7 +17,6 @@ struct linkage {
     size_t *groups; /* lowest rows of the groups that remain, ascending */
     size_t n_groups;
     double *sizes; /* per lowest row */
-    bool ward;
     size_t *chain;
     size_t chain_length;
 };
@@ -54,16 +53,9 @@ static void remove_group(struct linkage *linkage, size_t group)
     linkage->n_groups = kept;
 }
 
-/* The mean of two means. Rounding must not take it outside of them: that nothing comes nearer is
- * what makes chains end and merges come after their parts. */
-static double weighted_mean(double x, double size_x, double y, double size_y)
-{
-    double mean = (size_x * x + size_y * y) / (size_x + size_y);
-    return fmin(fmax(mean, fmin(x, y)), fmax(x, y));
-}
-
 /* The cost of joining `c` to groups `a` and `b` at once. Rounding must not take it below the nearer
- * of the two, for the same reason. */
+ * of the two: that nothing comes nearer is what makes chains end and merges come after their parts.
+ */
 static double ward_cost(const struct linkage *linkage, size_t a, size_t b, size_t c)
 {
     const double *sizes = linkage->sizes;
@@ -85,10 +77,7 @@ static struct ica_edge join(struct linkage *linkage, size_t one, size_t other)
     for (size_t i = 0; i < linkage->n_groups; i++) {
         size_t c = linkage->groups[i];
         if (c != a) {
-            *ica_distance_matrix_at(linkage->distances, a, c) =
-                linkage->ward ? ward_cost(linkage, a, b, c)
-                              : weighted_mean(distance(linkage, a, c), linkage->sizes[a],
-                                              distance(linkage, b, c), linkage->sizes[b]);
+            *ica_distance_matrix_at(linkage->distances, a, c) = ward_cost(linkage, a, b, c);
         }
     }
     linkage->sizes[a] += linkage->sizes[b];
@@ -114,9 +103,8 @@ static void run_chains(struct linkage *linkage, struct ica_edge *edges)
     }
 }
 
-/* By Ward's method where there are `weights`, else by average linkage. */
-static enum ica_status link_groups(struct ica_distance_matrix *distances, const double *weights,
-                                   struct ica_edge *edges, struct ica_error *err)
+enum ica_status ica_ward_linkage(struct ica_distance_matrix *distances, const double *weights,
+                                 struct ica_edge *edges, struct ica_error *err)
 {
     size_t n = distances->base.n;
     enum ica_status status = ICA_OK;
@@ -128,7 +116,6 @@ static enum ica_status link_groups(struct ica_distance_matrix *distances, const 
         .n_groups = n,
         .sizes = ica_scratch_array(&scratch, n, sizeof *linkage.sizes),
         .chain = ica_scratch_array(&scratch, n, sizeof *linkage.chain),
-        .ward = weights != NULL,
     };
     if (scratch.failed) {
         status = ica_error_nomem(err, "linkage");
@@ -136,23 +123,11 @@ static enum ica_status link_groups(struct ica_distance_matrix *distances, const 
     }
     for (size_t i = 0; i < n; i++) {
         linkage.groups[i] = i;
-        linkage.sizes[i] = weights ? weights[i] : 1;
+        linkage.sizes[i] = weights[i];
     }
     run_chains(&linkage, edges);
     status = ica_edges_sort(edges, n - 1, err);
 out:
     ica_scratch_clear(&scratch);
     return status;
-}
-
-enum ica_status ica_average_linkage(struct ica_distance_matrix *distances, struct ica_edge *edges,
-                                    struct ica_error *err)
-{
-    return link_groups(distances, NULL, edges, err);
-}
-
-enum ica_status ica_ward_linkage(struct ica_distance_matrix *distances, const double *weights,
-                                 struct ica_edge *edges, struct ica_error *err)
-{
-    return link_groups(distances, weights, edges, err);
 }

@@ -18,16 +18,10 @@ enum ica_linkage {
     ICA_LINKAGE_WARD,
 };
 
-/* Average linkage: groups join by the mean of the distances between their rows. Fill `edges` with
- * the n - 1 merges of the n >= 1 rows, lowest mean first: `a` < `b` are the lowest rows of the two
- * groups. The values of `distances` may be any finite numbers and are overwritten. Fails with
- * ICA_ENOMEM. */
-enum ica_status ica_average_linkage(struct ica_distance_matrix *distances, struct ica_edge *edges,
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
 /* Ward's method: merge the groups that add least to the within-group sum of squares. `distances`
- * holds that cost for each pair of rows, and `weights` the weight of each row. Otherwise like
- * ica_average_linkage(). */
+ * holds that cost for each pair of the n >= 1 rows, and is overwritten; `weights` has the weight of
+ * each row. Fill `edges` with the n - 1 merges, cheapest first: `a` < `b` are the lowest rows of
+ * the two groups. Fails with ICA_ENOMEM. */
 enum ica_status ica_ward_linkage(struct ica_distance_matrix *distances, const double *weights,
                                  struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;
 

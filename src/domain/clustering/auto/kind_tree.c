@@ -18,8 +18,8 @@
 #define DISTANCE_OFFSET 0.3 /* keeps one close neighbour from taking all of an image's weight */
 #define CLOSE_DISTANCE  0.5 /* up to here, the second neighbour weighs as much as the first */
 #define WEIGHT_POWER    8
-#define SELF_WEIGHT     0.43 /* a leaf's self-loop, relative to the sum of its links */
-#define COPY_DISTANCE   0.1  /* near-duplicates are closer than this, after centring */
+#define SELF_WEIGHT     0.7 /* a leaf's self-loop, relative to the sum of its links */
+#define COPY_DISTANCE   0.1 /* near-duplicates are closer than this, after centring */
 #define CLASS_WEIGHT    0.9
 /* Shrinks the centre as if this many zero vectors were added: the mean of a few images is their
  * subject. */
@@ -34,7 +34,6 @@ struct part {
     double size;
     double weight; /* links */
     double inner_weight;
-    size_t n_leaves;
     size_t branch;
     size_t first; /* the first leaf of this leaf's part */
     size_t next;  /* the next leaf of that part, or NONE */
@@ -109,18 +108,6 @@ static void make_leaves(const struct builder *self, const struct ica_features *f
     self->tree->n_leaves = n;
 }
 
-static void add_part(struct part *to, const struct part *part, size_t dim)
-{
-    for (size_t k = 0; k < dim; k++) {
-        to->sum[k] += part->sum[k];
-    }
-    to->squares += part->squares;
-    to->size += part->size;
-    to->weight += part->weight;
-    to->inner_weight += part->inner_weight;
-    to->n_leaves += part->n_leaves;
-}
-
 /* Fill `lists`, or update them after a merge of copies. They are empty for a single leaf. */
 static enum ica_status find_neighbours(const struct builder *self, struct ica_work work,
                                        struct ica_neighbour_lists *lists, struct ica_error *err)
@@ -153,8 +140,8 @@ static enum ica_status find_neighbours(const struct builder *self, struct ica_wo
     return status;
 }
 
-/* The shots of a burst would link only to one another, and pass for a kind. Each joins an earlier
- * one that has not joined another, so that no chain forms. True if any did. */
+/* The shots of a burst would link only to one another, and pass for a kind. An earlier one stands
+ * for each, unless another stands for that, so that no chain forms. True if there were any. */
 static bool merge_copies(const struct builder *self, const struct ica_neighbour_lists *lists,
                          size_t n_rows)
 {
@@ -171,7 +158,6 @@ static bool merge_copies(const struct builder *self, const struct ica_neighbour_
         if (j < lists->k && near[j].distance < COPY_DISTANCE &&
             near[lists->k / 2].distance > 2 * COPY_DISTANCE) {
             numbers[leaf] = numbers[near[j].row];
-            add_part(&self->parts[numbers[leaf]], &self->parts[leaf], self->dim);
         } else {
             self->parts[n] = self->parts[leaf];
             self->parts[n].first = leaf;
@@ -291,6 +277,17 @@ static double scatter(const struct builder *self, const struct part *part)
     return part->squares - ica_dot(part->sum, part->sum, self->dim) / part->size;
 }
 
+static void add_part(struct part *to, const struct part *part, size_t dim)
+{
+    for (size_t k = 0; k < dim; k++) {
+        to->sum[k] += part->sum[k];
+    }
+    to->squares += part->squares;
+    to->size += part->size;
+    to->weight += part->weight;
+    to->inner_weight += part->inner_weight;
+}
+
 static void add_branch(const struct builder *self, struct part *part, double joining_cosine,
                        double cost)
 {
@@ -316,8 +313,7 @@ static size_t nearest_part(const struct builder *self, size_t first)
     for (size_t leaf = first; leaf != NONE; leaf = self->parts[leaf].next) {
         for (size_t e = tree->starts[leaf]; e < tree->starts[leaf + 1]; e++) {
             size_t other = self->parts[tree->links[e].to].first;
-            self->tally[other] +=
-                (double)tree->links[e].overlap / (double)self->parts[other].n_leaves;
+            self->tally[other] += (double)tree->links[e].overlap / self->parts[other].size;
             if (other != first && self->tally[other] > highest) {
                 highest = self->tally[other];
                 best = other;
@@ -385,10 +381,9 @@ static void grow(const struct builder *self)
 {
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
         struct part *part = &self->parts[leaf];
-        part->n_leaves = 1;
         part->first = leaf;
         part->next = NONE;
-        add_branch(self, part, 1, fmax(0, scatter(self, part)) / part->size);
+        add_branch(self, part, 1, 0);
     }
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
         if (self->parts[leaf].first == leaf) {

@@ -14,10 +14,10 @@ struct ica_link {
 
 struct ica_branch {
     size_t parent;    /* a later branch, or 0 for a root */
-    double size;      /* images, counting identical ones once */
+    double size;      /* leaves */
     double isolation; /* the share of its links' weight that stays inside it */
     double cost;      /* Ward's cost of joining its children, raised above theirs */
-    /* Mean cosines, which are 0 for a single image: */
+    /* Mean cosines, which are 0 for a leaf: */
     double cosine;         /* similarity of its images */
     double centred_cosine; /* similarity after subtracting the set's mean */
     double joining_cosine; /* similarity between its two children */

@@ -20,17 +20,13 @@
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
 #define N_ROUNDS         3    /* the vote runs this often, and the cut at least as often */
 #define MAX_CUTS         12
-#define FIRST_KINDS      8   /* the first cut assumes this many kinds */
-#define FIRST_SIZE_SCALE 0.2 /* the size that it assumes, per root of the set's size */
-#define CENTRED_WEIGHT   8   /* cohesion's two terms are weighted relative to isolation */
-#define COSINE_WEIGHT    2.5
-#define MANY_KINDS       30  /* with this many, cohesion has half its weight */
-#define SPLINTER_PENALTY 0.2 /* discounts branches below the typical size */
-/* Among fewer images, many neighbours are unrelated, so isolation counts less. */
-#define FEW_IMAGES 48.0
-/* Parts that are less alike are never one group. With SigLIP, the limit lies between the two. */
-#define UNRELATED_COSINE        0.4
-#define UNRELATED_SIGLIP_COSINE 0.25
+#define FIRST_SIZE_SCALE 0.5  /* the size that the first cut assumes, per root of the set's size */
+#define CENTRED_WEIGHT   6.5  /* of the mean cosine's root, relative to the other terms */
+#define MANY_KINDS       22   /* with this many, cohesion has half its weight */
+#define FEW_IMAGES       10   /* with this many, isolation has half its weight */
+#define SPLINTER_PENALTY 0.33 /* discounts branches below the typical size */
+#define CHANCE_COSINE    0.12 /* divided by their number: how alike a few images are by chance */
+#define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
 #define DISTINCT_COSINE    0.8
@@ -38,8 +34,6 @@
 struct cut {
     struct ica_kind_tree tree;
     double min_cosine;
-    double isolation_weight;
-    double n_kinds;
     double typical_size;
     /* Per branch: */
     size_t *groups; /* the chosen branch that it is in, or SIZE_MAX above the cut */
@@ -52,26 +46,29 @@ size_t ica_min_group_size(size_t n_images)
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
 
-/* From 0 towards 1, the more kinds there are. */
-static double strictness(const struct cut *self)
+/* Parts that are less alike are never one group. Each family of models has its own range: to CLIP
+ * and SigLIP, even unrelated images have a cosine of about 0.5. */
+static double min_cosine(const struct ica_features *features)
 {
-    return self->n_kinds / (self->n_kinds + MANY_KINDS);
+    return features->is_mapped ? 0.3 : features->is_image_text ? 0.6 : 0.38;
 }
 
-/* A few images are often alike by chance, so a pair must reach the higher limit. */
 static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
 {
-    double share = fmax(2 / branch->size, strictness(self));
-    return branch->joining_cosine >= share * UNRELATED_COSINE + (1 - share) * self->min_cosine;
+    return branch->joining_cosine >= self->min_cosine + CHANCE_COSINE / branch->size;
 }
 
+/* The logarithm of the spread rewards a split among lookalikes as much as one among distant kinds.
+ * In a small set many neighbours are unrelated, so isolation counts less. */
 static double worth(const struct cut *self, const struct ica_branch *branch)
 {
-    double cohesion =
-        CENTRED_WEIGHT * sqrt(branch->centred_cosine) + COSINE_WEIGHT * branch->cosine;
+    double n = (double)self->tree.n_leaves;
+    double n_kinds = n / self->typical_size;
+    double isolation = branch->isolation * n / (n + FEW_IMAGES);
+    double cohesion = CENTRED_WEIGHT * sqrt(branch->centred_cosine) -
+                      log(1 - (1 - MIN_SPREAD) * branch->centred_cosine);
     double shortfall = fmax(0, log(self->typical_size / branch->size));
-    return branch->size *
-           (self->isolation_weight * branch->isolation + cohesion * strictness(self)) /
+    return branch->size * (isolation + cohesion * n_kinds / (n_kinds + MANY_KINDS)) /
            (1 + SPLINTER_PENALTY * shortfall * shortfall);
 }
 
@@ -88,18 +85,15 @@ static void choose_branches(struct cut *self)
         }
         self->sums[b] = 0;
     }
-    double n = 0;
     double logarithms = 0;
     for (size_t b = self->tree.n_branches; b-- > 0;) {
         if (branches[b].parent && self->groups[branches[b].parent] != SIZE_MAX) {
             self->groups[b] = self->groups[branches[b].parent];
         } else if (self->groups[b] == b) {
-            n += branches[b].size;
             logarithms += branches[b].size * log(branches[b].size);
         }
     }
-    self->typical_size = exp(logarithms / n);
-    self->n_kinds = n / self->typical_size;
+    self->typical_size = exp(logarithms / (double)self->tree.n_leaves);
 }
 
 /* A tree never takes back an early join, so each leaf may move to the group that most of its links
@@ -157,7 +151,7 @@ static void list_joins(const struct cut *self, struct ica_visual_groups *out)
     memset(self->heads, 0xFF, tree->n_branches * sizeof *self->heads);
     for (size_t i = 0; i < out->all.n; i++) {
         size_t leaf = tree->leaves[out->all.items[i]];
-        join(self, i, leaf, tree->branches[leaf].cost, out->joins);
+        join(self, i, leaf, 0, out->joins);
     }
     for (size_t b = 0; b < tree->n_branches; b++) {
         size_t parent = tree->branches[b].parent;
@@ -173,6 +167,7 @@ static void list_joins(const struct cut *self, struct ica_visual_groups *out)
 static void cut_tree(struct cut *self, struct ica_visual_groups *out)
 {
     const struct ica_kind_tree *tree = &self->tree;
+    self->typical_size = FIRST_SIZE_SCALE * sqrt((double)tree->n_leaves);
     /* Kinds of a thousand take many cuts to reach. Ever finer cuts would end in pairs. */
     bool is_growing = false;
     for (int round = 0; round < (is_growing ? MAX_CUTS : N_ROUNDS); round++) {
@@ -183,7 +178,7 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
     for (int round = 0; round < N_ROUNDS; round++) {
         for (size_t leaf = 0; leaf < tree->n_leaves; leaf++) {
             /* Two leaves have most of their links outside, even if they are a kind. */
-            if (tree->branches[self->groups[leaf]].size > 2 * tree->branches[leaf].size) {
+            if (tree->branches[self->groups[leaf]].size > 2) {
                 vote(self, leaf);
             }
         }
@@ -203,12 +198,8 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
 {
     size_t n = features->n;
     struct ica_scratch scratch = {0};
-    struct cut cut = {.min_cosine =
-                          features->is_mapped ? UNRELATED_SIGLIP_COSINE : UNRELATED_COSINE,
-                      .isolation_weight = fmin(1, (double)n / FEW_IMAGES),
+    struct cut cut = {.min_cosine = min_cosine(features),
                       .heads = ica_scratch_array(&scratch, 2 * n, sizeof *cut.heads),
-                      .n_kinds = FIRST_KINDS,
-                      .typical_size = FIRST_SIZE_SCALE * sqrt((double)n),
                       .groups = ica_scratch_array(&scratch, 2 * n, sizeof *cut.groups),
                       .sums = ica_scratch_array(&scratch, 2 * n, sizeof *cut.sums)};
     out->features = features;
@@ -227,6 +218,20 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     }
     ica_scratch_clear(&scratch);
     return status;
+}
+
+enum ica_status ica_visual_groups_finish(struct ica_visual_groups *self,
+                                         struct ica_found_groups *out, struct ica_error *err)
+{
+    const struct ica_row_groups groups =
+        ica_rows_divide(self->all, self->groups, self->n_groups, &self->memory);
+    for (size_t g = 0; g < groups.n; g++) {
+        if (groups.items[g].n == 1 && self->all.n > 1) {
+            self->groups[groups.items[g].items[0]] = ICA_NOISE;
+        }
+    }
+    *out = (struct ica_found_groups){self->groups, self->n_groups, self->joins};
+    return self->memory.failed ? ica_error_nomem(err, "the clustering") : ICA_OK;
 }
 
 void ica_visual_groups_clear(struct ica_visual_groups *self)

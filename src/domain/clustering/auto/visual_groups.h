@@ -22,11 +22,16 @@ struct ica_visual_groups {
 /* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */
 size_t ica_min_group_size(size_t n_images);
 
-/* The features are the default model's, or mapped by SigLIP's metric. Clear `*out` even after a
- * failure: ICA_ECANCELLED or ICA_ENOMEM. */
+/* Clear `*out` even after a failure: ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_visual_groups_find(const struct ica_features *features, struct ica_work work,
                                        struct ica_visual_groups *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Turn each image that is alone in its group into noise, unless there is no other image. `*out`
+ * borrows from `self`. Fails with ICA_ENOMEM. */
+enum ica_status ica_visual_groups_finish(struct ica_visual_groups *self,
+                                         struct ica_found_groups *out,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_visual_groups_clear(struct ica_visual_groups *self);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Selects the known images that incremental clustering (growth) needs. Each round uses only a
- * sample anyway (growth_sample.c), so a few new images need only their neighbours, some members of
- * the neighbours' clusters, and an even sample of all. */
+/* Selects the known images that incremental clustering (growth) needs, so that its time hardly
+ * depends on the size of the collection. */
 #ifndef ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H
 #define ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_CONTEXT_H
 

@@ -9,6 +9,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
+#include "base/random.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/distance.h"
 
@@ -54,14 +55,6 @@ enum ica_status ica_centres_search(const struct ica_centres *centres, struct ica
 void ica_centres_clear(struct ica_centres *centres);
 
 /* ---- The initial centres of k-means, deterministic for a given seed (kmeans_seeding.c) ---- */
-
-/* SplitMix64 (Steele, Lea, Flood 2014, "Fast splittable pseudorandom number generators"). */
-struct ica_random {
-    uint64_t state; /* any number is a seed */
-};
-
-/* A random number in [0, 1). */
-double ica_random_real(struct ica_random *random);
 
 /* Choose up to `n_seeds` >= 1 of the n >= 1 `rows` into `seeds`, which are far from each other: no
  * two are equal, so that `*n_found` may be less. Reports progress as `n_done` rows. Fails with

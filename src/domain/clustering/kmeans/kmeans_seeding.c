@@ -18,15 +18,6 @@
 #define ROWS_A_TASK 64
 #define LEAST       1e-12 /* distance at which rows count as different */
 
-double ica_random_real(struct ica_random *random)
-{
-    random->state += UINT64_C(0x9E3779B97F4A7C15);
-    uint64_t z = random->state;
-    z = (z ^ (z >> 30)) * UINT64_C(0xBF58476D1CE4E5B9);
-    z = (z ^ (z >> 27)) * UINT64_C(0x94D049BB133111EB);
-    return (double)((z ^ (z >> 31)) >> 11) * 0x1p-53;
-}
-
 struct seeding {
     const struct ica_distance *rows;
     double *distances; /* per row: to the nearest seed */

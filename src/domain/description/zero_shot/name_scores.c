@@ -20,6 +20,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/random.h"
 #include "base/top_k.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/events/calendar.h"
@@ -41,6 +42,7 @@
 #define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
+#define N_HASHES              4  /* per name, so that one collision does not make two names equal */
 #define BLOCK_NAMES           4  /* names kept in L1 cache while all images are scored */
 #define BLOCKS_PER_ROUND      64 /* blocks between progress reports */
 
@@ -418,6 +420,19 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struc
     }
     ica_estimator_free(job.estimator);
     return status;
+}
+
+void ica_name_scores_hash(const struct ica_name_scores *scores, float weight,
+                          float vector[ICA_NAME_VECTOR_DIM])
+{
+    for (size_t i = 0; i < scores->n; i++) {
+        struct ica_random random = {scores->names[i]};
+        float amount = weight * sqrtf(scores->shares[i] / N_HASHES);
+        for (int k = 0; k < N_HASHES; k++) {
+            size_t slot = (size_t)(2 * ICA_NAME_VECTOR_DIM * ica_random_real(&random));
+            vector[slot / 2] += slot % 2 ? amount : -amount;
+        }
+    }
 }
 
 struct ica_support ica_support_new(const struct ica_name_tree *tree, struct ica_scratch *scratch)

@@ -59,6 +59,13 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struc
  * be estimated from. */
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row);
 
+#define ICA_NAME_VECTOR_DIM 256
+
+/* Add to `vector` the roots of the image's shares, times `weight`, by feature hashing. The dot
+ * product of two images is then about the overlap of their shares (Bhattacharyya coefficient). */
+void ica_name_scores_hash(const struct ica_name_scores *scores, float weight,
+                          float vector[ICA_NAME_VECTOR_DIM]);
+
 /* A sparse vector: for each name, the shares of all names that imply it. */
 struct ica_support {
     float *of;       /* per name of the tree */

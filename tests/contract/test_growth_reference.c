@@ -3,9 +3,13 @@
  * kinds come later. Measured against the true groups (the photos' folders), beside clustering all
  * of them at once. Clustering at once with the ids carried over keeps them, too. Without the
  * reference embeddings the test counts as skipped. */
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/describers/concepts/weight_table.h"
+#include "domain/description/concepts/everyday_classes.h"
+#include "domain/model.h"
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/growth/cluster_ids.h"
 #include "domain/clustering/growth/growth.h"
@@ -107,40 +111,67 @@ static void grow(const struct test_photos *photos, size_t n_known, enum ica_stra
     size_t n = photos->features.n;
     int64_t *known = calloc(n, sizeof *known);
     int64_t *truth = calloc(n, sizeof *truth);
-    assert_true(known && truth);
+    int64_t *grown = calloc(n, sizeof *grown);
+    assert_true(known && truth && grown);
     cluster(photos, n_known, strategy, known);
     for (size_t i = 0; i < n; i++) {
         truth[i] = photos->kinds[i];
     }
-    const struct ica_growth_input input = {
-        .features = photos->features,
-        .n_known = n_known,
-        .clusters = known,
-        .next_id = (int64_t)n,
-    };
     struct ica_parallel threads = test_threads(2);
-    struct ica_growth grown;
-    assert_int_equal(
-        ica_growth_run(&input, (struct ica_work){.parallel = &threads}, &grown, NULL, NULL),
-        ICA_OK);
+    int64_t next_id = (int64_t)n;
+    memcpy(grown, known, n * sizeof *grown);
+    assert_int_equal(ica_growth_run(&photos->features, n_known,
+                                    (struct ica_work){.parallel = &threads}, grown, &next_id, NULL),
+                     ICA_OK);
     for (size_t i = 0; i < n_known; i++) {
-        assert_true(known[i] == ICA_NO_CLUSTER || grown.clusters[i] == known[i]);
+        assert_true(known[i] == ICA_NO_CLUSTER || grown[i] == known[i]);
     }
-    size_t counts[ICA_GROWTH_ALONE + 1] = {0};
+    size_t n_joined = 0;
+    size_t n_alone = 0;
     for (size_t i = n_known; i < n; i++) {
-        counts[grown.changes[i]]++;
+        n_joined += grown[i] >= 0 && grown[i] < (int64_t)n;
+        n_alone += grown[i] == ICA_NO_CLUSTER;
     }
     double n_new = (double)(n - n_known);
-    scores->grown += test_adjusted_rand_index(grown.clusters, truth, n) / ROUNDS;
+    scores->grown += test_adjusted_rand_index(grown, truth, n) / ROUNDS;
     scores->anew += test_adjusted_rand_index(anew, truth, n) / ROUNDS;
-    scores->agreed += test_adjusted_rand_index(grown.clusters, anew, n) / ROUNDS;
-    scores->joined += (double)counts[ICA_GROWTH_JOINED] / n_new / ROUNDS;
-    scores->alone += (double)counts[ICA_GROWTH_ALONE] / n_new / ROUNDS;
-    scores->n_born += (double)grown.n_born / ROUNDS;
+    scores->agreed += test_adjusted_rand_index(grown, anew, n) / ROUNDS;
+    scores->joined += (double)n_joined / n_new / ROUNDS;
+    scores->alone += (double)n_alone / n_new / ROUNDS;
+    scores->n_born += (double)(next_id - (int64_t)n) / ROUNDS;
     scores->kept += share_kept(known, anew, n_known, n) / ROUNDS;
-    ica_growth_clear(&grown);
+    free(grown);
     free(truth);
     free(known);
+}
+
+/* From probabilities back to logits, which may all be a constant off, and forth with more classes.
+ */
+static void add_everyday_classes(struct test_photos *photos)
+{
+    struct ica_features *features = &photos->features;
+    struct ica_weight_rows everyday;
+    assert_int_equal(ica_weight_table_read(&everyday, ICA_DATA_DIR "/concepts",
+                                           "efficientnet-lite2.weights.tsv", NULL),
+                     ICA_OK);
+    size_t n_classes = features->n_classes + everyday.n;
+    float *all = calloc(features->n * n_classes, sizeof *all);
+    assert_non_null(all);
+    for (size_t i = 0; i < features->n; i++) {
+        float *row = all + i * n_classes;
+        for (size_t k = 0; k < features->n_classes; k++) {
+            row[k] = logf(fmaxf(photos->probabilities[i * features->n_classes + k], 1e-30F));
+        }
+        ica_everyday_classes_add(&everyday, photos->embeddings + i * features->dim, row,
+                                 features->n_classes);
+        ica_probabilities_from_logits(row, n_classes);
+    }
+    free(photos->probabilities);
+    photos->probabilities = all;
+    features->probabilities = all;
+    features->n_classes = n_classes;
+    features->n_everyday = everyday.n;
+    ica_weight_rows_clear(&everyday);
 }
 
 static struct scores measure(const char *set, bool by_kind, enum ica_strategy strategy)
@@ -149,6 +180,7 @@ static struct scores measure(const char *set, bool by_kind, enum ica_strategy st
     struct scores scores = {0};
     struct test_photos all;
     assert_true(test_photos_read(&all, set));
+    add_everyday_classes(&all); /* as the default model has them */
     size_t *rows = calloc(all.features.n, sizeof *rows);
     int64_t *clusters = calloc(all.features.n, sizeof *clusters);
     int64_t *anew = calloc(all.features.n, sizeof *anew);
