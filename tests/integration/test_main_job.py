@@ -54,7 +54,7 @@ def adjusted_rand_index(groups):
 
 class MainJob(unittest.TestCase):
     def test_most_kinds_get_their_own_group_at_any_effort(self):
-        for options, floor in ((), 0.64), (("--effort", "normal"), 0.45), (("--effort", "quick"), 0.45):
+        for options, floor in ((), 0.66), (("--effort", "normal"), 0.55), (("--effort", "quick"), 0.45):
             with self.subTest(options):
                 self.assertGreater(adjusted_rand_index(cluster(ALL, *options)), floor)
 
@@ -97,8 +97,15 @@ class MainJob(unittest.TestCase):
         self.assertLessEqual({"green apples", "red apples"}, {group.name for group in cluster(ALL)})
 
     def test_a_group_with_weak_evidence_has_the_theme_of_its_name(self):
-        themes = {group.name: group.theme for group in cluster(ALL, "--effort", "quick")}
-        self.assertNotIn("Other photos", (themes["pandas"], themes["roosters"]))
+        groups = [group for group in cluster(ALL, "--effort", "quick") if len(group.kinds) > 1]
+        self.assertIn("pandas", [group.name for group in groups])
+        self.assertEqual({"unnamed group"}, {group.name for group in groups if group.theme == "Other photos"
+                                             and "(" not in group.name})
+
+    def test_a_lone_group_joins_its_branch_and_a_narrow_theme_stays(self):
+        themes = {group.name: group.theme for group in cluster(ALL)}
+        self.assertEqual(themes["chairs"], themes["wheelchairs"])
+        self.assertEqual(["Musical instruments"] * 2, [themes["accordions"], themes["mandolins"]])
 
     def test_a_long_theme_is_divided(self):
         groups = [group for group in cluster(GROCERIES, "--clusters", "150") if len(group.kinds) > 1]

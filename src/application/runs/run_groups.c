@@ -5,6 +5,7 @@
 #include "application/runs/run_features.h"
 #include "domain/themes/contents.h"
 #include "domain/themes/continuum.h"
+#include "domain/themes/theme_branches.h"
 
 #define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
 
@@ -126,33 +127,9 @@ enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
         (wanted == ICA_THEMES_AUTO && !needs_themes(clustering, labels))) {
         return ICA_OK;
     }
-    if (!labels) {
-        struct ica_theme_label *found =
-            ica_scratch_array(&grouping->scores->scratch, clustering->n, sizeof *found);
-        if (!found) {
-            return ica_error_nomem(err, "the themes");
-        }
-        for (size_t c = 0; c < clustering->n_clusters; c++) {
-            const struct ica_cluster *cluster = &clustering->clusters[c];
-            uint16_t theme =
-                ica_theme_of_images(rows->tree, rows->scores, cluster->members, cluster->n_members);
-            /* Blurred horses may be too faint for any theme, and still be named "horses". */
-            if (theme == ICA_NO_THEME && result->descriptions[c].has_noun) {
-                theme = rows->tree->names[result->descriptions[c].noun].theme;
-            }
-            for (size_t m = 0; m < cluster->n_members; m++) {
-                found[cluster->members[m]].theme = theme;
-            }
-        }
-        ica_theme_labels_list(rows->tree, found, clustering->n, clustering->n,
-                              &(struct ica_theme_choice){0});
-        labels = found;
-    }
-    for (size_t c = 0; c < clustering->n_clusters; c++) {
-        ica_theme_write(rows->tree, labels[clustering->clusters[c].medoid].theme, result->language,
-                        result->descriptions[c].theme);
-    }
     const struct ica_run_scores *scores = grouping->scores;
-    return ica_themes_divide(result, scores->joined.n > 0 ? &scores->joined : scores->features,
-                             scores->work.parallel, err);
+    const struct ica_theme_evidence evidence = {rows->tree, rows->scores, labels,
+                                                scores->joined.n > 0 ? &scores->joined
+                                                                     : scores->features};
+    return ica_themes_write(result, &evidence, scores->work.parallel, err);
 }

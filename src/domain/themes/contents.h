@@ -43,10 +43,4 @@ enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t
 
 void ica_contents_clear(struct ica_contents *contents);
 
-/* Replace each theme that has too many groups with several, of groups whose `features` are alike
- * (subthemes.c). Fails with ICA_ENOMEM. */
-enum ica_status ica_themes_divide(struct ica_result *result, const struct ica_features *features,
-                                  struct ica_parallel *parallel,
-                                  struct ica_error *err) ICA_MUST_CHECK;
-
 #endif
