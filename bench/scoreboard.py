@@ -42,10 +42,10 @@ SUITES = {
     "six": ["flowers102", "cifar100", "logos", "garments", "shoes", "cameratrap"],
     "ten": ["pokemon", "cifar10", "seedlings", "medical", "charts", "steel", "jewellery", "sprites",
             "flowers17", "magnetictiles"],
-    "development": ["butterflies", "objects67", "aerial", "handsigns", "bloodcells", "dishes3k"],
+    "development": ["butterflies", "objects67", "groceries", "aerial", "handsigns", "bloodcells", "dishes3k"],
     "planted": ["planted-1", "planted-2", "planted-3"],
     "held-out": ["materials", "rooms", "waste", "scenes3k"],
-    "unseen": ["groceries", "tinyimagenet"],
+    "unseen": ["pokemon80", "tinyimagenet"],
 }
 DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k", "uploads"]
 GRID_SETS = ["flowers102", "butterflies", "objects67", "shoes", "dishes3k"]

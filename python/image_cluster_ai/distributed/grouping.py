@@ -3,10 +3,10 @@
 
 1. Partition: spherical k-means on a uniform sample.
 2. Summarise: the workers pick exemplars from each partition, in proportion to its size, and extra ones from small partitions.
-3. Join: the engine groups the exemplars. They are real rows, not centroids, because `auto` is calibrated on images.
+3. Join: the engine groups the exemplars. They are real rows, not centroids, because `auto` is tuned on images.
 4. Assign: the workers put every row into its nearest group, and count.
 
-As in the engine's `auto`, rows that fit nowhere are summarised and joined in another round. Every step is a filter or a count over
+Rows that fit nowhere are summarised and joined in another round. Every step is a filter or a count over
 batches, so nothing is shuffled and a huge partition needs no more memory than a small one. Rows are picked by a hash of their
 `id`, so the result does not depend on batch sizes, their order or the number of workers.
 """
