@@ -8,11 +8,11 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/weight_table.h"
-#include "domain/description/concepts/everyday_classes.h"
-#include "domain/model.h"
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/growth/cluster_ids.h"
 #include "domain/clustering/growth/growth.h"
+#include "domain/description/concepts/everyday_classes.h"
+#include "domain/model.h"
 #include "support/cmocka_all.h"
 #include "support/test_photos.h"
 #include "support/test_random.h"
