@@ -13,7 +13,7 @@
 
 bool ica_growth_context_pays(size_t n_known, size_t n_new)
 {
-    return n_known > (size_t)4 * ICA_GROWTH_BACKGROUND + n_new * MEMBERS;
+    return n_known > (size_t)2 * ICA_GROWTH_BACKGROUND + n_new * MEMBERS;
 }
 
 /* Whether the element of that rank is one of `quota` that are spread evenly over `size`. */
