@@ -81,6 +81,23 @@ static void test_unknown_model_calibrates_itself(void **state)
     }
 }
 
+/* As in DINOv2, where tiny images of one kind have a cosine of about 0.25. */
+static void test_loose_kinds_of_a_model_with_signed_values(void **state)
+{
+    struct test_random random = {33};
+    struct images *images = make_images(0);
+    (void)state;
+    for (size_t k = 0; k < DIM; k++) {
+        for (size_t i = 0; i < N; i++) {
+            images->kinds[i] = (int64_t)(i % 4);
+            images->embeddings[i][k] =
+                (float)((k % 4 == i % 4 ? 1.15 : 0) + test_random_normal(&random));
+        }
+    }
+    assert_true(cluster(images) > 0.9);
+    free(images);
+}
+
 /* Too few images to calibrate on: the model's family must tell what a cosine of 1/2 means. */
 static void test_few_images_of_an_image_text_model(void **state)
 {
@@ -102,6 +119,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_unknown_model_calibrates_itself),
+        cmocka_unit_test(test_loose_kinds_of_a_model_with_signed_values),
         cmocka_unit_test(test_few_images_of_an_image_text_model),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -386,7 +386,7 @@ static void test_twins_among_strangers(void **state)
 static void test_unrelated_images_stay_alone(void **state)
 {
     (void)state;
-    enum { N_STRANGERS = 300, WIDE = 128 };
+    enum { N_STRANGERS = 300, WIDE = 768 };
     static float embeddings[N_STRANGERS][WIDE];
     struct test_random random = {18};
     for (size_t i = 0; i < N_STRANGERS; i++) {

@@ -46,11 +46,24 @@ size_t ica_min_group_size(size_t n_images)
     return MIN_GROUP_SIZE + (size_t)round(GROUP_SIZE_SCALE * sqrt((double)n_images));
 }
 
-/* Parts that are less alike are never one group. Each family of models has its own range: to CLIP
- * and SigLIP, even unrelated images have a cosine of about 0.5. */
+static bool has_negative_values(const struct ica_features *features)
+{
+    for (size_t i = 0; i < features->n * features->dim; i++) {
+        if (features->embeddings[i] < 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Parts that are less alike are never one group. Unrelated images have a cosine near 0 in DINOv2,
+ * 0.3 after a convolutional network's ReLU, and 0.5 in CLIP and SigLIP. */
 static double min_cosine(const struct ica_features *features)
 {
-    return features->is_mapped ? 0.3 : features->is_image_text ? 0.6 : 0.38;
+    return features->is_mapped             ? 0.3
+           : features->is_image_text       ? 0.6
+           : has_negative_values(features) ? 0.15
+                                           : 0.38;
 }
 
 static bool has_related_parts(const struct cut *self, const struct ica_branch *branch)
