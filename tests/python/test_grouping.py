@@ -109,9 +109,9 @@ class Groups(unittest.TestCase):
 
     def test_groups_that_one_round_misses_are_found_in_the_next(self):
         rows, truth = blobs([40] * 100, spread=0.3)
-        model = group(rows, 300)
+        model = group(rows, 200)
         with mock.patch.object(grouping, "_MAX_ROUNDS", 1):
-            first_round = group(rows, 300)
+            first_round = group(rows, 200)
         self.assertGreater(first_round.n_outliers, 0.05 * len(rows))
         self.assertLess(model.n_outliers, 0.01 * len(rows))
         self.assertGreater(ari(truth, model.assign(rows).cluster), ari(truth, first_round.assign(rows).cluster))
