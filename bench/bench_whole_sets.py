@@ -5,7 +5,7 @@
 usage: bench_whole_sets.py BIN FOLDER ... [--scale]
 
 BIN is as for scoreboard.py. An image's class is the name of its folder, and each FOLDER needs a name
-of its own. The peers get SigLIP's embeddings, and then the joined ones that the program clusters.
+of its own. The peers get SigLIP's embeddings, and then both models', joined as in the program.
 Seconds are for grouping alone. Memory is that of the process, in which the program also names its
 groups. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
 each a blend of two images of one class.
