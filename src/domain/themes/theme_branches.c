@@ -23,7 +23,7 @@ struct cut {
     struct ica_result *result;
     const struct ica_theme_evidence *evidence;
     struct ica_theme_label *labels;    /* per image */
-    struct ica_disjoint_sets branches; /* of clusters; a root's medoid has the branch's theme */
+    struct ica_disjoint_sets branches; /* sets of clusters; a root's medoid has their theme */
     struct ica_scratch scratch;
 };
 

@@ -21,11 +21,11 @@
 #define N_ROUNDS         3    /* the vote runs this often, and the cut at least as often */
 #define MAX_CUTS         12
 #define FIRST_SIZE_SCALE 0.5  /* the size that the first cut assumes, per root of the set's size */
-#define CENTRED_WEIGHT   6.5  /* of the mean cosine's root, relative to the other terms */
-#define MANY_KINDS       22   /* with this many, cohesion has half its weight */
-#define FEW_IMAGES       10   /* with this many, isolation has half its weight */
+#define CENTRED_WEIGHT   6.5  /* the mean cosine's root weighs this much more than other terms */
+#define MANY_KINDS       22   /* cohesion has half its weight among this many kinds */
+#define FEW_IMAGES       10   /* isolation has half its weight among this many images */
 #define SPLINTER_PENALTY 0.33 /* discounts branches below the typical size */
-#define CHANCE_COSINE    0.12 /* divided by their number: how alike a few images are by chance */
+#define CHANCE_COSINE    0.12 /* a few images are this alike by chance, divided by their number */
 #define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
