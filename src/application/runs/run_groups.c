@@ -44,7 +44,7 @@ static enum ica_status sort_continuum(const struct ica_run_grouping *grouping,
     }
     keep_own_concepts(grouping, visual);
     enum ica_status status = ica_run_scores_update(scores, err);
-    if (status || !ica_is_continuum(visual, scores->scores)) {
+    if (status || !ica_continuum_find(visual, scores->scores)) {
         return status;
     }
     scores->rows.theme_labels = grouping->options->clustering.granularity == 0 ? labels : NULL;

@@ -4,11 +4,32 @@
  * mostly finds no name stays as it is. */
 #include "domain/themes/continuum.h"
 
-#define MIN_PEOPLE_SHARE 0.2 /* of the images that are in no distinct group */
-#define MAX_LEFTOVERS    100 /* if more images have no name, they are pooled by theme */
+#define MIN_PEOPLE_SHARE 0.2  /* of a group, or of the images that are in no distinct group */
+#define KIND_COSINE      0.65 /* few groups of snapshots are this alike */
+#define MAX_LEFTOVERS    100  /* if more images have no name, they are pooled by theme */
 
-bool ica_is_continuum(const struct ica_visual_groups *visual, const struct ica_name_scores scores[])
+/* Species and products are small groups that the vocabulary may have only one name for. */
+static void mark_kinds(struct ica_visual_groups *visual, const struct ica_name_scores scores[])
 {
+    const struct ica_row_groups groups =
+        ica_rows_divide(visual->all, visual->groups, visual->n_groups, &visual->memory);
+    for (size_t g = 0; g < groups.n; g++) {
+        const struct ica_rows rows = groups.items[g];
+        size_t n_people = 0;
+        for (size_t i = 0; i < rows.n; i++) {
+            n_people += scores[rows.items[i]].shows_person;
+        }
+        bool is_kind = visual->cosines[rows.items[0]] >= KIND_COSINE &&
+                       (double)n_people < MIN_PEOPLE_SHARE * (double)rows.n;
+        for (size_t i = 0; i < rows.n; i++) {
+            visual->is_distinct[rows.items[i]] |= is_kind;
+        }
+    }
+}
+
+bool ica_continuum_find(struct ica_visual_groups *visual, const struct ica_name_scores scores[])
+{
+    mark_kinds(visual, scores);
     size_t n_loose = 0;
     size_t n_people = 0;
     for (size_t row = 0; row < visual->all.n; row++) {
@@ -44,8 +65,9 @@ static const struct ica_theme_label *majority(struct ica_rows rows,
     return 2 * n > rows.n ? leader : NULL;
 }
 
-/* An image without a name follows the majority of its group. */
-static void settle_group(const struct ica_label_assignment *in, struct ica_rows rows,
+/* An image without a name follows the majority of its group. A few dissimilar images are no group.
+ */
+static void settle_group(const struct ica_label_assignment *in, struct ica_rows rows, double cosine,
                          struct ica_theme_label labels[])
 {
     const struct ica_theme_label *label = majority(rows, labels);
@@ -55,7 +77,7 @@ static void settle_group(const struct ica_label_assignment *in, struct ica_rows 
                 labels[rows.items[i]] = *label;
             }
         }
-    } else if (label && rows.n >= ica_min_group_size(in->n)) {
+    } else if (label && (2 * rows.n >= ica_min_group_size(in->n) || cosine >= KIND_COSINE)) {
         keep_group(in, rows, labels);
     }
 }
@@ -82,7 +104,7 @@ enum ica_status ica_continuum_sort(struct ica_visual_groups *visual,
         return ica_error_nomem(err, "the themes");
     }
     for (size_t g = 0; g < groups.n; g++) {
-        settle_group(&in, groups.items[g], labels);
+        settle_group(&in, groups.items[g], visual->cosines[groups.items[g].items[0]], labels);
     }
     ica_theme_labels_list(tree, labels, n, n, &(struct ica_theme_choice){0});
     size_t n_leftovers = 0;

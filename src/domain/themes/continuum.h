@@ -6,9 +6,9 @@
 #include "domain/clustering/auto/visual_groups.h"
 #include "domain/themes/label_assignment.h"
 
-/* Whether most images are in no distinct group, and many of those show people. */
-bool ica_is_continuum(const struct ica_visual_groups *visual,
-                      const struct ica_name_scores scores[]);
+/* Mark the groups of lookalikes without people as distinct, however small they are. Then return
+ * whether most images are in no distinct group, and many of those show people. */
+bool ica_continuum_find(struct ica_visual_groups *visual, const struct ica_name_scores scores[]);
 
 /* Regroup the continuum of `visual`, and fill labels[row] for all rows. The members of a group get
  * the same label. Fails with ICA_ENOMEM. */

@@ -199,6 +199,7 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
     for (size_t row = 0; row < out->all.n; row++) {
         const struct ica_branch *group = &tree->branches[self->groups[tree->leaves[row]]];
         out->groups[row] = (int32_t)(group - tree->branches);
+        out->cosines[row] = group->cosine;
         out->is_distinct[row] =
             group->size >= (double)ica_min_group_size(out->all.n) &&
             (group->isolation >= DISTINCT_ISOLATION || group->cosine >= DISTINCT_COSINE);
@@ -219,6 +220,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
     out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
+    out->cosines = ica_scratch_array(&out->memory, n, sizeof *out->cosines);
     out->joins = ica_scratch_array(&out->memory, n, sizeof *out->joins);
     enum ica_status status = out->memory.failed || scratch.failed
                                  ? ica_error_nomem(err, "the clustering")

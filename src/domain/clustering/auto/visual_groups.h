@@ -16,6 +16,7 @@ struct ica_visual_groups {
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
     bool *is_distinct;      /* per row */
+    double *cosines;        /* per row: the mean cosine within its group, or 0 if it is alone */
     struct ica_edge *joins; /* the tree below the cut, as in struct ica_partition */
 };
 
