@@ -19,6 +19,7 @@ struct ica_collection_query {
     size_t n_vector;            /* dimension of `vector` */
     const int64_t *images;      /* image numbers */
     size_t n_images;
+    int64_t album;      /* if not 0, its images are the examples, and are not among the results */
     const char *filter; /* dates and places that results must have; not with words; may be NULL */
     const struct ica_image_query *among; /* only images that match its filter; NULL: all visible */
     bool ignores_people;                 /* the caller may not see who is in the photos */

@@ -142,6 +142,8 @@ static size_t images_needed(enum ica_decision_kind kind)
     case ICA_DECISION_DATE:
     case ICA_DECISION_PLACE:
     case ICA_DECISION_FAVOURITE:
+    case ICA_DECISION_ALBUM_MOVE:
+    case ICA_DECISION_ALBUM_REMOVE:
         return 1;
     default:
         return 0;
@@ -230,6 +232,27 @@ static enum ica_status check_date(struct edit_builder *builder,
                                "None of these photos has a full date to shift. Set one first.");
 }
 
+/* The images keep the order in which they were given. */
+static enum ica_status address_album(struct edit_builder *builder,
+                                     struct ica_collection_queries *queries, struct ica_error *err)
+{
+    const struct ica_edit *edit = builder->edit;
+    struct ica_decision *decision = &builder->decision;
+    bool is_new = edit->kind == ICA_DECISION_ALBUM_ADD && edit->group == ICA_NEW_GROUP;
+    const char *name = decision->text;
+    decision->group = is_new ? decision->number : edit->group;
+    decision->images = edit->images;
+    decision->n_images = edit->n_images;
+    decision->witnesses = &edit->before;
+    decision->n_witnesses = edit->before != 0;
+    if ((is_new || edit->kind == ICA_DECISION_ALBUM_NAME) &&
+        (!name[strspn(name, " ")] || strlen(name) > ICA_MAX_COLLECTION_NAME)) {
+        return ica_error_set(err, ICA_EINVALID, "An album needs a name of 1 to %d bytes.",
+                             ICA_MAX_COLLECTION_NAME);
+    }
+    return is_new ? ICA_OK : ica_lookup_album(queries, edit->group, &builder->members, err);
+}
+
 static enum ica_status make_decision(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
@@ -284,6 +307,9 @@ static enum ica_status make_decision(struct ica_change_maker *base,
     }
     builder->decision.images = builder->images.items;
     builder->decision.n_images = builder->images.n;
+    if (!status && ica_decision_is_about_album(edit->kind)) {
+        status = address_album(builder, queries, err);
+    }
     change->decision = &builder->decision;
     change->keeps_people_redo = !edit->sees_people;
     change->next_group = is_new ? next_group + 1 : 0;

@@ -3,6 +3,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 #define ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 
+#include "domain/collection/user_albums.h"
 #include "ports/collection_queries.h"
 
 /* Starts all zero; `items` is the caller's to free. */
@@ -40,10 +41,32 @@ enum ica_status ica_lookup_members(struct ica_collection_queries *queries, int64
 
 enum ica_marked { ICA_MARKED_ASIDE, ICA_MARKED_FINE, ICA_MARKED_FAVOURITE };
 
-/* Fill the empty `out` with the images that have this mark (struct ica_cull_mark); ascending. */
+/* Append the images that have this mark (struct ica_cull_mark); ascending. */
 enum ica_status ica_lookup_marked(struct ica_collection_queries *queries, enum ica_marked wanted,
                                   struct ica_number_list *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fill the all-zero `out`, which is to be cleared whatever is returned. */
+enum ica_status ica_lookup_albums(struct ica_collection_queries *queries,
+                                  struct ica_user_albums *out,
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* In ISO 8601; "" if no image has a date. */
+struct ica_date_range {
+    char first[ICA_TAKEN_AT_SIZE];
+    char last[ICA_TAKEN_AT_SIZE];
+};
+
+/* Take the hidden, missing and unreadable images out of `album`. `dates`, if not NULL, starts all
+ * zero and gets those of the others. */
+enum ica_status ica_lookup_shown_part(struct ica_collection_queries *queries,
+                                      struct ica_user_album *album, struct ica_date_range *dates,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fill the empty `out` with the shown images of an album, in its order. Fails with ICA_ENOTFOUND.
+ */
+enum ica_status ica_lookup_album(struct ica_collection_queries *queries, int64_t id,
+                                 struct ica_number_list *out, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append the numbers of a page of images. */
 enum ica_status ica_lookup_images(struct ica_collection_queries *queries,

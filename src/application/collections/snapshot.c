@@ -296,6 +296,9 @@ static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection
     if (!status) {
         ica_cull_marks_make(snapshot->decisions, images->numbers, images->n, snapshot->marks);
     }
+    for (size_t d = 0; d < snapshot->decisions->n && !status; d++) {
+        status = ica_user_albums_apply(&snapshot->albums, &snapshot->decisions->items[d], err);
+    }
     for (size_t i = 0; i < groupings->n && !status; i++) {
         status = load_groups(&snapshot->groups[i], images, reader, groupings->items[i].id, err);
     }
@@ -352,6 +355,7 @@ void ica_snapshot_release(struct ica_snapshot *snapshot)
     }
     free(snapshot->groups);
     free(snapshot->marks);
+    ica_user_albums_clear(&snapshot->albums);
     ica_snapshot_images_release(snapshot->images);
     release_groupings(snapshot->groupings);
     if (snapshot->decisions) {

@@ -9,6 +9,7 @@
 #include "domain/collection/collection.h"
 #include "domain/collection/decided_groups.h"
 #include "domain/collection/decision.h"
+#include "domain/collection/user_albums.h"
 #include "domain/model.h"
 #include "domain/vectors/vector_matrix.h"
 #include "ports/collection_store.h"
@@ -36,6 +37,7 @@ struct ica_snapshot {
     struct ica_snapshot_images *images;
     struct ica_snapshot_groupings *groupings;
     struct ica_decisions *decisions;
+    struct ica_user_albums albums;
     struct ica_cull_mark *marks; /* owned; per image */
     struct ica_decided_groups
         *groups; /* owned with their texts, and without `holds`; per grouping */

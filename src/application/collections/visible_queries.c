@@ -289,7 +289,8 @@ static enum ica_status filter_decision(void *context, const struct ica_decision 
                                        struct ica_error *err)
 {
     const struct filter *filter = context;
-    if (ica_decision_is_about_people(decision->kind)) {
+    if (ica_decision_is_about_people(decision->kind) ||
+        ica_decision_is_about_album(decision->kind)) {
         return filter->decision(filter->context, decision, err);
     }
     int64_t *numbers = ica_array_new(decision->n_images, 2 * sizeof *numbers);

@@ -267,7 +267,8 @@ static enum ica_status rank(struct ranking *self, enum ica_match match, bool ref
         const struct candidate *one = &self->candidates[i];
         self->out->hits[self->out->n_hits++] = (struct ica_text_hit){
             one->row, one->score, one->score >= least ? match : ICA_MATCH_WEAK,
-            ica_match_is_written(self->query->parsed, self->labels[one->row].written)};
+            ica_match_is_written(self->query->parsed, self->labels[one->row].written),
+            (self->query->wanted_terms & ~self->labels[one->row].given) == 0};
     }
     return status;
 }

@@ -89,7 +89,8 @@ static void list_by_date(const struct ica_searched_photos *photos,
     for (size_t i = 0; i < photos->n; i++) {
         size_t row = (size_t)photos->items[i].id;
         if (selection->verdicts[row] == ICA_FILTER_PASSES) {
-            out->hits[out->n_hits++] = (struct ica_text_hit){row, 1, ICA_MATCH_CONFIDENT, false};
+            out->hits[out->n_hits++] =
+                (struct ica_text_hit){.row = row, .score = 1, .match = ICA_MATCH_CONFIDENT};
         }
     }
 }
@@ -236,7 +237,8 @@ static enum ica_status rank_occasion(const struct ica_text_search *search,
     }
     for (size_t row = 0; row < n && counts_days; row++) {
         if (is_left[row] && selection->verdicts[row] == ICA_FILTER_PASSES) {
-            out->hits[out->n_hits++] = (struct ica_text_hit){row, 0, ICA_MATCH_CONFIDENT, false};
+            out->hits[out->n_hits++] =
+                (struct ica_text_hit){.row = row, .match = ICA_MATCH_CONFIDENT};
         }
     }
     if (text->is_only_occasion) {

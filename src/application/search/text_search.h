@@ -66,6 +66,7 @@ struct ica_text_hit {
     double score;
     enum ica_match match;
     bool is_written; /* the text in the image adds to its score */
+    bool is_named;   /* names that a user gave have all the words */
 };
 
 /* Starts all zero; all is owned. */

@@ -35,6 +35,11 @@ const struct ica_choice ica_decision_kinds[] = {
     {"date", ICA_DECISION_DATE},
     {"place", ICA_DECISION_PLACE},
     {"favourite", ICA_DECISION_FAVOURITE},
+    {"album-add", ICA_DECISION_ALBUM_ADD},
+    {"album-move", ICA_DECISION_ALBUM_MOVE},
+    {"album-remove", ICA_DECISION_ALBUM_REMOVE},
+    {"album-name", ICA_DECISION_ALBUM_NAME},
+    {"album-delete", ICA_DECISION_ALBUM_DELETE},
     {"person-name", ICA_DECISION_PERSON_NAME},
     {"person-merge", ICA_DECISION_PERSON_MERGE},
     {"person-distinct", ICA_DECISION_PERSON_DISTINCT},
@@ -49,7 +54,7 @@ bool ica_decision_has_group(enum ica_decision_kind kind)
     return kind != ICA_DECISION_DISTINCT && kind != ICA_DECISION_KEEP &&
            kind != ICA_DECISION_LABEL && kind != ICA_DECISION_CULL && kind != ICA_DECISION_FINE &&
            kind != ICA_DECISION_FAVOURITE && !ica_decision_is_correction(kind) &&
-           !ica_decision_is_about_people(kind);
+           !ica_decision_is_about_album(kind) && !ica_decision_is_about_people(kind);
 }
 
 bool ica_decision_affects_groups(const struct ica_decision *decision)
@@ -171,7 +176,8 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
         if (out[i].scope != scope) {
             out[i].is_undone |=
                 ica_decision_affects_groups(&out[i]) && (slot == SIZE_MAX || !is_hidden[slot]);
-        } else if (is_by_category && out[i].group >= 0 && slot == SIZE_MAX) {
+        } else if (is_by_category && ica_decision_has_group(out[i].kind) && out[i].group >= 0 &&
+                   slot == SIZE_MAX) {
             out[i].n_witnesses = 0;
             out[i].is_undone |= !ica_grouping_fixed_text(grouping, out[i].group);
         }

@@ -37,6 +37,12 @@ enum ica_decision_kind {
     ICA_DECISION_DATE,      /* `text` sets or shifts the date of these images */
     ICA_DECISION_PLACE,     /* set the images' position to the coordinates in `text` */
     ICA_DECISION_FAVOURITE, /* the images are favourites; the text "" takes that back */
+    /* In these, the group is an album: the number of the decision that made it. */
+    ICA_DECISION_ALBUM_ADD,    /* append the images; a new album is named `text` */
+    ICA_DECISION_ALBUM_MOVE,   /* put these members before the one witness, or else last */
+    ICA_DECISION_ALBUM_REMOVE, /* take the images out */
+    ICA_DECISION_ALBUM_NAME,
+    ICA_DECISION_ALBUM_DELETE,
     /* In these, the group is a person, and the witnesses and images are faces. */
     ICA_DECISION_PERSON_NAME,     /* `text` is the name; "" removes it */
     ICA_DECISION_PERSON_MERGE,    /* the person who has the faces is this one */
@@ -58,7 +64,7 @@ struct ica_decision {
     size_t group_size;        /* size at the time of the decision; 0 = a new group */
     const int64_t *witnesses; /* ascending; up to ICA_MAX_WITNESSES members of the group */
     size_t n_witnesses;
-    const int64_t *images; /* ascending */
+    const int64_t *images; /* ascending, or in their order in an album */
     size_t n_images;
     /* For ICA_DECISION_CULL, else NULL. Per image, the one that is kept in its place: itself if it
      * stays, 0 if it is set aside without a replacement. */
@@ -80,8 +86,9 @@ struct ica_edit {
     enum ica_decision_kind kind;
     int64_t grouping; /* the grouping that the group ids refer to; 0 = the first */
     /* The target group. ICA_DECISION_GATHER also takes ICA_NEW_GROUP, or ICA_NO_CLUSTER to ungroup
-     * the images. */
+     * the images. ICA_DECISION_ALBUM_ADD takes ICA_NEW_GROUP for a new album. */
     int64_t group;
+    int64_t before;        /* where ICA_DECISION_ALBUM_MOVE puts the images; 0: at the end */
     const int64_t *images; /* for example the images to move, or the cover */
     size_t n_images;
     const int64_t *instead; /* per image, as in a decision; NULL: all 0 */
@@ -106,6 +113,11 @@ bool ica_decision_affects_groups(const struct ica_decision *decision);
 static inline bool ica_decision_is_about_people(enum ica_decision_kind kind)
 {
     return kind >= ICA_DECISION_PERSON_NAME;
+}
+
+static inline bool ica_decision_is_about_album(enum ica_decision_kind kind)
+{
+    return kind >= ICA_DECISION_ALBUM_ADD && kind <= ICA_DECISION_ALBUM_DELETE;
 }
 
 /* Whether decisions of this kind turn something on, or with the text "" off. */

@@ -242,12 +242,16 @@ json_t *ica_http_decision_json(const struct ica_decision *decision)
             (void)json_array_append_new(instead, json_integer(decision->instead[i]));
         }
     }
-    return json_pack("{s:I, s:s, s:o, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b}", "id",
+    bool has_album = ica_decision_is_about_album(decision->kind);
+    json_t *before = has_album && decision->n_witnesses ? json_integer(*decision->witnesses) : NULL;
+    return json_pack("{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b}", "id",
                      (json_int_t)decision->number, "kind",
                      ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
-                     ica_http_group_id(decision->group), "images", images, "instead", instead,
-                     "theme", decision->theme, "text", text_or_null(decision->text), "decided_at",
-                     time_json(decision->decided_s), "undone", (int)decision->is_undone, "redoable",
+                     ica_http_group_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
+                     has_album ? json_integer(decision->group) : NULL, "before", before, "images",
+                     images, "instead", instead, "theme", decision->theme, "text",
+                     text_or_null(decision->text), "decided_at", time_json(decision->decided_s),
+                     "undone", (int)decision->is_undone, "redoable",
                      (int)(decision->is_undone && !decision->is_past), "holds",
                      (int)decision->holds);
 }

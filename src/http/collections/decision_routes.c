@@ -30,6 +30,10 @@ static enum ica_status append_decision(void *context, const struct ica_decision 
 {
     struct decision_list *list = context;
     struct ica_decision shown = *decision;
+    if (list->is_viewer &&
+        ica_decision_is_about_album(shown.kind)) { /* it may list hidden images */
+        return ICA_OK;
+    }
     if (ica_decision_is_about_people(shown.kind)) {
         if (list->is_viewer) { /* the person may be in hidden images only */
             return ICA_OK;
@@ -109,6 +113,31 @@ static bool read_person(struct ica_http_members *members, struct body *body)
     return !members->request->problem.status;
 }
 
+/* {"kind": "album-add", "album": 3, "images": [4, 5]}: see docs/albums.md */
+static bool read_album(struct ica_http_members *members, struct body *body)
+{
+    enum ica_decision_kind kind = body->edit.kind;
+    uint64_t album = 0;
+    uint64_t before = 0;
+    if (kind != ICA_DECISION_ALBUM_ADD) {
+        ica_http_members_require(members, "album");
+    }
+    if (!ica_http_member_size(members, "album", 1, INT64_MAX, &album) ||
+        kind == ICA_DECISION_ALBUM_NAME) {
+        (void)ica_http_member_text(members, "text", body->text, sizeof body->text);
+    }
+    if (kind == ICA_DECISION_ALBUM_MOVE) {
+        (void)ica_http_member_size(members, "before", 1, INT64_MAX, &before);
+    }
+    (void)ica_http_member_sizes(members, "images", 1, INT64_MAX, ICA_MAX_COLLECTION_IMAGES,
+                                body->images, &body->edit.n_images);
+    body->edit.group = album ? (int64_t)album : ICA_NEW_GROUP;
+    body->edit.before = (int64_t)before;
+    body->edit.images = (const int64_t *)body->images;
+    body->edit.text = body->text;
+    return ica_http_members_end(members);
+}
+
 /* {"kind": "gather", "group": 3, "groups": [4, 5]}: see docs/collections.md */
 static bool read_body(struct ica_http_request *request, struct body *body)
 {
@@ -136,6 +165,9 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         return read_person(&members, body);
     }
     (void)ica_http_member_size(&members, "grouping", 0, 1000000, &grouping);
+    if (ica_decision_is_about_album(body->edit.kind)) {
+        return read_album(&members, body);
+    }
     (void)ica_http_member_text(&members, "text", body->text, sizeof body->text);
     (void)ica_http_member_flag(&members, "on", &is_on);
     (void)ica_http_member_sizes(&members, "images", 1, INT64_MAX, ICA_MAX_COLLECTION_IMAGES,
@@ -180,7 +212,7 @@ static void name_changed_groups(const struct ica_http_config *config, const char
 }
 
 static enum MHD_Result reply_revision(struct ica_http_request *request, const char *id,
-                                      int64_t group)
+                                      int64_t group, bool is_album)
 {
     struct ica_collection collection;
     struct ica_error error = {0};
@@ -189,8 +221,9 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)ica_http_is_known(request, (uint64_t)collection.revision);
-    json_t *json = json_pack("{s:I, s:o}", "revision", (json_int_t)collection.revision, "group",
-                             group >= 0 ? json_integer(group) : json_null());
+    json_t *json = json_pack("{s:I, s:o, s:o*}", "revision", (json_int_t)collection.revision,
+                             "group", group >= 0 && !is_album ? json_integer(group) : json_null(),
+                             "album", is_album ? json_integer(group) : NULL);
     return ica_http_reply_value(request, json);
 }
 
@@ -236,7 +269,8 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     free(body.instead);
     return !may     ? ica_http_reply_problem(request)
            : status ? ica_http_reply_collection_failure(request, &error)
-                    : reply_revision(request, ica_http_path_part(&request->parts, "id"), group);
+                    : reply_revision(request, ica_http_path_part(&request->parts, "id"), group,
+                                     ica_decision_is_about_album(body.edit.kind));
 }
 
 /* ---- POST /v1/collections/{id}/undo, .../redo ------------------------------------------------ */
@@ -262,9 +296,9 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0, error.text);
         return ica_http_reply_problem(request);
     }
-    return status
-               ? ica_http_reply_collection_failure(request, &error)
-               : reply_revision(request, ica_http_path_part(&request->parts, "id"), ICA_NO_CLUSTER);
+    return status ? ica_http_reply_collection_failure(request, &error)
+                  : reply_revision(request, ica_http_path_part(&request->parts, "id"),
+                                   ICA_NO_CLUSTER, false);
 }
 
 enum MHD_Result ica_http_undo_reply(struct ica_http_request *request)

@@ -48,6 +48,7 @@ static const struct ica_option options[] = {
     {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(with_hidden),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "person", .type = ICA_OPTION_NUMBER, INTO(person), .fallback = "0", .max = 1e15},
+    {.name = "album", .type = ICA_OPTION_NUMBER, INTO(album), .fallback = "0", .max = 1e15},
     {.name = "facets", .type = ICA_OPTION_CHOICE, INTO(has_facets),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "language", .type = ICA_OPTION_CHOICE, INTO(language),
@@ -163,16 +164,23 @@ static enum ica_status narrow_to_person(struct ica_collection_queries *queries,
     return status;
 }
 
-static enum ica_status narrow_to_favourites(struct ica_http_request *request,
-                                            struct ica_http_image_parameters *wanted,
-                                            struct ica_error *err)
+static enum ica_status narrow_by_decisions(struct ica_http_request *request,
+                                           struct ica_http_image_parameters *wanted,
+                                           struct ica_error *err)
 {
-    struct ica_number_list images = {0};
     struct ica_collection_queries *queries = ica_http_open_queries(request);
-    enum ica_status status =
-        queries ? ica_lookup_marked(queries, ICA_MARKED_FAVOURITE, &images, err) : ICA_OK;
+    enum ica_status status = ICA_OK;
+    if (queries && wanted->is_favourite) {
+        struct ica_number_list images = {0};
+        status = ica_lookup_marked(queries, ICA_MARKED_FAVOURITE, &images, err);
+        narrow(wanted, images);
+    }
+    if (queries && wanted->album && !status) {
+        struct ica_number_list images = {0};
+        status = ica_lookup_album(queries, (int64_t)wanted->album, &images, err);
+        narrow(wanted, images);
+    }
     ica_collection_queries_close(queries);
-    narrow(wanted, images);
     return status;
 }
 
@@ -184,8 +192,8 @@ bool ica_http_image_parameters_narrow(struct ica_http_request *request,
     struct ica_collection_queries *queries = wanted->person ? ica_http_open_people(request) : NULL;
     enum ica_status status = queries ? narrow_to_person(queries, wanted, &error) : ICA_OK;
     ica_collection_queries_close(queries);
-    if (!status && wanted->is_favourite && !request->problem.status) {
-        status = narrow_to_favourites(request, wanted, &error);
+    if (!status && (wanted->is_favourite || wanted->album) && !request->problem.status) {
+        status = narrow_by_decisions(request, wanted, &error);
     }
     if (!status && wanted->has_copies && ica_http_knows_collection(request, id)) {
         status = narrow_to_copies(request, wanted, id, &error);

@@ -25,6 +25,7 @@ struct ica_http_image_parameters {
     int is_favourite;
     int with_hidden;
     uint64_t person;
+    uint64_t album;
 
     struct ica_number_list narrowed; /* owned; what ica_http_image_parameters_narrow() leaves */
 };
@@ -35,8 +36,9 @@ bool ica_http_image_parameters_read(struct ica_http_request *request,
                                     const struct ica_option table[], size_t n,
                                     struct ica_http_image_parameters *wanted);
 
-/* Narrow the filter's ascending numbers by `copies`, `favourite` and `person`, which SQL cannot
- * test. This may write to the store, so no queries may be open. False if the request is refused. */
+/* Narrow the filter's ascending numbers by `album`, `copies`, `favourite` and `person`, which SQL
+ * cannot test. This may write to the store, so no queries may be open. False if the request is
+ * refused. */
 bool ica_http_image_parameters_narrow(struct ica_http_request *request,
                                       struct ica_http_image_parameters *wanted);
 

@@ -188,18 +188,19 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
 
 /* ---- GET /v1/collections/{id}/search --------------------------------------------------------- */
 
-#define INTO(member) .offset = offsetof(struct search_parameters, member)
+#define INTO(member)    .offset = offsetof(struct search_parameters, member)
+#define N_RANGE_OPTIONS 3 /* An album's suggestions take only the first rows. */
 
 /* clang-format off */
 static const struct ica_option search_options[] = {
     /* A search by embedding uses only the first row; its other parameters are in the body. */
     {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
+    {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = MAX_HITS},
+    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(query.threshold), .fallback = "-1", .min = -1, .max = 1},
     {.name = "text", .type = ICA_OPTION_TEXT, INTO(query.words)},
     {.name = "weaker", .type = ICA_OPTION_CHOICE, INTO(query.reach), .fallback = "false", .choices = ica_search_reaches},
     {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
     {.name = "filter", .type = ICA_OPTION_TEXT, INTO(query.filter)},
-    {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = MAX_HITS},
-    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(query.threshold), .fallback = "-1", .min = -1, .max = 1},
 };
 /* clang-format on */
 
@@ -230,6 +231,21 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
         return ica_http_reply_problem(request);
     }
     return reply_hits(request, collection.id, &wanted);
+}
+
+enum MHD_Result ica_http_album_suggestions_reply(struct ica_http_request *request)
+{
+    struct search_parameters wanted = {0};
+    struct ica_collection collection;
+    wanted.query.album = ica_http_path_number(request, "album");
+    if (wanted.query.album <= 0) {
+        return ica_http_reply_not_found(request, "Album not found in this collection.");
+    }
+    return ica_http_image_parameters_read(request, search_options, N_RANGE_OPTIONS,
+                                          &wanted.shared) &&
+                   ica_http_find_collection(request, &collection)
+               ? reply_hits(request, collection.id, &wanted)
+               : ica_http_reply_problem(request);
 }
 
 /* ---- POST /v1/collections/{id}/search -------------------------------------------------------- */

@@ -127,6 +127,7 @@ enum MHD_Result ica_http_bursts_reply(struct ica_http_request *request);
 
 /* search_routes.c */
 enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_album_suggestions_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_vector_search_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request);
 
@@ -152,6 +153,10 @@ enum MHD_Result ica_http_people_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_people_switch_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_people_questions_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_faces_reply(struct ica_http_request *request);
+
+/* album_routes.c */
+enum MHD_Result ica_http_albums_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_album_reply(struct ica_http_request *request);
 
 /* timeline_routes.c */
 enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request);

@@ -237,6 +237,13 @@ static json_t *edit_json(const struct ica_edit *edit)
                   ica_choice_name(ica_decision_kinds, (int)edit->kind), "grouping",
                   (json_int_t)edit->grouping, "images", numbers_json(edit->images, edit->n_images),
                   "groups", numbers_json(edit->groups, edit->n_groups));
+    if (ica_decision_is_about_album(edit->kind)) {
+        (void)json_object_del(json, "groups");
+        json_t *target =
+            json_pack("{s:o*, s:o*}", "album", edit->group > 0 ? json_integer(edit->group) : NULL,
+                      "before", edit->before ? json_integer(edit->before) : NULL);
+        (void)json_object_update_new(json, target);
+    }
     if (edit->instead) {
         (void)json_object_set_new(json, "instead", numbers_json(edit->instead, edit->n_images));
     }

@@ -175,11 +175,14 @@ static enum ica_status visit_decision(void *context, const json_t *json, struct 
     }
     int kind = ICA_DECISION_UNSET;
     (void)ica_choice_find(ica_decision_kinds, ica_remote_text(json, "kind"), &kind);
+    const int64_t before = ica_remote_number(json, "before");
     const struct ica_decision decision = {
         .number = ica_remote_number(json, "id"),
         .kind = (enum ica_decision_kind)kind,
         .is_undone = json_is_true(json_object_get(json, "undone")),
-        .group = ica_remote_number(json, "group"),
+        .group = ica_remote_number(json, json_object_get(json, "album") ? "album" : "group"),
+        .witnesses = &before,
+        .n_witnesses = before > 0,
         .images = numbers,
         .n_images = n,
         .instead = kind == ICA_DECISION_CULL ? numbers + n : NULL,
@@ -315,8 +318,12 @@ static enum ica_status append_escaped(struct ica_buffer *path, const char *name,
 static enum ica_status write_path(struct ica_buffer *path, const char *id,
                                   const struct ica_collection_query *query, struct ica_error *err)
 {
+    char route[64] = "search";
+    if (query->album) {
+        (void)snprintf(route, sizeof route, "albums/%lld/suggestions", (long long)query->album);
+    }
     enum ica_status status = ica_buffer_printf(
-        path, err, "/v1/collections/%s/search?limit=%zu&threshold=%.6f&language=%s", id,
+        path, err, "/v1/collections/%s/%s?limit=%zu&threshold=%.6f&language=%s", id, route,
         query->limit, query->threshold, ica_language_code(query->language));
     if (!status && query->words && query->reach != ICA_REACH_CONFIDENT) {
         status = append_escaped(path, "weaker", ica_search_reaches[query->reach].name, err);

@@ -146,6 +146,11 @@ enum ica_status ica_clean_up_check_removal(const struct ica_clean_up *rechecked,
         ica_clean_up_is_grouped_apart(snapshot, image, *keeper, snapshot->marks[image].decision)) {
         return ica_error_set(err, ICA_ECONFLICT, "It was put in an album after it was set aside.");
     }
+    const struct ica_user_album *album =
+        ica_user_albums_of_image(&snapshot->albums, to_remove->number);
+    if (album) {
+        return ica_error_set(err, ICA_ECONFLICT, "It is in the album \"%s\".", album->name);
+    }
     if (ica_clean_up_is_refuted(rechecked, image)) {
         return ica_error_set(
             err, ICA_ECONFLICT,

@@ -246,8 +246,9 @@ static enum ica_status add_lines(const struct ica_collection_source *source,
         }
     }
     ica_collection_queries_close(queries);
-    /* Words need not be in the vocabulary if the best hit has them in writing. */
-    while (hits->n > 0 && hits->lines[0] && hits->n_unknown_words > 0) {
+    /* Words need not be in the vocabulary if the best hit has them in writing or as a name. */
+    while (hits->n > 0 && (hits->lines[0] || results->hits[0].is_named) &&
+           hits->n_unknown_words > 0) {
         free(hits->unknown_words[--hits->n_unknown_words]);
     }
     return status;
@@ -326,6 +327,32 @@ static enum ica_status list_matching(struct ica_collections *collections, const 
     return status;
 }
 
+/* Search by a sample of the album's images, among those that are neither in it nor set aside. */
+static enum ica_status suggest(struct ica_collections *collections, const char *id,
+                               struct ica_collection_query query, struct ica_image_query others,
+                               struct ica_collection_hits *hits, struct ica_error *err)
+{
+    struct ica_collection_queries *queries = NULL;
+    struct ica_number_list excluded = {0};
+    struct ica_number_list among = {0};
+    int64_t examples[ICA_MAX_WITNESSES];
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : ica_lookup_album(queries, query.album, &excluded, err);
+    query.images = examples;
+    query.n_images = ica_witnesses_choose(excluded.items, excluded.n, examples);
+    status = status ? status : ica_lookup_marked(queries, ICA_MARKED_ASIDE, &excluded, err);
+    ica_collection_queries_close(queries);
+    others.filter.except = excluded.items;
+    others.filter.n_except = ica_numbers_sort_unique(excluded.items, excluded.n);
+    if (!status && query.n_images > 0) {
+        status = list_matching(collections, id, others, &among, err);
+        status = status ? status : find_nearest(collections, id, &query, &among, hits, err);
+    }
+    free(among.items);
+    free(excluded.items);
+    return status;
+}
+
 enum ica_status ica_collection_search(struct ica_collections *collections, const char *id,
                                       const struct ica_collection_query *query,
                                       const struct ica_search_patience *patience,
@@ -341,6 +368,9 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
     const struct ica_image_query visible = {.filter.is_visible = true};
+    if (query->album) {
+        return suggest(collections, id, *query, query->among ? *query->among : visible, hits, err);
+    }
     enum ica_status status =
         list_matching(collections, id, query->among ? *query->among : visible, &among, err);
     if (!status && (query->words || query->filter)) {

@@ -23,7 +23,7 @@ static size_t row_of(const struct ica_collection_source *self, int64_t image)
     return ica_number_find(self->numbers, self->base.catalogue->n_rows, image);
 }
 
-/* ---- Names of groups, themes, events and people ---- */
+/* ---- Names of groups, themes, events, albums and people ---- */
 
 struct group_visit {
     const struct ica_collection_source *source;
@@ -98,6 +98,21 @@ static void match_people(const struct group_visit *visit)
     }
 }
 
+static enum ica_status match_albums(struct group_visit *visit, struct ica_error *err)
+{
+    struct ica_user_albums albums = {0};
+    enum ica_status status = ica_lookup_albums(visit->queries, &albums, err);
+    for (size_t a = 0; a < albums.n && !status; a++) {
+        const struct ica_user_album *album = &albums.items[a];
+        visit->match = (struct ica_label_match){.given = match_text(visit->query, album->name)};
+        for (size_t i = 0; i < album->n && visit->match.given && !status; i++) {
+            status = mark_member(visit, &(struct ica_assignment){.image = album->images[i]}, err);
+        }
+    }
+    ica_user_albums_clear(&albums);
+    return status;
+}
+
 static enum ica_status match_groups(struct ica_search_source *base,
                                     const struct ica_label_query *query,
                                     struct ica_label_match matches[], struct ica_error *err)
@@ -109,6 +124,7 @@ static enum ica_status match_groups(struct ica_search_source *base,
         ica_collections_query(self->collections, self->id, &visit.queries, err);
     status = status ? status
                     : visit.queries->ops->groupings(visit.queries, select_grouping, &visit, err);
+    status = status ? status : match_albums(&visit, err);
     for (size_t kind = 0; kind < 2 && !status; kind++) {
         const struct ica_group_query all = {.grouping = visit.groupings[kind]};
         visit.is_by_event = kind;
