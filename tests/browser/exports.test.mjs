@@ -62,9 +62,9 @@ function checkData(path, groups) {
   assert.match(JSON.stringify(clusters[0]), /=Mine: <1>/);
 }
 
-/** The page opens from the disk, asks for nothing (openPage sees to that), and runs no script. */
+/** The page opens from the disk, and asks for nothing (openPage sees to that). */
 async function checkGallery(path, groups, width) {
-  assert.doesNotMatch(readFileSync(path, "utf8"), /<script|https?:\/\/|url\((?!data:)/i);
+  assert.doesNotMatch(readFileSync(path, "utf8"), /https?:\/\/|url\((?!data:)/i);
   const gallery = await openPage(pathToFileURL(path).href, { width });
   const shown = await gallery.evaluate(async () => {
     for (const image of document.images) {

@@ -145,7 +145,7 @@ class CliTest(unittest.TestCase):
         self.assertEqual((done.returncode, done.stderr), (OK, b""))
         page = (self.folder / "page.html").read_text()
         self.assertEqual(page.count("data:image/jpeg;base64,/9j/"), 3)
-        for foreign in ("http:", "https:", "<script", "file:"):
+        for foreign in ("http:", "https:", "<script src", "file:"):
             self.assertNotIn(foreign, page.split("<body>")[1])
 
     def test_folders(self):

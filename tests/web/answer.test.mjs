@@ -6,7 +6,6 @@ import { test } from "node:test";
 
 import { readAnswer } from "../../web/js/collection/answer.js";
 import { Collection } from "../../web/js/collection/collection.js";
-import { galleryParts } from "../../web/js/export/gallery.js";
 import { toCsv } from "../../web/js/export/csv.js";
 import { makeAnswer, randomFrom, below } from "./support/answers.mjs";
 
@@ -81,9 +80,6 @@ async function useAll(collection) {
     collection.outliers.concat(collection.unclustered).forEach((id) => collection.image(id));
   }
   toCsv(JSON.parse(JSON.stringify(collection.toDocument())));
-  for await (const part of galleryParts(collection, new Map())) {
-    assert.ok(part.text);
-  }
 }
 
 test("any damage is either harmless or refused in words", async () => {

@@ -11,10 +11,9 @@ import { fileURLToPath } from "node:url";
 import { Collection } from "../../web/js/collection/collection.js";
 import { toCsv } from "../../web/js/export/csv.js";
 import { writeParts } from "../../web/js/export/download.js";
-import { exportCsv, exportGallery, exportJson, exportZip, exportZipParts }
+import { exportCsv, exportJson, exportZip, exportZipParts }
   from "../../web/js/export/export.js";
 import { toJson } from "../../web/js/export/json.js";
-import { setLanguage } from "../../web/js/i18n.js";
 import { makeAnswer, makeImages } from "./support/answers.mjs";
 import { has, inFolder, output } from "./support/tools.mjs";
 
@@ -128,54 +127,6 @@ test("an image whose file is gone is left out and told", async () => {
   assert.deepEqual(gone, [id]);
   assert.ok(blob.size > 0);
   await assert.rejects(exportZip(collection, images), /gone/);
-});
-
-test("the gallery: everything in it, nothing from outside as markup", async () => {
-  const { collection, images } = hostile();
-  collection.rename(collection.clusters[1].key, "<script>mine</script>");
-  collection.undo();
-  const text = await (await exportGallery(collection, images)).text();
-  assert.equal(text.match(/<img /g).length, 60);
-  assert.equal(text.match(/ src="data:image\/jpeg;base64,[A-Za-z0-9+/=]+"/g).length, 60);
-  const tags = new Set(text.match(/<!?\/?[a-zA-Z!][^\s>]*/g));
-  for (const tag of ["<script", "<b>because", "<u", "<i", "<model"]) {
-    assert.ok(!tags.has(tag), tag);
-  }
-  assert.ok(text.includes("&lt;/style&gt;&lt;img src=x onerror=alert(1)&gt; &amp; &quot;&#39;"));
-  assert.ok(text.includes("<p lang=\"en\">&lt;b&gt;because&lt;/b&gt;</p>"));
-  assert.match(text, /default-src 'none'; img-src data:; style-src 'unsafe-inline'/);
-  assert.match(text, /<h1>60 images in 5 groups<\/h1>/);
-  assert.match(text, /60 images in 5 groups/);
-  const open = (tag) => text.match(new RegExp(`<${tag}[ >]`, "g")).length;
-  for (const tag of ["section", "figure", "details", "div", "bdi", "ul", "main", "p", "h2"]) {
-    assert.equal(open(tag), text.match(new RegExp(`</${tag}>`, "g")).length, tag);
-  }
-});
-
-test("a gallery in another language, of edits, with images that have no picture", async () => {
-  const collection = new Collection(makeAnswer({ n: 12, groups: 2, alone: 1 }));
-  collection.rename(collection.clusters[0].key, "Férias");
-  collection.move([collection.clusters[1].ids[0]], "new");
-  const images = makeImages(collection.answer);
-  images.forEach((image) => { image.thumbnailBlob = null; });
-  const [first] = images.values();
-  first.thumbnail = "data:image/jpeg;base64,AAAA";
-  images.get("photo 1.jpg").thumbnail = "blob:http://localhost/1";
-  await setLanguage("pt");
-  try {
-    const text = await (await exportGallery(collection, images)).text();
-    assert.match(text, /<html lang="pt">/);
-    assert.match(text, /<h1>12 imagens em 3 grupos<\/h1>/);
-    assert.match(text, /<h2>Férias<\/h2>/);
-    assert.match(text, /<h2 lang="en">Kind 1<\/h2>/);
-    assert.match(text, /Grupo 2/);
-    assert.ok(!text.includes("The clearest division"), "the reason was for other groups");
-    assert.ok(!text.includes("blob:"));
-    assert.equal(text.match(/<img /g).length, 1);
-    assert.equal(text.match(/<span class="none">JPG<\/span>/g).length, 11);
-  } finally {
-    await setLanguage("en");
-  }
 });
 
 test("a file on disk is finished or not touched", async () => {

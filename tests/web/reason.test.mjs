@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 
 import { Collection } from "../../web/js/collection/collection.js";
-import { exportGallery, exportJson } from "../../web/js/export/export.js";
+import { exportJson } from "../../web/js/export/export.js";
 import { setLanguage } from "../../web/js/i18n.js";
 import { reasonOf } from "../../web/js/reason.js";
 import { makeAnswer } from "./support/answers.mjs";
@@ -38,11 +38,8 @@ test("what is exported says the same", async () => {
   const collection = fresh();
   for (const level of [collection.chosenLevelIndex, 0]) {
     collection.setLevel(level);
-    const { text, lang } = reasonOf(collection);
+    const { text } = reasonOf(collection);
     assert.equal(JSON.parse(await exportJson(collection).text()).reason, text);
-    const page = await (await exportGallery(collection, new Map())).text();
-    assert.ok(page.includes(`<p lang="${lang}">${text}</p>`));
-    assert.match(page, /<h2 lang="es">/, "descriptions are in the server's language");
   }
 });
 

@@ -42,7 +42,7 @@ test("the modules of the first view, and only those, are loaded at once", () => 
 
 test("every style sheet is linked", () => {
   const linked = [...html.matchAll(/rel="stylesheet" href="([^"]+)"/g)].map(([, path]) => path);
-  const there = files().map(inWeb).filter((path) => path.endsWith(".css"));
+  const there = files().map(inWeb).filter((path) => path.endsWith(".css") && !path.startsWith("gallery/"));
   assert.deepEqual(linked.sort(), there.sort());
 });
 

@@ -336,6 +336,14 @@ export class Client {
   async chooseExport(kind) {
     await this.tool("edit.export").click();
     await this.page.getByRole("menuitem", { name: t(`edit.${kind}`) }).click();
+    if (kind === "zip" || kind === "gallery") {
+      await this.confirmExport();
+    }
+  }
+
+  /** Accept the preview of an export. */
+  async confirmExport() {
+    await this.page.locator("dialog.export").getByRole("button", { name: t("edit.export") }).click();
   }
 
   /** Export, and take the download; its path. */

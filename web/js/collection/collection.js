@@ -121,11 +121,6 @@ export class Collection extends EventTarget {
     return this.#cutter.chosenIndex;
   }
 
-  /** The number of a group in galleries. */
-  numberOf(index) {
-    return index;
-  }
-
   /** Levels that the slider leaves out, so that a coarser stop never has more groups. */
   get skippedLevels() {
     return this.#cutter.crowdedLevels;

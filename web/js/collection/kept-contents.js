@@ -345,11 +345,6 @@ export class KeptContents extends EventTarget {
     return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);
   }
 
-  /** The number of a group in galleries: its id, as on the command line. @param {number} index */
-  numberOf(index) {
-    return Number(this.clusters[index].key);
-  }
-
   /** The groups in the form of the server's result documents, for exports; see `complete`. */
   toDocument() {
     const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;

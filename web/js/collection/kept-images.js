@@ -20,9 +20,9 @@ export class RemoteFile {
     return this.size > MAX_BLOB_BYTES;
   }
 
-  /** @returns {Promise<Blob>} */
-  async load() {
-    return (await this.#fetch()).blob();
+  /** @param {AbortSignal} [signal] @returns {Promise<Blob>} */
+  async load(signal) {
+    return (await this.#fetch(signal)).blob();
   }
 
   /** Each call downloads the file again. @returns {AsyncGenerator<Uint8Array>} */
@@ -42,8 +42,9 @@ export class RemoteFile {
     }
   }
 
-  async #fetch() {
-    const response = await fetch(this.url);
+  /** @param {AbortSignal} [signal] */
+  async #fetch(signal) {
+    const response = await fetch(this.url, { signal });
     if (!response.ok) {
       throw new Error(`HTTP ${response.status}`);
     }
@@ -94,6 +95,11 @@ export class KeptImage extends EventTarget {
     return this.record?.duration ?? null;
   }
 
+  /** A video as an MP4 file without metadata. */
+  get clip() {
+    return this.#url("clip");
+  }
+
   /** A few frames of a video in one picture. */
   get frames() {
     return this.#url("frames");
@@ -130,11 +136,6 @@ export class KeptImage extends EventTarget {
 
   get file() {
     return new RemoteFile(this.original, this.record?.size ?? 0, this.#date);
-  }
-
-  /** Null if there is no thumbnail. @returns {Promise<Blob|null>} */
-  get thumbnailBlob() {
-    return new RemoteFile(this.#url("preview"), 0).load().catch(() => null);
   }
 
   want() {} // The server's thumbnails are always ready.

@@ -7,13 +7,12 @@ import { reasonOf } from "../reason.js";
 import { toCsv } from "./csv.js";
 import { canSaveAs, download, saveAs, writeParts } from "./download.js";
 import { eventFolderNames } from "./event-folders.js";
-import { fileName, FileNames, folderName, UNCLUSTERED } from "./folder-names.js";
-import { baseName, galleryParts } from "./gallery.js";
+import { baseName, fileName, FileNames, folderName, UNCLUSTERED } from "./folder-names.js";
+import { galleryFiles } from "./gallery.js";
 import { toJson } from "./json.js";
 import { zipParts } from "./zip.js";
 
 // A large Blob is made of pieces, one at a time, so that no step takes long.
-const PIECE_LENGTH = 1 << 18; // characters of a page
 const PARTS_PER_PIECE = 256; // of an archive
 const CSV_NAME = "groups.csv";
 export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as other letters
@@ -26,12 +25,16 @@ export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as o
  * @property {() => Promise<{image: number, target: string}[]>} [samples] an archive has these images at
  *   these paths instead of the groups
  * @property {string} [title] what the file is called
+ * @property {string} [folder] an archive has `only` in one folder of this name, instead of the groups
  * @property {AbortSignal} [signal]
  * @property {(id: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and
  *   is left out: the id of a chosen image, or the name of a file on the server
  * @property {(path: string, name: string) => void} [onRenamed] a file that has another name in the
  *   archive
  */
+
+/** A title is no path, so what precedes a slash stays. */
+const safeName = (title) => fileName(title.replaceAll("/", "_"));
 
 /** Let the page do something else. */
 const pause = () => new Promise((resolve) => {
@@ -71,37 +74,19 @@ export function exportJson(collection, _images, { only } = {}) {
   return new Blob([toJson(document)], { type: "application/json" });
 }
 
-/** What a gallery reads of a collection, narrowed to some images. */
-function partOf(collection, only) {
-  const wanted = new Set(only);
-  const narrow = (ids) => ids.filter((id) => wanted.has(id));
-  const clusters = collection.clusters.map((group, index) => ({ ...group, index, ids: narrow(group.ids),
-    representatives: narrow(group.representatives) })).filter(({ ids }) => ids.length > 0);
-  return { clusters, unclustered: narrow(collection.unclustered), errors: [], size: only.length, reason: "",
-    answer: collection.answer, language: collection.language,
-    image: (id) => collection.image(id), numberOf: (i) => collection.numberOf(clusters[i].index) };
+/** @returns {Promise<Blob>} one HTML file with the pictures in it */
+async function exportGallery(_collection, images, options) {
+  return (await galleryFiles(images, options, false).next()).value.blob;
 }
 
-/** @returns {Promise<Blob>} one HTML file, thumbnails and all */
-export async function exportGallery(collection, images, { onProgress, signal, only, groups } = {}) {
-  const total = only?.length ?? collection.size;
-  const pieces = [];
-  let text = "";
-  let done = 0;
-  const files = collection.byEvent && await collection.exportFiles?.(false, { signal }) || [];
-  const videos = files.filter(({ kind, group }) => kind === "video" && (!only || groups.includes(String(group))))
-    .map(({ target }) => target);
-  for await (const part of galleryParts(only ? partOf(collection, only) : collection, images, videos)) {
-    signal?.throwIfAborted();
-    text += part;
-    done += part.text.startsWith("<figure>") ? 1 : 0;
-    onProgress?.({ done: Math.min(done, total), total });
-    if (text.length > PIECE_LENGTH) {
-      pieces.push(new Blob([text]));
-      text = "";
+/** The folder of a gallery, as an archive in parts. */
+function galleryZipParts(_collection, images, options) {
+  async function* files() {
+    for await (const file of galleryFiles(images, options, true)) {
+      yield { ...file, name: `${safeName(options.title)}/${file.name}` };
     }
   }
-  return new Blob([...pieces, text], { type: "text/html" });
+  return zipParts(files(), { signal: options.signal });
 }
 
 /** One folder for each group, and one for all that are in none: `{name, ids}`. */
@@ -129,7 +114,7 @@ function* chosenFiles(folders, images, wanted) {
       const files = filesOf(image);
       const given = names.addAll(files.map(({ path }) => path));
       yield* files.flatMap(({ file, path }, i) => (given[i]
-        ? { name: `${folder.name}/${given[i]}`, path, blob: file, date: new Date(file.lastModified), id: image.id } : []));
+        ? { name: `${folder.name}/${given[i]}`, path, blob: file, date: new Date(file.lastModified), id: image.id, owner: image.id } : []));
     }
   }
 }
@@ -143,25 +128,35 @@ async function savedFiles(collection, { only, groups = [], signal, onUnreadable 
   files.forEach(({ image }) => ids.delete(String(image)));
   ids.forEach((id) => onUnreadable?.(collection.images.get(id).path, new Error("The server does not list it.")));
   return files.map(({ name, target, url, size, mtime, image }) => ({
-    name: target, path: name, id: name, blob: new RemoteFile(url, size),
+    name: target, path: name, id: name, owner: image, blob: new RemoteFile(url, size),
     date: new Date((image && collection.images.get(String(image)).record?.taken_at) || mtime * 1000),
   }));
 }
 
-/** The files of an archive of groups: the table comes first. */
+/** Moves the files into one folder. Those of one photo keep a common name. */
+function inOneFolder(files, folder) {
+  const names = new FileNames();
+  const photos = new Map();
+  files.forEach((file) => photos.set(file.owner, [...photos.get(file.owner) ?? [], file]));
+  return [...photos.values()].flatMap((own) => names.addAll(own.map(({ path }) => path))
+    .flatMap((name, i) => (name ? { ...own[i], name: `${safeName(folder)}/${name}` } : [])));
+}
+
+/** The files of an archive. With groups, their table comes first. */
 async function groupFiles(collection, images, options) {
-  const { only, onRenamed } = options;
+  const { only, folder, onRenamed } = options;
   const whole = collection.toDocument(); // as it is now: the reader may go on editing
-  const table = exportCsv(collection, images, options);
-  const files = collection.exportFiles ? await savedFiles(collection, options)
+  const table = folder ? [] : [{ name: CSV_NAME, blob: exportCsv(collection, images, options), date: new Date() }];
+  const grouped = collection.exportFiles ? await savedFiles(collection, options)
     : [...chosenFiles(foldersOf(collection, whole.clusters.length), images, only && new Set(only))];
+  const files = folder ? inOneFolder(grouped, folder) : grouped;
   for (const { path, name } of files) {
     if (baseName(path) !== baseName(name)) {
       onRenamed?.(path, baseName(name));
     }
   }
   await pause();
-  return [{ name: CSV_NAME, blob: table, date: new Date() }, ...files];
+  return [...table, ...files];
 }
 
 /** The files of an archive of class folders. */
@@ -187,16 +182,11 @@ export async function* exportZipParts(collection, images, options = {}) {
   });
 }
 
-/**
- * @param {import("../collection/collection.js").Collection} collection
- * @param {{get(id: string): {file: File, path: string}|undefined}} images
- * @param {ExportOptions} [options]
- * @returns {Promise<Blob>} made of the files themselves: they are not held in memory
- */
-export async function exportZip(collection, images, options) {
+/** @returns {Promise<Blob>} made of the files themselves: they are not held in memory */
+async function archiveOf(zip) {
   const pieces = [];
   let parts = [];
-  for await (const part of exportZipParts(collection, images, options)) {
+  for await (const part of zip) {
     parts.push(part);
     if (parts.length === PARTS_PER_PIECE) {
       pieces.push(new Blob(parts));
@@ -206,11 +196,19 @@ export async function exportZip(collection, images, options) {
   return new Blob([...pieces, ...parts], { type: "application/zip" });
 }
 
+/**
+ * @param {import("../collection/collection.js").Collection} collection
+ * @param {{get(id: string): {file: File, path: string}|undefined}} images
+ * @param {ExportOptions} [options]
+ */
+export const exportZip = (collection, images, options) => archiveOf(exportZipParts(collection, images, options));
+
 const KINDS = {
-  zip: { extension: "zip", make: exportZip },
+  zip: { extension: "zip", parts: exportZipParts },
+  folder: { extension: "zip", parts: galleryZipParts, isGallery: true },
+  gallery: { extension: "html", make: exportGallery, isGallery: true },
   csv: { extension: "csv", make: exportCsv },
   json: { extension: "json", make: exportJson },
-  gallery: { extension: "html", make: exportGallery },
 };
 
 /** Such as "Groups 2026-03-14.zip". */
@@ -218,34 +216,34 @@ function suggestedName(kind, title) {
   const now = new Date();
   const day = [now.getFullYear(), now.getMonth() + 1, now.getDate()]
     .map((number) => String(number).padStart(2, "0")).join("-");
-  return fileName(`${title ?? t("export.fileName", { day })}.${KINDS[kind].extension}`);
+  return safeName(`${title ?? t("export.fileName", { day })}.${KINDS[kind].extension}`);
 }
 
 /**
  * Make a file of the result and give it to the reader. Call it straight from a click: where the
  * browser can ask for a place to save, an archive is written there piece by piece.
- * @param {"zip"|"csv"|"json"|"gallery"} kind
- * @param {ExportOptions} [options]
- * @returns {Promise<{name: string, leftOut: string[], renamed: string[]}|null>} null if the reader
- *   closed the dialog; leftOut are paths of images that could not be read any more, renamed such as
- *   "a:b.jpg → a_b.jpg"
+ * @param {keyof KINDS} kind "folder" is a gallery's folder in an archive
+ * @param {ExportOptions & Partial<import("./gallery.js").GalleryOptions>} [options]
+ * @returns {Promise<{name: string, leftOut: string[], renamed: string[], stills: string[]}|null>} null if the
+ *   reader closed the dialog; leftOut are images that could not be read any more, renamed such as
+ *   "a:b.jpg → a_b.jpg", stills the videos that could not be converted
  */
-export async function exportAs(kind, collection, images, { title, ...which } = {}) {
-  const name = suggestedName(kind, title);
-  const leftOut = [];
-  const renamed = [];
-  const options = { ...which, onUnreadable: (id) => leftOut.push(collection.exportFiles ? id : images.get(id).path),
-    onRenamed: (path, given) => renamed.push(`${path} → ${given}`) };
-  if (kind === "zip" && canSaveAs()) {
-    const handle = await saveAs(name, { "application/zip": [".zip"] });
-    if (!handle) {
-      return null;
-    }
-    await collection.complete?.();
-    await writeParts(handle, exportZipParts(collection, images, options));
-    return { name: handle.name, leftOut, renamed };
+export async function exportAs(kind, collection, images, which = {}) {
+  const { parts, make, isGallery } = KINDS[kind];
+  const made = { name: suggestedName(kind, which.title), leftOut: [], renamed: [], stills: [] };
+  const options = { ...which, onUnreadable: (id) => made.leftOut.push(id), onStill: (path) => made.stills.push(path),
+    onRenamed: (path, given) => made.renamed.push(`${path} → ${given}`) };
+  const handle = parts && canSaveAs() ? await saveAs(made.name, { "application/zip": [".zip"] }) : undefined;
+  if (handle === null) {
+    return null;
   }
-  await collection.complete?.(); // of a kept one not all is here yet
-  download(await KINDS[kind].make(collection, images, options), name);
-  return { name, leftOut, renamed };
+  if (!isGallery) {
+    await collection.complete?.(); // of a kept one not all is here yet
+  }
+  if (handle) {
+    await writeParts(handle, parts(collection, images, options));
+    return { ...made, name: handle.name };
+  }
+  download(await (parts ? archiveOf(parts(collection, images, options)) : make(collection, images, options)), made.name);
+  return made;
 }

@@ -55,6 +55,8 @@ function split(name) {
   return [name.slice(0, name.length - extension.length), extension];
 }
 
+export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1) || path;
+
 /** @returns {string} the last part of a path as a name for a file */
 export function fileName(path) {
   const base = withoutTail(path.slice(path.lastIndexOf("/") + 1).replace(UNSAFE, "_")) || "image";

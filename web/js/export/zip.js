@@ -143,7 +143,8 @@ async function checksum(blob, onBytes, signal) {
 /**
  * The archive in parts, in order. Files are read once here, for their sums, and come out as the
  * Blobs that they are: whoever writes the parts reads them again, and nobody holds them all.
- * @param {Iterable<{name: string, blob: Blob, date: Date}>} files names are unique
+ * @template {{name: string, blob: Blob, date: Date}} T
+ * @param {Iterable<T>|AsyncIterable<T>} files names are unique
  * @param {object} [options]
  * @param {(bytes: number) => void} [options.onBytes] so many more bytes are summed up
  * @param {(file: object, error: Error) => void} [options.onUnreadable] called with one of `files`
@@ -154,7 +155,7 @@ async function checksum(blob, onBytes, signal) {
 export async function* zipParts(files, { onBytes = () => {}, onUnreadable, signal } = {}) {
   const headers = [];
   let offset = 0;
-  for (const file of files) {
+  for await (const file of files) {
     const { name, date } = file;
     let { blob } = file;
     let crc;

@@ -3,15 +3,18 @@
 import { exportAs } from "../export/export.js";
 import { formatSize, plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
+import { openExport } from "./export-dialog.js";
 import { icon } from "./icons.js";
 import { say } from "./live.js";
 import { menuOf } from "./menu.js";
+import { ALONE } from "./route.js";
 
 const KINDS = ["zip", "gallery", "csv", "json"];
 
-function outcome({ name, leftOut, renamed }) {
+function outcome({ name, leftOut, renamed, stills }) {
   return [t("edit.exported", { name }),
     leftOut.length > 0 && plural("edit.leftOut", leftOut.length),
+    stills.length > 0 && plural("export.unconverted", stills.length),
     renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
   ].filter(Boolean).join(" ");
 }
@@ -133,7 +136,19 @@ export class ExportMenu extends HTMLElement {
 
   #export(kind) {
     this.#menu.hidePopover();
-    this.#progress.run(kind, this.#actions.collection, this.#actions.images, this.#scope);
+    const actions = this.#actions;
+    const { collection, images } = actions;
+    const scope = this.#scope;
+    if (kind === "csv" || kind === "json") {
+      this.#progress.run(kind, collection, images, scope);
+      return;
+    }
+    const shown = scope.only && new Set(scope.only);
+    const keys = scope.groups ?? [...collection.clusters.map(({ key }) => key), ALONE];
+    const sections = keys.map((key) => ({ title: actions.titleOf(key), ids: actions.idsOf(key).filter((id) => shown?.has(id) ?? true) }));
+    openExport({ collection, images, progress: this.#progress, kind, sections, isWhole: !shown,
+      title: scope.title ?? collection.name,
+      groups: scope.groups ?? [...keys, "null"] }); // The videos that fit no event have the group null.
   }
 
   /** The files of what is selected, as an archive. */

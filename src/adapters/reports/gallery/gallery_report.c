@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The gallery: what was found in words, a wall of the groups, the images that belong to none, and
- * the files that could not be read. The page forbids itself every script and every address.
+ * the files that could not be read.
  *
  * With themes, the wall has a card for each, which links to a view of the theme's groups. CSS shows
  * only the view that the address points to, so the browser's Back button and bookmarks work. */
 #include "adapters/reports/gallery/gallery_report.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "adapters/reports/gallery/page.h"
@@ -17,21 +18,6 @@
 #define EVIDENCE_SHOWN  3
 #define MAX_NAV_ENTRIES 80
 #define GROUPS_ON_CARD  3
-
-static const char theme_style[] =
-    ".theme-card{align-self:stretch}\n"
-    ".theme-card a{display:block;height:100%;color:inherit;text-decoration:none}\n"
-    ".theme-card:hover{border-color:var(--accent)}\n"
-    ".theme-card:focus-within{outline:2px solid var(--accent);outline-offset:3px}\n"
-    ".theme-view{display:none;grid-column:1/-1;grid-template-columns:inherit;"
-    "grid-auto-flow:inherit;gap:inherit;align-items:start;scroll-margin-top:100vh}\n"
-    ".theme-view:target{display:grid}\n"
-    ".theme-head{grid-column:1/-1}\n"
-    ".theme-head h2{margin-top:10px;font-size:32px}\n"
-    ".theme-head p{margin:4px 0 0;color:var(--soft)}\n"
-    ".theme-head a{color:var(--accent);text-decoration:none}\n"
-    "@media screen{body:has(.theme-view:target) :is(main>section,header>p){display:none}}\n"
-    "@media print{.theme-view{display:grid}.theme-head a{display:none}}\n";
 
 struct page {
     struct ica_page base;
@@ -310,14 +296,19 @@ static void errors(struct page *page)
 }
 
 /* "30 images in 5 groups" */
-static void summary(struct page *page)
+static void begin(struct page *page, size_t n_images)
 {
-    count(page, page->result->n_images, " image", " images");
-    ica_page_html(&page->base, " in ");
-    if (page->contents.n_themes > 0) {
-        count(page, page->contents.n_themes, " theme and ", " themes and ");
+    const size_t n_themes = page->contents.n_themes;
+    char themes[48] = "";
+    char title[128];
+    if (n_themes > 0) {
+        (void)snprintf(themes, sizeof themes, "%zu theme%s and ", n_themes,
+                       n_themes == 1 ? "" : "s");
     }
-    count(page, page->n_groups, " group", " groups");
+    (void)snprintf(title, sizeof title, "%zu image%s in %s%zu group%s", n_images,
+                   n_images == 1 ? "" : "s", themes, page->n_groups,
+                   page->n_groups == 1 ? "" : "s");
+    ica_page_begin(&page->base, ICA_LANGUAGE_EN, title);
 }
 
 static void navigation(struct page *page)
@@ -340,11 +331,7 @@ static void navigation(struct page *page)
 
 static void top(struct page *page)
 {
-    ica_page_begin(&page->base);
-    summary(page);
-    ica_page_head(&page->base, page->contents.n_themes > 0 ? theme_style : "");
-    summary(page);
-    ica_page_html(&page->base, "</h1><p");
+    ica_page_html(&page->base, "<p");
     if (page->result->language != ICA_LANGUAGE_EN) { /* as the page is */
         ica_page_html(&page->base, " lang=\"");
         ica_page_html(&page->base, ica_language_code(page->result->language));
@@ -365,6 +352,7 @@ static void bottom(struct page *page)
     ica_page_text(&page->base, result->clustering.strategy);
     ica_page_html(&page->base, ", descriptions: ");
     ica_page_text(&page->base, result->describer);
+    ica_page_html(&page->base, "</p></footer>\n");
     ica_page_end(&page->base);
 }
 
@@ -379,6 +367,7 @@ static enum ica_status write_gallery(const struct ica_result *result,
         page.n_groups++;
     }
     page.base.status = ica_contents_list_groups(result, page.n_groups, &page.contents, err);
+    begin(&page, result->n_images);
     top(&page);
     wall(&page);
     videos(&page, options->videos);

@@ -7,7 +7,7 @@
 
 /* ---- Groups (gallery_report.c) ---- */
 
-/* The report port as a gallery: one HTML file with embedded thumbnails and no scripts, which works
+/* The report port as a gallery: one HTML file with embedded thumbnails and a viewer, which works
  * offline. */
 
 extern const struct ica_report ica_gallery_report; /* "html" */

@@ -4,19 +4,10 @@
 
 #include "adapters/reports/gallery/page.h"
 
-/* The words, or the name of the image that others were compared with. */
-static void title(struct ica_page *page, const struct ica_search_answer *answer)
-{
-    ica_page_text(page, answer->words ? answer->words : answer->image);
-}
-
 static void top(struct ica_page *page, const struct ica_search_answer *answer)
 {
-    ica_page_begin(page);
-    title(page, answer);
-    ica_page_head(page, "");
-    title(page, answer);
-    ica_page_html(page, "</h1></header>\n<main>\n<section class=\"wide\"><div class=\"title\">"
+    ica_page_begin(page, ICA_LANGUAGE_EN, answer->words ? answer->words : answer->image);
+    ica_page_html(page, "</header>\n<main>\n<section class=\"wide\"><div class=\"title\">"
                         "<h2>Top ");
     ica_page_number(page, answer->n_results);
     ica_page_html(page, " of ");
@@ -47,6 +38,7 @@ static enum ica_status write_page(const struct ica_search_answer *answer, struct
     }
     ica_page_html(&page, "</div></section>\n");
     ica_page_foot(&page, answer->model);
+    ica_page_html(&page, "</p></footer>\n");
     ica_page_end(&page);
     return page.status;
 }

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "adapters/reports/gallery/page_style.h"
 #include "base/base64.h"
 #include "base/buffer.h"
 #include "base/error.h"
@@ -50,13 +49,6 @@ static enum ica_status html_append_text(struct ica_buffer *out, const char *text
     return status;
 }
 
-/* Append a JPEG as a data URI (RFC 2397). */
-static enum ica_status html_append_jpeg(struct ica_buffer *out, const struct ica_buffer *jpeg,
-                                        struct ica_error *err)
-{
-    return ica_base64_append_url(out, "image/jpeg", jpeg->data, jpeg->size, err);
-}
-
 void ica_page_html(struct ica_page *page, const char *markup)
 {
     if (!page->status) {
@@ -78,23 +70,28 @@ void ica_page_number(struct ica_page *page, size_t value)
     }
 }
 
-void ica_page_begin(struct ica_page *page)
+/* Write the template up to its next slot, or to its end. */
+static void advance(struct ica_page *page)
 {
-    ica_page_html(page,
-                  "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-                  "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-                  "img-src data:; style-src 'unsafe-inline'\">\n"
-                  "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n"
-                  "<title>");
+    const char *slot = strstr(page->rest, "{{");
+    size_t length = slot ? (size_t)(slot - page->rest) : strlen(page->rest);
+    if (!page->status) {
+        page->status = ica_buffer_append(page->out, page->rest, length, page->err);
+    }
+    page->rest = slot ? strstr(slot, "}}") + 2 : "";
 }
 
-void ica_page_head(struct ica_page *page, const char *more_style)
+void ica_page_begin(struct ica_page *page, enum ica_language language, const char *title)
 {
-    ica_page_html(page, "</title>\n<style>\n");
-    ica_page_html(page, ica_gallery_style);
-    ica_page_html(page, "h2::first-letter{text-transform:uppercase}\n");
-    ica_page_html(page, more_style);
-    ica_page_html(page, "</style>\n</head>\n<body>\n<header><h1>");
+    page->rest = ica_page_template;
+    advance(page);
+    ica_page_html(page, ica_language_code(language));
+    advance(page);
+    ica_page_text(page, title);
+    advance(page);
+    ica_page_html(page, "<header><h1>");
+    ica_page_text(page, title);
+    ica_page_html(page, "</h1>");
 }
 
 void ica_page_foot(struct ica_page *page, const struct ica_model *model)
@@ -107,13 +104,21 @@ void ica_page_foot(struct ica_page *page, const struct ica_model *model)
 
 void ica_page_end(struct ica_page *page)
 {
-    ica_page_html(page, "</p></footer>\n</body>\n</html>\n");
+    advance(page);
 }
 
 const char *ica_page_base_name(const char *id)
 {
     const char *slash = strrchr(id, '/');
     return slash && slash[1] ? slash + 1 : id;
+}
+
+void ica_page_jpeg(struct ica_page *page, const struct ica_buffer *jpeg)
+{
+    if (!page->status) {
+        page->status =
+            ica_base64_append_url(page->out, "image/jpeg", jpeg->data, jpeg->size, page->err);
+    }
 }
 
 void ica_page_image(struct ica_page *page, const char *id, const struct ica_buffer *jpeg)
@@ -126,8 +131,6 @@ void ica_page_image(struct ica_page *page, const char *id, const struct ica_buff
     ica_page_html(page, "\" title=\"");
     ica_page_text(page, id);
     ica_page_html(page, "\" src=\"");
-    if (!page->status) {
-        page->status = html_append_jpeg(page->out, jpeg, page->err);
-    }
+    ica_page_jpeg(page, jpeg);
     ica_page_html(page, "\">");
 }

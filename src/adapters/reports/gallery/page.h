@@ -7,12 +7,17 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "domain/description/words/language.h"
 #include "domain/model.h"
+
+/* web/gallery/page.html, with slots for the language, the title and the body, in that order. */
+extern const char ica_page_template[];
 
 struct ica_page {
     struct ica_buffer *out;
     struct ica_error *err;
     enum ica_status status; /* the first failure; nothing is written after it */
+    const char *rest;       /* the part of the template that is still to be written */
 };
 
 /* Append markup unescaped. */
@@ -23,20 +28,21 @@ void ica_page_text(struct ica_page *page, const char *from_outside);
 
 void ica_page_number(struct ica_page *page, size_t value);
 
-/* Write everything up to <title>. The content security policy blocks scripts and external
- * resources. */
-void ica_page_begin(struct ica_page *page);
-
-/* From after the title to <h1>, with the common style and `more_style` between them. */
-void ica_page_head(struct ica_page *page, const char *more_style);
+/* Write everything up to the end of the heading, inside <header>. The content security policy
+ * allows only the viewer's script, and the pictures and clips in or beside the page. */
+void ica_page_begin(struct ica_page *page, enum ica_language language, const char *title);
 
 /* Write the footer, up to the model's name. */
 void ica_page_foot(struct ica_page *page, const struct ica_model *model);
 
+/* Write what follows the body. */
 void ica_page_end(struct ica_page *page);
 
 /* An image's file name without its folders. */
 const char *ica_page_base_name(const char *id);
+
+/* Append a JPEG as a data URI (RFC 2397). */
+void ica_page_jpeg(struct ica_page *page, const struct ica_buffer *jpeg);
 
 /* Embed an image's JPEG, if it has one. */
 void ica_page_image(struct ica_page *page, const char *id, const struct ica_buffer *jpeg);
