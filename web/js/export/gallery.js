@@ -81,7 +81,7 @@ export async function* galleryFiles(images, { title, sections, showsNames, signa
         yield { name: `${stem}.mp4`, blob: clip, date };
       }
       const name = showsNames ? baseName(image.path) : "";
-      const img = html`<img loading="lazy" alt=""${name && html` title="${name}"`} width="${width}" height="${height}" src="${
+      const img = html`<img loading="lazy" alt=""${name && html` title="${name}"`} src="${
         isFolder ? `${stem}.jpg` : await dataUrl(jpeg)}">`;
       body.push(new Blob([html`<figure style="--r:${width}/${height}">${clip ? html`<a href="${stem}.mp4">${img}</a>` : img}${
         name && html`<figcaption><bdi>${name}</bdi></figcaption>`}</figure>\n`.text]));

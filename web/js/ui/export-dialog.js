@@ -112,8 +112,8 @@ export async function openExport({ collection, progress, images = collection.ima
     element("div", { className: "export-tiles" }, grid),
     element("div", { className: "export-kinds", role: "radiogroup", "aria-label": t("export.as") },
       ...kinds.map((radio) => element("label", { className: "check" }, radio, t(`export.kind.${radio.value}`)))),
-    about,
-    element("div", { className: "sheet-buttons" }, namesLine, count, submit))], { className: "export" });
+    about, namesLine,
+    element("div", { className: "sheet-buttons" }, count, submit))], { className: "export" });
   draw();
 
   await problem.attempt(async () => {
