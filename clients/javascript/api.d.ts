@@ -16,13 +16,13 @@ export interface components {
             /** @description Images that were readable at the last update, but not for this pass. */
             failed: number;
         };
-        /** @description A date or place that a text search understood. */
+        /** @description A date, place or kind of media that a text search understood. */
         SearchFilter: {
             /**
              * @description What it filters by.
              * @enum {string}
              */
-            kind: "date" | "place";
+            kind: "date" | "place" | "media";
             /** @description Its words as typed: `in dec 2025`. */
             text: string;
             /** @description As understood, in `language`: `December 2025`. */
@@ -702,6 +702,10 @@ export interface components {
             kind: components["schemas"]["DecisionKind"];
             /** @description The group's number. */
             group: number | null;
+            /** @description The kinds `album-...` only: the album's number. */
+            album?: number;
+            /** @description `album-move` only: the image that the others were put before. */
+            before?: number;
             /** @description What the decision applies to. */
             images: number[];
             /** @description `cull` only: for each of `images`, the image that is kept in its place. */
@@ -721,6 +725,27 @@ export interface components {
             redoable: boolean;
             /** @description Whether it applies to the current first grouping. */
             holds: boolean;
+        };
+        /** @description A named, ordered list of images. */
+        Album: {
+            /** @description Its number. */
+            id: number;
+            /** @description Its name. */
+            name: string;
+            /** @description The number of its images. */
+            size: number;
+            /** @description Its first image. */
+            cover: number | null;
+            /** @description The earliest capture date of its images. */
+            first_taken_at: string | null;
+            /** @description The latest capture date of its images. */
+            last_taken_at: string | null;
+            /** @description Its images, in order. The list of albums leaves them out. */
+            images?: number[];
+        };
+        Albums: {
+            /** @description Newest first. */
+            albums: components["schemas"]["Album"][];
         };
         /** @description One person, with some of their faces. */
         Person: {
@@ -810,13 +835,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "album-add" | "album-move" | "album-remove" | "album-name" | "album-delete" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. `album-add` appends `images` to `album`, or to a new album named `text`. `album-move` puts them before the image `before`, `album-remove` takes them out, `album-name` renames the album to `text`, and `album-delete` deletes it. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -834,12 +859,16 @@ export interface components {
             into?: "new" | "none";
             /** @description `gather`: groups to merge in. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`: the affected images; `cover`: the cover image. */
+            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`, `album-...`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
             /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. `date`: `1978`, `1979-06`, `1979-06-15`, `1979-06-15 14:30`, or a shift such as `-1y2d3h4m5s`. `place`: a town such as `Lagos, Portugal`, or `LATITUDE, LONGITUDE`; it is stored as coordinates. */
             text?: string;
+            /** @description The kinds `album-...`: the album. Without it, `album-add` makes one. */
+            album?: number;
+            /** @description `album-move`: an image of the album. Without it, the images go to the end. */
+            before?: number;
             /** @description The kinds `person-...`: the person to name, merge into, tell apart, take faces from, hide or give a cover. */
             person?: number;
             /** @description `person-merge`, `person-distinct`: the other person. */
@@ -857,6 +886,8 @@ export interface components {
             revision: number;
             /** @description The group's number. */
             group: number | null;
+            /** @description The kinds `album-...` only: the album's number. */
+            album?: number;
         };
         /** @description A number of images, and their size. */
         CleanUpTally: {
@@ -1902,6 +1933,17 @@ export interface components {
              */
             favourite?: boolean;
             /**
+             * @description Only the images of this album; 0 for any image.
+             * @default 0
+             */
+            album?: number;
+            /**
+             * @description Only photos, or only videos.
+             * @default any
+             * @enum {string}
+             */
+            media?: "any" | "photo" | "video";
+            /**
              * @description Only this person; 0 for anyone.
              * @default 0
              */
@@ -2068,6 +2110,23 @@ export interface components {
              */
             hidden?: boolean;
         };
+        AlbumSuggestionsQuery: {
+            /**
+             * @description Maximum number of results.
+             * @default 20
+             */
+            limit?: number;
+            /**
+             * @description Minimum score.
+             * @default -1
+             */
+            threshold?: number;
+            /**
+             * @description How many of the best results to skip.
+             * @default 0
+             */
+            offset?: number;
+        };
         MovedPhotosQuery: {
             /** @description A folder of the server that photos may have been moved to. */
             folder?: string;
@@ -2157,6 +2216,17 @@ export interface components {
              * @default false
              */
             favourite?: boolean;
+            /**
+             * @description Only the images of this album; 0 for any image.
+             * @default 0
+             */
+            album?: number;
+            /**
+             * @description Only photos, or only videos.
+             * @default any
+             * @enum {string}
+             */
+            media?: "any" | "photo" | "video";
             /**
              * @description Only this person; 0 for anyone.
              * @default 0
@@ -2396,6 +2466,8 @@ export type UngroupedImages = components['schemas']['UngroupedImages'];
 export type CollectionThemes = components['schemas']['CollectionThemes'];
 export type GroupingJob = components['schemas']['GroupingJob'];
 export type Decision = components['schemas']['Decision'];
+export type Album = components['schemas']['Album'];
+export type Albums = components['schemas']['Albums'];
 export type Person = components['schemas']['Person'];
 export type TextMode = components['schemas']['TextMode'];
 export type TextChange = components['schemas']['TextChange'];
@@ -2471,6 +2543,7 @@ export type ImageTextQuery = components['schemas']['ImageTextQuery'];
 export type PeopleQuery = components['schemas']['PeopleQuery'];
 export type FacesQuery = components['schemas']['FacesQuery'];
 export type FacePreviewQuery = components['schemas']['FacePreviewQuery'];
+export type AlbumSuggestionsQuery = components['schemas']['AlbumSuggestionsQuery'];
 export type MovedPhotosQuery = components['schemas']['MovedPhotosQuery'];
 export type SearchCollectionQuery = components['schemas']['SearchCollectionQuery'];
 export type IssuesQuery = components['schemas']['IssuesQuery'];

@@ -95,10 +95,11 @@ class Collection(Curation):
         self._run("regroup", name=name, **options)
         return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self
 
-    def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
-        """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold` and,
-        for text, `language`."""
-        return hits_of(json.loads(self._run("search", query, limit=limit, format="json", **options)))
+    def search(self, query: str | None = None, *, limit: int = 20, **options: Option) -> Hits:
+        """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold`,
+        `favourite`, `media` and, for text, `language`. With `favourite` or `media` alone, lists those images by date."""
+        wanted = [] if query is None else [query]
+        return hits_of(json.loads(self._run("search", *wanted, limit=limit, format="json", **options)))
 
     def rename(self, group: int | str, name: str) -> None:
         self._run("rename", group, name)

@@ -24,9 +24,9 @@ class Hit:
 
 @dataclass(frozen=True)
 class SearchFilter:
-    """A date or place that a text search understood."""
+    """A date, place or kind of media that a text search understood."""
 
-    kind: str  # "date" or "place"
+    kind: str  # "date", "place" or "media"
     text: str  # as typed
     label: str  # as understood
     images: int  # how many images pass this filter alone

@@ -163,11 +163,12 @@ class Collection(Curation):
         self._change("", {"folder": folder}, "PATCH")
         self.update()
 
-    def search(self, query: str, *, limit: int = 20, **options: Option) -> Hits:
+    def search(self, query: str | None = None, *, limit: int = 20, **options: Option) -> Hits:
         """Search by text, or by the name of one of the collection's images; best match first. Options are `threshold`,
         `language`, `weaker`, `offset`, the filters of the image list and, for an image, `filter` (dates and places).
+        With `favourite` or `media` alone, lists those images by date.
         The server responds immediately; results may improve until `background` is complete."""
-        number = {image["name"]: image["id"] for image in self._list("images", name=query)}.get(query)
+        number = {image["name"]: image["id"] for image in self._list("images", name=query)}.get(query) if query else None
         wanted = {"text": query} if number is None else {"images": number}
         answer = self._read("/search", limit=limit, **wanted, **options)
         results = [{**image, "image_id": image["name"]} for image in answer["images"]]

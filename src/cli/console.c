@@ -138,11 +138,12 @@ void ica_complain(const char *format, ...)
 
 void ica_note_search_filters(const struct ica_search_filters *filters)
 {
+    static const char *const kinds[] = {"Date", "Place", "Media"};
     for (size_t i = 0; i < filters->n; i++) {
         const struct ica_search_filter *filter = &filters->items[i];
         ica_complain(
-            "%s filter: %s (%zu image%s)%s", filter->kind == ICA_FILTER_DATE ? "Date" : "Place",
-            filter->label, filter->n_images, filter->n_images == 1 ? "" : "s",
+            "%s filter: %s (%zu image%s)%s", kinds[filter->kind], filter->label, filter->n_images,
+            filter->n_images == 1 ? "" : "s",
             filter->n_images ? "" : ". Put words in double quotes to search for them literally.");
     }
 }

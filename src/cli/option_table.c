@@ -10,6 +10,7 @@
 #include "cli/quality_list.h"
 #include "domain/access/access_key.h"
 #include "domain/image/image.h"
+#include "domain/search/search_filters.h"
 #include "ports/executor.h"
 #include "ports/inference.h"
 
@@ -146,6 +147,12 @@ const struct ica_option ica_options[] = {
     {.name = "weaker", .type = ICA_OPTION_FLAG, INTO(weaker),
      .commands = SEARCH | COLLECTIONS, .group = "Search",
      .help = "list weaker matches after the confident ones"},
+    {.name = "media", .type = ICA_OPTION_CHOICE, INTO(media),
+     .commands = COLLECTIONS, .group = "Search", .fallback = "any", .choices = ica_media_names,
+     .help = "find only photos or only videos"},
+    {.name = "favourite", .type = ICA_OPTION_FLAG, INTO(favourite),
+     .commands = COLLECTIONS, .group = "Search",
+     .help = "find only favourites"},
     {.name = "no-update", .type = ICA_OPTION_FLAG, INTO(no_update),
      .commands = SEARCH, .group = "Search",
      .help = "search the index as it is, without checking for changed files"},

@@ -95,6 +95,8 @@ struct ica_settings {
     bool has_limit;   /* `limit` was set explicitly */
     double threshold; /* minimum score */
     bool weaker;      /* a text search lists weaker matches too */
+    int media;        /* enum ica_media */
+    bool favourite;   /* search only the favourites */
     bool no_update;   /* search the index without updating it */
     bool forget_missing;
     bool ends_in_0;    /* end paths with a 0 byte instead of a newline */

@@ -8,6 +8,7 @@
 
 #include "base/buffer.h"
 #include "domain/collection/facets.h"
+#include "domain/search/search_filters.h"
 #include "ports/annotation_store.h"
 #include "ports/collection_reader.h"
 
@@ -29,6 +30,7 @@ struct ica_image_filter {
     const char *taken_to;   /* inclusive */
     const double *near;     /* latitude and longitude: within ICA_NEAR_KM */
     const char *place;      /* a name or an id; see ica_place_filter_init() */
+    enum ica_media media;
     uint64_t min_size_bytes;
     const uint64_t *max_size_bytes;
     unsigned flags;     /* any of these: ica_quality_flags() */

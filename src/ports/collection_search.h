@@ -10,8 +10,8 @@
 #include "ports/collection_queries.h"
 #include "ports/vector_store.h"
 
-/* Searches by text, by embedding, or by similarity to a set of the collection's images. Pointers
- * are borrowed. */
+/* Searches by text, by embedding, or by similarity to a set of the collection's images. Without
+ * any of these, it lists the images by date. Pointers are borrowed. */
 struct ica_collection_query {
     const char *words;          /* NULL: search by `vector` or `images` */
     enum ica_language language; /* used if the text's language is ambiguous */
@@ -22,6 +22,7 @@ struct ica_collection_query {
     int64_t album;      /* if not 0, its images are the examples, and are not among the results */
     const char *filter; /* dates and places that results must have; not with words; may be NULL */
     const struct ica_image_query *among; /* only images that match its filter; NULL: all visible */
+    bool only_favourites;                /* replaces the numbers of `among` */
     bool ignores_people;                 /* the caller may not see who is in the photos */
     bool ignores_hidden;                 /* nor learn the places and words of hidden images */
     enum ica_search_reach reach;

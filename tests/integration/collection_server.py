@@ -241,7 +241,7 @@ class CollectionTest(unittest.TestCase):
         return Keeper("--collections", str(store or self.store), *SMALL_MODEL, *flags)
 
     def favourites(self, *flags, add=None):
-        """The names of the only collection's favourites, after marking the image `add`. No command does either."""
+        """The names of the only collection's favourites, after marking the image `add`."""
         with self.serve("--library-interval", "86400", *flags) as server:
             path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             if add:

@@ -218,6 +218,32 @@ class Videos(CollectionTest):
         self.assertEqual(self.server.get(self.url + "/search?text=mug")["images"][0]["name"], "clip.mp4")
         self.assertEqual([self.fetch(video, f"moment?text={text}").json["time"] for text in ("mushroom", "clock")], [5, 7])
 
+    def test_videos_and_favourites_can_be_listed(self):
+        film(self.photos / "a.mp4", ["mug-1"])
+        film(self.photos / "b.mp4", ["balloon-1"])
+        (self.photos / "Videos").mkdir()
+        shutil.copy(SAMPLES / "mug-2.jpg", self.photos / "Videos/c.jpg")
+        images = self.open(Keeper("--collections", str(self.store)))
+        self.server.decide(self.url, kind="favourite", images=[images[name]["id"] for name in ("b.mp4", "Videos/c.jpg")])
+        self.server.wait()
+
+        for query, names in {"images?media=video": {"a.mp4", "b.mp4"}, "images?media=photo": {"Videos/c.jpg"},
+                             "search?text=mug&media=photo": {"Videos/c.jpg"}, "search?text=videos": {"a.mp4", "b.mp4"},
+                             "search?text=clips+of+a+mug": {"a.mp4"}, "search?text=v%C3%ADdeos+de+caneca": {"a.mp4"},
+                             "search?text=mug,+no+videos": {"Videos/c.jpg"}, "search?media=video&favourite=true": {"b.mp4"}}.items():
+            with self.subTest(query):
+                answer = self.server.get(f"{self.url}/{query}")
+                self.assertEqual({image["name"] for image in answer["images"]}, names)
+                self.assertFalse(answer.get("unknown_words"))
+        self.assertEqual(self.server.request("GET", self.url + "/images?media=film").status, 422)
+
+        for store in (["--collections", self.store], ["--server", f"http://127.0.0.1:{self.server.port}"]):
+            for flags, names in ((["--favourite"], {"b.mp4", "Videos/c.jpg"}), (["--media", "video"], {"a.mp4", "b.mp4"}),
+                                 (["mug", "--favourite"], {"Videos/c.jpg"})):
+                with self.subTest(store=store[0], flags=flags):
+                    found = subprocess.check_output([support.PROGRAM, "collections", "search", "Roll", *flags, *store, "-f", "json"])
+                    self.assertEqual({hit["image_id"] for hit in json.loads(found)["results"]}, names)
+
     def test_each_person_in_a_video_counts_once(self):
         models = face_models.install(self.folder / "models")
         film(self.photos / "clip.mp4", [FACES / name for name in ("tight.jpg", "close-up.jpg")] * 2, size="640:640")

@@ -123,6 +123,7 @@ class Served(unittest.TestCase):
         shop.move("Boots", second.images[0])
         self.assertEqual(sorted(map(len, shop.groups)), sorted([len(second) - 1, len(first) + 1]))
         self.assertEqual(shop.search(str(SAMPLES[0]), limit=1)[0].image, str(SAMPLES[0]))
+        self.assertEqual((len(shop.search(media="photo")), shop.search(favourite=True)), (len(shop.images), []))
         self.assertIsNone(shop.background)
         self.assertEqual((shop.duplicates, shop.bursts), ([], []))
         with self.assertRaisesRegex(ica.Error, 'Group "Shoes" not found'):

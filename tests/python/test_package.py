@@ -153,6 +153,7 @@ class Failures(unittest.TestCase):
                 (photos / f"{number}.jpg").write_bytes((ROOT / "samples" / name).read_bytes())
             collection = ica.open_collection(photos, collections=f"{folder}/store", models_dir=f"{folder}/models")
             self.assertEqual([hit.image for hit in collection.search("relógio", language="pt")], ["1.jpg"])
+            self.assertEqual((len(collection.search(media="photo")), collection.search(favourite=True)), (2, []))
             with self.assertWarns(ica.UnknownWordsWarning) as caught:
                 collection.search("xqzt clock")
         self.assertEqual((caught.warning.words, caught.filename), (["xqzt"], __file__))

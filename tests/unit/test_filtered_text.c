@@ -50,7 +50,8 @@ static int set_up(void **state)
 {
     (void)state;
     add_terms(ICA_LANGUAGE_EN, ICA_TERM_NAME,
-              "beach, dog, turkey, bath, flower, christmas, christmas tree, winter sport, dress");
+              "beach, dog, turkey, bath, flower, christmas, christmas tree, winter sport, dress, "
+              "video game");
     add_terms(ICA_LANGUAGE_EN, ICA_TERM_MODIFIER, "new, spring, summer, in summer");
     add_terms(ICA_LANGUAGE_EN, ICA_TERM_STOP, "in, at, the, from, to, photos, nice, and, or");
     add_terms(ICA_LANGUAGE_PT, ICA_TERM_NAME, "praia, porto, natal, árvore de natal");
@@ -59,6 +60,7 @@ static int set_up(void **state)
     for (size_t i = ICA_ARRAY_LEN(roll); i-- > 0;) {
         struct ica_image_info info = {0};
         ica_photo_take_date(&info, ICA_DATE_TAKEN, roll[i].taken, strlen(roll[i].taken), NULL, 0);
+        info.duration_ms = strchr("df", roll[i].path[0]) ? 3000 : 0;
         ica_photo_take_place(&info.facts, roll[i].latitude, roll[i].longitude);
         assert_int_equal(ica_searched_photos_add(&photos, (int64_t)i, roll[i].path, &info, NULL),
                          ICA_OK);
@@ -173,6 +175,26 @@ static void test_dates(void **state)
     assert_cases(cases, ICA_ARRAY_LEN(cases));
 }
 
+static void test_videos(void **state)
+{
+    static const char *const cases[][2] = {
+        {"videos", "[videos]df"},
+        {"Vídeo", "[videos]df"},
+        {"dog clips", "dog[videos]df"},
+        {"videos from 2025", "[videos][2025]f"},
+        {"vídeos em Lisboa", "[videos][Lisbon]f"},
+        {"July 2025 without videos", "[July 2025][not videos]ghij"},
+        {"July 2025 -videos", "[July 2025][not videos]ghij"},
+        {"photos and videos from July 2025", "[photos and videos][July 2025]fghij"},
+        {"video game"},
+        {"\"videos\""},
+        {"video.mp4"}};
+    const struct ica_searched_photos none = {.is_prepared = true};
+    (void)state;
+    assert_cases(cases, ICA_ARRAY_LEN(cases));
+    assert_int_equal(understand("video rental", &none).filters.n, 0);
+}
+
 static void test_ordinary_words_stay_content(void **state)
 {
     static const char *const cases[][2] = {
@@ -242,6 +264,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_places),
         cmocka_unit_test(test_dates),
+        cmocka_unit_test(test_videos),
         cmocka_unit_test(test_ordinary_words_stay_content),
         cmocka_unit_test(test_without_any_positions_a_place_is_content),
         cmocka_unit_test(test_without_any_dates_a_date_beside_content_is_content),

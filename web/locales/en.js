@@ -785,7 +785,7 @@ export default {
     title: "Search",
     words: "What, where or when?",
     understood: "Dates and places in the search",
-    kinds: { date: "Date", place: "Place" },
+    kinds: { date: "Date", place: "Place", media: "Type" },
     removeFilter: "Search without {label}",
     emptyThere: "No results for {labels}. Remove the filter, or use double quotes to search for the exact words.",
     noWords: "Text search needs an additional model, so only tags and names were searched. To list the models, run",

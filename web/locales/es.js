@@ -797,7 +797,7 @@ export default {
     title: "Buscar",
     words: "¿Qué, dónde o cuándo?",
     understood: "Fechas y lugares de la búsqueda",
-    kinds: { date: "Fecha", place: "Lugar" },
+    kinds: { date: "Fecha", place: "Lugar", media: "Tipo" },
     removeFilter: "Buscar sin {label}",
     emptyThere: "Ninguna imagen coincide con {labels}. Quita el filtro o pon las palabras entre comillas para buscarlas literalmente.",
     noWords: "La búsqueda por texto requiere un modelo adicional; solo se buscó en etiquetas y nombres. "

@@ -797,7 +797,7 @@ export default {
     title: "Buscar",
     words: "O quê, onde ou quando?",
     understood: "Datas e lugares da busca",
-    kinds: { date: "Data", place: "Lugar" },
+    kinds: { date: "Data", place: "Lugar", media: "Tipo" },
     removeFilter: "Buscar sem {label}",
     emptyThere: "Nenhuma imagem corresponde a {labels}. Remova o filtro ou ponha as palavras entre aspas para buscá-las literalmente.",
     noWords: "A busca por texto exige um modelo adicional; só etiquetas e nomes foram pesquisados. Para "

@@ -60,6 +60,7 @@ enum ica_status ica_collections_bursts_verb(const struct ica_collection_command 
                                             struct ica_error *err);
 enum ica_status ica_collections_clean_up_verb(const struct ica_collection_command *command,
                                               struct ica_error *err);
+#define ICA_SEARCH_TAKES "a collection and a search text or one of its images"
 enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
                                             struct ica_error *err);
 enum ica_status ica_collections_issues_verb(const struct ica_collection_command *command,

@@ -60,13 +60,15 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"}, {.name = "server"}}},
 
     {.name = "search", .summary = "find images by text or by an example image",
-     .usage = {"[OPTION]... COLLECTION TEXT|IMAGE"},
+     .usage = {"[OPTION]... COLLECTION [TEXT|IMAGE]"},
      .text = "Finds the images that best match TEXT, which can include dates and places, or\n"
-             "that look most like IMAGE. IMAGE is a path within the collection's folder.\n",
+             "that look most like IMAGE. IMAGE is a path within the collection's folder.\n"
+             "With --favourite or --media alone, lists those images by date.\n",
      .examples = "  image-cluster-ai collections search family \"beach in Portugal 2024\"\n"
                  "  # Find similar images\n"
                  "  image-cluster-ai collections search family 2024/IMG_1414.JPG -n 5\n",
      .options = {{.name = "limit"}, {.name = "weaker"}, {.name = "threshold"},
+                 {.name = "favourite"}, {.name = "media"},
                  {.name = "language", .help = "language of the query, if it is ambiguous"},
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},

@@ -38,12 +38,12 @@ static enum ica_status append_line(struct ica_buffer *out, double number, const 
 
 /* ---- search ---------------------------------------------------------------------------------- */
 
-/* Search by image if `wanted` is the path of one in the collection, otherwise by text. */
+/* Search by image if `wanted` is the path of one in the collection, otherwise by text, if any. */
 static struct ica_collection_query make_query(const struct ica_snapshot *snapshot,
                                               const char *wanted, int64_t *image)
 {
     struct ica_collection_query query = {.words = wanted, .threshold = -1};
-    size_t found = ica_collection_find_image(snapshot, wanted);
+    size_t found = wanted ? ica_collection_find_image(snapshot, wanted) : SIZE_MAX;
     if (found != SIZE_MAX) {
         *image = snapshot->images->numbers[found];
         query.words = NULL;
@@ -116,12 +116,14 @@ static void print_notes(const struct ica_collection_query *query,
         ica_complain("the server is still checking %zu candidate%s with SigLIP: search again "
                      "shortly for better results",
                      hits->n_pending, hits->n_pending == 1 ? "" : "s");
-    } else if (query->words && hits->n == 0) {
+    } else if (query->n_images == 0 && hits->n == 0) {
         ica_complain("no results");
     } else if (hits->n < hits->filters.n_passing && !*hits->filters.content) {
         ica_complain("%zu of %zu matching images, by date: --limit shows more", hits->n,
                      hits->filters.n_passing);
-    } else if (query->reach == ICA_REACH_FILL && hits->has_weaker && !hits->has_more) {
+    } else if (query->n_images == 0 && hits->has_more) {
+        ica_complain("--limit shows more");
+    } else if (query->reach == ICA_REACH_FILL && hits->has_weaker) {
         ica_complain("--weaker adds weaker matches");
     }
 }
@@ -135,11 +137,18 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
     struct ica_buffer text;
+    const char *wanted = command->n_arguments > 1 ? command->arguments[1] : NULL;
+    if (!wanted && !command->settings->favourite && !command->settings->media) {
+        return ica_error_set(err, ICA_EINVALID, "collections search takes " ICA_SEARCH_TAKES ".");
+    }
     enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
     if (status) {
         return status;
     }
-    struct ica_collection_query query = make_query(snapshot, command->arguments[1], &image);
+    struct ica_collection_query query = make_query(snapshot, wanted, &image);
+    query.among = &(struct ica_image_query){
+        .filter = {.is_visible = true, .media = (enum ica_media)command->settings->media}};
+    query.only_favourites = command->settings->favourite;
     query.limit = (size_t)command->settings->limit;
     query.reach = ica_search_reach_of(command->settings);
     query.threshold = command->settings->threshold;

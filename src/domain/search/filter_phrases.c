@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides which words of a search text are date and place filters, and which are content. Many
+/* Decides which words of a search text are filters, and which are content. Many
  * towns and months are also ordinary words, so this depends on the surrounding words and on when
  * and where the photos were taken; docs/search.md has the rules. */
 #include "domain/search/filter_phrases.h"
@@ -25,6 +25,11 @@
 #define TRIPS                                                                                      \
     "trip|trips|travel|holiday|holidays|vacation|visit|weekend|viagem|viagens|ferias|visita|"      \
     "viaje|viajes|vacaciones"
+
+#define VIDEOS "video|videos|clip|clips|clipe|clipes|video clip|video clips|filmagem|filmagens"
+#define ALL_MEDIA                                                                                  \
+    "photos and videos|photos or videos|videos and photos|pictures and videos|fotos e videos|"     \
+    "videos e fotos|fotos y videos|videos y fotos"
 
 /* A word's role in the parsed query. */
 struct word_use {
@@ -325,6 +330,27 @@ static bool match_place(const struct finder *finder, struct candidate *candidate
     return false;
 }
 
+/* ---- Videos ---- */
+
+/* Where there are no videos, "video rental receipt" still finds the receipt. */
+static bool match_media(const struct finder *finder, struct ica_filter_phrase *phrase)
+{
+    size_t n_all = ica_query_words_match(finder->words, phrase->name, ALL_MEDIA);
+    size_t n = n_all ? n_all : ica_query_words_match(finder->words, phrase->name, VIDEOS);
+    const struct ica_query_term *term = finder->uses[phrase->name].term;
+    struct ica_filter_phrase media = *phrase;
+    media.end = media.name + n;
+    media.rule.kind = ICA_FILTER_MEDIA;
+    media.rule.media = n_all ? ICA_MEDIA_ANY : ICA_MEDIA_VIDEO;
+    media.rule.is_excluded |= term && term->is_excluded;
+    if (n == 0 || !is_free(finder, &media) ||
+        !(covers_a_photo(finder, &media.rule) || is_lone(finder, &media))) {
+        return false;
+    }
+    *phrase = media;
+    return true;
+}
+
 /* ---- The text ---- */
 
 /* The longer reading wins, and the date wins a tie. But "Natal" is the city after "em", if it has
@@ -363,7 +389,8 @@ static bool match_filter(const struct finder *finder, size_t first, struct candi
         *out = (struct candidate){
             .phrase = {.first = first, .name = names[i], .rule.is_excluded = is_excluded},
             .has_cue = n_cue > 0 && i > 0};
-        if ((i == 0 || names[i] > names[i - 1]) && match_date_or_place(finder, out)) {
+        if ((i == 0 || names[i] > names[i - 1]) &&
+            (match_media(finder, &out->phrase) || match_date_or_place(finder, out))) {
             return true;
         }
     }

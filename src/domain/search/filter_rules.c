@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images pass the dates and places of a search. */
+/* Which images pass the dates, places and media of a search. */
 #include "domain/search/filter_rules.h"
 
 #include <stdlib.h>
@@ -65,6 +65,7 @@ enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int6
         .latitude = info->facts.latitude,
         .longitude = info->facts.longitude,
         .has_position = info->facts.has_place,
+        .is_video = info->duration_ms > 0,
         .has_capture_time = origin.capture.has_date && info->facts.date_kind == ICA_DATE_TAKEN &&
                             !origin.capture.precision,
     };
@@ -227,6 +228,9 @@ static bool covers_date(const struct ica_date_span *span, const struct ica_searc
 
 static bool covers(const struct ica_filter_rule *rule, const struct ica_searched_photo *photo)
 {
+    if (rule->kind == ICA_FILTER_MEDIA) {
+        return rule->media != (photo->is_video ? ICA_MEDIA_PHOTO : ICA_MEDIA_VIDEO);
+    }
     if (rule->kind == ICA_FILTER_DATE) {
         return photo->time_s != ICA_UNDATED && covers_date(&rule->span, photo);
     }
@@ -284,7 +288,8 @@ static bool is_undecidable(const struct ica_filter_rule *rule,
 {
     bool lacks_fact = rule->kind == ICA_FILTER_DATE ? photo->time_s == ICA_UNDATED
                                                     : !photo->has_position && !photo->places[0];
-    return !rule->is_excluded && (lacks_fact || rule->may_be_content);
+    return rule->kind != ICA_FILTER_MEDIA && !rule->is_excluded &&
+           (lacks_fact || rule->may_be_content);
 }
 
 enum ica_filter_verdict ica_filter_rules_judge(const struct ica_filter_rules *rules,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Which images pass the dates and places of a search. */
+/* Which images pass the dates, places and media of a search. */
 #ifndef ICA_DOMAIN_SEARCH_FILTER_RULES_H
 #define ICA_DOMAIN_SEARCH_FILTER_RULES_H
 
@@ -20,6 +20,7 @@ struct ica_searched_photo {
     double latitude;
     double longitude;
     bool has_position;
+    bool is_video;
     bool has_capture_time;       /* not a date from a file name, a folder or a scan */
     char counter[sizeof "2019"]; /* the number in a name such as IMG_2019.jpg, or "" */
     /* Set by ica_searched_photos_prepare(): */
@@ -67,6 +68,7 @@ void ica_searched_photos_clear(struct ica_searched_photos *photos);
 /* An image passes by its date or place, or by a label that spells the filter, such as a folder. */
 struct ica_filter_rule {
     enum ica_filter_kind kind;
+    enum ica_media media;
     struct ica_date_span span;
     uint32_t places[ICA_MAX_FILTER_PLACES]; /* ids of the gazetteer; any will do */
     size_t n_places;

@@ -15,6 +15,9 @@
 #define SPACES     " \t\r\n"
 
 static const char *const negations[ICA_LANGUAGE_COUNT] = {"not ", "exceto ", "excepto "};
+static const char *const media_labels[][ICA_LANGUAGE_COUNT] = {
+    [ICA_MEDIA_ANY] = {"photos and videos", "fotos e vídeos", "fotos y vídeos"},
+    [ICA_MEDIA_VIDEO] = {"videos", "vídeos", "vídeos"}};
 
 static const char *start_of(const struct ica_filter_phrases *phrases, size_t word)
 {
@@ -73,7 +76,10 @@ static char *copy_label(const struct ica_filter_phrases *phrases,
     int used = snprintf(label, sizeof label, "%s", rule->is_excluded ? negations[language] : "");
     char *name = label + used;
     size_t size = sizeof label - (size_t)used;
-    if (rule->kind == ICA_FILTER_PLACE && ica_gazetteer_place(rule->places[0], language, &place)) {
+    if (rule->kind == ICA_FILTER_MEDIA) {
+        (void)snprintf(name, size, "%s", media_labels[rule->media][language]);
+    } else if (rule->kind == ICA_FILTER_PLACE &&
+               ica_gazetteer_place(rule->places[0], language, &place)) {
         (void)snprintf(name, size, "%s", place.name);
     } else if (!ica_date_span_write(&rule->span, language, name, size)) {
         const char *typed = start_of(phrases, phrase->name);
@@ -89,7 +95,8 @@ static bool may_be_content(const struct ica_filter_phrases *phrases,
     bool is_word =
         phrase->end == phrase->name + 1 && !strchr("0123456789", *start_of(phrases, phrase->name));
     return phrase->first == phrase->name && !phrase->rule.is_excluded &&
-           (phrase->rule.kind == ICA_FILTER_PLACE || is_word);
+           (phrase->rule.kind == ICA_FILTER_PLACE ||
+            (phrase->rule.kind == ICA_FILTER_DATE && is_word));
 }
 
 static void find_occasion(struct ica_filtered_text *out, const struct ica_filter_phrases *phrases,

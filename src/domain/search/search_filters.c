@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names and cleanup for the date and place filters and the match kinds that a search reports. */
+/* Names and cleanup for the filters and the match kinds that a search reports. */
 #include "domain/search/search_filters.h"
 
 #include <stdlib.h>
@@ -12,10 +12,11 @@ const struct ica_choice ica_search_reaches[] = {{"false", ICA_REACH_CONFIDENT},
                                                 {"fill", ICA_REACH_FILL},
                                                 {0}};
 
-const char *ica_filter_kind_name(enum ica_filter_kind kind)
-{
-    return kind == ICA_FILTER_DATE ? "date" : "place";
-}
+const struct ica_choice ica_filter_kinds[] = {
+    {"date", ICA_FILTER_DATE}, {"place", ICA_FILTER_PLACE}, {"media", ICA_FILTER_MEDIA}, {0}};
+
+const struct ica_choice ica_media_names[] = {
+    {"any", ICA_MEDIA_ANY}, {"photo", ICA_MEDIA_PHOTO}, {"video", ICA_MEDIA_VIDEO}, {0}};
 
 void ica_search_filters_clear(struct ica_search_filters *filters)
 {

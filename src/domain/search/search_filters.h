@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the answer to a search reports about the dates and places of its text, and about its hits.
- */
+/* What the answer to a search reports about the filters in its text, and about its hits. */
 #ifndef ICA_DOMAIN_SEARCH_SEARCH_FILTERS_H
 #define ICA_DOMAIN_SEARCH_SEARCH_FILTERS_H
 
@@ -11,7 +10,15 @@
 #define ICA_MAX_SEARCH_FILTERS 8 /* further dates and places stay ordinary words */
 #define ICA_MAX_SEARCH_OFFSET  1000000
 
-enum ica_filter_kind { ICA_FILTER_DATE, ICA_FILTER_PLACE };
+enum ica_filter_kind { ICA_FILTER_DATE, ICA_FILTER_PLACE, ICA_FILTER_MEDIA };
+
+/* "date", "place", "media" */
+extern const struct ica_choice ica_filter_kinds[];
+
+enum ica_media { ICA_MEDIA_ANY, ICA_MEDIA_PHOTO, ICA_MEDIA_VIDEO };
+
+/* "any", "photo", "video": the values of the filter `media`. */
+extern const struct ica_choice ica_media_names[];
 
 /* The strings are owned, and valid UTF-8. */
 struct ica_search_filter {
@@ -52,9 +59,6 @@ enum ica_search_reach {
 
 /* "false", "true", "auto", "fill": the values of the parameter `weaker`. */
 extern const struct ica_choice ica_search_reaches[];
-
-/* "date" or "place". Static. */
-const char *ica_filter_kind_name(enum ica_filter_kind kind);
 
 void ica_search_filters_clear(struct ica_search_filters *filters);
 

@@ -45,6 +45,8 @@ static const struct ica_option options[] = {
      .fallback = "false", .choices = ica_http_truths},
     {.name = "favourite", .type = ICA_OPTION_CHOICE, INTO(is_favourite),
      .fallback = "false", .choices = ica_http_truths},
+    {.name = "media", .type = ICA_OPTION_CHOICE, INTO(filter.media),
+     .fallback = "any", .choices = ica_media_names},
     {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(with_hidden),
      .fallback = "false", .choices = ica_http_truths},
     {.name = "person", .type = ICA_OPTION_NUMBER, INTO(person), .fallback = "0", .max = 1e15},

@@ -217,14 +217,15 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
         return ica_http_reply_problem(request);
     }
     wanted.query.images = images;
-    if (!wanted.query.words == !wanted.images ||
+    bool can_list = wanted.shared.is_favourite || wanted.shared.filter.media;
+    if ((wanted.query.words ? wanted.images != NULL : !wanted.images && !can_list) ||
         (wanted.images && !ica_http_read_images(wanted.images, images, &wanted.query.n_images))) {
         ica_http_refuse_field(request, "images",
                               "Give either \"text\" for a text search, or \"images\" with up to "
                               "100 image numbers, such as 12,15, to find similar images.");
         return ica_http_reply_problem(request);
     }
-    if (wanted.query.words && wanted.query.filter) {
+    if (!wanted.images && wanted.query.filter) {
         ica_http_refuse_field(request, "filter",
                               "\"filter\" goes with \"images\". In a text search, put dates and "
                               "places into \"text\".");

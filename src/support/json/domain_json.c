@@ -103,8 +103,9 @@ json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_fil
     for (size_t i = 0; i < filters->n; i++) {
         const struct ica_search_filter *filter = &filters->items[i];
         (void)json_array_append_new(
-            list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "kind", ica_filter_kind_name(filter->kind),
-                            "text", filter->text, "label", filter->label, "images",
+            list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "kind",
+                            ica_choice_name(ica_filter_kinds, (int)filter->kind), "text",
+                            filter->text, "label", filter->label, "images",
                             (json_int_t)filter->n_images, "text_without", filter->text_without));
     }
     bool is_complete = json_array_size(list) == filters->n;
@@ -137,10 +138,11 @@ bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filter
     bool has_memory = out->content != NULL;
     for (; out->n < json_array_size(list) && out->n < ICA_MAX_SEARCH_FILTERS; out->n++) {
         const json_t *json = json_array_get(list, out->n);
-        bool is_date = strcmp(text_of(json, "kind"), ica_filter_kind_name(ICA_FILTER_DATE)) == 0;
+        int kind = ICA_FILTER_PLACE;
+        (void)ica_choice_find(ica_filter_kinds, text_of(json, "kind"), &kind);
         struct ica_search_filter *filter = &out->items[out->n];
         *filter =
-            (struct ica_search_filter){.kind = is_date ? ICA_FILTER_DATE : ICA_FILTER_PLACE,
+            (struct ica_search_filter){.kind = (enum ica_filter_kind)kind,
                                        .text = ica_text_copy(text_of(json, "text")),
                                        .label = ica_text_copy(text_of(json, "label")),
                                        .text_without = ica_text_copy(text_of(json, "text_without")),

@@ -441,7 +441,7 @@ export async function waitForJob(first, { onProgress = () => {}, signal } = {}) 
 // ---- Search and analysis ----
 
 /**
- * @typedef {{kind: "date"|"place", text: string, label: string, images: number, text_without: string}} SearchFilter
+ * @typedef {{kind: "date"|"place"|"media", text: string, label: string, images: number, text_without: string}} SearchFilter
  *   a date or place in the words of a search
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, place?: string, name?: string,
  *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string,

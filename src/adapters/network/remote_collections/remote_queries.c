@@ -328,6 +328,13 @@ static enum ica_status write_path(struct ica_buffer *path, const char *id,
     if (!status && query->words && query->reach != ICA_REACH_CONFIDENT) {
         status = append_escaped(path, "weaker", ica_search_reaches[query->reach].name, err);
     }
+    if (!status && query->among && query->among->filter.media) {
+        status =
+            append_escaped(path, "media", ica_media_names[query->among->filter.media].name, err);
+    }
+    if (!status && query->only_favourites) {
+        status = append_escaped(path, "favourite", "true", err);
+    }
     status = status ? status : append_escaped(path, "text", query->words, err);
     status = status ? status : append_escaped(path, "filter", query->filter, err);
     for (size_t i = 0; !query->words && i < query->n_images && !status; i++) {

@@ -287,7 +287,7 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
                                  ? vectors->ops->models(vectors, source->id, try_model, engine, err)
                                  : ICA_OK;
     char *rest = NULL;
-    status = status
+    status = status || !query->words
                  ? status
                  : ica_people_filter(&source->people, query->words, source->numbers,
                                      source->admitted, source->base.catalogue->n_rows, &rest, err);
@@ -297,7 +297,7 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
         keep_names(&results.filters, query->words);
     }
     status = status ? status : convert_hits(source, &results, hits, err);
-    if (!status && source->base.match_text) {
+    if (!status && query->words && source->base.match_text) {
         status = add_lines(source, &results, query->words, hits, err);
     }
     ica_text_results_clear(&results);
@@ -309,13 +309,20 @@ static enum ica_status search_text(struct ica_collection_source *source, struct 
 
 /* `out->items` stays NULL if all images match. */
 static enum ica_status list_matching(struct ica_collections *collections, const char *id,
-                                     struct ica_image_query query, struct ica_number_list *out,
-                                     struct ica_error *err)
+                                     struct ica_image_query query, bool only_favourites,
+                                     struct ica_number_list *out, struct ica_error *err)
 {
+    static const int64_t none[1];
+    struct ica_number_list favourites = {0};
     struct ica_collection_queries *queries = NULL;
     size_t n = 0;
     query.limit = SIZE_MAX;
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    if (!status && only_favourites) {
+        status = ica_lookup_marked(queries, ICA_MARKED_FAVOURITE, &favourites, err);
+        query.filter.numbers = favourites.items ? favourites.items : none;
+        query.filter.n_numbers = favourites.n;
+    }
     status = status ? status : queries->ops->count(queries, &query, &n, NULL, err);
     if (!status && n < queries->reader.collection.n_images) {
         *out =
@@ -324,6 +331,7 @@ static enum ica_status list_matching(struct ica_collections *collections, const 
                             : ica_error_nomem(err, "a search");
     }
     ica_collection_queries_close(queries);
+    free(favourites.items);
     return status;
 }
 
@@ -345,7 +353,7 @@ static enum ica_status suggest(struct ica_collections *collections, const char *
     others.filter.except = excluded.items;
     others.filter.n_except = ica_numbers_sort_unique(excluded.items, excluded.n);
     if (!status && query.n_images > 0) {
-        status = list_matching(collections, id, others, &among, err);
+        status = list_matching(collections, id, others, query.only_favourites, &among, err);
         status = status ? status : find_nearest(collections, id, &query, &among, hits, err);
     }
     free(among.items);
@@ -368,20 +376,22 @@ enum ica_status ica_collection_search(struct ica_collections *collections, const
                                            .refines = patience != NULL};
     struct ica_number_list among = {0};
     const struct ica_image_query visible = {.filter.is_visible = true};
+    const struct ica_image_query *wanted = query->among ? query->among : &visible;
     if (query->album) {
-        return suggest(collections, id, *query, query->among ? *query->among : visible, hits, err);
+        return suggest(collections, id, *query, *wanted, hits, err);
     }
+    bool is_by_image = !query->words && (query->vector || query->n_images > 0);
     enum ica_status status =
-        list_matching(collections, id, query->among ? *query->among : visible, &among, err);
-    if (!status && (query->words || query->filter)) {
+        list_matching(collections, id, *wanted, query->only_favourites, &among, err);
+    if (!status && (!is_by_image || query->filter)) {
         status = ica_collection_source_open(&source, among.items, among.n, err);
     }
     if (!status && query->filter) {
         status = apply_filter(&source, query, &among, &hits->filters, err);
     }
     if (!status) {
-        status = query->words ? search_text(&source, &engine, query, hits, err)
-                              : find_nearest(collections, id, query, &among, hits, err);
+        status = is_by_image ? find_nearest(collections, id, query, &among, hits, err)
+                             : search_text(&source, &engine, query, hits, err);
     }
     ica_collection_source_close(&source);
     free(among.items);

@@ -45,6 +45,8 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
          "sha256 = ?7"},
         {filter->colour != NULL, "(colours & ?8) <> 0", NULL},
         {filter->camera != NULL, "camera = ?9", NULL},
+        {filter->media == ICA_MEDIA_PHOTO, "duration_ms = 0", NULL},
+        {filter->media == ICA_MEDIA_VIDEO, "duration_ms > 0", NULL},
         {filter->min_size_bytes > 0, "size >= ?10", NULL},
         {filter->max_size_bytes != NULL, "size <= ?11", NULL},
         /* The first term selects the index flagged_images. */
