@@ -219,6 +219,11 @@ def measure_warm(client: Client, path: str, n: int) -> None:
         client, 20, lambda i: change("/decisions", {"kind": "name", "group": numbers[i], "text": f"name {i}"})))
     print("merging two groups:", time_requests(
         client, 20, lambda i: change("/decisions", {"kind": "gather", "group": numbers[i], "groups": [numbers[i + 20]]})))
+    print("adding 1,000 images to a new album:", time_requests(client, 5, lambda i: change(
+        "/decisions", {"kind": "album-add", "text": f"album {i}", "images": random.sample(range(1, n + 1), 1000)})))
+    album = client.ask("GET", path + "/albums")[0]["albums"][0]["id"]
+    print("opening it, with all its images:", time_requests(
+        client, 5, lambda _: [client.ask("GET", path + rest) for rest in (f"/albums/{album}", f"/images?album={album}&limit=1000")]))
     print("undo:", time_requests(client, 5, lambda _: change("/undo", {})))
     print(f"memory before any search: {client.memory() / MB:.0f} MB")
     print(f"duplicates after a change: {timed(lambda: client.ask('GET', path + '/duplicates')):.2f} s")

@@ -225,7 +225,7 @@ elseif(ICA_SANITIZE)
     http v1 load urls access # requests and uploads
     outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
     cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres labels people videos main_job)
+    smolvlm workers postgres labels people videos main_job albums)
 else()
   file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
   list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
@@ -254,7 +254,7 @@ endif()
 # And with PostgreSQL and S3 as the store (remote_store.py).
 if(NOT ICA_SANITIZE)
   foreach(name collections collection_commands collection_files collection_identity collection_images collection_lists
-          collection_walk clean_up duplicates sharing timeline dates privacy people image_text)
+          collection_walk clean_up duplicates sharing timeline dates privacy people image_text albums)
     ica_integration_test(remote_store/${name} test_${name}.py)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_REMOTE_STORE=1)
     set_property(TEST integration/remote_store/${name} APPEND PROPERTY LABELS extended)

@@ -12,6 +12,7 @@ import importlib
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from .albums import Album
     from .bursts import Burst
     from .collection import Collection, open_collection
     from .curation import (
@@ -32,13 +33,14 @@ if TYPE_CHECKING:
     from .vectors import neighbours
 
 __all__ = [
-    "HDBSCAN", "AutoCluster", "Burst", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
+    "HDBSCAN", "Album", "AutoCluster", "Burst", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
     "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Records", "Result",
     "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
     "cluster", "embed", "neighbours", "open_collection", "search",
 ]
 
 _MODULES = {
+    "Album": "albums",
     "Burst": "bursts",
     "Collection": "collection", "open_collection": "collection",
     "Comparison": "curation", "GroupMatch": "curation", "Issue": "curation",

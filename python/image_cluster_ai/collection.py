@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from . import program
+from .albums import Album, Albums
 from .bursts import Burst, bursts_of
 from .curation import (
     Comparison,
@@ -31,7 +32,7 @@ from .result import Group, Place, Quality, Theme, groups_of, places_of, quality_
 from .searching import Hits, hits_of
 
 
-class Collection(Curation):
+class Collection(Curation, Albums):
     """A local collection. A group is identified by its number or its description, an image by its path within the folder."""
 
     def __init__(self, name: str, **options: Option) -> None:
@@ -206,6 +207,22 @@ class Collection(Curation):
 
     def set_person_cover(self, person: int | str, image: str) -> None:
         self._run("people", "cover", person, image)
+
+    def albums(self) -> Records[Album]:
+        return Records(Album, json.loads(self._run("albums", format="json"))["albums"])
+
+    def album_images(self, album: int | str) -> list[str]:
+        return [image["path"] for image in json.loads(self._run("albums", "show", album, format="json"))["images"]]
+
+    def album_suggestions(self, album: int | str, limit: int = 20) -> Hits:
+        return hits_of(json.loads(self._run("albums", "suggest", album, limit=limit, format="json")))
+
+    def _edit_album(self, action: str, album: int | str, operands: list[str]) -> None:
+        self._run("albums", action, album, *operands)
+
+    def export_album(self, album: int | str, **options: Option) -> None:
+        """Write the album as a `gallery` to send, or put its files in a folder with `copy_to` or `link_to`."""
+        self._run("albums", "show", album, **options)
 
     def undo(self) -> None:
         self._run("undo")

@@ -9,6 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Literal
 
+from .albums import Album, Albums
 from .bursts import Burst, bursts_of
 from .curation import (
     Comparison,
@@ -39,7 +40,7 @@ _ALL = 1_000_000
 _CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
 
 
-class Collection(Curation):
+class Collection(Curation, Albums):
     """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
     def __init__(self, client: Transport, id: str) -> None:
@@ -252,7 +253,7 @@ class Collection(Curation):
 
     def _distinct_numbers(self, images: Iterable[Paths]) -> list[int]:
         try:
-            return sorted(set(self._numbers(images)))
+            return list(dict.fromkeys(self._numbers(images)))
         except KeyError as error:
             raise make_error(f"Image {error.args[0]} not found in the collection.", NOT_FOUND) from None
 
@@ -353,6 +354,38 @@ class Collection(Curation):
 
     def set_person_cover(self, person: int | str, image: str) -> None:
         self._correct_person("cover", person, faces=self._faces(person, (image,)))
+
+    def albums(self) -> Records[Album]:
+        return Records(Album, self._read("/albums")["albums"])
+
+    def _album(self, album: int | str) -> int:
+        found = [known.id for known in self.albums() if album in (known.id, known.name)]
+        if len(found) > 1:
+            raise InvalidInputError(f'Album "{album}" is ambiguous. Use an id from albums().')
+        if not found:
+            raise make_error(f'Album "{album}" not found.', NOT_FOUND)
+        return found[0]
+
+    def album_images(self, album: int | str) -> list[str]:
+        number = self._album(album)
+        names = {image["id"]: image["name"] for image in self._list("images", album=number)}
+        return [names[image] for image in self._read(f"/albums/{number}")["images"]]
+
+    def album_suggestions(self, album: int | str, limit: int = 20) -> Hits:
+        images = self._read(f"/albums/{self._album(album)}/suggestions", limit=limit)["images"]
+        return hits_of({"results": [{**image, "image_id": image["name"]} for image in images]})
+
+    def _edit_album(self, action: str, album: int | str, operands: list[str]) -> None:
+        is_new = action == "add" and isinstance(album, str) and all(known.name != album for known in self.albums())
+        body: dict[str, Any] = {"text": album} if is_new else {"album": self._album(album)}
+        if action == "rename":
+            body["text"] = operands[0]
+        elif operands:
+            body["images"] = self._distinct_numbers(operands)
+        if action == "order" and (cover := self._read(f"/albums/{body['album']}")["cover"]):
+            body["before"] = cover
+        kind = {"order": "move", "rename": "name"}.get(action, action)
+        self._change("/decisions", {"kind": f"album-{kind}", **body})
 
     def undo(self) -> None:
         self._change("/undo")

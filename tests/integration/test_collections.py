@@ -271,7 +271,8 @@ class Collections(CollectionTest):
             table = self.command("show", "photos")
             red = re.search(r"(\d+) .* red-0", table).group(1)
             blue = re.search(r"(\d+) .* blue-0", table).group(1)
-            for edit in (("set-theme", "photos", blue, "Water"), ("rename-theme", "photos", "Water", "Holidays"),
+            for edit in (("albums", "photos", "add", "Gift", "red-0.png", "blue-1.png"), ("albums", "photos", "order", "Gift", "blue-1.png"),
+                         ("set-theme", "photos", blue, "Water"), ("rename-theme", "photos", "Water", "Holidays"),
                          ("rename", "photos", blue, "Sea"), ("rename", "photos", red, "Anna's birthday"),
                          ("merge", "photos", red, blue), ("undo", "photos")):
                 self.command(*edit)
@@ -297,6 +298,8 @@ class Collections(CollectionTest):
                 self.assertRegex(self.command(), r"photos +5 ")
                 if version >= 16:
                     self.assertEqual(self.favourites(), ["red-1.png"])
+                if version >= 17:
+                    self.assertEqual(self.command("albums", "photos", "show", "Gift"), "blue-1.png\nred-0.png\n")
                 shutil.rmtree(self.store)
 
 

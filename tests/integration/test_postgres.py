@@ -104,7 +104,8 @@ class Migrations(PostgresTest):
         self.sql(ADD_THEME)
         table = self.command("show", "photos", *self.blobs)
         red, blue = (re.search(rf"(\d+) .* {hue}-0", table)[1] for hue in ("red", "blue"))
-        for edit in (("set-theme", "photos", blue, "Water"), ("rename-theme", "photos", "Water", "Holidays"),
+        for edit in (("albums", "photos", "add", "Gift", "red-0.png", "blue-1.png"), ("albums", "photos", "order", "Gift", "blue-1.png"),
+                     ("set-theme", "photos", blue, "Water"), ("rename-theme", "photos", "Water", "Holidays"),
                      ("rename", "photos", blue, "Sea"), ("merge", "photos", blue, red), ("undo", "photos")):
             self.command(*edit, *self.blobs)
         dump = subprocess.check_output([self.postgres.programs / "pg_dump", "--no-owner", "--exclude-table-data=blob_store",
@@ -127,6 +128,8 @@ class Migrations(PostgresTest):
                 self.assertEqual("Holidays" in self.command("themes", "photos", *self.blobs), path.stem != "postgres-1")
                 if int(path.stem.split("-")[1]) >= 7:
                     self.assertEqual(self.favourites(*self.blobs), ["red-1.png"])
+                if int(path.stem.split("-")[1]) >= 8:
+                    self.assertEqual(self.command("albums", "photos", "show", "Gift", *self.blobs), "blue-1.png\nred-0.png\n")
 
     def test_no_superuser_is_needed(self):
         self.sql(f"CREATE USER plain PASSWORD '{SECRET}'; GRANT CREATE ON SCHEMA public TO plain")

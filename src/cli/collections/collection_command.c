@@ -214,3 +214,53 @@ const char *ica_collection_group_title(const struct ica_decided_group *group)
     const char *name = ica_snapshot_group_name(group);
     return *name ? name : "(no name yet)";
 }
+
+enum ica_status ica_collection_add_path(const struct ica_snapshot *snapshot, const char *path,
+                                        struct ica_number_list *out, struct ica_error *err)
+{
+    size_t image = ica_collection_find_image(snapshot, path);
+    if (image != SIZE_MAX) {
+        return ica_number_list_add(out, snapshot->images->numbers[image], err);
+    }
+    size_t n_before = out->n;
+    size_t length = strlen(path);
+    length -= length > 0 && path[length - 1] == '/';
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        const char *other = snapshot->images->items[i].path;
+        if (strncmp(other, path, length) == 0 && other[length] == '/') {
+            status = ica_number_list_add(out, snapshot->images->numbers[i], err);
+        }
+    }
+    return status || out->n > n_before
+               ? status
+               : ica_error_set(err, ICA_ENOTFOUND,
+                               "No image or folder %.200s in the collection. Use its path relative "
+                               "to the collection's folder.",
+                               path);
+}
+
+enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
+                                          const char *name, int64_t *id, struct ica_error *err)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    uint64_t number;
+    size_t n = 0;
+    if (ica_text_parse_uint(name, 0, INT64_MAX, &number) &&
+        ica_decided_groups_find(groups, (int64_t)number)) {
+        *id = (int64_t)number;
+        return ICA_OK;
+    }
+    for (size_t g = 0; g < groups->n_groups; g++) {
+        if (strcmp(ica_snapshot_group_name(&groups->items[g]), name) == 0) {
+            *id = groups->items[g].id;
+            n++;
+        }
+    }
+    return n == 1
+               ? ICA_OK
+               : ica_error_set(
+                     err, n ? ICA_EINVALID : ICA_ENOTFOUND,
+                     "Group \"%.100s\" %s. Use a number from `image-cluster-ai collections show`.",
+                     name, n ? "is ambiguous" : "not found");
+}

@@ -4,6 +4,7 @@
 #ifndef ICA_CLI_COLLECTIONS_COLLECTION_COMMAND_H
 #define ICA_CLI_COLLECTIONS_COLLECTION_COMMAND_H
 
+#include "application/collections/lookups.h"
 #include "cli/program.h"
 #include "cli/settings.h"
 
@@ -56,6 +57,16 @@ enum ica_status ica_collection_find_grouping(const struct ica_snapshot *snapshot
 /* The index of the image at `path`, relative to the collection's folder or else to the working
  * directory; SIZE_MAX if there is none. */
 size_t ica_collection_find_image(const struct ica_snapshot *snapshot, const char *path);
+
+/* Append the image at `path`, or those in that folder. Fails with ICA_ENOTFOUND. */
+enum ica_status ica_collection_add_path(const struct ica_snapshot *snapshot, const char *path,
+                                        struct ica_number_list *out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Find a group by number or by name. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
+enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
+                                          const char *name, int64_t *id,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* A group's title in tables; never "". */
 const char *ica_collection_group_title(const struct ica_decided_group *group);

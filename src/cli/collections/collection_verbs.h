@@ -3,6 +3,7 @@
 #ifndef ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 #define ICA_CLI_COLLECTIONS_COLLECTION_VERBS_H
 
+#include "application/collections/collection_result.h"
 #include "cli/collections/collection_command.h"
 
 /* Print a snapshot's groups according to --format. If `before` is not NULL, print only those that
@@ -17,6 +18,34 @@ enum ica_status ica_collection_print_groups(const struct ica_collection_command 
 enum ica_status ica_collection_print_current(const struct ica_collection_command *command,
                                              const char *id, int64_t grouping,
                                              struct ica_error *err) ICA_MUST_CHECK;
+
+/* Print the paths of those of the images that the snapshot has, according to --format. */
+enum ica_status ica_collection_print_paths(const struct ica_collection_command *command,
+                                           const struct ica_snapshot *snapshot,
+                                           const struct ica_number_list *images,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+enum ica_status ica_collection_print_albums(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Replaces the clusters of an outline of the collection. */
+typedef enum ica_status ica_regroup_outline(const void *context,
+                                            struct ica_collection_result *outline,
+                                            struct ica_error *err);
+
+/* Obey --copy-to or --link-to, with a folder for each cluster that `regroup` leaves. */
+enum ica_status ica_collection_fill_folders(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot, bool with_aside,
+                                            ica_regroup_outline *regroup, const void *context,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Search for `wanted`, a text or the path of an image, or if that is NULL for images that fit
+ * `album`. The confident hits are appended to `found`, or printed if that is NULL. */
+enum ica_status ica_collection_search_for(const struct ica_collection_command *command,
+                                          const struct ica_snapshot *snapshot, const char *wanted,
+                                          int64_t album, struct ica_number_list *found,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* Bring a collection up to date, with a progress line, and say if most images are gone. */
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
@@ -54,6 +83,8 @@ enum ica_status ica_collections_restore_verb(const struct ica_collection_command
                                              struct ica_error *err);
 enum ica_status ica_collections_show_verb(const struct ica_collection_command *command,
                                           struct ica_error *err);
+enum ica_status ica_collections_albums_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err);
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
                                                 struct ica_error *err);
 enum ica_status ica_collections_bursts_verb(const struct ica_collection_command *command,

@@ -41,6 +41,7 @@ static const struct verb verbs[] = {
     {"bursts", ica_collections_bursts_verb, MODELS, 1, 1, "a collection"},
     {"clean-up", ica_collections_clean_up_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS, 1, 2, ICA_SEARCH_TAKES},
+    {"albums", ica_collections_albums_verb, MODELS, 1, SIZE_MAX, "a collection"},
     {"people", ica_collections_people_verb, LOCAL, 1, SIZE_MAX, "a collection"},
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},

@@ -17,32 +17,6 @@
 
 /* ---- Resolving arguments --------------------------------------------------------------------- */
 
-/* Find a group by number or by unique name. */
-static enum ica_status find_group(const struct ica_snapshot *snapshot, size_t grouping,
-                                  const char *name, int64_t *id, struct ica_error *err)
-{
-    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    uint64_t number;
-    size_t n = 0;
-    if (ica_text_parse_uint(name, 0, INT64_MAX, &number) &&
-        ica_decided_groups_find(groups, (int64_t)number)) {
-        *id = (int64_t)number;
-        return ICA_OK;
-    }
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        if (strcmp(ica_snapshot_group_name(&groups->items[g]), name) == 0) {
-            *id = groups->items[g].id;
-            n++;
-        }
-    }
-    return n == 1
-               ? ICA_OK
-               : ica_error_set(
-                     err, n ? ICA_EINVALID : ICA_ENOTFOUND,
-                     "Group \"%.100s\" %s. Use a number from `image-cluster-ai collections show`.",
-                     name, n ? "is ambiguous" : "not found");
-}
-
 /* Resolve `paths` to image numbers. */
 static enum ica_status find_images(const struct ica_snapshot *snapshot, char *const paths[],
                                    size_t n, int64_t out[], struct ica_error *err)
@@ -94,7 +68,8 @@ static enum ica_status set_text(const struct ica_collection_command *command,
         return status;
     }
     if (!theme) {
-        status = find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
+        status =
+            ica_collection_find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
     }
     if (!status) {
         status = apply(command, snapshot, grouping, &edit, err);
@@ -136,7 +111,8 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
         return status;
     }
     for (size_t i = 0; i < n && !status; i++) {
-        status = find_group(snapshot, grouping, command->arguments[1 + i], &groups[i], err);
+        status = ica_collection_find_group(snapshot, grouping, command->arguments[1 + i],
+                                           &groups[i], err);
     }
     if (!status) {
         struct ica_edit edit = {
@@ -167,7 +143,8 @@ static enum ica_status move_to_group(const struct ica_collection_command *comman
     struct ica_edit edit = {
         .kind = ICA_DECISION_GATHER, .group = ICA_NEW_GROUP, .images = images, .n_images = n};
     if (first > 1) {
-        status = find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
+        status =
+            ica_collection_find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
     }
     if (!status) {
         status = find_images(snapshot, command->arguments + first, n, images, err);
@@ -275,31 +252,6 @@ enum ica_status ica_collections_include_verb(const struct ica_collection_command
 
 /* ---- Dates and places ---- */
 
-static enum ica_status add_image_or_folder(const struct ica_snapshot *snapshot, char *path,
-                                           struct ica_number_list *out, struct ica_error *err)
-{
-    int64_t image = 0;
-    if (!find_images(snapshot, &path, 1, &image, NULL)) {
-        return ica_number_list_add(out, image, err);
-    }
-    size_t n_before = out->n;
-    size_t length = strlen(path);
-    length -= length > 0 && path[length - 1] == '/';
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
-        const char *other = snapshot->images->items[i].path;
-        if (strncmp(other, path, length) == 0 && other[length] == '/') {
-            status = ica_number_list_add(out, snapshot->images->numbers[i], err);
-        }
-    }
-    return status || out->n > n_before
-               ? status
-               : ica_error_set(err, ICA_ENOTFOUND,
-                               "No image or folder %.200s in the collection. Use its path relative "
-                               "to the collection's folder.",
-                               path);
-}
-
 /* Many towns share a name, so the user has to see which one was taken. */
 static void report_place(const struct ica_edit *edit)
 {
@@ -348,7 +300,7 @@ static enum ica_status set_date_or_place(const struct ica_collection_command *co
         return status;
     }
     for (size_t i = 2; i < command->n_arguments && !status; i++) {
-        status = add_image_or_folder(snapshot, command->arguments[i], &images, err);
+        status = ica_collection_add_path(snapshot, command->arguments[i], &images, err);
     }
     const struct ica_edit edit = {.kind = kind,
                                   .images = images.items,
@@ -438,11 +390,15 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
         ica_complain("%s %zu image%s was %s", change, turned->n_images,
                      ica_plural(turned->n_images), redoes ? "redone" : "undone");
     }
+    /* Programs that ask for another format still get their document. */
+    bool is_all_said = change && !ica_listing_is_wanted(command->settings);
+    if (turned && ica_decision_is_about_album(turned->kind)) {
+        status = ica_collection_print_albums(command, now, err);
+        is_all_said = true;
+    }
     if (is_about_people && !command->settings->quiet) {
         ica_complain("a correction of people was %s", redoes ? "redone" : "undone");
     }
-    /* Programs that ask for another format still get their document. */
-    bool is_all_said = change && !ica_listing_is_wanted(command->settings);
     if (!status && !is_all_said) {
         status = is_about_people && !*command->settings->server
                      ? ica_collection_print_people(command, now, err)

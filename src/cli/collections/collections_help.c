@@ -73,6 +73,31 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  {.name = "format", .help = "output format: table, json or csv"},
                  {.name = "server"}}},
 
+    {.name = "albums", .summary = "list, edit and export albums",
+     .usage = {"[OPTION]... COLLECTION [ACTION]"},
+     .text = "An album is a named, ordered list of photos; a photo can be in many. ALBUM is a\n"
+             "name or a number, and adding to a new name makes the album. IMAGE is a file or\n"
+             "folder within the collection's folder. `collections undo` takes a change back.\n"
+             "Without ACTION, lists the albums. ACTION is one of:\n"
+             "\n"
+             "  show ALBUM               list or export its photos\n"
+             "  suggest ALBUM            list similar photos that are not in it\n"
+             "  add ALBUM IMAGE...       append these photos\n"
+             "  add-group ALBUM GROUP    append a group or event, by date\n"
+             "  add-person ALBUM PERSON  append a person's photos, by date\n"
+             "  add-search ALBUM TEXT    append the matches of a search, up to --limit\n"
+             "  order ALBUM IMAGE...     put these photos first; the first one is the cover\n"
+             "  remove ALBUM IMAGE...    take these photos out of it\n"
+             "  rename ALBUM NAME        rename it\n"
+             "  delete ALBUM             delete it, but none of its photos\n",
+     .examples = "  image-cluster-ai collections albums family add-group Lisbon 3\n"
+                 "  image-cluster-ai collections albums family add-search Cakes \"birthday cake\"\n"
+                 "  image-cluster-ai collections albums family show Lisbon --gallery lisbon.html\n",
+     .options = {{.name = "format", .help = "output format: table, json or csv"},
+                 {.name = "gallery"},
+                 {.name = "copy-to", .help = "copy the album into a folder below DIR (new or empty)"},
+                 {.name = "link-to"}, {.name = "grouping"}, {.name = "limit"}, {.name = "server"}}},
+
     {.name = "people", .summary = "list, export and correct the people in the photos",
      .usage = {"[OPTION]... COLLECTION [ACTION]"},
      .text = "Lists the people of a collection whose faces are on; `-` marks hidden ones.\n"

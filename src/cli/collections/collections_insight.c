@@ -128,24 +128,17 @@ static void print_notes(const struct ica_collection_query *query,
     }
 }
 
-enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err)
+enum ica_status ica_collection_search_for(const struct ica_collection_command *command,
+                                          const struct ica_snapshot *snapshot, const char *wanted,
+                                          int64_t album, struct ica_number_list *found,
+                                          struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     int64_t image;
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
     struct ica_buffer text;
-    const char *wanted = command->n_arguments > 1 ? command->arguments[1] : NULL;
-    if (!wanted && !command->settings->favourite && !command->settings->media) {
-        return ica_error_set(err, ICA_EINVALID, "collections search takes " ICA_SEARCH_TAKES ".");
-    }
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
     struct ica_collection_query query = make_query(snapshot, wanted, &image);
+    query.album = album;
     query.among = &(struct ica_image_query){
         .filter = {.is_visible = true, .media = (enum ica_media)command->settings->media}};
     query.only_favourites = command->settings->favourite;
@@ -154,11 +147,15 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
     query.threshold = command->settings->threshold;
     query.language = command->settings->grouping.language;
     ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);
-    status = command->tools.client->ops->search(command->tools.client, snapshot->collection.id,
-                                                &query, &progress.monitor, &hits, err);
+    enum ica_status status = command->tools.client->ops->search(
+        command->tools.client, snapshot->collection.id, &query, &progress.monitor, &hits, err);
     ica_progress_erase(&progress);
+    for (size_t i = 0; found && i < hits.n && !status; i++) {
+        bool is_match = !hits.matches || hits.matches[i] == ICA_MATCH_CONFIDENT;
+        status = is_match ? ica_number_list_add(found, hits.items[i].image, err) : ICA_OK;
+    }
     ica_buffer_init(&text, MAX_TEXT_BYTES);
-    if (!status) {
+    if (!status && !found) {
         status = ica_listing_is_wanted(command->settings)
                      ? ica_listing_print(command->settings, hits_json(snapshot, &hits), "results",
                                          "image_id,score", err)
@@ -168,6 +165,23 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
         print_notes(&query, &hits);
     }
     ica_collection_hits_clear(&hits);
+    return status;
+}
+
+enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    struct ica_snapshot *snapshot;
+    size_t grouping;
+    const char *wanted = command->n_arguments > 1 ? command->arguments[1] : NULL;
+    if (!wanted && !command->settings->favourite && !command->settings->media) {
+        return ica_error_set(err, ICA_EINVALID, "collections search takes " ICA_SEARCH_TAKES ".");
+    }
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
+    if (status) {
+        return status;
+    }
+    status = ica_collection_search_for(command, snapshot, wanted, 0, NULL, err);
     ica_snapshot_release(snapshot);
     return status;
 }

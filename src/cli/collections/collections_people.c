@@ -10,6 +10,7 @@
 #include "application/runs/person_groups.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -160,37 +161,24 @@ enum ica_status ica_collection_print_people(const struct ica_collection_command 
     return status;
 }
 
-static enum ica_status print_images(const struct view *view, const struct ica_person *person,
-                                    struct ica_error *err)
+/* A collage can show someone twice. */
+static enum ica_status list_images(const struct ica_people *people, int64_t id,
+                                   struct ica_number_list *out, struct ica_error *err)
 {
-    const struct ica_settings *settings = view->command->settings;
+    const struct ica_person *person = ica_people_find(people, id);
     enum ica_status status = ICA_OK;
-    json_t *rows = json_array();
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    const char *previous = NULL; /* a collage can show someone twice */
     for (size_t m = 0; m < person->n_faces && !status; m++) {
-        const char *path = path_of(view, person->faces[m]);
-        if (*path && path != previous) {
-            ica_listing_add(&rows, json_pack("{s:o}", "path", ica_listing_text(path)));
-            status = append_path(&text, path, err);
-        }
-        previous = path;
+        int64_t image = ica_annotation_image(people->faces.items[person->faces[m]].id);
+        bool is_repeated = out->n > 0 && out->items[out->n - 1] == image;
+        status = is_repeated ? ICA_OK : ica_number_list_add(out, image, err);
     }
-    if (!status) {
-        status = ica_listing_is_wanted(settings)
-                     ? ica_listing_print_rows(settings, json_incref(rows), "images", "path", err)
-                     : ica_console_print(&text, err);
-    }
-    json_decref(rows);
-    ica_buffer_clear(&text);
     return status;
 }
 
 /* ---- A folder per person ---- */
 
-static enum ica_status regroup(struct ica_collection_result *outline,
-                               const struct ica_people *people, struct ica_error *err)
+static enum ica_status regroup(const void *people, struct ica_collection_result *outline,
+                               struct ica_error *err)
 {
     struct ica_clustering *clustering = &outline->result.clustering;
     int64_t *numbers = ica_array_new(outline->result.n_images, sizeof *numbers);
@@ -212,26 +200,9 @@ static enum ica_status regroup(struct ica_collection_result *outline,
 
 static enum ica_status fill_folders(const struct view *view, struct ica_error *err)
 {
-    const struct ica_collection_command *command = view->command;
-    const struct ica_result_options visible = {.monitor = &ica_interrupt_monitor};
-    struct ica_collection_files files = {0};
-    struct ica_folder_plan plan = {0};
-    struct ica_progress progress;
-    ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);
-    const struct ica_folders folders = ica_folders_wanted(command->settings, &progress);
-    enum ica_status status = ica_collection_check_copies(command, view->snapshot, err);
-    status = status ? status : ica_folders_prepare(folders.path, true, err);
-    status = status ? status
-                    : ica_collection_files_find(&files, command->tools.collections, view->snapshot,
-                                                &visible, err);
-    status = status ? status : regroup(&files.outline, &view->people, err);
-    status =
-        status ? status : ica_folder_plan_make(&plan, &files.sources, &ica_interrupt_monitor, err);
-    status = status ? status : ica_folders_fill(&folders, &plan, err);
-    ica_progress_erase(&progress);
-    ica_folder_plan_clear(&plan);
-    ica_collection_files_clear(&files);
-    return status ? status : ica_collection_print_people(command, view->snapshot, err);
+    enum ica_status status = ica_collection_fill_folders(view->command, view->snapshot, false,
+                                                         regroup, &view->people, err);
+    return status ? status : ica_collection_print_people(view->command, view->snapshot, err);
 }
 
 /* ---- Corrections ---- */
@@ -277,6 +248,21 @@ static enum ica_status find_person(const struct ica_people *people, const char *
                                   "Person \"%.100s\" %s. Use a number from `image-cluster-ai "
                                   "collections people`.",
                                   name, n ? "is ambiguous" : "not found");
+}
+
+enum ica_status ica_collection_person_images(const struct ica_collection_command *command,
+                                             const char *id, const char *name,
+                                             struct ica_number_list *out, struct ica_error *err)
+{
+    struct ica_people people = {0};
+    bool is_on = false;
+    int64_t person = 0;
+    enum ica_status status = ica_collection_read_people(command, id, &is_on, &people, err);
+    status = status || is_on ? status : ica_error_set(err, ICA_EINVALID, FACES_ARE_OFF, id);
+    status = status ? status : find_person(&people, name, &person, err);
+    status = status ? status : list_images(&people, person, out, err);
+    ica_people_clear(&people);
+    return status;
 }
 
 /* Append the person's faces in the image at `path`. */
@@ -366,11 +352,15 @@ static enum ica_status act(const struct view *view, struct ica_error *err)
     }
     int64_t person = 0;
     enum ica_status status = find_person(&view->people, arguments[2], &person, err);
-    if (status) {
-        return status;
+    if (status || action->kind) {
+        return status ? status : correct(view, action, person, err);
     }
-    return action->kind ? correct(view, action, person, err)
-                        : print_images(view, ica_people_find(&view->people, person), err);
+    struct ica_number_list images = {0};
+    status = list_images(&view->people, person, &images, err);
+    status =
+        status ? status : ica_collection_print_paths(view->command, view->snapshot, &images, err);
+    free(images.items);
+    return status;
 }
 
 enum ica_status ica_collections_people_verb(const struct ica_collection_command *command,

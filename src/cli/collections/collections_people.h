@@ -23,6 +23,12 @@ enum ica_status ica_collection_read_people(const struct ica_collection_command *
                                            const char *id, bool *is_on, struct ica_people *out,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
+/* Fill the empty `out` with the images of the person with that name or number. */
+enum ica_status ica_collection_person_images(const struct ica_collection_command *command,
+                                             const char *id, const char *name,
+                                             struct ica_number_list *out,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
 /* Print the people as they are now. The snapshot gives the paths of their covers. */
 enum ica_status ica_collection_print_people(const struct ica_collection_command *command,
                                             const struct ica_snapshot *snapshot,

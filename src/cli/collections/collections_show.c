@@ -11,6 +11,7 @@
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
+#include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "domain/best_copy.h"
@@ -411,6 +412,64 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
     }
     ica_theme_list_clear(&themes);
     ica_snapshot_release(snapshot);
+    return status;
+}
+
+/* ---- Lists of images ------------------------------------------------------------------------- */
+
+enum ica_status ica_collection_print_paths(const struct ica_collection_command *command,
+                                           const struct ica_snapshot *snapshot,
+                                           const struct ica_number_list *images,
+                                           struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    json_t *rows = json_array();
+    struct ica_buffer text;
+    ica_buffer_init(&text, SIZE_MAX);
+    for (size_t i = 0; i < images->n && !status; i++) {
+        size_t found = ica_snapshot_find_image(snapshot, images->items[i]);
+        if (found != SIZE_MAX) {
+            const char *path = snapshot->images->items[found].path;
+            ica_listing_add(&rows, json_pack("{s:o}", "path", ica_listing_text(path)));
+            status = ica_console_append(&text, path, ICA_MAX_COLLECTION_PATH, err);
+            status = status ? status : ica_buffer_append_text(&text, "\n", err);
+        }
+    }
+    if (!status) {
+        status = ica_listing_is_wanted(command->settings)
+                     ? ica_listing_print_rows(command->settings, json_incref(rows), "images",
+                                              "path", err)
+                     : ica_console_print(&text, err);
+    }
+    json_decref(rows);
+    ica_buffer_clear(&text);
+    return status;
+}
+
+enum ica_status ica_collection_fill_folders(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot, bool with_aside,
+                                            ica_regroup_outline *regroup, const void *context,
+                                            struct ica_error *err)
+{
+    const struct ica_result_options visible = {.with_aside = with_aside,
+                                               .monitor = &ica_interrupt_monitor};
+    struct ica_collection_files files = {0};
+    struct ica_folder_plan plan = {0};
+    struct ica_progress progress;
+    ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);
+    const struct ica_folders folders = ica_folders_wanted(command->settings, &progress);
+    enum ica_status status = ica_collection_check_copies(command, snapshot, err);
+    status = status ? status : ica_folders_prepare(folders.path, true, err);
+    status = status ? status
+                    : ica_collection_files_find(&files, command->tools.collections, snapshot,
+                                                &visible, err);
+    status = status ? status : regroup(context, &files.outline, err);
+    status =
+        status ? status : ica_folder_plan_make(&plan, &files.sources, &ica_interrupt_monitor, err);
+    status = status ? status : ica_folders_fill(&folders, &plan, err);
+    ica_progress_erase(&progress);
+    ica_folder_plan_clear(&plan);
+    ica_collection_files_clear(&files);
     return status;
 }
 

@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists, edits and exports the albums of a collection. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/naming/group_names.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "cli/collections/collection_verbs.h"
+#include "cli/collections/collections_people.h"
+#include "cli/console.h"
+#include "cli/folders.h"
+#include "cli/listing.h"
+#include "domain/clustering/index_sort.h"
+
+#define MAX_TABLE_BYTES ((size_t)256 << 20)
+#define FIRST_OPERAND   3 /* after the collection, the action and the album */
+
+struct view {
+    const struct ica_collection_command *command;
+    const struct ica_snapshot *snapshot;
+    size_t grouping;
+    const struct ica_user_album *album; /* NULL if it is yet to be made */
+};
+
+/* NULL if the image is hidden, missing or unreadable. */
+static const struct ica_collection_image *shown_image(const struct ica_snapshot *snapshot,
+                                                      int64_t number)
+{
+    size_t i = ica_snapshot_find_image(snapshot, number);
+    const struct ica_collection_image *image = i == SIZE_MAX ? NULL : &snapshot->images->items[i];
+    return image && image->is_embedded && !image->is_hidden ? image : NULL;
+}
+
+/* ---- Lists ---- */
+
+enum ica_status ica_collection_print_albums(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err)
+{
+    json_t *rows = json_array();
+    struct ica_buffer table;
+    ica_buffer_init(&table, MAX_TABLE_BYTES);
+    enum ica_status status = ica_buffer_append_text(&table, " album   images  name\n", err);
+    for (size_t a = snapshot->albums.n; a-- > 0 && !status;) {
+        const struct ica_user_album *album = &snapshot->albums.items[a];
+        size_t n = 0;
+        for (size_t i = 0; i < album->n; i++) {
+            n += shown_image(snapshot, album->images[i]) != NULL;
+        }
+        ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)album->id, "name",
+                                         ica_listing_text(album->name), "size", (json_int_t)n));
+        status = ica_buffer_printf(&table, err, "%6lld  %7zu  ", (long long)album->id, n);
+        status = status ? status : ica_console_append(&table, album->name, SIZE_MAX, err);
+        status = status ? status : ica_buffer_append_text(&table, "\n", err);
+    }
+    if (!status) {
+        status = ica_listing_is_wanted(command->settings)
+                     ? ica_listing_print_rows(command->settings, json_incref(rows), "albums",
+                                              "id,name,size", err)
+                     : ica_console_print(&table, err);
+    }
+    json_decref(rows);
+    ica_buffer_clear(&table);
+    return status;
+}
+
+/* Leave one cluster, which has the album's images. */
+static enum ica_status regroup(const void *context, struct ica_collection_result *outline,
+                               struct ica_error *err)
+{
+    const struct ica_user_album *album = context;
+    struct ica_result *result = &outline->result;
+    struct ica_clustering *clustering = &result->clustering;
+    int64_t *numbers = ica_array_new(result->n_images, sizeof *numbers);
+    struct ica_cluster cluster = {.members = ica_array_new(album->n, sizeof *cluster.members)};
+    for (size_t row = 0; numbers && row < result->n_images; row++) {
+        numbers[row] = outline->images[row]->number;
+    }
+    for (size_t i = 0; numbers && cluster.members && i < album->n; i++) {
+        size_t row = ica_number_find(numbers, result->n_images, album->images[i]);
+        cluster.members[cluster.n_members] = row;
+        cluster.n_members += row != SIZE_MAX;
+    }
+    enum ica_status status = !numbers || !cluster.members ? ica_error_nomem(err, "an album")
+                             : cluster.n_members == 0
+                                 ? ica_error_set(err, ICA_ENOTFOUND, "The album is empty.")
+                                 : ICA_OK;
+    free(numbers);
+    if (status) {
+        free(cluster.members);
+        return status;
+    }
+    while (clustering->n_clusters > 0) {
+        free(clustering->clusters[--clustering->n_clusters].members);
+    }
+    clustering->clusters[clustering->n_clusters++] = cluster;
+    *clustering->strategy = '\0'; /* The folders of events would be named by date. */
+    result->group_ids[0] = album->id;
+    ica_description_rename(&result->descriptions[0], album->name);
+    return ICA_OK;
+}
+
+static enum ica_status show(const struct view *view, struct ica_number_list *images,
+                            struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < view->album->n && !status; i++) {
+        int64_t image = view->album->images[i];
+        status =
+            shown_image(view->snapshot, image) ? ica_number_list_add(images, image, err) : ICA_OK;
+    }
+    if (!status && *ica_folders_wanted(view->command->settings, NULL).path) {
+        status = ica_collection_require_local(view->command, "albums with an export", err);
+        status = status ? status
+                        : ica_collection_fill_folders(view->command, view->snapshot, true, regroup,
+                                                      view->album, err);
+    }
+    return status ? status : ica_collection_print_paths(view->command, view->snapshot, images, err);
+}
+
+static enum ica_status suggest(const struct view *view, struct ica_number_list *images,
+                               struct ica_error *err)
+{
+    (void)images;
+    return ica_collection_search_for(view->command, view->snapshot, NULL, view->album->id, NULL,
+                                     err);
+}
+
+/* ---- The images of an edit ---- */
+
+static enum ica_status list_paths(const struct view *view, struct ica_number_list *images,
+                                  struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = FIRST_OPERAND; i < view->command->n_arguments && !status; i++) {
+        status = ica_collection_add_path(view->snapshot, view->command->arguments[i], images, err);
+    }
+    return status;
+}
+
+static int compare_dates(const void *context, size_t a, size_t b)
+{
+    const struct ica_collection_image *images = context;
+    int order = strcmp(images[a].info.taken_at, images[b].info.taken_at);
+    return order ? order : strcmp(images[a].path, images[b].path);
+}
+
+/* Sort by date, and leave out what a group or a person does not show. */
+static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_number_list *images,
+                            struct ica_error *err)
+{
+    size_t *order = ica_array_new(images->n, sizeof *order);
+    size_t n = 0;
+    for (size_t i = 0; order && i < images->n; i++) {
+        order[n] = ica_snapshot_find_image(snapshot, images->items[i]);
+        n += shown_image(snapshot, images->items[i]) && !snapshot->marks[order[n]].is_aside;
+    }
+    bool is_sorted = order && ica_index_sort(order, n, compare_dates, snapshot->images->items);
+    for (images->n = 0; is_sorted && images->n < n; images->n++) {
+        images->items[images->n] = snapshot->images->numbers[order[images->n]];
+    }
+    free(order);
+    return is_sorted ? ICA_OK : ica_error_nomem(err, "an album");
+}
+
+static enum ica_status list_group(const struct view *view, struct ica_number_list *images,
+                                  struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = view->snapshot;
+    int64_t id = 0;
+    enum ica_status status = ica_collection_find_group(
+        snapshot, view->grouping, view->command->arguments[FIRST_OPERAND], &id, err);
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        if (snapshot->groups[view->grouping].groups[i] == id) {
+            status = ica_number_list_add(images, snapshot->images->numbers[i], err);
+        }
+    }
+    return status ? status : tidy(snapshot, images, err);
+}
+
+static enum ica_status list_person(const struct view *view, struct ica_number_list *images,
+                                   struct ica_error *err)
+{
+    enum ica_status status = ica_collection_require_local(view->command, "albums add-person", err);
+    status =
+        status ? status
+               : ica_collection_person_images(view->command, view->snapshot->collection.id,
+                                              view->command->arguments[FIRST_OPERAND], images, err);
+    return status ? status : tidy(view->snapshot, images, err);
+}
+
+static enum ica_status list_hits(const struct view *view, struct ica_number_list *images,
+                                 struct ica_error *err)
+{
+    return ica_collection_search_for(view->command, view->snapshot,
+                                     view->command->arguments[FIRST_OPERAND], 0, images, err);
+}
+
+/* ---- Actions ---- */
+
+static const struct action {
+    const char *name;
+    enum ica_decision_kind kind; /* unset: it changes nothing */
+    /* Lists the images of the edit, or else does all the work. May be NULL. */
+    enum ica_status (*run)(const struct view *view, struct ica_number_list *images,
+                           struct ica_error *err);
+    size_t min_operands;
+    size_t max_operands;
+    const char *takes;
+} actions[] = {
+    {"show", ICA_DECISION_UNSET, show, 0, 0, ""},
+    {"suggest", ICA_DECISION_UNSET, suggest, 0, 0, ""},
+    {"add", ICA_DECISION_ALBUM_ADD, list_paths, 0, SIZE_MAX, " and images"},
+    {"add-group", ICA_DECISION_ALBUM_ADD, list_group, 1, 1, " and a group"},
+    {"add-person", ICA_DECISION_ALBUM_ADD, list_person, 1, 1, " and a person"},
+    {"add-search", ICA_DECISION_ALBUM_ADD, list_hits, 1, 1, " and a search text"},
+    {"order", ICA_DECISION_ALBUM_MOVE, list_paths, 1, SIZE_MAX, " and images"},
+    {"remove", ICA_DECISION_ALBUM_REMOVE, list_paths, 1, SIZE_MAX, " and images"},
+    {"rename", ICA_DECISION_ALBUM_NAME, NULL, 1, 1, " and its new name"},
+    {"delete", ICA_DECISION_ALBUM_DELETE, NULL, 0, 0, ""},
+};
+
+/* A name comes before a number, since albums are often named after a year. */
+static enum ica_status find_album(struct view *view, const char *name, bool may_be_new,
+                                  struct ica_error *err)
+{
+    const struct ica_user_albums *albums = &view->snapshot->albums;
+    uint64_t number = 0;
+    size_t n = 0;
+    for (size_t a = 0; a < albums->n; a++) {
+        if (strcmp(albums->items[a].name, name) == 0) {
+            view->album = &albums->items[a];
+            n++;
+        }
+    }
+    if (n == 0 && ica_text_parse_uint(name, 1, INT64_MAX, &number)) {
+        view->album = ica_user_albums_find(albums, (int64_t)number);
+    }
+    return n < 2 && (view->album || may_be_new)
+               ? ICA_OK
+               : ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
+                               "Album \"%.100s\" %s. Use a number from `image-cluster-ai "
+                               "collections albums`.",
+                               name, n ? "is ambiguous" : "not found");
+}
+
+static enum ica_status decide(const struct view *view, enum ica_decision_kind kind,
+                              const struct ica_number_list *images, struct ica_error *err)
+{
+    struct ica_collection_client *client = view->command->tools.client;
+    const char *id = view->snapshot->collection.id;
+    const struct ica_edit edit = {
+        .kind = kind,
+        .group = view->album ? view->album->id : ICA_NEW_GROUP,
+        .before = kind == ICA_DECISION_ALBUM_MOVE && view->album && view->album->n > 0
+                      ? view->album->images[0]
+                      : 0,
+        .images = images->items,
+        .n_images = images->n,
+        .text = kind == ICA_DECISION_ALBUM_NAME ? view->command->arguments[FIRST_OPERAND]
+                : view->album                   ? ""
+                                                : view->command->arguments[2]};
+    struct ica_snapshot *now = NULL;
+    enum ica_status status = client->ops->edit(client, id, 0, &edit, err);
+    status = status ? status : ica_collection_load(view->command, id, &now, err);
+    status = status ? status : ica_collection_print_albums(view->command, now, err);
+    ica_snapshot_release(now);
+    return status;
+}
+
+static enum ica_status act(struct view *view, struct ica_error *err)
+{
+    char *const *arguments = view->command->arguments;
+    size_t n = view->command->n_arguments;
+    const struct action *action = NULL;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(actions); i++) {
+        action = strcmp(actions[i].name, arguments[1]) == 0 ? &actions[i] : action;
+    }
+    if (!action) {
+        return ica_error_set(
+            err, ICA_EINVALID,
+            "Unknown action \"%.40s\". `image-cluster-ai collections albums --help` lists them.",
+            arguments[1]);
+    }
+    if (n < FIRST_OPERAND + action->min_operands || n - FIRST_OPERAND > action->max_operands) {
+        return ica_error_set(err, ICA_EINVALID, "The action %s takes an album%s.", action->name,
+                             action->takes);
+    }
+    struct ica_number_list images = {0};
+    enum ica_status status =
+        find_album(view, arguments[2], action->kind == ICA_DECISION_ALBUM_ADD, err);
+    status = status || !action->run ? status : action->run(view, &images, err);
+    status = status || !action->kind ? status : decide(view, action->kind, &images, err);
+    free(images.items);
+    return status;
+}
+
+enum ica_status ica_collections_albums_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    bool acts = command->n_arguments > 1;
+    if (*settings->move_to || ((*settings->copy_to || *settings->link_to || *settings->gallery) &&
+                               !(acts && strcmp(command->arguments[1], "show") == 0))) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "To export an album, use the action show with --gallery, --copy-to or "
+                             "--link-to.");
+    }
+    struct ica_snapshot *snapshot = NULL;
+    struct view view = {.command = command};
+    enum ica_status status = ica_collection_load_argument(command, &snapshot, &view.grouping, err);
+    if (status) {
+        return status;
+    }
+    view.snapshot = snapshot;
+    status = acts ? act(&view, err) : ica_collection_print_albums(command, snapshot, err);
+    ica_snapshot_release(snapshot);
+    return status;
+}
