@@ -283,7 +283,7 @@ endif()
 
 # The Python package, over the library that is built here. Python cannot load an instrumented library.
 if(NOT ICA_SANITIZE)
-  foreach(name package client curation datasets duplicates grouping people image_text distributed ray_cluster)
+  foreach(name package client curation datasets duplicates grouping people albums image_text distributed ray_cluster)
     add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
     set_tests_properties(python/${name} PROPERTIES
       SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python

@@ -449,84 +449,88 @@ COPY public.access_keys (id, name, sha256, rights, max_requests, max_images, cre
 COPY public.annotations (image, model, cell, cluster, box, time_ms, text, score, vector, words) FROM stdin;
 \.
 COPY public.assignments (collection, "grouping", image, group_id, "position", found_position) FROM stdin;
-17f8c05ff2c5eb9b	1	2	0	0	0
-17f8c05ff2c5eb9b	1	1	0	1	1
-17f8c05ff2c5eb9b	1	3	1	1	1
-17f8c05ff2c5eb9b	1	4	1	0	0
+0b6434b92ac2bf48	1	2	0	0	0
+0b6434b92ac2bf48	1	1	0	1	1
+0b6434b92ac2bf48	1	3	1	1	1
+0b6434b92ac2bf48	1	4	1	0	0
 \.
 COPY public.collection_models (collection, model, revision) FROM stdin;
-17f8c05ff2c5eb9b	1	1
+0b6434b92ac2bf48	1	1
 \.
 COPY public.collections (id, name, folder, created, next_image, next_group, revision, images_revision, groupings_revision, decisions_revision, n_images, has_news, owner, n_text_revisions, has_videos) FROM stdin;
-17f8c05ff2c5eb9b	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d74677269796662692f70686f746f73	1798591287	5	2	10	2	3	10	4	f		0	t
+0b6434b92ac2bf48	photos	\\x2f746d702f6963612d636f6c6c656374696f6e732d6f397a78393068772f70686f746f73	1798686959	5	2	12	2	3	12	4	f		0	t
 \.
 COPY public.decisions (collection, number, kind, is_undone, decided, group_id, last_image, group_size, witnesses, images, text, scope, theme) FROM stdin;
-17f8c05ff2c5eb9b	1	favourite	0	1798591288	-1	4	0	\\x	\\x0400000000000000	yes	0	\N
-17f8c05ff2c5eb9b	2	theme	0	1798591289	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N
-17f8c05ff2c5eb9b	3	theme	0	1798591289	-1	4	0	\\x	\\x	Holidays	0	Water
-17f8c05ff2c5eb9b	4	name	0	1798591289	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N
-17f8c05ff2c5eb9b	5	gather	1	1798591289	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N
+0b6434b92ac2bf48	1	favourite	0	1798686960	-1	4	0	\\x	\\x0400000000000000	yes	0	\N
+0b6434b92ac2bf48	2	album-add	0	1798686960	2	4	0	\\x	\\x03000000000000000200000000000000	Gift	0	\N
+0b6434b92ac2bf48	3	album-move	0	1798686960	2	4	0	\\x0300000000000000	\\x0200000000000000		0	\N
+0b6434b92ac2bf48	4	theme	0	1798686960	0	4	2	\\x01000000000000000200000000000000	\\x	Water	0	\N
+0b6434b92ac2bf48	5	theme	0	1798686960	-1	4	0	\\x	\\x	Holidays	0	Water
+0b6434b92ac2bf48	6	name	0	1798686960	0	4	2	\\x01000000000000000200000000000000	\\x	Sea	0	\N
+0b6434b92ac2bf48	7	gather	1	1798686960	0	4	2	\\x01000000000000000200000000000000	\\x0100000000000000020000000000000003000000000000000400000000000000		0	\N
 \.
 COPY public.derived_results (id, collection, name, inputs, content) FROM stdin;
-1	17f8c05ff2c5eb9b	flags/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x02000000000000000400000000000000
-2	17f8c05ff2c5eb9b	duplicate-sets/0.20000000000000001/dinov2-tiny@1	d2d5aad4acf3fdc81f6a9b11e1fe4ffd8fbaace6f526c82c1b289726282218ef	\\x010000000000000001000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000200000000000000040000000000000004000000000000000200000000000000000000000000000002000000000000000000000000000000
+1	0b6434b92ac2bf48	flags/dinov2-tiny@1	c4355c88816910cef3a445795686ad834ab1088b59f58d13a948e2c49f2705f9	\\x02000000000000000400000000000000
+2	0b6434b92ac2bf48	duplicate-sets/0.20000000000000001/dinov2-tiny@1	c4355c88816910cef3a445795686ad834ab1088b59f58d13a948e2c49f2705f9	\\x010000000000000001000000000000000000000000000000020000000000000002000000000000000000000000000000030000000000000003000000000000000200000000000000040000000000000004000000000000000200000000000000000000000000000002000000000000000000000000000000
 \.
 COPY public.embedding_passes (collection, model, not_before_ms, logged_ms, is_shared, is_selective) FROM stdin;
 \.
 COPY public.embedding_queue (image, model, collection, priority, not_before_ms, attempts) FROM stdin;
 \.
 COPY public.events (id, kind, collection, revision, job, state, stage, done, total, message, created_ms, changed_ms, failed, rowid) FROM stdin;
-1	changed	17f8c05ff2c5eb9b	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
-2	job	17f8c05ff2c5eb9b	\N	b8a55f5fb92a634f	running		0	0		1798591287600	1798591287607	\N	2
-3	changed	17f8c05ff2c5eb9b	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
-4	changed	17f8c05ff2c5eb9b	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	4
-5	changed	17f8c05ff2c5eb9b	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
-6	job	17f8c05ff2c5eb9b	\N	b8a55f5fb92a634f	done	clustering	4	4		1798591287600	1798591287879	\N	6
-7	job	17f8c05ff2c5eb9b	\N	e1f519dccd6e93eb	running		0	0		1798591288321	1798591288326	\N	7
-8	job	17f8c05ff2c5eb9b	\N	e1f519dccd6e93eb	done	finding	3	0		1798591288321	1798591288364	\N	8
-9	changed	17f8c05ff2c5eb9b	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
-10	changed	17f8c05ff2c5eb9b	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	10
-11	changed	17f8c05ff2c5eb9b	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	11
-12	changed	17f8c05ff2c5eb9b	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
-13	changed	17f8c05ff2c5eb9b	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	13
-14	changed	17f8c05ff2c5eb9b	10	\N	\N	\N	\N	\N	\N	\N	\N	\N	14
+1	changed	0b6434b92ac2bf48	1	\N	\N	\N	\N	\N	\N	\N	\N	\N	1
+2	job	0b6434b92ac2bf48	\N	52949da7190401b7	running		0	0		1798686959868	1798686959870	\N	2
+3	changed	0b6434b92ac2bf48	2	\N	\N	\N	\N	\N	\N	\N	\N	\N	3
+4	changed	0b6434b92ac2bf48	3	\N	\N	\N	\N	\N	\N	\N	\N	\N	4
+5	changed	0b6434b92ac2bf48	4	\N	\N	\N	\N	\N	\N	\N	\N	\N	5
+6	job	0b6434b92ac2bf48	\N	52949da7190401b7	done	clustering	4	4		1798686959868	1798686959956	\N	6
+7	job	0b6434b92ac2bf48	\N	e3e870bb5faba525	running		0	0		1798686960085	1798686960088	\N	7
+8	job	0b6434b92ac2bf48	\N	e3e870bb5faba525	done	finding	3	0		1798686960085	1798686960104	\N	8
+9	changed	0b6434b92ac2bf48	5	\N	\N	\N	\N	\N	\N	\N	\N	\N	9
+10	changed	0b6434b92ac2bf48	6	\N	\N	\N	\N	\N	\N	\N	\N	\N	10
+11	changed	0b6434b92ac2bf48	7	\N	\N	\N	\N	\N	\N	\N	\N	\N	11
+12	changed	0b6434b92ac2bf48	8	\N	\N	\N	\N	\N	\N	\N	\N	\N	12
+13	changed	0b6434b92ac2bf48	9	\N	\N	\N	\N	\N	\N	\N	\N	\N	13
+14	changed	0b6434b92ac2bf48	10	\N	\N	\N	\N	\N	\N	\N	\N	\N	14
+15	changed	0b6434b92ac2bf48	11	\N	\N	\N	\N	\N	\N	\N	\N	\N	15
+16	changed	0b6434b92ac2bf48	12	\N	\N	\N	\N	\N	\N	\N	\N	\N	16
 \.
 COPY public.grants (collection, key, can_write, is_view_only) FROM stdin;
 \.
 COPY public.group_texts (collection, "grouping", group_id, text, score, origin, decision, n_members, members, theme, label, is_broad) FROM stdin;
-17f8c05ff2c5eb9b	1	0		0	1	0	0	\\x	Colours		f
-17f8c05ff2c5eb9b	1	1		0	1	0	0	\\x	Colours		f
+0b6434b92ac2bf48	1	0		0	1	0	0	\\x	Colours		f
+0b6434b92ac2bf48	1	1		0	1	0	0	\\x	Colours		f
 \.
 COPY public.groupings (collection, id, name, settings, reason, is_due, places, captures_stamp) FROM stdin;
-17f8c05ff2c5eb9b	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0
+0b6434b92ac2bf48	1		strategy=kmeans&clusters=2&describer=none	Spherical k-means (2 groups requested, seed 0): 2 groups from 4 images.	f	\\x010000000000000000000000000000000100000000000000020000000000000000000000000000000000000000000000030000000000000001000000000000000100000000000000040000000000000001000000000000000000000000000000	0
 \.
 COPY public.groups (collection, "grouping", id, size, last_taken_at, name, description, cover, is_hidden, is_pinned, first_taken_at, theme) FROM stdin;
-17f8c05ff2c5eb9b	1	0	2		Sea	\N	0	f	f		Holidays
-17f8c05ff2c5eb9b	1	1	2		\N	\N	0	f	f		Colours
+0b6434b92ac2bf48	1	0	2		Sea	\N	0	f	f		Holidays
+0b6434b92ac2bf48	1	1	2		\N	\N	0	f	f		Colours
 \.
 COPY public.hidden_images (collection, image) FROM stdin;
 \.
 COPY public.ica_migrations (format, applied) FROM stdin;
-1	2026-12-30 00:41:27.000719+00
-2	2026-12-30 00:41:27.000719+00
-3	2026-12-30 00:41:27.000719+00
-4	2026-12-30 00:41:27.000719+00
-5	2026-12-30 00:41:27.000719+00
-6	2026-12-30 00:41:27.000719+00
-7	2026-12-30 00:41:27.000719+00
-8	2026-12-30 00:41:27.000719+00
+1	2026-12-31 03:15:59.750296+00
+2	2026-12-31 03:15:59.750296+00
+3	2026-12-31 03:15:59.750296+00
+4	2026-12-31 03:15:59.750296+00
+5	2026-12-31 03:15:59.750296+00
+6	2026-12-31 03:15:59.750296+00
+7	2026-12-31 03:15:59.750296+00
+8	2026-12-31 03:15:59.750296+00
 \.
 COPY public.images (id, collection, number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset, camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen, colours, sidecar, sidecar_naming, ctime_ns, facts_stamp, quality, flags, traits, own_taken_at, own_date_kind, own_utc_offset, own_latitude, own_longitude, is_placed, duration_ms) FROM stdin;
-1	17f8c05ff2c5eb9b	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1798591286650780604	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798591286650780604	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-2	17f8c05ff2c5eb9b	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1798591286650879610	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798591286650879610	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-3	17f8c05ff2c5eb9b	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1798591286650522330	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798591286650522330	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
-4	17f8c05ff2c5eb9b	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1798591286650646573	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798591286650646573	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+1	0b6434b92ac2bf48	1	\\x626c75652d302e706e67	f12d555a67abdd17e79111a2ec13c8b1a34af75595bc405391a46c65c1d71086	73	1798686959670515483	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798686959670515483	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+2	0b6434b92ac2bf48	2	\\x626c75652d312e706e67	7fa815339ed23147aea35fa44e53e71e0306270b112139eec2b406da95b17488	73	1798686959670538753	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	128	\N	0	1798686959670538753	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+3	0b6434b92ac2bf48	3	\\x7265642d302e706e67	42b872e25b9e4b3c34f8e0414e0494eca7690222c835c076c317addd573a842d	75	1798686959670448395	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798686959670448395	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
+4	0b6434b92ac2bf48	4	\\x7265642d312e706e67	3900381a3b972fcf2f8054f27c414d4437cd9468b677de85c8aa1a60237f7ed8	75	1798686959670492869	\N	f	png	8	8	1		0				\N	\N	0	\N	0		1	24	8	\N	0	1798686959670492869	0	\\x00000064610000	24	0	\N	\N	\N	\N	\N	f	0
 \.
 COPY public.job_batches (id, job, model, n_tasks, owner, lease_ms, is_done, n_embedded, n_failed, failure, tasks) FROM stdin;
 \.
 COPY public.jobs (id, collection, state, forgets_missing, created_ms, changed_ms, owner, lease_ms, stage, done, total, message, rowid) FROM stdin;
-b8a55f5fb92a634f	17f8c05ff2c5eb9b	done	f	1798591287600	1798591287879	vm/e12e8fed6385 17719 771326	1798591302879	clustering	4	4		1
-e1f519dccd6e93eb	17f8c05ff2c5eb9b	done	f	1798591288321	1798591288364	vm/e12e8fed6385 17771 771454	1798591303364	finding	3	0		2
+52949da7190401b7	0b6434b92ac2bf48	done	f	1798686959868	1798686959956	vm/85de8379d522 7337 1391069	1798686974956	clustering	4	4		1
+e3e870bb5faba525	0b6434b92ac2bf48	done	f	1798686960085	1798686960104	vm/85de8379d522 7349 1391100	1798686975104	finding	3	0		2
 \.
 COPY public.locks (name, owner, lease_ms) FROM stdin;
 \.
@@ -539,7 +543,7 @@ COPY public.looks (image, model, classes, colours) FROM stdin;
 4	1	\\x	\\x0000000000000000000000000000803f00000000000000000000000000000000000000000000000000000000
 \.
 COPY public.maps (collection, places) FROM stdin;
-17f8c05ff2c5eb9b	\\x0100000000000000dd72411e3cffef3f10c83a8d71735bbf0200000000000000062b097728efee3f5f0f6d3e224aa03f0300000000000000000000000000f0bf0fc83a8d71735b3f040000000000000072640b45a18befbf8a9ecc7b08d9afbf
+0b6434b92ac2bf48	\\x0100000000000000fd07fdf131beef3f2587c2c7db95bdbf0200000000000000ffffffffffffef3f07d8dd029bc1a2bf0300000000000000ffffffffffffefbf2587c2c7db95bd3f0400000000000000012069250fd1efbf5defc11cb27da23f
 \.
 COPY public.miniatures (image, width, height, colours, samples) FROM stdin;
 1	8	8	\\x6f6f6f6f6f6f6f6f6f6f6f6f6f6f6f6ff2f2f2f2f2f2f2f2f2f2f2f2f2f2f2f2	\\x1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c
@@ -559,26 +563,26 @@ COPY public.previews (image, jpeg) FROM stdin;
 COPY public.quotas (key, unit, refilled) FROM stdin;
 \.
 COPY public.realm (id) FROM stdin;
-ea0d1b113d1ae31b
+aa82aaa05ba969df
 \.
 COPY public.replays (collection, "grouping", has_followers) FROM stdin;
-17f8c05ff2c5eb9b	1	f
+0b6434b92ac2bf48	1	f
 \.
 COPY public.responses (id, key, request, owner, expires, status, location, etag, body) FROM stdin;
 \.
 COPY public.vector_indexes (id, collection, model, n_numbers, last_vector, revision) FROM stdin;
 \.
 COPY public.vectors (id, image, model, n_numbers, vector, in_collection) FROM stdin;
-1	1	1	24	\\x800e15bf4bb4d93f9e158cbfa508c23f7fa446bf20ea303e139f6ebfefbfbbbd7b4eadbec3a2813c5cfd01c0a04000bd31727bbe23df993f86db103ff5b58dbf9e7ef0beb49ec63f1d66044060824f3e82d54fbf57ca86be51b5803e4a5227be	17f8c05ff2c5eb9b
-2	2	1	24	\\x27f014bfc286d93f0b0a8cbf7a29c23f988946bf0b60313ed9c06ebfba2fbbbd0c1caebec92f8e3c02ef01c0576d07bdb6e47bbe72b7993f4155103fb4848dbf0777f1be56cbc63ff28a04407de64c3e30664fbf5e1287be2afa813e400928be	17f8c05ff2c5eb9b
-3	3	1	24	\\xf1c508406817c63e6176f53d0dac963f3907d1bebe2bb7beb9dc23c08a022ebef964ec3efe62c5ba1339a0bf2f25743fec76643f030fa9be50da643ef1bea43d0187433d147b6c3e00de00be21250e40ab35ebbf6ebf99bf7cc3e8be054cc03e	17f8c05ff2c5eb9b
-4	4	1	24	\\x27d70840c19ecb3e810eda3d06e3993f7c0fd5be9b32b7be6bbf23c0572f2abe0c40e73ec33ac8bbbfbaa1bf221f743fb77f633f066ca5bef8985f3e23ea933daf4f293d42906c3e3d50d9bd90850d4093e5eabf03c898bf1027e4be09fabb3e	17f8c05ff2c5eb9b
+1	1	1	24	\\x2add14bfc6bdda3fc8808cbf8ea4c23f525146bf2dce303e92196ebfce08b8bdfb58adbef9c6a63c83b801c069c300bd837280bea927993f4311103f1c9e8dbfd7e1f0be5e31c63f925b0440d5ce493e71ef4fbf902587be935f823e178d29be	0b6434b92ac2bf48
+2	2	1	24	\\x7d5916bf5958da3fe0e18bbfcbd9c13f614345bfca79323ef2356ebfa2cdc0bd4f24b0be8c85b33c649b01c0470712bdd3d480bea4ac993f12a50f3f8a6c8dbf142ef3bec5fcc73f484304407c0d473e420c4ebff3cf89be8e88833ed6dc27be	0b6434b92ac2bf48
+3	3	1	24	\\x2c6b0940b352c03eac65fe3d6f92953fa9a8cbbebcbcbcbedd8724c00c582ebede5ce73e6042223c0430a0bf4d37733f2ef6623f9d06aebe8539693e4390be3de252493d59c1603e6771f1bdf12e0e40bb21eabf874299bf3eafe9bedbc6c43e	0b6434b92ac2bf48
+4	4	1	24	\\x93e50840049dc73e4a45f53d71cf993f30dccfbe9f97bcbefb3324c0797e38be2c7ae53ec5b4ea3b45f5a2bfade2733fb574613f1bb0a5be430a643e8dcf893da4793f3d388b613e38ccdabd7c560d402257eabfd97a97bf3819e4be6c01c33e	0b6434b92ac2bf48
 \.
 COPY public.void_decisions (collection, number) FROM stdin;
 \.
 SELECT pg_catalog.setval('public.access_keys_rowid_seq', 1, false);
 SELECT pg_catalog.setval('public.derived_results_id_seq', 2, true);
-SELECT pg_catalog.setval('public.events_rowid_seq', 14, true);
+SELECT pg_catalog.setval('public.events_rowid_seq', 16, true);
 SELECT pg_catalog.setval('public.images_id_seq', 4, true);
 SELECT pg_catalog.setval('public.job_batches_id_seq', 1, false);
 SELECT pg_catalog.setval('public.jobs_rowid_seq', 2, true);
