@@ -559,6 +559,33 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
     ica_visual_groups_clear(&visual);
 }
 
+/* Twelve pairs of lookalikes have one name, among people who look like nothing. */
+static void test_small_kinds_among_people_stay_out_of_the_election(void **state)
+{
+    enum { N_PAIRED = 24, LOOKS = N_PAIRED / 2 + MAX_ROWS };
+    static float looks[MAX_ROWS][LOOKS];
+    (void)state;
+    add(MAX_ROWS, "flower", "");
+    score();
+    for (size_t row = 0; row < MAX_ROWS; row++) {
+        it.scores[row].shows_person = row >= N_PAIRED;
+        looks[row][N_PAIRED / 2 + row] = 1;
+        looks[row][row % N_PAIRED / 2] = row < N_PAIRED ? 2 : 0;
+    }
+    const struct ica_features features = {
+        .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};
+    struct ica_visual_groups visual = {0};
+    assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
+    assert_true(ica_continuum_find(&visual, it.scores));
+    assert_int_equal(ica_continuum_sort(&visual, tree, it.scores, it.theme_labels, NULL), ICA_OK);
+    for (size_t a = 0; a < N_PAIRED; a++) {
+        for (size_t b = 0; b < MAX_ROWS; b++) {
+            assert_int_equal(visual.groups[a] == visual.groups[b], a / 2 == b / 2);
+        }
+    }
+    ica_visual_groups_clear(&visual);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup(name, set_up)
@@ -588,6 +615,7 @@ int main(void)
         TEST(test_a_few_clear_photos_keep_their_name_in_a_small_theme),
         TEST(test_namesakes_take_the_words_that_their_members_share),
         TEST(test_distinct_kinds_are_not_merged_by_their_name),
+        TEST(test_small_kinds_among_people_stay_out_of_the_election),
     };
     return cmocka_run_group_tests(tests, read_tables, free_tables);
 }

@@ -237,6 +237,9 @@ class Viewer(Served):
         self.decide(kind="place", images=[self.copy], text="Lisbon")
         self.decide(kind="cull", images=[self.shown, self.copy], instead=[self.copy] * 2)
         self.decide(kind="favourite", images=[self.shown, self.copy])
+        self.decide(kind="album-add", text="secret gift", images=[self.copy])
+        self.decide(kind="album-add", text="mixed", images=[self.copy, self.shown])
+        self.album = self.get("/albums")["albums"][0]["id"]
         self.decide(kind="hide", group=self.group)
         self.decide(kind="hide", images=[self.copy, numbers["secret-cut.png"]])
 
@@ -249,7 +252,8 @@ class Viewer(Served):
         for route, methods in document["paths"].items():
             if "get" not in methods or not route.startswith(("/v1/collections", "/v1/jobs")) or route.endswith("/events"):
                 continue
-            path = route.format(id=self.url.split("/")[-1], image=self.copy, group=self.group, face=1, job=job)
+            path = route.format(id=self.url.split("/")[-1], image=self.copy, group=self.group, face=1, job=job,
+                                album=self.album)
             choices = ["", ""]
             for one in methods["get"].get("parameters", []):
                 known = document["components"]["parameters"][one["$ref"].split("/")[-1]] if "$ref" in one else one
