@@ -236,7 +236,7 @@ class Collection(Curation, Albums):
 
     def _repr_html_(self) -> str:
         page = program.run("collections", *self._options, "--format=html", "show", self.name)
-        return f'<iframe sandbox style="width:100%;height:32em;border:0" srcdoc="{html.escape(page)}"></iframe>'
+        return f'<iframe sandbox="allow-scripts" style="width:100%;height:32em;border:0" srcdoc="{html.escape(page)}"></iframe>'
 
 
 def open_collection(name: str | os.PathLike[str], **options: Option) -> Collection:

@@ -133,10 +133,15 @@ enum ica_status ica_command_cluster(struct ica_program *program,
         status = ica_copies_inspect(&job.result, job.feed.names, false, err);
     }
     if (!status) {
+        status = ica_output_enlarge(&output, &job.result, &job.engine, &job.feed.files,
+                                    &job.progress, err);
+    }
+    if (!status) {
         const struct ica_export_sources sources = {.result = &job.result,
                                                    .files = job.feed.names,
                                                    .found = &job.feed.found,
                                                    .takeout = program->takeout,
+                                                   .skips_strays = settings->skip_screenshots,
                                                    .by_theme = settings->theme_folders};
         status = ica_output_write(&output, &job.result, &sources, &job.progress, err);
         if (status != ICA_ECANCELLED && !settings->quiet) {

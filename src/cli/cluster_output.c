@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/runs/gallery_pictures.h"
 #include "base/file_io.h"
 #include "cli/console.h"
 #include "cli/folders.h"
@@ -82,6 +83,59 @@ bool ica_output_has_files(const struct ica_settings *settings)
     return *ica_folders_wanted(settings, NULL).path || ica_output_thumbnail_side(settings, 0) > 0;
 }
 
+enum ica_status ica_output_enlarge(const struct ica_output *output, struct ica_result *result,
+                                   const struct ica_engine *engine, struct ica_file_source *files,
+                                   struct ica_progress *progress, struct ica_error *err)
+{
+    struct ica_gallery_pictures pictures = {.engine = engine,
+                                            .files = files,
+                                            .images = result->images,
+                                            .n = output->gallery ? result->n_images : 0};
+    enum ica_status status = ica_gallery_pictures_make(&pictures, &progress->monitor, err);
+    ica_progress_erase(progress);
+    return status;
+}
+
+void ica_output_tell_strays(const struct ica_settings *settings, const struct ica_strays *strays)
+{
+    if (strays->n == 0 || settings->quiet) {
+        return;
+    }
+    ica_complain(settings->skip_screenshots
+                     ? "left out %zu %s:"
+                     : "the export includes %zu %s, which --skip-screenshots leaves out:",
+                 strays->n,
+                 strays->n == 1 ? "screenshot or document from another folder"
+                                : "screenshots or documents from other folders");
+    for (size_t i = 0; i < strays->n && i < MAX_WARNINGS; i++) {
+        ica_complain("  %s", strays->rest.images[strays->rows[i]].id);
+    }
+    if (strays->n > MAX_WARNINGS) {
+        ica_complain("  and %zu more", strays->n - MAX_WARNINGS);
+    }
+}
+
+/* Pages show pictures, so they obey --skip-screenshots; tables and data list every image. */
+static enum ica_status write_report(const struct ica_output *output,
+                                    const struct ica_report *report,
+                                    const struct ica_result *result,
+                                    struct ica_report_options options, struct ica_buffer *out,
+                                    struct ica_error *err)
+{
+    if (!output->settings->skip_screenshots || strcmp(report->name, GALLERY) != 0) {
+        return report->write(result, &options, out, err);
+    }
+    struct ica_scratch memory = {0};
+    struct ica_strays strays;
+    enum ica_status status = ica_strays_find(&strays, result, output->stored, &memory, err);
+    if (!status) {
+        options.n_left_out = strays.n;
+        status = report->write(&strays.rest, &options, out, err);
+    }
+    ica_scratch_clear(&memory);
+    return status;
+}
+
 static enum ica_status add_video(void *context, const struct ica_export_entry *entry,
                                  struct ica_error *err)
 {
@@ -101,7 +155,7 @@ static enum ica_status write_gallery(const struct ica_output *output,
     const struct ica_report_options options = {.videos = videos};
     struct ica_buffer page;
     ica_buffer_init(&page, MAX_REPORT_BYTES);
-    enum ica_status status = output->gallery->write(result, &options, &page, err);
+    enum ica_status status = write_report(output, output->gallery, result, options, &page, err);
     if (!status) {
         status = ica_file_replace(path, page.data, page.size, err);
     }
@@ -154,9 +208,10 @@ static enum ica_status print(const struct ica_output *output, const struct ica_r
     const struct ica_console console = ica_console_of(stdout);
     struct ica_buffer text;
     ica_buffer_init(&text, MAX_REPORT_BYTES);
-    enum ica_status status = output->report ? output->report->write(result, &options, &text, err)
-                                            : ica_table_write(result, output->settings->all_groups,
-                                                              &console, &text, err);
+    enum ica_status status =
+        output->report
+            ? write_report(output, output->report, result, options, &text, err)
+            : ica_table_write(result, output->settings->all_groups, &console, &text, err);
     if (!status) {
         status =
             output->report ? ica_console_print_data(&text, err) : ica_console_print(&text, err);
@@ -177,6 +232,11 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
     enum ica_status status = ica_output_has_files(output->settings)
                                  ? ica_folder_plan_make(&plan, sources, &ica_interrupt_monitor, err)
                                  : ICA_OK;
+    /* Groups by content are expected to span folders, so only events get the warning. */
+    if (!status && (sources->skips_strays || ica_clustering_has_events(&result->clustering))) {
+        ica_progress_erase(progress);
+        ica_output_tell_strays(output->settings, &plan.strays);
+    }
     if (!status && plan.videos.n > 0) {
         status = ica_folder_plan_list(&plan, add_video, &videos, err);
     }

@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "application/runs/cluster_images.h"
 #include "cli/progress.h"
 #include "cli/settings.h"
 #include "exports/folder_plan.h"
@@ -18,6 +19,7 @@ struct ica_output {
     /* For a collection, the folder that ids are relative to; "" for uploads. NULL: ids are
      * paths. */
     const char *folder;
+    const struct ica_collection_image *const *stored; /* a collection's images, per row */
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder
@@ -35,6 +37,16 @@ bool ica_output_has_hierarchy(const struct ica_output *output);
 
 /* Whether there are folders to fill, or a gallery that lists their videos. */
 bool ica_output_has_files(const struct ica_settings *settings);
+
+/* With --gallery, replace the result's thumbnails with larger pictures for the viewer. The files
+ * are decoded again for that, because a larger first decoding would change the embeddings. */
+enum ica_status ica_output_enlarge(const struct ica_output *output, struct ica_result *result,
+                                   const struct ica_engine *engine, struct ica_file_source *files,
+                                   struct ica_progress *progress,
+                                   struct ica_error *err) ICA_MUST_CHECK;
+
+/* Say on stderr which strays are exported, or left out. */
+void ica_output_tell_strays(const struct ica_settings *settings, const struct ica_strays *strays);
 
 /* Fill the folders (with `progress`), write the gallery, and print the result. `sources` are used
  * only if ica_output_has_files(). A failed copy does not stop the work; its error is returned at

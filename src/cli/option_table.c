@@ -379,8 +379,12 @@ const struct ica_option ica_options[] = {
      .commands = SEARCH, .group = "Output",
      .help = "with --format paths, end each path with NUL instead of a newline, for xargs -0"},
     {.name = "gallery", .letter = 'g', .type = ICA_OPTION_TEXT, INTO(gallery),
-     .commands = CLUSTER | COLLECTIONS, .group = "Output", .argument = "FILE.html",
+     .commands = CLUSTER, .group = "Output", .argument = "FILE.html",
      .help = "write the groups as a self-contained HTML gallery"},
+    {.name = "gallery", .letter = 'g', .type = ICA_OPTION_TEXT, INTO(gallery),
+     .commands = COLLECTIONS, .group = "Output", .argument = "FILE.html",
+     .help = "write a self-contained HTML gallery; with DIR/ instead (new or empty), a folder with "
+             "larger photos and clips that play"},
     {.name = "gallery", .letter = 'g', .type = ICA_OPTION_TEXT, INTO(gallery),
      .commands = SEARCH, .group = "Output", .argument = "FILE.html",
      .help = "write the results as a self-contained HTML gallery"},
@@ -397,6 +401,10 @@ const struct ica_option ica_options[] = {
      .commands = CLUSTER | COLLECTIONS, .group = "Output",
      .help = "with --copy-to or --link-to, put each group's folder inside one for its theme, such "
              "as \"Dogs/03 dogs in the snow\""},
+    {.name = "skip-screenshots", .type = ICA_OPTION_FLAG, INTO(skip_screenshots),
+     .commands = CLUSTER | COLLECTIONS, .group = "Output",
+     .help = "keep screenshots and documents out of folders and galleries if they come from "
+             "another folder than their group's photos"},
 
     {.name = "copy-to", .type = ICA_OPTION_TEXT, INTO(copy_to),
      .commands = SEARCH, .group = "Output", .argument = "DIR",

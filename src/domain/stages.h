@@ -9,6 +9,7 @@
 #define ICA_STAGE_CLUSTERING "clustering" /* done: steps of the strategy */
 #define ICA_STAGE_DESCRIBING "describing" /* done: clusters */
 #define ICA_STAGE_MAPPING    "mapping"    /* done: steps of a map (map/map.h) */
+#define ICA_STAGE_GALLERY    "gallery"    /* done: pictures */
 
 /* Internal: a describer encodes its phrases. Callers of a run see "describing" with these counts.
  */

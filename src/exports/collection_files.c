@@ -118,6 +118,7 @@ enum ica_status ica_collection_files_find(struct ica_collection_files *out,
         (struct ica_export_sources){.result = &out->outline.result,
                                     .files = (const char *const *)out->paths,
                                     .uploads = out->uploads,
+                                    .stored = out->outline.images,
                                     .found = &out->found,
                                     .takeout = config->takeout,
                                     .withheld = {.folder = folder, .excluded = config->excluded}};

@@ -389,9 +389,12 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
     }
     size_t n_local = sources->uploads ? 0 : result->n_images;
     enum ica_status status = find_companions(plan, images, n_local, err);
+    status = status ? status
+                    : ica_strays_find(&plan->strays, result, sources->stored, &plan->memory, err);
     if (status) {
         return status;
     }
+    plan->sources.result = sources->skips_strays ? &plan->strays.rest : result;
     return ica_clustering_has_events(&result->clustering) ? add_events(plan, images, monitor, err)
                                                           : add_all(plan, NULL, err);
 }

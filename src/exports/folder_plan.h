@@ -8,6 +8,7 @@
 #define ICA_EXPORTS_FOLDER_PLAN_H
 
 #include "domain/events/capture.h"
+#include "domain/events/strays.h"
 #include "domain/file_names/file_names.h"
 #include "domain/result.h"
 #include "exports/uploads.h"
@@ -41,6 +42,8 @@ struct ica_export_sources {
     const struct ica_found_list *found; /* the files that events take their videos from, or NULL */
     ica_takeout_read *takeout;          /* reads the dates of videos; may be NULL */
     struct ica_withheld_images withheld;
+    const struct ica_collection_image *const *stored; /* one per image of a collection, or NULL */
+    bool skips_strays;
     bool by_theme; /* nest the groups' folders, if the result has themes */
 };
 
@@ -64,12 +67,14 @@ struct ica_folder_plan {
     struct ica_planned_file *files; /* all of them, folder by folder */
     size_t n_files;
     bool has_themes;
+    struct ica_strays strays; /* also those that are left out */
     struct ica_companions companions;
     struct ica_video_files videos; /* includes those that are left out */
     struct ica_scratch memory;
 };
 
-/* Fill `plan`, which is to be cleared whatever is returned. ICA_ECANCELLED, ICA_ENOMEM. */
+/* Fill `plan`, which must not be moved, and is to be cleared whatever is returned. ICA_ECANCELLED,
+ * ICA_ENOMEM. */
 enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
                                      const struct ica_export_sources *sources,
                                      const struct ica_monitor *monitor,

@@ -71,6 +71,10 @@ struct ica_encoder {
     /* Append the encoded `pixels` (RGB) to `out`. ICA_ENOMEM, ICA_ETOOLARGE. */
     enum ica_status (*encode)(const struct ica_pixels *pixels, struct ica_buffer *out,
                               struct ica_error *err);
+
+    /* Likewise, but with about two thirds of the bytes, for large pictures. */
+    enum ica_status (*encode_compact)(const struct ica_pixels *pixels, struct ica_buffer *out,
+                                      struct ica_error *err);
 };
 
 #endif

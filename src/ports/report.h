@@ -26,6 +26,24 @@ struct ica_report_options {
     size_t folder_length;
     /* The gallery lists these paths, each of which ends with a zero byte. May be NULL. */
     const struct ica_buffer *videos;
+    size_t n_left_out; /* images of the result that are in none of its clusters */
+};
+
+struct ica_shown_photo {
+    const char *heading; /* adjacent photos with the same pointer form a section; "" = untitled */
+    uint32_t width;      /* only the ratio of the sides matters */
+    uint32_t height;
+    const struct ica_buffer *jpeg; /* embedded unless there is a `file` */
+    char file[32];                 /* relative to the page, or "" */
+    char clip[32];                 /* likewise, the video whose cover it is */
+};
+
+/* A gallery to send. Texts are valid UTF-8. */
+struct ica_photo_page {
+    const char *title;
+    enum ica_language language;
+    const struct ica_shown_photo *items;
+    size_t n;
 };
 
 struct ica_report {
@@ -35,6 +53,10 @@ struct ica_report {
     enum ica_status (*write)(const struct ica_result *result,
                              const struct ica_report_options *options, struct ica_buffer *out,
                              struct ica_error *err);
+
+    /* Likewise, but only "html" has it. */
+    enum ica_status (*write_photos)(const struct ica_photo_page *page, struct ica_buffer *out,
+                                    struct ica_error *err);
 };
 
 /* Find a report by name in the NULL-terminated `reports`; NULL if there is none. */

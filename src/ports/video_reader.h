@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: video reader. Reads the metadata and single frames of an open video file. Thread-safe. */
+/* Port: video reader. Reads the metadata and single frames of an open video file, and converts
+ * it for browsers. Thread-safe. */
 #ifndef ICA_PORTS_VIDEO_READER_H
 #define ICA_PORTS_VIDEO_READER_H
 
+#include "base/buffer.h"
 #include "domain/image/image.h"
 #include "domain/video/storyboard.h"
 
@@ -22,7 +24,10 @@ struct ica_frame_request {
     uint32_t side; /* the frame's longer side is at most this */
 };
 
-/* Both fail with ICA_EUNAVAILABLE, ICA_ECORRUPT, ICA_ETOOLARGE (it takes too long), ICA_ENOMEM. No
+#define ICA_MAX_CLIP_MINUTES 10
+#define ICA_MAX_CLIP_BYTES   ((size_t)256 << 20)
+
+/* All fail with ICA_EUNAVAILABLE, ICA_ECORRUPT, ICA_ETOOLARGE (it takes too long), ICA_ENOMEM. No
  * failure is final: a repaired or newer reader may succeed. */
 struct ica_video_reader {
     bool (*is_installed)(void);
@@ -34,6 +39,11 @@ struct ica_video_reader {
     enum ica_status (*frame)(int file, const struct ica_video_facts *facts,
                              struct ica_frame_request request, struct ica_video_frame *out,
                              struct ica_error *err);
+
+    /* Fill the empty `out` with an MP4 file that browsers play. Only the picture and the sound are
+     * encoded anew, so it has no metadata. ICA_ETOOLARGE beyond ICA_MAX_CLIP_MINUTES. */
+    enum ica_status (*clip)(int file, const struct ica_video_facts *facts, struct ica_buffer *out,
+                            struct ica_error *err);
 };
 
 #endif

@@ -143,6 +143,25 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
                : ICA_OK;
 }
 
+static enum ica_status read_indexed_source(struct ica_file_source *self, size_t file,
+                                           struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_original_files *files = (const struct ica_original_files *)self;
+    return ica_original_files_read_indexed(files, files->images[file], out, err);
+}
+
+void ica_original_files_open_indexed(struct ica_original_files *files,
+                                     const struct ica_collections *collections,
+                                     const struct ica_collection *collection,
+                                     const struct ica_collection_image *const images[])
+{
+    if (ica_original_files_open(files, collections, collection, NULL)) {
+        files->folder = NULL;
+    }
+    files->base.read = read_indexed_source;
+    files->images = images;
+}
+
 void ica_original_files_close(struct ica_original_files *files)
 {
     ica_image_folder_destroy(files->folder);

@@ -23,6 +23,13 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
                                         const struct ica_collection *collection,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_original_files_open(), but `base` reads `images` only as they were indexed. If the
+ * folder is gone, each reading fails instead. */
+void ica_original_files_open_indexed(struct ica_original_files *files,
+                                     const struct ica_collections *collections,
+                                     const struct ica_collection *collection,
+                                     const struct ica_collection_image *const images[]);
+
 /* Append the content of a photo's file to `out`. ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO,
  * ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_original_files_read(const struct ica_original_files *files,

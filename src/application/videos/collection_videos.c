@@ -142,3 +142,26 @@ enum ica_status ica_collection_video_moment(struct ica_collections *collections,
     ica_text_query_clear(&query);
     return status;
 }
+
+/* ---- Clips ---- */
+
+enum ica_status ica_collection_video_clip(struct ica_collections *collections,
+                                          const struct ica_collection *collection,
+                                          const struct ica_collection_image *video,
+                                          struct ica_buffer *out, struct ica_error *err)
+{
+    const struct ica_video_reader *reader = ica_collections_config(collections)->engine->videos;
+    if (!reader || !reader->is_installed()) {
+        return ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
+    }
+    struct ica_original_files files = {0};
+    struct ica_video file = {0};
+    struct ica_video_facts facts = {0};
+    enum ica_status status = ica_original_files_open(&files, collections, collection, err);
+    status = status ? status : ica_original_files_open_video(&files, video, &file, err);
+    status = status ? status : reader->probe(file.fd, &facts, err);
+    status = status ? status : reader->clip(file.fd, &facts, out, err);
+    ica_video_close(&file);
+    ica_original_files_close(&files);
+    return status;
+}

@@ -28,6 +28,13 @@ enum ica_status ica_collection_video_frames(struct ica_collections *collections,
                                             struct ica_buffer *out,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Fill the empty `out` with the video as an MP4 file without metadata (ports/video_reader.h). */
+enum ica_status ica_collection_video_clip(struct ica_collections *collections,
+                                          const struct ica_collection *collection,
+                                          const struct ica_collection_image *video,
+                                          struct ica_buffer *out,
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
 /* The time of the frame that best matches `text`. The frames are embedded on demand, as only the
  * one video that is opened needs it. Also fails like ica_text_query_init(). */
 enum ica_status ica_collection_video_moment(struct ica_collections *collections,

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
+#include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/listing.h"
@@ -115,6 +116,13 @@ static enum ica_status show(const struct view *view, struct ica_number_list *ima
         status = status ? status
                         : ica_collection_fill_folders(view->command, view->snapshot, true, regroup,
                                                       view->album, err);
+    }
+    if (!status && *view->command->settings->gallery) {
+        const struct ica_gallery_contents contents = {.title = view->album->name,
+                                                      .with_aside = true,
+                                                      .regroup = regroup,
+                                                      .context = view->album};
+        status = ica_photo_gallery_write(view->command, view->snapshot, &contents, err);
     }
     return status ? status : ica_collection_print_paths(view->command, view->snapshot, images, err);
 }

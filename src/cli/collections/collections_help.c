@@ -53,11 +53,14 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Export for a spreadsheet\n"
                  "  image-cluster-ai collections show family -f csv > groups.csv\n"
                  "  # Copy the photos into one folder per group\n"
-                 "  image-cluster-ai collections show family --copy-to sorted/\n",
+                 "  image-cluster-ai collections show family --copy-to sorted/\n"
+                 "  # Write a gallery that any web server can host\n"
+                 "  image-cluster-ai collections show family --gallery site/ --skip-screenshots\n",
      .options = {{.name = "grouping"},
                  {.name = "format", .help = "output format: table, json, ndjson, csv, "
                                             "csv-excel, html, coco or fiftyone"},
-                 {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"}, {.name = "server"}}},
+                 {.name = "gallery"}, {.name = "copy-to"}, {.name = "link-to"},
+                 {.name = "skip-screenshots"}, {.name = "server"}}},
 
     {.name = "search", .summary = "find images by text or by an example image",
      .usage = {"[OPTION]... COLLECTION [TEXT|IMAGE]"},
@@ -96,7 +99,8 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .options = {{.name = "format", .help = "output format: table, json or csv"},
                  {.name = "gallery"},
                  {.name = "copy-to", .help = "copy the album into a folder below DIR (new or empty)"},
-                 {.name = "link-to"}, {.name = "grouping"}, {.name = "limit"}, {.name = "server"}}},
+                 {.name = "link-to"}, {.name = "skip-screenshots"}, {.name = "grouping"},
+                 {.name = "limit"}, {.name = "server"}}},
 
     {.name = "people", .summary = "list, export and correct the people in the photos",
      .usage = {"[OPTION]... COLLECTION [ACTION]"},

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/naming/group_names.h"
@@ -10,6 +11,7 @@
 #include "base/text.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -464,8 +466,10 @@ enum ica_status ica_collection_fill_folders(const struct ica_collection_command 
                     : ica_collection_files_find(&files, command->tools.collections, snapshot,
                                                 &visible, err);
     status = status ? status : regroup(context, &files.outline, err);
+    files.sources.skips_strays = command->settings->skip_screenshots;
     status =
         status ? status : ica_folder_plan_make(&plan, &files.sources, &ica_interrupt_monitor, err);
+    ica_output_tell_strays(command->settings, &plan.strays);
     status = status ? status : ica_folders_fill(&folders, &plan, err);
     ica_progress_erase(&progress);
     ica_folder_plan_clear(&plan);
@@ -483,7 +487,11 @@ static enum ica_status write_result(const struct ica_collection_command *command
     struct ica_collection_result made = {0};
     struct ica_progress progress;
     struct ica_collection_files files = {0};
-    const struct ica_settings *settings = command->settings;
+    const bool is_to_send =
+        ica_photo_gallery_is_wanted(command->settings, &snapshot->groupings->items[grouping]);
+    struct ica_settings others = *command->settings;
+    others.gallery = is_to_send ? "" : others.gallery;
+    const struct ica_settings *settings = &others;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
     const struct ica_result_options result_options = {
@@ -491,7 +499,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .finds_duplicates = true,
         .trusts_stamps = true,
         .only_names = strncmp(settings->format, "csv", strlen("csv")) == 0 && !*settings->gallery,
-        .previews = ica_output_thumbnail_side(command->settings, snapshot->images->n) > 0,
+        .previews = ica_output_thumbnail_side(settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };
     enum ica_status status = ica_collection_check_copies(command, snapshot, err);
@@ -503,12 +511,27 @@ static enum ica_status write_result(const struct ica_collection_command *command
         status = ica_collection_result_make(&made, command->tools.collections, snapshot,
                                             &result_options, err);
     }
+    output.stored = made.images;
+    if (!status && is_to_send) {
+        ica_progress_erase(&progress);
+        const struct ica_gallery_contents contents = {.title = snapshot->collection.name,
+                                                      .grouping = grouping};
+        status = ica_photo_gallery_write(command, snapshot, &contents, err);
+    } else if (!status && output.gallery) {
+        struct ica_original_files originals;
+        ica_original_files_open_indexed(&originals, command->tools.collections,
+                                        &snapshot->collection, made.images);
+        status = ica_output_enlarge(&output, &made.result, originals.config->engine,
+                                    &originals.base, &progress, err);
+        ica_original_files_close(&originals);
+    }
     if (!status && ica_output_has_files(settings)) {
         const struct ica_result_options visible = {.grouping = grouping,
                                                    .monitor = &ica_interrupt_monitor};
         status =
             ica_collection_files_find(&files, command->tools.collections, snapshot, &visible, err);
         files.sources.by_theme = settings->theme_folders;
+        files.sources.skips_strays = settings->skip_screenshots;
     }
     if (!status) {
         status = ica_output_write(&output, &made.result, &files.sources, &progress, err);

@@ -23,6 +23,7 @@ struct parameters {
     uint64_t grouping;
     int all;
     int theme_folders;
+    int skip_screenshots;
     uint64_t image;
     const char *key;
 };
@@ -34,6 +35,7 @@ static const struct ica_option list_options[] = {
     {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .max = 1000000},
     {.name = "all", .type = ICA_OPTION_CHOICE, INTO(all), .fallback = "false", .choices = ica_http_truths},
     {.name = "theme_folders", .type = ICA_OPTION_CHOICE, INTO(theme_folders), .fallback = "false", .choices = ica_http_truths},
+    {.name = "skip_screenshots", .type = ICA_OPTION_CHOICE, INTO(skip_screenshots), .fallback = "false", .choices = ica_http_truths},
 };
 static const struct ica_option content_options[] = {
     {.name = "image", .type = ICA_OPTION_NUMBER, INTO(image), .fallback = "0", .max = INT32_MAX},
@@ -48,7 +50,8 @@ struct listing {
     struct ica_file_gate gate;
     const struct ica_collection_result *outline;
     json_t *files;
-    int fd; /* the file with the wanted key, or -1 */
+    json_t *screenshots; /* NULL: they are not listed */
+    int fd;              /* the file with the wanted key, or -1 */
     struct stat facts;
 };
 
@@ -138,8 +141,13 @@ static enum ica_status visit_export(struct ica_http_request *request, ica_visit_
     listing->outline = &files.outline;
     status = ica_collection_files_find(&files, collections, snapshot, &result_options, err);
     files.sources.by_theme = wanted->theme_folders;
+    files.sources.skips_strays = wanted->skip_screenshots;
     status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, err);
     status = status ? status : ica_folder_plan_list(&plan, visit, listing, err);
+    for (size_t i = 0; i < plan.strays.n && listing->screenshots; i++) {
+        ica_listing_add(&listing->screenshots,
+                        json_integer(files.outline.images[plan.strays.rows[i]]->number));
+    }
     listing->outline = NULL;
     ica_folder_plan_clear(&plan);
     ica_collection_files_clear(&files);
@@ -157,12 +165,21 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     listing.files = json_array();
+    listing.screenshots = json_array();
     enum ica_status status = visit_export(request, add_entry, &listing, &error);
     if (status) {
         json_decref(listing.files);
+        json_decref(listing.screenshots);
         return ica_http_reply_collection_failure(request, &error);
     }
-    return ica_http_reply_value(request, json_pack("{s:o}", "files", listing.files));
+    const char *warning =
+        json_array_size(listing.screenshots) > 0 && !listing.wanted.skip_screenshots
+            ? "The files include screenshots or documents from other folders than their groups' "
+              "photos. Add skip_screenshots=true to leave them out."
+            : NULL;
+    return ica_http_reply_value(request,
+                                json_pack("{s:o, s:o, s:s*}", "files", listing.files, "screenshots",
+                                          listing.screenshots, "warning", warning));
 }
 
 static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,

@@ -453,7 +453,7 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
     return reply_bytes(request, &content, "application/rdf+xml");
 }
 
-/* ---- GET /v1/collections/{id}/images/{image}/frames and /moment ---- */
+/* ---- GET /v1/collections/{id}/images/{image}/frames, /clip and /moment ---- */
 
 /* False if the request is refused. */
 static bool find_video(struct ica_http_request *request, struct image_file *file)
@@ -469,10 +469,16 @@ static bool find_video(struct ica_http_request *request, struct image_file *file
     return is_found;
 }
 
-enum MHD_Result ica_http_frames_reply(struct ica_http_request *request)
+typedef enum ica_status convert_video(struct ica_collections *collections,
+                                      const struct ica_collection *collection,
+                                      const struct ica_collection_image *video,
+                                      struct ica_buffer *out, struct ica_error *err);
+
+static enum MHD_Result reply_converted(struct ica_http_request *request, convert_video *convert,
+                                       const char *type)
 {
     struct image_file file;
-    struct ica_buffer jpeg;
+    struct ica_buffer content;
     struct ica_error error = {0};
     if (!find_video(request, &file)) {
         return ica_http_reply_problem(request);
@@ -480,13 +486,22 @@ enum MHD_Result ica_http_frames_reply(struct ica_http_request *request)
     if (is_not_modified(request, &file.image)) {
         return ica_http_reply_unchanged(request);
     }
-    ica_buffer_init(&jpeg, SIZE_MAX);
-    if (ica_collection_video_frames(file.gate.collections, &file.collection, &file.image, &jpeg,
-                                    &error)) {
-        ica_buffer_clear(&jpeg);
+    ica_buffer_init(&content, ICA_MAX_CLIP_BYTES);
+    if (convert(file.gate.collections, &file.collection, &file.image, &content, &error)) {
+        ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);
     }
-    return reply_bytes(request, &jpeg, "image/jpeg");
+    return reply_bytes(request, &content, type);
+}
+
+enum MHD_Result ica_http_frames_reply(struct ica_http_request *request)
+{
+    return reply_converted(request, ica_collection_video_frames, "image/jpeg");
+}
+
+enum MHD_Result ica_http_clip_reply(struct ica_http_request *request)
+{
+    return reply_converted(request, ica_collection_video_clip, "video/mp4");
 }
 
 enum MHD_Result ica_http_moment_reply(struct ica_http_request *request)

@@ -90,6 +90,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_frames_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_clip_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_moment_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request);
 

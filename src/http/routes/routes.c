@@ -68,6 +68,8 @@ const struct ica_http_route ica_http_api_routes[] = {
      .reads_blobs = true, .is_private = true, .allows_view = true},
     {"GET", "/v1/collections/{id}/images/{image}/frames", .reply = ica_http_frames_reply,
      .is_long = true, .is_private = true, .allows_view = true},
+    {"GET", "/v1/collections/{id}/images/{image}/clip", .reply = ica_http_clip_reply,
+     .is_long = true, .is_private = true, .allows_view = true},
     {"GET", "/v1/collections/{id}/images/{image}/moment", .reply = ica_http_moment_reply,
      .is_long = true, .is_private = true, .allows_view = true},
     {"GET", "/v1/collections/{id}/images/{image}/original", .reply = ica_http_original_reply,

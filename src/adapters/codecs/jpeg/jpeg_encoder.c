@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The encoder port for JPEG, on libjpeg-turbo: small thumbnails, without metadata.
+/* The encoder port for JPEG, on libjpeg-turbo: thumbnails and galleries' pictures, without
+ * metadata.
  *
  * The library writes into a chunk of ours, which is appended to a buffer whenever it is full. (Its
  * own destination in memory would leave a freed block behind when memory runs out.) As in the
@@ -16,8 +17,9 @@
 
 #include "base/log.h"
 
-#define QUALITY     82
-#define CHUNK_BYTES 4096
+#define QUALITY         82
+#define COMPACT_QUALITY 70
+#define CHUNK_BYTES     4096
 
 struct session {
     struct jpeg_compress_struct jpeg;
@@ -25,6 +27,7 @@ struct session {
     struct jpeg_destination_mgr destination;
     jmp_buf escape;
     const struct ica_pixels *pixels;
+    bool is_compact;
     struct ica_buffer file; /* what is written so far, without the current chunk */
     struct ica_error *err;
     enum ica_status status;
@@ -94,7 +97,8 @@ static void write_guarded(struct session *session)
     jpeg->input_components = ICA_PIXELS_RGB;
     jpeg->in_color_space = JCS_RGB;
     jpeg_set_defaults(jpeg);
-    jpeg_set_quality(jpeg, QUALITY, TRUE);
+    jpeg_set_quality(jpeg, session->is_compact ? COMPACT_QUALITY : QUALITY, TRUE);
+    jpeg->optimize_coding = session->is_compact;
     jpeg_start_compress(jpeg, TRUE);
     while (jpeg->next_scanline < jpeg->image_height) {
         JSAMPROW row = ica_pixels_row(session->pixels, jpeg->next_scanline);
@@ -103,13 +107,13 @@ static void write_guarded(struct session *session)
     jpeg_finish_compress(jpeg);
 }
 
-static enum ica_status encode(const struct ica_pixels *pixels, struct ica_buffer *out,
-                              struct ica_error *err)
+static enum ica_status write_jpeg(const struct ica_pixels *pixels, bool is_compact,
+                                  struct ica_buffer *out, struct ica_error *err)
 {
     if (pixels->layout != ICA_PIXELS_RGB) {
         return ica_error_set(err, ICA_EINVALID, "Only RGB pixels can be encoded.");
     }
-    struct session session = {.pixels = pixels, .err = err};
+    struct session session = {.pixels = pixels, .is_compact = is_compact, .err = err};
     ica_buffer_init(&session.file, out->max_bytes);
     session.jpeg.err = jpeg_std_error(&session.errors);
     session.jpeg.client_data = &session;
@@ -126,6 +130,19 @@ static enum ica_status encode(const struct ica_pixels *pixels, struct ica_buffer
     return session.status;
 }
 
+static enum ica_status encode(const struct ica_pixels *pixels, struct ica_buffer *out,
+                              struct ica_error *err)
+{
+    return write_jpeg(pixels, false, out, err);
+}
+
+static enum ica_status encode_compact(const struct ica_pixels *pixels, struct ica_buffer *out,
+                                      struct ica_error *err)
+{
+    return write_jpeg(pixels, true, out, err);
+}
+
 const struct ica_encoder ica_jpeg_encoder = {
     .encode = encode,
+    .encode_compact = encode_compact,
 };

@@ -14,6 +14,8 @@
 #include "base/helper.h"
 
 #define MAX_SECONDS     30 /* per process; a frame of a 4K video takes under one */
+#define CLIP_SIDE       1280
+#define CLIP_SLOWNESS   10 /* processor seconds that a second of a clip may take */
 #define MAX_PROBE_BYTES ((size_t)1 << 20)
 #define MAX_TIME_BYTES  256 /* the text before a frame's pixels */
 #define MAX_MS          2e9 /* 23 days */
@@ -39,11 +41,10 @@ static bool is_installed(void)
     return ica_tool_find("ffmpeg", path) && ica_tool_find("ffprobe", path);
 }
 
-static enum ica_status run(const char *const arguments[], int file, struct ica_buffer *output,
-                           struct ica_error *err)
+static enum ica_status run(const char *const arguments[], int file, unsigned seconds,
+                           struct ica_buffer *output, struct ica_error *err)
 {
-    const struct ica_tool_call call = {
-        .arguments = arguments, .file = file, .seconds = MAX_SECONDS};
+    const struct ica_tool_call call = {.arguments = arguments, .file = file, .seconds = seconds};
     struct ica_error failure = {0};
     enum ica_status status = ica_tool_run(&call, output, &failure);
     if (strstr(failure.text, INVALID_DATA)) {
@@ -137,7 +138,7 @@ static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_e
                                             "V:0",          INPUT,           NULL};
     struct ica_buffer output;
     ica_buffer_init(&output, MAX_PROBE_BYTES);
-    enum ica_status status = run(arguments, file, &output, err);
+    enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
     json_t *json = status ? NULL : json_loadb(ica_buffer_text(&output), output.size, 0, NULL);
     status = status ? status : read_facts(json, out, err);
     json_decref(json);
@@ -189,7 +190,7 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
     struct ica_buffer output;
     ica_buffer_init(&output,
                     MAX_TIME_BYTES + out->pixels.height * ica_pixels_row_bytes(&out->pixels));
-    enum ica_status status = run(arguments, file, &output, err);
+    enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
     status = status ? status : read_frame(&output, request.time_ms, out, err);
     ica_buffer_clear(&output);
     return status;
@@ -217,5 +218,45 @@ static enum ica_status frame(int file, const struct ica_video_facts *facts,
     return status;
 }
 
+/* ---- Clips ---- */
+
+static enum ica_status convert(int file, const struct ica_image_info *info, bool maps_tones,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    /* H.264 needs even sides. */
+    double half = fmin(1, CLIP_SIDE / fmax(info->width, info->height)) / 2;
+    char filters[256];
+    (void)snprintf(filters, sizeof filters, "scale=%.0f:%.0f,setsar=1%s",
+                   2 * fmax(1, round(info->width * half)), 2 * fmax(1, round(info->height * half)),
+                   maps_tones ? ",format=yuv444p16le" TONE_MAPPING ":m=bt709:r=tv" : "");
+    /* The output is a pipe, in which the index cannot be written last, so the file is fragmented.
+     */
+    /* clang-format off */
+    const char *const arguments[] = {
+        "ffmpeg", "-nostdin", "-filter_threads", "1", INPUT,
+        "-map", "0:V:0", "-map", "0:a:0?", "-map_metadata", "-1", "-map_chapters", "-1",
+        "-vf", filters, "-fpsmax", "30", "-pix_fmt", "yuv420p", "-threads", "1",
+        "-c:v", "libx264", "-preset", "veryfast", "-maxrate", "3M", "-bufsize", "6M", "-g", "60",
+        "-c:a", "aac", "-ac", "2",
+        "-movflags", "frag_keyframe+empty_moov+default_base_moof", "-f", "mp4", "-", NULL};
+    /* clang-format on */
+    return run(arguments, file, MAX_SECONDS + info->duration_ms / 1000 * CLIP_SLOWNESS, out, err);
+}
+
+static enum ica_status clip(int file, const struct ica_video_facts *facts, struct ica_buffer *out,
+                            struct ica_error *err)
+{
+    if (facts->info.duration_ms > ICA_MAX_CLIP_MINUTES * 60 * 1000) {
+        return ica_error_set(err, ICA_ETOOLARGE, "The video is longer than %d minutes.",
+                             ICA_MAX_CLIP_MINUTES);
+    }
+    enum ica_status status = convert(file, &facts->info, facts->is_hdr, out, err);
+    if (status == ICA_EUNAVAILABLE && facts->is_hdr) {
+        ica_buffer_clear(out);
+        status = convert(file, &facts->info, false, out, err);
+    }
+    return status;
+}
+
 const struct ica_video_reader ica_ffmpeg_reader = {
-    .is_installed = is_installed, .probe = probe, .frame = frame};
+    .is_installed = is_installed, .probe = probe, .frame = frame, .clip = clip};

@@ -367,7 +367,7 @@ static enum ica_status write_gallery(const struct ica_result *result,
         page.n_groups++;
     }
     page.base.status = ica_contents_list_groups(result, page.n_groups, &page.contents, err);
-    begin(&page, result->n_images);
+    begin(&page, result->n_images - options->n_left_out);
     top(&page);
     wall(&page);
     videos(&page, options->videos);
@@ -380,4 +380,5 @@ static enum ica_status write_gallery(const struct ica_result *result,
 const struct ica_report ica_gallery_report = {
     .name = "html",
     .write = write_gallery,
+    .write_photos = ica_photo_page_write,
 };

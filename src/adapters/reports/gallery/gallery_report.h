@@ -12,6 +12,11 @@
 
 extern const struct ica_report ica_gallery_report; /* "html" */
 
+/* ---- A gallery to send (photo_page.c) ---- */
+
+enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct ica_buffer *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
 /* ---- Search results (gallery_search_report.c) ---- */
 
 /* The search report port as a page of its own: one file, opens without a network. */

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A gallery to send: photos in rows, with nothing about their files. The web client writes the same
+ * page in web/js/export/gallery.js. */
+#include "adapters/reports/gallery/gallery_report.h"
+
+#include "adapters/reports/gallery/page.h"
+
+static void figure(struct ica_page *page, const struct ica_shown_photo *photo)
+{
+    ica_page_html(page, "<figure style=\"--r:");
+    ica_page_number(page, photo->width);
+    ica_page_html(page, "/");
+    ica_page_number(page, photo->height);
+    ica_page_html(page, "\">");
+    if (*photo->clip) {
+        ica_page_html(page, "<a href=\"");
+        ica_page_text(page, photo->clip);
+        ica_page_html(page, "\">");
+    }
+    ica_page_html(page, "<img loading=\"lazy\" alt=\"\" src=\"");
+    if (*photo->file) {
+        ica_page_text(page, photo->file);
+    } else {
+        ica_page_jpeg(page, photo->jpeg);
+    }
+    ica_page_html(page, *photo->clip ? "\"></a></figure>\n" : "\"></figure>\n");
+}
+
+enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct ica_buffer *out,
+                                     struct ica_error *err)
+{
+    struct ica_page page = {.out = out, .err = err};
+    ica_page_begin(&page, photos->language, photos->title);
+    ica_page_html(&page, "</header>\n<main class=\"photos\">\n");
+    for (size_t i = 0; i < photos->n; i++) {
+        const struct ica_shown_photo *photo = &photos->items[i];
+        if (i == 0 || photo->heading != photo[-1].heading) {
+            ica_page_html(&page, i == 0 ? "" : "</div>\n");
+            if (*photo->heading) {
+                ica_page_html(&page, "<h2>");
+                ica_page_text(&page, photo->heading);
+                ica_page_html(&page, "</h2>\n");
+            }
+            ica_page_html(&page, "<div class=\"rows\">\n");
+        }
+        figure(&page, photo);
+    }
+    ica_page_html(&page, photos->n > 0 ? "</div>\n</main>\n" : "</main>\n");
+    ica_page_end(&page);
+    return page.status;
+}

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "domain/events/strays.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/memory.h"
+
+static size_t folder_length(const char *path, size_t length)
+{
+    while (length > 0 && path[length - 1] != '/') {
+        length--;
+    }
+    return length;
+}
+
+static int by_folder(const void *a, const void *b)
+{
+    const char *x = *(const char *const *)a;
+    const char *y = *(const char *const *)b;
+    size_t n_x = folder_length(x, strlen(x));
+    size_t n_y = folder_length(y, strlen(y));
+    return n_x == n_y ? memcmp(x, y, n_x) : (n_x > n_y) - (n_x < n_y);
+}
+
+/* Tags miss a screenshot that shows mostly pictures, but its name or its folder's gives it away. */
+static bool is_named_screenshot(const char *path)
+{
+    static const char *const words[] = {
+        "screenshot",     "screen shot",     "captura de tela",     "capturas de tela",
+        "captura de ecr", "capturas de ecr", "captura de pantalla", "capturas de pantalla"};
+    size_t length = folder_length(path, strlen(path));
+    const char *last_folder = path + folder_length(path, length > 0 ? length - 1 : 0);
+    bool is_found = false;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(words); i++) {
+        is_found |= strcasestr(last_folder, words[i]) != NULL;
+    }
+    return is_found;
+}
+
+static bool has_document_tag(const char *tags)
+{
+    return strstr(tags, "screenshot") || strstr(tags, "document");
+}
+
+static bool is_document(const struct ica_result *result,
+                        const struct ica_collection_image *const stored[], size_t row)
+{
+    bool is_tagged = stored && has_document_tag(stored[row]->tags);
+    for (size_t t = 0; !stored && result->tags && t < result->tags[row].n; t++) {
+        is_tagged |= has_document_tag(result->tags[row].items[t].name);
+    }
+    return is_tagged || is_named_screenshot(result->images[row].id);
+}
+
+enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result *result,
+                                const struct ica_collection_image *const stored[],
+                                struct ica_scratch *memory, struct ica_error *err)
+{
+    const struct ica_clustering *all = &result->clustering;
+    size_t n_members = 0; /* groups of people overlap */
+    for (size_t c = 0; c < all->n_clusters; c++) {
+        n_members += all->clusters[c].n_members;
+    }
+    struct ica_cluster *clusters = ica_scratch_array(memory, all->n_clusters, sizeof *clusters);
+    size_t *kept = ica_scratch_array(memory, n_members, sizeof *kept);
+    const char **photos = ica_scratch_array(memory, n_members, sizeof *photos);
+    *out = (struct ica_strays){.rows = ica_scratch_array(memory, n_members, sizeof *out->rows),
+                               .rest = *result};
+    if (!clusters || !kept || !photos || !out->rows) {
+        return ica_error_nomem(err, "the list of screenshots");
+    }
+    out->rest.clustering.clusters = clusters;
+    for (size_t c = 0; c < all->n_clusters; c++) {
+        const struct ica_cluster *cluster = &all->clusters[c];
+        size_t n_photos = 0;
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            if (!is_document(result, stored, cluster->members[m])) {
+                photos[n_photos++] = result->images[cluster->members[m]].id;
+            }
+        }
+        qsort(photos, n_photos, sizeof *photos, by_folder);
+        clusters[c] = *cluster;
+        clusters[c].members = kept;
+        for (size_t m = 0; m < cluster->n_members; m++) {
+            size_t row = cluster->members[m];
+            const char *path = result->images[row].id;
+            if (n_photos == 0 || bsearch(&path, photos, n_photos, sizeof *photos, by_folder)) {
+                *kept++ = row;
+            } else {
+                out->rows[out->n++] = row;
+            }
+        }
+        clusters[c].n_members = (size_t)(kept - clusters[c].members);
+    }
+    return ICA_OK;
+}

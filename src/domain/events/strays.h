@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A stray is a screenshot or document in a group of photos, none of which is in its folder. Events
+ * take such images in by their dates, and they are often private. The page has the same rule in
+ * web/js/export/strays.js. */
+#ifndef ICA_DOMAIN_EVENTS_STRAYS_H
+#define ICA_DOMAIN_EVENTS_STRAYS_H
+
+#include "domain/collection/collection.h"
+#include "domain/result.h"
+
+struct ica_strays {
+    size_t *rows;
+    size_t n;
+    struct ica_result rest; /* borrows from the result, but its clusters lack the strays */
+};
+
+/* Fill `out` with arrays of `memory`. The tags are those of `stored`, which has one image per row,
+ * or the result's if it is NULL. No cluster becomes empty. ICA_ENOMEM. */
+enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result *result,
+                                const struct ica_collection_image *const stored[],
+                                struct ica_scratch *memory, struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
