@@ -435,6 +435,10 @@ export interface components {
             }[];
         };
         ExportFiles: {
+            /** @description The screenshots and documents that are in a group of photos from other folders. They may be private. */
+            screenshots?: number[];
+            /** @description Present if `files` includes any of `screenshots`. */
+            warning?: string;
             /** @description Each image or video is followed by its related files. */
             files: {
                 /**
@@ -1993,6 +1997,13 @@ export interface components {
              */
             hidden?: boolean;
         };
+        ClipQuery: {
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
         MomentQuery: {
             /**
              * @description Include hidden images.
@@ -2311,6 +2322,11 @@ export interface components {
              * @default false
              */
             theme_folders?: boolean;
+            /**
+             * @description Leave out the images that `screenshots` lists.
+             * @default false
+             */
+            skip_screenshots?: boolean;
         };
         ExportFileQuery: {
             /**
@@ -2531,6 +2547,7 @@ export type ImagesQuery = components['schemas']['ImagesQuery'];
 export type ImageQuery = components['schemas']['ImageQuery'];
 export type PreviewQuery = components['schemas']['PreviewQuery'];
 export type FramesQuery = components['schemas']['FramesQuery'];
+export type ClipQuery = components['schemas']['ClipQuery'];
 export type MomentQuery = components['schemas']['MomentQuery'];
 export type OriginalQuery = components['schemas']['OriginalQuery'];
 export type SidecarQuery = components['schemas']['SidecarQuery'];

@@ -43,7 +43,11 @@ async function chats(context) {
 pageTest("exports and covers give nothing away", () => server.url, { widths: [1440] }, async (page, _, context) => {
   const client = new Client(page);
   const kindsIn = async (kind) => {
-    const path = await client.exportTo(kind);
+    const path = kind !== "gallery" ? await client.exportTo(kind) : await client.download(async () => {
+      await client.previewExport(kind);
+      await page.getByLabel(t("export.showNames")).check();
+      await client.confirmExport();
+    });
     const text = kind === "zip" ? JSON.stringify(readArchive(path)) : readFileSync(path, "utf8");
     return [...new Set(text.match(/(mug|clock|chat)(?=-\d)/g))].sort();
   };

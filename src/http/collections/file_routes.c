@@ -18,6 +18,9 @@
 #include "support/json/listing_rows.h"
 
 #define NS_PER_S 1000000000
+#define HAS_SCREENSHOTS                                                                            \
+    "The files include screenshots or documents from other folders than their groups' photos. "    \
+    "Add skip_screenshots=true to leave them out."
 
 struct parameters {
     uint64_t grouping;
@@ -172,14 +175,12 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
         json_decref(listing.screenshots);
         return ica_http_reply_collection_failure(request, &error);
     }
-    const char *warning =
-        json_array_size(listing.screenshots) > 0 && !listing.wanted.skip_screenshots
-            ? "The files include screenshots or documents from other folders than their groups' "
-              "photos. Add skip_screenshots=true to leave them out."
-            : NULL;
-    return ica_http_reply_value(request,
-                                json_pack("{s:o, s:o, s:s*}", "files", listing.files, "screenshots",
-                                          listing.screenshots, "warning", warning));
+    const bool has_any = json_array_size(listing.screenshots) > 0;
+    json_t *reply = json_pack("{s:o, s:O*, s:s*}", "files", listing.files, "screenshots",
+                              has_any ? listing.screenshots : NULL, "warning",
+                              has_any && !listing.wanted.skip_screenshots ? HAS_SCREENSHOTS : NULL);
+    json_decref(listing.screenshots);
+    return ica_http_reply_value(request, reply);
 }
 
 static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,

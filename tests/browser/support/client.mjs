@@ -333,9 +333,14 @@ export class Client {
 
   // ---- export ----
 
-  async chooseExport(kind) {
+  /** Tables and data have no preview, and are made at once. */
+  async previewExport(kind) {
     await this.tool("edit.export").click();
     await this.page.getByRole("menuitem", { name: t(`edit.${kind}`) }).click();
+  }
+
+  async chooseExport(kind) {
+    await this.previewExport(kind);
     if (kind === "zip" || kind === "gallery") {
       await this.confirmExport();
     }
@@ -347,10 +352,15 @@ export class Client {
   }
 
   /** Export, and take the download; its path. */
-  async exportTo(kind) {
+  exportTo(kind) {
+    return this.download(() => this.chooseExport(kind));
+  }
+
+  /** The path of the download that `start` causes. */
+  async download(start) {
     await this.page.evaluate(() => { delete window.showSaveFilePicker; }); // nobody could answer it
     const download = this.page.waitForEvent("download");
-    await this.chooseExport(kind);
+    await start();
     const file = await download;
     const path = join(dirname(await file.path()), file.suggestedFilename());
     await file.saveAs(path);

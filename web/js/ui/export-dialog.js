@@ -18,7 +18,8 @@ const MANY = 200; // With more images, the pictures of one file are too small fo
  * @property {any} [images] the collection's image store; a saved collection has its own
  * @property {string} [title] of the gallery and the file, which the user can change
  * @property {string[]} [ids] the images, in order
- * @property {import("../export/gallery.js").Section[]} [sections] instead of `ids`: several lists with headings
+ * @property {import("../export/gallery.js").Section[]} [sections] instead of `ids`: several lists with headings.
+ *   Their `ids` are read again once the images' details are loaded, so a getter can sort them by date.
  * @property {"gallery"|"zip"} [kind] what is chosen at first
  * @property {string[]} [groups] for whole groups, their keys: an archive then has their folders and videos.
  *   Otherwise an archive with a title has one folder of that name.
@@ -57,7 +58,8 @@ function tickGrid(images, leftOut, onChange) {
  */
 export async function openExport({ collection, progress, images = collection.images, title = "", ids = [],
   sections = [{ title, ids }], kind = "gallery", groups, isWhole = false }) {
-  const all = sections.flatMap((section) => section.ids);
+  const listAll = () => sections.flatMap((section) => section.ids);
+  let all = listAll();
   /** @type {Set<string>} */
   const leftOut = new Set();
   /** @type {string[]} */
@@ -118,6 +120,7 @@ export async function openExport({ collection, progress, images = collection.ima
 
   await problem.attempt(async () => {
     await (all.length > MANY ? collection.complete?.() : collection.loadImages?.(all));
+    all = listAll();
     const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
       tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
     strays = sections.flatMap((section) => straysAmong(section.ids.map(listed))).map(({ id }) => id);

@@ -145,7 +145,12 @@ export class ExportMenu extends HTMLElement {
     }
     const shown = scope.only && new Set(scope.only);
     const keys = scope.groups ?? [...collection.clusters.map(({ key }) => key), ALONE];
-    const sections = keys.map((key) => ({ title: actions.titleOf(key), ids: actions.idsOf(key).filter((id) => shown?.has(id) ?? true) }));
+    const sections = keys.map((key) => ({
+      title: actions.titleOf(key),
+      get ids() {
+        return (actions.idsOf(key) ?? []).filter((id) => shown?.has(id) ?? true);
+      },
+    }));
     openExport({ collection, images, progress: this.#progress, kind, sections, isWhole: !shown,
       title: scope.title ?? collection.name,
       groups: scope.groups ?? [...keys, "null"] }); // The videos that fit no event have the group null.

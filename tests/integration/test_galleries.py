@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Galleries to send, their clips, and the screenshots that stray into an export."""
+import base64
+import html
+import json
+import re
+import shutil
+import subprocess
+
+import server as support
+import trip_folder
+from collection_server import CollectionTest
+from trip_folder import SHAPES, STRAY
+
+HOSTILE = '</title><script>alert(1)</script> & "{{body}}"'
+METADATA = rb"Exif|secret|38\.72|loci|\xa9xyz"
+ALL = list(SHAPES.values())
+
+
+def shapes_in(page):
+    return [(int(width), int(height)) for width, height in re.findall(r"--r:(\d+)/(\d+)", page)]
+
+
+def pictures_in(page):
+    return [base64.b64decode(text) for text in re.findall(r"data:image/jpeg;base64,([^\"]+)", page)]
+
+
+def probe(content):
+    return json.loads(subprocess.run(["ffprobe", "-v", "error", "-of", "json", "-show_streams", "-"], input=content,
+                                     stdout=subprocess.PIPE, check=True).stdout)["streams"][0]
+
+
+class Galleries(CollectionTest):
+    def setUp(self):
+        super().setUp()
+        trip_folder.write(self.photos)
+        self.command("add", self.photos, "--name", "Roll", "--strategy", "events")
+        self.page = self.folder / "page.html"
+
+    def told(self, *arguments):
+        done = self.run_command(*arguments)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stderr
+
+    def test_events_are_one_file_of_large_photos_by_date_without_metadata(self):
+        self.assertIn(f"--skip-screenshots leaves out:\nimage-cluster-ai:   {STRAY}\n", self.told("show", "Roll", "--gallery", self.page))
+        page = self.page.read_text()
+        self.assertIn("<title>Roll</title>", page)
+        self.assertEqual(shapes_in(page), ALL)
+        self.assertNotRegex(page, r"secret|Screenshot|VID_|\.mp4")
+        pictures = pictures_in(page)
+        self.assertEqual([(stream["width"], stream["height"]) for stream in map(probe, pictures)], [(1600, 1067), *ALL[1:]])
+        self.assertRegex((self.photos / "Lisbon/secret-a.jpg").read_bytes(), METADATA)
+        self.assertNotRegex(b"".join(pictures), METADATA)
+        self.assertIn("secret-a.jpg", self.command("show", "Roll", "--format", "html"))
+
+    def test_an_album_is_a_folder_in_its_order_without_its_hidden_photos(self):
+        names = ["Lisbon/VID_20250712_140000.mp4", "Lisbon/secret-b.jpg", STRAY, "Lisbon/secret-a.jpg", "Lisbon/secret-c.jpg"]
+        site = self.folder / "site"
+        self.command("albums", "Roll", "add", HOSTILE, *names)
+        with self.serve() as server:
+            url = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            ids = {image["name"]: image["id"] for image in server.get(url + "/images")["images"]}
+            server.decide(url, kind="hide", images=[ids[names[3]]], on=True)
+            served = server.request("GET", f"{url}/images/{ids[names[0]]}/clip").body
+            self.assertEqual(server.request("GET", f"{url}/images/{ids[names[1]]}/clip").status, 404)
+            server.decide(url, kind="hide", images=[ids[names[0]]], on=True)
+            self.assertEqual(server.request("GET", f"{url}/images/{ids[names[0]]}/clip").status, 404)
+        self.command("undo", "Roll")
+        self.assertIn(STRAY, self.told("albums", "Roll", "show", HOSTILE, "--gallery", f"{site}/", "--skip-screenshots"))
+        page = (site / "index.html").read_text()
+        self.assertEqual(shapes_in(page), [SHAPES[names[i]] for i in (0, 1, 4)])
+        self.assertEqual([html.unescape(text) for text in re.findall("<(?:title|h1)>([^<]*)<", page)], [HOSTILE] * 2)
+        self.assertEqual(sorted(path.name for path in (site / "media").iterdir()), ["0001.jpg", "0001.mp4", "0002.jpg", "0003.jpg"])
+        self.assertRegex((self.photos / names[0]).read_bytes(), b"loci")
+        for clip in (served, (site / "media/0001.mp4").read_bytes()):
+            self.assertEqual(probe(clip)["codec_name"], "h264")
+            self.assertNotRegex(clip, METADATA)
+        self.assertIn("not empty", self.run_command("show", "Roll", "--gallery", f"{site}/").stderr)
+        self.assertEqual(self.run_command("show", "Roll", "--gallery", f"{self.photos}/site/").returncode, 2)
+        self.assertFalse((self.photos / "site").exists())
+
+    def test_previews_stand_in_for_files_that_are_gone_or_changed(self):
+        shutil.copy(self.photos / STRAY, self.photos / "Lisbon/secret-c.jpg")
+        (self.photos / "Lisbon/VID_20250712_140000.mp4").unlink()
+        told = self.told("show", "Roll", "--gallery", f"{self.folder}/site/")
+        self.assertIn("2 of 6 files are missing or changed", told)
+        self.assertIn("VID_20250712_140000.mp4 is a still picture", told)
+        first = probe((self.folder / "site/media/0001.jpg").read_bytes())
+        self.assertEqual((first["width"], first["height"]), (320, 213))
+        shutil.rmtree(self.photos)
+        self.assertIn("6 of 6 files", self.told("show", "Roll", "--gallery", self.page))
+        self.assertEqual(len(pictures_in(self.page.read_text())), 6)
+
+    def test_detailed_photos_shrink_until_they_fit_one_file(self):
+        noise = self.folder / "noise"
+        noise.mkdir()
+        subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", "color=gray:s=1600x1600,noise=alls=100:allf=t",
+                        "-frames:v", "14", "-q:v", "5", noise / "%d.jpg"], check=True)
+        self.command("add", noise, "--strategy", "events")
+        self.command("show", "noise", "--gallery", self.page)
+        self.assertTrue(15e6 < self.page.stat().st_size < 20e6, self.page.stat().st_size)
+        self.assertLess(probe(pictures_in(self.page.read_text())[0])["width"], 1600)
+
+    def test_released_exports_keep_the_stray_and_warn_until_told_to_skip_it(self):
+        def cluster(*flags):
+            return subprocess.run([support.PROGRAM, "cluster", "-r", self.photos, "--strategy", "events", "--videos",
+                                   *support.SMALL_MODEL, *flags], capture_output=True, text=True, check=True).stderr
+
+        for name, run in (("show", lambda *flags: self.told("show", "Roll", *flags)), ("cluster", cluster)):
+            for flags, words, n in (((), "the export includes 1 screenshot", 6), (("--skip-screenshots",), "left out 1 screenshot", 5)):
+                with self.subTest(command=name, flags=flags):
+                    links = self.folder / f"{name}{n}"
+                    self.assertEqual(run("--link-to", links, "--gallery", self.page, *flags).count(words), 1)
+                    linked = [path.name for path in links.glob("*/*")]
+                    self.assertEqual((len(linked), STRAY.split("/")[1] in linked), (n, n == 6))
+                    self.assertEqual(len(pictures_in(self.page.read_text())), n)
+        self.assertIn("<h1>5 images in 1 group</h1>", self.page.read_text())
+        self.assertEqual(max(probe(picture)["width"] for picture in pictures_in(self.page.read_text())), 1600)
+        with self.serve() as server:
+            url = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            whole, rest = server.get(url + "/files"), server.get(url + "/files?skip_screenshots=true")
+        self.assertEqual([file["name"] for file in whole["files"] if file["image"] in whole["screenshots"]], [STRAY])
+        self.assertIn("skip_screenshots=true", whole["warning"])
+        self.assertEqual(rest, {"files": [file for file in whole["files"] if file["name"] != STRAY], "screenshots": whole["screenshots"]})
+
+
+if __name__ == "__main__":
+    support.main()
