@@ -88,9 +88,10 @@ class Galleries(CollectionTest):
         self.assertIn("VID_20250712_140000.mp4 is a still picture", told)
         first = probe((self.folder / "site/media/0001.jpg").read_bytes())
         self.assertEqual((first["width"], first["height"]), (320, 213))
+        self.command("albums", "Roll", "add", "Two", "Lisbon/secret-a.jpg", "Lisbon/secret-b.jpg")
         shutil.rmtree(self.photos)
-        self.assertIn("6 of 6 files", self.told("show", "Roll", "--gallery", self.page))
-        self.assertEqual(len(pictures_in(self.page.read_text())), 6)
+        self.assertIn("2 of 2 files", self.told("albums", "Roll", "show", "Two", "--gallery", self.page))
+        self.assertEqual(len(pictures_in(self.page.read_text())), 2)
 
     def test_detailed_photos_shrink_until_they_fit_one_file(self):
         noise = self.folder / "noise"
