@@ -491,6 +491,8 @@ export interface components {
              * @enum {string}
              */
             date_precision?: "month" | "year";
+            /** @description Present only for an image without a date of its own: the date that its album or folder gives it, which events, the timeline and searches use. As much as is known: `2016`, `2016-10` or `2016-10-23T05:30:44`; null if there is none. Outliers lack it. */
+            inferred_date?: string | null;
             /** @description Local time of the camera. */
             taken_at: string | null;
             /** @description Whether a user has hidden it. */
@@ -1352,6 +1354,8 @@ export interface components {
              * @enum {string}
              */
             date_precision?: "month" | "year";
+            /** @description Present only for an image without a date of its own: the date that its album or folder gives it, which events, the timeline and searches use. As much as is known: `2016`, `2016-10` or `2016-10-23T05:30:44`. */
+            inferred_date?: string;
             /**
              * @description When the photo was taken, in the camera's local time, according to the file; null if unknown.
              * @example 2024-05-01T10:20:30

@@ -70,6 +70,54 @@ class RecordedDates(DatesTest):
         self.assertEqual([image["taken_at"] for image in self.cluster()["images"]], ["2020-05-06T07:00:00"] * 3)
 
 
+class InferredDates(DatesTest):
+    """The folder of a year without any date, a trip with one undated photo, and a photo of which nothing is known."""
+    DATES = {"Seaside, 2014/a.jpg": "2014", "Seaside, 2014/b.jpg": "2014", "Seaside, 2014/c.jpg": "2014",
+             "Lisbon/0b.jpg": "2023-05-14T10:00:00"}
+
+    def setUp(self):
+        super().setUp()
+        self.shoot("Lisbon/", "2023-05-14T10:00:00", "2023-05-15T10:00:00")
+        self.write(zip([*self.DATES, "loose.jpg"], JPEGS[4::4]))
+
+    def test_a_result(self):
+        result = self.cluster()
+        self.assertEqual({image["id"].removeprefix(f"{self.photos}/"): image["inferred_date"]
+                          for image in result["images"] if "inferred_date" in image}, self.DATES)
+        self.assertEqual([event["first_taken_at"] for event in result["clusters"] if not event["unclustered"]],
+                         ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
+
+    def test_every_route_of_a_collection(self):
+        self.command("add", self.photos, "--strategy", "events")
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            names = server.names(path)
+            ids = {name: number for number, name in names.items()}
+
+            def inferred(route):
+                return {image["name"]: image.get("inferred_date") for image in server.get(path + route)["images"] if not image["taken_at"]}
+
+            def starts():
+                return sorted(group["first_taken_at"] for group in server.get(path + "/groups")["groups"])
+
+            seaside = {name: date for name, date in self.DATES.items() if date == "2014"}
+            self.assertEqual(inferred("/images"), {**self.DATES, "loose.jpg": None})
+            self.assertEqual(inferred("/search?text=2014"), seaside)
+            self.assertEqual(inferred("/images?taken_from=2014-01-01&taken_to=2014"), seaside)
+            self.assertEqual(list(inferred("/images?taken_from=2023-05-14&taken_to=2023-05-14")), ["Lisbon/0b.jpg"])
+            self.assertEqual(server.get(f"{path}/images/{ids['Seaside, 2014/a.jpg']}")["inferred_date"], "2014")
+            days = {names[number]: day["date"] for day in server.get(path + "/timeline?members=9")["periods"] for number in day["members"]}
+            self.assertEqual({name: days[name] for name in self.DATES}, {name: date[:10] for name, date in self.DATES.items()})
+            self.assertEqual(starts(), ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
+
+            server.decide(path, kind="gather", into="new", images=[ids["Seaside, 2014/a.jpg"]])
+            self.assertEqual(starts(), ["2014-01-01T00:00:00", "2014-01-01T00:00:00", "2023-05-14T10:00:00"])
+            server.wait()
+            server.decide(path, kind="date", text="+1d", images=[ids["Lisbon/0.jpg"]])
+            self.assertEqual(inferred("/images")["Lisbon/0b.jpg"], "2023-05-15T10:00:00")
+
+
 class Corrections(DatesTest):
     def setUp(self):
         super().setUp()

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 
 import { KeptCollection } from "../../web/js/collection/kept-collection.js";
+import { readGroup } from "../../web/js/collection/kept-state.js";
 import { exportZipParts } from "../../web/js/export/export.js";
 
 const realFetch = globalThis.fetch;
@@ -82,6 +83,16 @@ test("it shows what the server has", async () => {
     ["4", null, null]);
   assert.equal(collection.levels[collection.levelIndex], 0.3);
   assert.equal(collection.images.get("7").path, "torn.jpg");
+});
+
+test("an event has the date on which it began, and a photo the date that the server inferred", async () => {
+  const { collection } = await open();
+  const group = readGroup({ id: 1, members: [6], first_taken_at: "2023-12-08T10:00:00", last_taken_at: "2024-01-04T10:00:00" });
+  assert.equal(collection.dateOf(group), "2024-01-04T10:00:00");
+  Object.defineProperty(collection, "byEvent", { value: true });
+  assert.equal(collection.dateOf(group), "2023-12-08T10:00:00");
+  collection.images.learn([{ id: 6, taken_at: null, inferred_date: "2014" }]);
+  assert.deepEqual(collection.datesOf(["6"]), ["2014"]);
 });
 
 test("edits that come quickly are decided one after the other, each on the newest revision", async () => {

@@ -17,8 +17,8 @@ test("pinned groups come first in every order, those that lack what it goes by l
   }
 });
 
-test("in an event, an undated photo follows the file before it", () => {
+test("in an event, photos of one date are in the order of their files, and undated ones last", () => {
   const paths = ["10.jpg", "3.jpg", "9.jpg", "1.jpg", "2.jpg"];
-  assert.deepEqual(oldestFirst(paths, ["", "", "2022-07-01T10:00:00", "", "2022-07-03T10:00:00"], paths),
-    ["9.jpg", "10.jpg", "1.jpg", "2.jpg", "3.jpg"]);
+  assert.deepEqual(oldestFirst(paths, ["2022-07-01T10:00:00", "", "2022-07-01T10:00:00", "2022-07-03T10:00:00", "2022"], paths),
+    ["2.jpg", "9.jpg", "10.jpg", "1.jpg", "3.jpg"]);
 });

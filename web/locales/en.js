@@ -558,6 +558,7 @@ export default {
       date: "has a capture date",
     },
     taken: "Taken",
+    inferred: "Dated by its folder",
     changed: "Modified",
     download: "Download the original",
   },

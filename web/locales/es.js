@@ -565,6 +565,7 @@ export default {
       date: "tiene fecha de captura",
     },
     taken: "Tomada",
+    inferred: "Fecha según su carpeta",
     changed: "Modificada",
     download: "Descargar el original",
   },

@@ -566,6 +566,7 @@ export default {
       date: "tem data de captura",
     },
     taken: "Tirada em",
+    inferred: "Data segundo a pasta",
     changed: "Alterada em",
     download: "Baixar o original",
   },

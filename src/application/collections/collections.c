@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/date_cache.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/search/catalogue_cache.h"
 #include "application/runs/categories.h"
@@ -20,6 +21,7 @@ struct ica_collections {
     struct ica_collections_config config;
     struct ica_engine engine;
     struct ica_catalogue_cache catalogues;
+    struct ica_date_cache dates;
 };
 
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -34,6 +36,7 @@ enum ica_status ica_collections_open(struct ica_collections **out,
     self->engine = *config->engine;
     self->config.engine = &self->engine;
     (void)pthread_mutex_init(&self->catalogues.mutex, NULL);
+    (void)pthread_mutex_init(&self->dates.mutex, NULL);
     return ICA_OK;
 }
 
@@ -47,6 +50,11 @@ struct ica_catalogue_cache *ica_collections_catalogue_cache(struct ica_collectio
     return &self->catalogues;
 }
 
+struct ica_date_cache *ica_collections_date_cache(struct ica_collections *self)
+{
+    return &self->dates;
+}
+
 void ica_collections_close(struct ica_collections *self)
 {
     if (!self) {
@@ -54,6 +62,8 @@ void ica_collections_close(struct ica_collections *self)
     }
     ica_shared_catalogue_release(self->catalogues.last);
     (void)pthread_mutex_destroy(&self->catalogues.mutex);
+    ica_photo_dates_clear(&self->dates.dates);
+    (void)pthread_mutex_destroy(&self->dates.mutex);
     free(self);
 }
 

@@ -46,6 +46,7 @@ struct ica_collections_config {
 
 struct ica_collections;
 struct ica_catalogue_cache;
+struct ica_date_cache;
 
 /* Fails with ICA_ENOMEM. */
 enum ica_status ica_collections_open(struct ica_collections **out,
@@ -57,6 +58,8 @@ const struct ica_collections_config *ica_collections_config(const struct ica_col
 /* Whether --exclude covers the file at `path` below the collection's folder. */
 bool ica_collection_excludes(const struct ica_collections *self,
                              const struct ica_collection *collection, const char *path);
+
+struct ica_date_cache *ica_collections_date_cache(struct ica_collections *self);
 
 /* For text search: search/catalogue_cache.h. */
 struct ica_catalogue_cache *ica_collections_catalogue_cache(struct ica_collections *self);

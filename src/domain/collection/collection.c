@@ -136,6 +136,14 @@ static bool has_setting(const char *settings, const char *name, const char *want
     return strcmp(value, wanted) == 0;
 }
 
+/* While an update runs, images arrive without a new revision. */
+bool ica_collection_has_same_images(const struct ica_collection *before,
+                                    const struct ica_collection *now)
+{
+    return strcmp(before->id, now->id) == 0 && before->images_revision == now->images_revision &&
+           before->n_images == now->n_images;
+}
+
 bool ica_grouping_is_by_event(const char *settings)
 {
     return has_setting(settings, "strategy", "events");

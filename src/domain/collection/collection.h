@@ -104,6 +104,10 @@ struct ica_collection {
     bool has_news; /* images were added or changed, and no revision has announced it yet */
 };
 
+/* Whether what was derived from the images of `before`, which may be all zero, is still valid. */
+bool ica_collection_has_same_images(const struct ica_collection *before,
+                                    const struct ica_collection *now);
+
 /* The XMP sidecar uploaded with an image. */
 struct ica_sent_sidecar {
     char sha256[ICA_SHA256_TEXT_SIZE]; /* "" = no sidecar */

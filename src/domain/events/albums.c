@@ -423,11 +423,6 @@ static bool is_same_folder(const char *path, const char *other)
     return !strchr(path + size, '/') && !strchr(other + size, '/');
 }
 
-static bool is_dated(const struct ica_capture *capture)
-{
-    return capture->has_date && !ica_capture_has_default_date(capture);
-}
-
 static int compare_folders(const struct file *a, const struct file *b)
 {
     int order =
@@ -441,7 +436,7 @@ static int compare_files(const void *left, const void *right)
     const struct file *a = left;
     const struct file *b = right;
     int order = compare_folders(a, b);
-    order = order ? order : is_dated(b->capture) - is_dated(a->capture);
+    order = order ? order : ica_capture_is_dated(b->capture) - ica_capture_is_dated(a->capture);
     return order ? order : ica_capture_compare(a->capture, b->capture);
 }
 
@@ -484,7 +479,7 @@ static int year_of(const struct ica_capture *capture)
 /* A date that looks like that of a reset clock is real if the folder is from the same year. */
 static bool needs_date(const struct ica_capture *capture, int year)
 {
-    return !is_dated(capture) && !(capture->has_date && year_of(capture) == year);
+    return !ica_capture_is_dated(capture) && !(capture->has_date && year_of(capture) == year);
 }
 
 static void inherit_date(struct ica_folder_date folder, struct ica_capture *capture)
@@ -505,7 +500,7 @@ static void inherit_date(struct ica_folder_date folder, struct ica_capture *capt
 /* Strays, such as an older photo in the album, lend their date to no other. */
 static bool lends_date(const struct ica_capture *capture, const struct ica_capture *middle)
 {
-    return is_dated(capture) &&
+    return ica_capture_is_dated(capture) &&
            llabs(capture->clock_s - middle->clock_s) / ICA_DAY_S <= MAX_ALBUM_DAYS;
 }
 
@@ -562,7 +557,7 @@ static void name_album(struct ica_album *album, struct file file, const struct i
 static void classify_folder(struct file files[], size_t n, size_t index, struct ica_scratch *memory)
 {
     size_t n_dated = 0;
-    while (n_dated < n && is_dated(files[n_dated].capture)) {
+    while (n_dated < n && ica_capture_is_dated(files[n_dated].capture)) {
         n_dated++;
     }
     bool is_album = files->folder_size > 0 && is_one_period(files, n_dated);

@@ -71,6 +71,11 @@ bool ica_capture_has_default_date(const struct ica_capture *capture)
     return capture->has_date && !capture->precision && is_default;
 }
 
+bool ica_capture_is_dated(const struct ica_capture *capture)
+{
+    return capture->has_date && !ica_capture_has_default_date(capture);
+}
+
 static double flags_of(const struct ica_capture *capture)
 {
     return capture->has_date + 2 * capture->has_time + 4 * capture->has_offset +

@@ -48,6 +48,9 @@ int32_t ica_capture_solar_offset_s(const struct ica_capture *capture);
 /* Whether the date is in the first weeks of 1970, 1980 or 2000, where clocks restart. */
 bool ica_capture_has_default_date(const struct ica_capture *capture);
 
+/* Whether it has a date, and not that of a reset clock. Otherwise one may be inferred. */
+bool ica_capture_is_dated(const struct ica_capture *capture);
+
 /* A total order, by date first; 0 only for equal captures. */
 int ica_capture_compare(const struct ica_capture *a, const struct ica_capture *b);
 

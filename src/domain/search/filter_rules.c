@@ -6,8 +6,6 @@
 #include <string.h>
 
 #include "base/memory.h"
-#include "base/text.h"
-#include "domain/events/albums.h"
 #include "domain/events/period.h"
 #include "domain/search/query_words.h"
 
@@ -18,12 +16,6 @@
 
 #define DIGITS        "0123456789"
 #define COUNTER_WORDS "dji|dsc|dscf|dscn|foto|frame|gopr|image|img|img e|mg|photo|pic|pict|scan"
-
-/* What the date of a photo is worked out from. */
-struct ica_photo_origin {
-    char *path; /* owned */
-    struct ica_capture capture;
-};
 
 /* Cameras name files with four capitals, digits or underscores and then four digits (the DCF
  * standard). Programs that rename them mostly keep a word such as "img". */
@@ -50,62 +42,39 @@ enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int6
                                         const char *path, const struct ica_image_info *info,
                                         struct ica_error *err)
 {
-    const struct ica_photo_origin origin = {ica_text_copy(path), ica_capture_of(info)};
-    if (!origin.path ||
-        !ica_array_reserve((void **)&photos->items, &photos->capacity, photos->n + 1, SIZE_MAX,
+    const struct ica_capture capture = ica_capture_of(info);
+    if (!ica_array_reserve((void **)&photos->items, &photos->capacity, photos->n + 1, SIZE_MAX,
                            sizeof *photos->items) ||
-        !ica_array_reserve((void **)&photos->origins, &photos->origins_capacity, photos->n + 1,
-                           SIZE_MAX, sizeof *photos->origins)) {
-        free(origin.path);
+        ica_photo_dates_add(&photos->dates, id, path, info, NULL)) {
         return ica_error_nomem(err, "the dates and places of the images");
     }
-    photos->origins[photos->n] = origin;
     photos->items[photos->n] = (struct ica_searched_photo){
         .id = id,
+        .time_s = capture.clock_s,
         .latitude = info->facts.latitude,
         .longitude = info->facts.longitude,
         .has_position = info->facts.has_place,
         .is_video = info->duration_ms > 0,
-        .has_capture_time = origin.capture.has_date && info->facts.date_kind == ICA_DATE_TAKEN &&
-                            !origin.capture.precision,
+        .has_capture_time =
+            capture.has_date && info->facts.date_kind == ICA_DATE_TAKEN && !capture.precision,
     };
     find_counter(path, &photos->items[photos->n++]);
     photos->n_positioned += info->facts.has_place;
     return ICA_OK;
 }
 
-static void free_origins(struct ica_searched_photos *photos)
-{
-    for (size_t i = 0; i < photos->n && photos->origins; i++) {
-        free(photos->origins[i].path);
-    }
-    free(photos->origins);
-    photos->origins = NULL;
-}
-
 static enum ica_status find_dates(struct ica_searched_photos *photos, struct ica_error *err)
 {
-    struct ica_scratch memory = {0};
-    struct ica_capture *captures = ica_scratch_array(&memory, photos->n, sizeof *captures);
-    const char **paths = ica_scratch_array(&memory, photos->n, sizeof *paths);
-    if (memory.failed) {
-        ica_scratch_clear(&memory);
-        return ica_error_nomem(err, "the dates of the images");
-    }
-    for (size_t i = 0; i < photos->n; i++) {
-        captures[i] = photos->origins[i].capture;
-        paths[i] = photos->origins[i].path;
-    }
-    enum ica_status status = ica_albums_find(captures, paths, photos->n, &memory, err);
+    enum ica_status status = ica_photo_dates_infer(&photos->dates, err);
     for (size_t i = 0; i < photos->n && !status; i++) {
+        const struct ica_capture *capture = &photos->dates.captures[i];
         struct ica_searched_photo *photo = &photos->items[i];
-        photo->time_s = captures[i].has_date ? captures[i].clock_s : ICA_UNDATED;
-        photo->last_day = ica_period_last_day(&captures[i]);
-        photo->file_order = captures[i].file_order;
-        photo->has_capture_time &= captures[i].clock_s == photos->origins[i].capture.clock_s;
-        photos->n_dated += captures[i].has_date;
+        photo->has_capture_time &= capture->clock_s == photo->time_s;
+        photo->time_s = capture->has_date ? capture->clock_s : ICA_UNDATED;
+        photo->last_day = ica_period_last_day(capture);
+        photo->file_order = capture->file_order;
+        photos->n_dated += capture->has_date;
     }
-    ica_scratch_clear(&memory);
     return status;
 }
 
@@ -198,7 +167,7 @@ enum ica_status ica_searched_photos_prepare(struct ica_searched_photos *photos,
         if (status) {
             return status;
         }
-        free_origins(photos);
+        ica_photo_dates_clear(&photos->dates);
         qsort(photos->items, photos->n, sizeof *photos->items, by_date);
         infer_places(photos, locate_all(photos));
     }
@@ -208,7 +177,7 @@ enum ica_status ica_searched_photos_prepare(struct ica_searched_photos *photos,
 
 void ica_searched_photos_clear(struct ica_searched_photos *photos)
 {
-    free_origins(photos);
+    ica_photo_dates_clear(&photos->dates);
     free(photos->items);
     *photos = (struct ica_searched_photos){0};
 }

@@ -4,7 +4,7 @@
 #define ICA_DOMAIN_SEARCH_FILTER_RULES_H
 
 #include "base/error.h"
-#include "domain/events/capture.h"
+#include "domain/events/photo_dates.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_date.h"
 #include "domain/places/gazetteer.h"
@@ -36,9 +36,8 @@ struct ica_searched_photos {
     struct ica_searched_photo *items; /* owned */
     size_t n;
     size_t capacity;
-    struct ica_photo_origin *origins; /* owned; one per item until they are prepared */
-    size_t origins_capacity;
-    size_t n_dated; /* once they are prepared */
+    struct ica_photo_dates dates; /* until they are prepared */
+    size_t n_dated;               /* once they are prepared */
     size_t n_positioned;
     bool is_prepared;
 };
@@ -48,7 +47,7 @@ enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int6
                                         const char *path, const struct ica_image_info *info,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* After the last photo was added: date them as ica_albums_find() does, sort them by date, undated
+/* After the last photo was added: infer missing dates, sort them by date, undated
  * ones last, and look up their places. Later calls do nothing. ICA_ENOMEM.
  *
  * A photo without a position, as from a second camera, gets the place of one taken within an hour,

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "application/collections/date_cache.h"
 #include "base/text.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/exif.h"
@@ -213,10 +214,11 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
                             const struct ica_assignment *assignment, enum ica_language language)
 {
     char taken_at[ICA_TAKEN_AT_SIZE];
+    const struct ica_capture capture = ica_capture_of(&image->info);
     ica_image_date(&image->info, taken_at);
     return json_pack(
         "{s:I, s:o, s:s, s:I, s:o, s:I, s:I, s:o, s:o, s:o, s:i, s:o, s:o, s:o, s:o, "
-        "s:I, s:f, s:o, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*}",
+        "s:I, s:f, s:o, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*, s:o*}",
         "id", (json_int_t)image->number, "name", clean_text(image->path), "sha256", image->sha256,
         "size", (json_int_t)image->size_bytes, "format", text_or_null(image->info.format), "width",
         (json_int_t)image->info.width, "height", (json_int_t)image->info.height, "taken_at",
@@ -229,7 +231,38 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
         sidecar_json(image), "problem", text_or_null(image->problem), "modified_at",
         time_json(image->mtime_ns / 1000000000), "date_precision",
         ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden, "duration",
-        ica_json_duration(&image->info));
+        ica_json_duration(&image->info), "inferred_date",
+        ica_capture_is_dated(&capture) ? NULL : json_null());
+}
+
+static enum ica_status fill_dates(void *images, const struct ica_photo_dates *dates,
+                                  struct ica_error *err)
+{
+    bool failed = false;
+    for (size_t i = 0; i < json_array_size(images) && !failed; i++) {
+        json_t *image = json_array_get(images, i);
+        if (json_object_get(image, "inferred_date")) {
+            char date[ICA_TAKEN_AT_SIZE];
+            const struct ica_capture capture =
+                ica_photo_dates_find(dates, json_integer_value(json_object_get(image, "id")));
+            ica_capture_write_date(&capture, date);
+            failed = json_object_set_new(image, "inferred_date", text_or_null(date)) != 0;
+        }
+    }
+    return failed ? ica_error_nomem(err, "the answer") : ICA_OK;
+}
+
+enum ica_status ica_http_infer_dates(const struct ica_http_service *service,
+                                     struct ica_collection_queries *queries, json_t *images,
+                                     struct ica_error *err)
+{
+    for (size_t i = 0; i < json_array_size(images); i++) {
+        if (json_object_get(json_array_get(images, i), "inferred_date")) {
+            return ica_date_cache_use(ica_collections_date_cache(service->config.collections),
+                                      &queries->reader, fill_dates, images, err);
+        }
+    }
+    return ICA_OK;
 }
 
 json_t *ica_http_decision_json(const struct ica_decision *decision)

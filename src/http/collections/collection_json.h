@@ -29,6 +29,11 @@ json_t *ica_http_group_id(int64_t id);
 json_t *ica_http_image_json(const struct ica_collection_image *image,
                             const struct ica_assignment *assignment, enum ica_language language);
 
+/* Fill in the "inferred_date" of an array of such images. Fails like the store. */
+enum ica_status ica_http_infer_dates(const struct ica_http_service *service,
+                                     struct ica_collection_queries *queries, json_t *images,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
 json_t *ica_http_decision_json(const struct ica_decision *decision);
 
 /* The job's message does not reveal the store's file paths. */

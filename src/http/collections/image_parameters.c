@@ -8,10 +8,12 @@
 #include <string.h>
 
 #include "application/collections/analysis/collection_people.h"
+#include "application/collections/date_cache.h"
 #include "application/collections/derived/duplicate_list.h"
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/events/period.h"
 #include "http/replies/failure.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
@@ -186,6 +188,31 @@ static enum ica_status narrow_by_decisions(struct ica_http_request *request,
     return status;
 }
 
+/* The store knows only the photos' own dates, which is enough if none was inferred. */
+static enum ica_status narrow_to_period(void *context, const struct ica_photo_dates *dates,
+                                        struct ica_error *err)
+{
+    struct ica_http_image_parameters *wanted = context;
+    if (dates->n_inferred == 0) {
+        return ICA_OK;
+    }
+    const char *from = wanted->filter.taken_from ? wanted->filter.taken_from : "";
+    const char *to = wanted->filter.taken_to ? wanted->filter.taken_to : "";
+    struct ica_number_list images = {0};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < dates->n && !status; i++) {
+        char date[ICA_TAKEN_AT_SIZE];
+        ica_clock_write(dates->captures[i].clock_s, true, date);
+        if (dates->captures[i].has_date && strcmp(date, from) >= 0 &&
+            strncmp(date, to, strlen(to)) <= 0) {
+            status = ica_number_list_add(&images, dates->ids[i], err);
+        }
+    }
+    wanted->filter.taken_from = wanted->filter.taken_to = NULL;
+    narrow(wanted, images);
+    return status;
+}
+
 bool ica_http_image_parameters_narrow(struct ica_http_request *request,
                                       struct ica_http_image_parameters *wanted)
 {
@@ -196,6 +223,15 @@ bool ica_http_image_parameters_narrow(struct ica_http_request *request,
     ica_collection_queries_close(queries);
     if (!status && (wanted->is_favourite || wanted->album) && !request->problem.status) {
         status = narrow_by_decisions(request, wanted, &error);
+    }
+    if (!status && (wanted->filter.taken_from || wanted->filter.taken_to) &&
+        !request->problem.status) {
+        queries = ica_http_open_queries(request);
+        status = queries ? ica_date_cache_use(
+                               ica_collections_date_cache(request->service->config.collections),
+                               &queries->reader, narrow_to_period, wanted, &error)
+                         : ICA_OK;
+        ica_collection_queries_close(queries);
     }
     if (!status && wanted->has_copies && ica_http_knows_collection(request, id)) {
         status = narrow_to_copies(request, wanted, id, &error);

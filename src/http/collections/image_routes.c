@@ -167,6 +167,9 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     status = status ? status
                     : list_images(queries, &query, wanted->has_facets, wanted->language, list,
                                   &answer, &error);
+    status = status ? status
+                    : ica_http_infer_dates(request->service, queries,
+                                           json_object_get(answer, "images"), &error);
     if (!status && lists_issues) {
         status = add_issue_counts(queries, query, answer, &error);
     }
@@ -237,8 +240,15 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
     bool has_answer =
         queries && visit_image(request, queries, grouping.id,
                                ica_http_path_number(request, "image"), store_json, &one);
+    json_t *images = json_pack("[O]", one.json);
+    struct ica_error error = {0};
+    if (has_answer && ica_http_infer_dates(request->service, queries, images, &error)) {
+        ica_http_refuse_failure(request, &error);
+    }
+    json_decref(images);
     ica_collection_queries_close(queries);
-    if (!has_answer) {
+    if (request->problem.status) {
+        json_decref(one.json);
         return ica_http_reply_problem(request);
     }
     return one.json ? ica_http_reply_value(request, one.json)

@@ -123,6 +123,9 @@ static enum MHD_Result reply_images(struct ica_http_request *request,
         numbers ? queries->ops->images(queries, &query, add_to_lookup, &lookup, &error)
                 : ica_error_nomem(&error, "the answer");
     json_t *answer = answer_json(lookup.by_number, hits, first);
+    status = status ? status
+                    : ica_http_infer_dates(request->service, queries,
+                                           json_object_get(answer, "images"), &error);
     if (!status && wanted->shared.has_facets) {
         struct ica_facets facets = {.language = lookup.language};
         status = queries->ops->count(queries, &query, &n, &facets, &error);
@@ -329,6 +332,7 @@ static json_t *outliers_json(const struct ica_snapshot *snapshot, size_t groupin
             ica_http_image_json(&snapshot->images->items[at], &assignment, ICA_LANGUAGE_EN),
             outliers[i].score);
         if (image) {
+            (void)json_object_del(image, "inferred_date");
             (void)json_object_set_new(image, "nearest", ica_http_group_id(outliers[i].nearest));
         }
         list = ica_http_json_append(list, image);

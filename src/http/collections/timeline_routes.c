@@ -5,9 +5,7 @@
 
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
-#include "base/text.h"
-#include "domain/events/albums.h"
-#include "domain/events/period.h"
+#include "domain/events/photo_dates.h"
 #include "domain/places/gazetteer.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
@@ -46,15 +44,14 @@ static const struct ica_option timeline_options[] = {
 struct dated_image {
     int64_t number;
     int64_t group; /* an id or ICA_NO_CLUSTER */
-    bool is_shown;
-    char *path; /* owned */
     struct ica_capture capture;
 };
 
 struct timeline {
     const struct timeline_parameters *wanted;
     struct ica_number_list aside; /* set-aside images, which are omitted */
-    struct dated_image *images;   /* owned; hidden ones too, since they may date others */
+    struct ica_photo_dates dates; /* hidden images too, since they may date others */
+    struct dated_image *images;   /* owned */
     size_t n;
     size_t capacity;
 };
@@ -66,20 +63,19 @@ static size_t from_middle(size_t i, size_t n)
     return i % 2 ? n / 2 - (i + 1) / 2 : n / 2 + i / 2;
 }
 
-static json_t *group_json(const struct dated_image *const images[], size_t n)
+static json_t *group_json(const struct dated_image images[], size_t n)
 {
     int64_t group = ICA_NO_CLUSTER;
     for (size_t i = 0; i < n && group == ICA_NO_CLUSTER; i++) {
-        group = images[from_middle(i, n)]->group;
+        group = images[from_middle(i, n)].group;
     }
     return ica_http_group_id(group);
 }
 
-static json_t *place_json(const struct dated_image *const images[], size_t n,
-                          enum ica_language language)
+static json_t *place_json(const struct dated_image images[], size_t n, enum ica_language language)
 {
     for (size_t i = 0; i < n; i++) {
-        const struct ica_capture *capture = &images[from_middle(i, n)]->capture;
+        const struct ica_capture *capture = &images[from_middle(i, n)].capture;
         struct ica_location at;
         if (capture->has_position &&
             ica_gazetteer_locate(capture->position.latitude, capture->position.longitude, language,
@@ -95,27 +91,26 @@ static json_t *place_json(const struct dated_image *const images[], size_t n,
 /* As much of the date as is known and wanted; "" for an undated image. */
 static void write_period(const struct ica_capture *capture, int length, char out[ICA_TAKEN_AT_SIZE])
 {
-    int known = capture->has_date ? ica_date_length(capture->precision) : 0;
-    ica_clock_write(capture->clock_s, true, out);
-    out[known < length ? known : length] = '\0';
+    ica_capture_write_date(capture, out);
+    out[length] = '\0';
 }
 
-static json_t *periods_json(const struct dated_image *const images[], size_t n,
+static json_t *periods_json(const struct dated_image images[], size_t n,
                             const struct timeline_parameters *wanted)
 {
     json_t *all = json_array();
     for (size_t begin = 0, end = 0; begin < n; begin = end) {
         char date[ICA_TAKEN_AT_SIZE];
         json_t *members = json_array();
-        write_period(&images[begin]->capture, wanted->date_length, date);
+        write_period(&images[begin].capture, wanted->date_length, date);
         for (; end < n; end++) {
             char own[ICA_TAKEN_AT_SIZE];
-            write_period(&images[end]->capture, wanted->date_length, own);
+            write_period(&images[end].capture, wanted->date_length, own);
             if (strcmp(own, date) != 0) {
                 break;
             }
             if (end - begin < wanted->members) {
-                members = ica_http_json_append(members, json_integer(images[end]->number));
+                members = ica_http_json_append(members, json_integer(images[end].number));
             }
         }
         json_t *period =
@@ -132,8 +127,8 @@ static json_t *periods_json(const struct dated_image *const images[], size_t n,
 /* A month or a year follows its days, and undated images come last. */
 static int newest_first(const void *left, const void *right)
 {
-    const struct dated_image *a = *(const struct dated_image *const *)left;
-    const struct dated_image *b = *(const struct dated_image *const *)right;
+    const struct dated_image *a = left;
+    const struct dated_image *b = right;
     const int64_t keys[][2] = {
         {a->capture.has_date, b->capture.has_date},
         {a->capture.clock_s, b->capture.clock_s},
@@ -149,33 +144,19 @@ static int newest_first(const void *left, const void *right)
     return 0;
 }
 
-static enum ica_status write_timeline(const struct timeline *timeline, struct ica_scratch *memory,
-                                      json_t **out, struct ica_error *err)
+static enum ica_status write_timeline(struct timeline *timeline, json_t **out,
+                                      struct ica_error *err)
 {
-    struct ica_capture *captures = ica_scratch_array(memory, timeline->n, sizeof *captures);
-    const char **paths = ica_scratch_array(memory, timeline->n, sizeof *paths);
-    const struct dated_image **shown =
-        ica_scratch_array(memory, timeline->n, sizeof(struct dated_image *));
-    if (memory->failed) {
-        return ica_error_nomem(err, "the timeline");
+    size_t n = timeline->n;
+    for (size_t i = 0; i < n; i++) {
+        timeline->images[i].capture =
+            ica_photo_dates_find(&timeline->dates, timeline->images[i].number);
     }
-    for (size_t i = 0; i < timeline->n; i++) {
-        captures[i] = timeline->images[i].capture;
-        paths[i] = timeline->images[i].path;
+    if (n > 0) {
+        qsort(timeline->images, n, sizeof *timeline->images, newest_first);
     }
-    enum ica_status status = ica_albums_find(captures, paths, timeline->n, memory, err);
-    if (status) {
-        return status;
-    }
-    size_t n = 0;
-    for (size_t i = 0; i < timeline->n; i++) {
-        timeline->images[i].capture = captures[i];
-        shown[n] = &timeline->images[i];
-        n += timeline->images[i].is_shown;
-    }
-    qsort(shown, n, sizeof(struct dated_image *), newest_first);
     *out = json_pack("{s:I, s:o}", "total", (json_int_t)n, "periods",
-                     periods_json(shown, n, timeline->wanted));
+                     periods_json(timeline->images, n, timeline->wanted));
     return *out ? ICA_OK : ica_error_nomem(err, "the timeline");
 }
 
@@ -186,23 +167,18 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
     if (image->problem) {
         return ICA_OK;
     }
-    char *path = ica_text_copy(image->path);
-    if (!path || !ica_array_reserve((void **)&timeline->images, &timeline->capacity,
-                                    timeline->n + 1, SIZE_MAX, sizeof *timeline->images)) {
-        free(path);
+    if (!ica_array_reserve((void **)&timeline->images, &timeline->capacity, timeline->n + 1,
+                           SIZE_MAX, sizeof *timeline->images)) {
         return ica_error_nomem(err, "the timeline");
     }
     bool is_aside =
         timeline->aside.n > 0 &&
         ica_number_find(timeline->aside.items, timeline->aside.n, image->number) != SIZE_MAX;
-    timeline->images[timeline->n++] = (struct dated_image){
-        .number = image->number,
-        .group = assignment->group,
-        .is_shown = timeline->wanted->hidden || !(image->is_hidden || is_aside),
-        .path = path,
-        .capture = ica_capture_of(&image->info),
-    };
-    return ICA_OK;
+    if (timeline->wanted->hidden || !(image->is_hidden || is_aside)) {
+        timeline->images[timeline->n++] =
+            (struct dated_image){.number = image->number, .group = assignment->group};
+    }
+    return ica_photo_dates_add(&timeline->dates, image->number, image->path, &image->info, err);
 }
 
 enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
@@ -223,18 +199,15 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
     }
     const struct ica_image_query all = {.grouping = grouping.id, .limit = SIZE_MAX};
     struct timeline timeline = {.wanted = &wanted};
-    struct ica_scratch memory = {0};
     json_t *answer = NULL;
     enum ica_status status =
         wanted.hidden ? ICA_OK
                       : ica_lookup_marked(queries, ICA_MARKED_ASIDE, &timeline.aside, &error);
     status = status ? status : queries->ops->images(queries, &all, add_image, &timeline, &error);
-    status = status ? status : write_timeline(&timeline, &memory, &answer, &error);
-    for (size_t i = 0; i < timeline.n; i++) {
-        free(timeline.images[i].path);
-    }
+    status = status ? status : ica_photo_dates_infer(&timeline.dates, &error);
+    status = status ? status : write_timeline(&timeline, &answer, &error);
     free(timeline.images);
     free(timeline.aside.items);
-    ica_scratch_clear(&memory);
+    ica_photo_dates_clear(&timeline.dates);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }

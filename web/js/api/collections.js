@@ -31,7 +31,7 @@ import { ApiError, info, problem } from "./client.js";
  * @typedef {Position & {town?: string|null, region?: string|null, country?: string|null,
  *   town_id?: number|null, region_id?: number|null, country_id?: number|null}} Place unnamed on the open sea
  * @typedef {{id: number, name: string, size: number, format: string|null, width: number,
- *   height: number, taken_at: string|null, modified_at: string, camera: string|null, place: Place|null,
+ *   height: number, taken_at: string|null, inferred_date?: string|null, modified_at: string, camera: string|null, place: Place|null,
  *   date_precision?: "month"|"year", duration?: number|null, tags: string[],
  *   colours: string[], keywords: string[], group: number|null, sharpness: number,
  *   sha256: string, rating: number, quality: Quality|null,

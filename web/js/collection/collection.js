@@ -1,5 +1,6 @@
 // The result as the user edits it: groups that are renamed, changed, merged, cut anew, and undone.
 
+import { knownDate, startOf } from "../insight/dates.js";
 import { readAnswer } from "./answer.js";
 import { Cutter } from "./cuts.js";
 import { editedDocument } from "./document.js";
@@ -208,10 +209,10 @@ export class Collection extends EventTarget {
     return this.clusters.find((group) => group.key === key) ?? null;
   }
 
-  /** @returns {string} when the newest photo of a group was taken; "" if none says */
+  /** @returns {string} when an event began, or the newest photo of another group was taken; "" if none says */
   dateOf({ ids }) {
-    return this.datesOf(ids)
-      .reduce((last, date) => (date > last ? date : last));
+    return this.byEvent ? startOf(ids.map((id) => this.#recordOf(id)))
+      : this.datesOf(ids).reduce((last, date) => (date > last ? date : last));
   }
 
   /** @returns {string|null} the key of the group that an image is in */
@@ -348,14 +349,18 @@ export class Collection extends EventTarget {
 
   /** The first and the last photo of an event, which its title depends on; none for other groups. */
   endsOf(ids) {
-    const dates = this.answer.strategy === "events" ? this.datesOf(ids) : [];
+    const dates = this.answer.strategy === "events" ? ids.map((id) => this.#recordOf(id).taken_at) : [];
     const sorted = dates.filter(Boolean).sort();
     return sorted.length > 0 ? [sorted[0], sorted.at(-1)].map((date) => ids[dates.indexOf(date)]) : [];
   }
 
   /** @returns {string[]} when each image was taken; "" where it does not say */
   datesOf(ids) {
-    return ids.map((id) => this.answer.images[this.#answer.rows.get(id)].taken_at ?? "");
+    return ids.map((id) => knownDate(this.#recordOf(id)));
+  }
+
+  #recordOf(id) {
+    return this.answer.images[this.#answer.rows.get(id)];
   }
 
   /** @returns {import("./texts.js").Saved} the descriptions, to be saved beside the journal */

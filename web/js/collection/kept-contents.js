@@ -3,6 +3,7 @@
 // loaded on demand, and exports. KeptCollection adds everything that changes it.
 
 import * as api from "../api/collections.js";
+import { knownDate } from "../insight/dates.js";
 import { isByCategory } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { groupKeysOf, isFavourite } from "./kept-state.js";
@@ -240,21 +241,22 @@ export class KeptContents extends EventTarget {
       .filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
   }
 
-  /** The date of a group's newest photo, or "". @param {KeptGroup} group */
-  dateOf({ date }) {
-    return date;
+  /** When an event began, or the date of another group's newest photo; or "". @param {KeptGroup} group */
+  dateOf({ began, date }) {
+    return this.byEvent ? began : date;
   }
 
   /** Capture dates; "" if unknown or not loaded. @param {string[]} ids */
   datesOf(ids) {
-    return ids.map((id) => this.images.get(id).record?.taken_at ?? "");
+    return ids.map((id) => knownDate(this.images.get(id).record ?? {}));
   }
 
   /** An image's details, or null. @param {string} id */
   image(id) {
     const record = this.images.get(id).record;
     return !this.#groupKeys.has(id) ? null : { id: record?.name ?? id, format: record?.format,
-      taken_at: record?.taken_at, date_precision: record?.date_precision, width: record?.width, height: record?.height,
+      taken_at: record?.taken_at, date_precision: record?.date_precision, inferred_date: record?.inferred_date,
+      width: record?.width, height: record?.height,
       duration: record?.duration ?? undefined, camera: record?.camera, place: record?.place, quality: record?.quality,
       nearest: this.#nearest.get(id) ?? null, copies: [], description: this.#described.texts.get(id) ?? "" };
   }

@@ -6,14 +6,14 @@ import { makeGroup } from "./group.js";
 /**
  * @typedef {import("../api/collections.js").Group} ServerGroup
  * @typedef {import("../api/collections.js").MadeDecision} MadeDecision
- * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, date: string,
+ * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, began: string, date: string,
  *   theme: string|null}} KeptGroup
  * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string}} Action
  */
 
 /** @type {(group: ServerGroup) => KeptGroup} */
 export function readGroup({ id, name, named_by_user: renamed, images, flagged, cover, members, hidden, pinned, score,
-  last_taken_at: date, theme, broad }) {
+  first_taken_at: began, last_taken_at: date, theme, broad }) {
   const group = makeGroup({
     key: String(id),
     ids: members.map(String),
@@ -24,7 +24,7 @@ export function readGroup({ id, name, named_by_user: renamed, images, flagged, c
     representatives: [String(cover)],
     flagged: new Set(members.slice(flagged ? images - flagged : members.length).map(String)),
   });
-  return Object.freeze({ ...group, hidden, pinned, date: date ?? "", theme: theme ?? null });
+  return Object.freeze({ ...group, hidden, pinned, began: began ?? "", date: date ?? "", theme: theme ?? null });
 }
 
 /** Maps each image to its group's key, or null. */

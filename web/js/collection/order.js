@@ -28,19 +28,14 @@ export function inOrder(groups, order, dateOf) {
 }
 
 /**
- * An undated photo follows the file before it, as on the timeline.
+ * Photos of the same date are in the order of their files, and undated ones come last, as on the timeline.
  * @param {string[]} ids
  * @param {string[]} dates ISO 8601, or ""
  * @param {string[]} paths
  */
 export function oldestFirst(ids, dates, paths) {
-  const photos = ids.map((id, index) => ({ id, time: Date.parse(`${dates[index]}Z`),
-    key: paths[index].replace(/\d+/g, (digits) => digits.padStart(20, "0")) }))
-    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
-  let last = photos.find(({ time }) => !Number.isNaN(time))?.time ?? 0;
-  for (const photo of photos) {
-    last = Number.isNaN(photo.time) ? last : photo.time;
-    photo.time = last;
-  }
-  return photos.sort((a, b) => a.time - b.time).map(({ id }) => id);
+  /** @type {(path: string) => string} */
+  const padded = (path) => path.replace(/\d+/g, (digits) => digits.padStart(20, "0"));
+  return ids.map((id, index) => ({ id, key: `${dates[index] || "~"} ${padded(paths[index])}` }))
+    .sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key)).map(({ id }) => id);
 }

@@ -2,40 +2,20 @@
 // Folder names of events, which sort by date: "2025-07-12 Lisbon". The same rules as the command
 // line's (src/exports/folder_plan.h).
 
-import { knownDate } from "../insight/dates.js";
+import { startOf } from "../insight/dates.js";
 import { prefixedName, UNCLUSTERED } from "./folder-names.js";
 
 /**
- * @typedef {{taken_at?: string|null, date_precision?: "month"|"year",
- *   camera?: string|null, latitude?: number, place?: object|null}} Photo
+ * @typedef {import("../insight/dates.js").Photo} Photo
  * @typedef {{title: string, photos: Photo[]}} Event
  */
 
 const UNDATED = "undated";
 const UNDATED_TITLES = ["Undated", "Sem data", "Sin fecha"];
-const MAX_STRAY_MS = 31 * 24 * 3600 * 1000;
 const MONTHS = ["en", "pt", "es"].flatMap((language) => Array.from({ length: 12 }, (_, month) =>
   new Date(2000, month, 15).toLocaleString(language, { month: "long" })));
 // "Lisbon, 12-16 July 2025" or "Christmas 2025", perhaps with a time and a number that tell equal titles apart.
 const DATE = new RegExp(`(?:(?:^|, )(?=\\d|(?:${MONTHS.join("|")})[ -])[^,]*| )\\d{4}(?:, \\d\\d:\\d\\d)?(?: \\(\\d+\\))?$`, "i");
-
-/**
- * An event's start, as in ica_period_find(): "2025-07-12T10:05"; "" without a date.
- * @type {(photos: Photo[]) => string}
- */
-function startOf(photos) {
-  const dated = photos.filter((photo) => !photo.date_precision).flatMap(({ taken_at: date, camera, latitude, place }) => {
-    const reliability = place || latitude !== undefined ? 2 : Number(Boolean(camera));
-    const time = Date.parse(`${reliability ? date : date?.replace("T00:00:00", "T12:00:00")}Z`);
-    return Number.isNaN(time) ? [] : [{ time, reliability }];
-  }).sort((a, b) => a.time - b.time);
-  if (dated.length === 0) {
-    return photos.map(knownDate).filter(Boolean).sort()[0] ?? "";
-  }
-  const core = dated.reduce((best, one) => (one.reliability > best.reliability ? one : best));
-  const { time } = dated.find((one) => one.time >= core.time - MAX_STRAY_MS) ?? core;
-  return new Date(time).toISOString().slice(0, 16);
-}
 
 /** A number at the end of a user's own name stays, unless it is the event's year. @type {(title: string, start: string) => string} */
 export function withoutDate(title, start) {

@@ -2,8 +2,34 @@
 // Dates of photos, of which only the year or the month may be known. No DOM.
 
 /**
- * The known part of a photo's date: "1978", "1979-06" or "2025-07-12T10:05:00".
- * @param {{taken_at?: string|null, date_precision?: "month"|"year"}} photo
+ * @typedef {{taken_at?: string|null, date_precision?: "month"|"year", inferred_date?: string|null,
+ *   camera?: string|null, latitude?: number, place?: object|null}} Photo
  */
-export const knownDate = ({ taken_at: date, date_precision: precision }) =>
-  date?.slice(0, precision && { year: 4, month: 7 }[precision]) ?? "";
+
+const MAX_STRAY_MS = 31 * 24 * 3600 * 1000;
+
+/**
+ * A photo's one date, its own or the one that the server inferred, as far as it is known:
+ * "1978", "1979-06" or "2025-07-12T10:05:00".
+ * @param {Photo} photo
+ */
+export const knownDate = ({ taken_at: date, date_precision: precision, inferred_date: inferred }) =>
+  inferred ?? date?.slice(0, precision && { year: 4, month: 7 }[precision]) ?? "";
+
+/**
+ * An event's start, as in ica_period_find(): "2025-07-12T10:05"; "" without a date.
+ * @type {(photos: Photo[]) => string}
+ */
+export function startOf(photos) {
+  const dated = photos.filter((photo) => !photo.date_precision).flatMap(({ taken_at: date, camera, latitude, place }) => {
+    const reliability = place || latitude !== undefined ? 2 : Number(Boolean(camera));
+    const time = Date.parse(`${reliability ? date : date?.replace("T00:00:00", "T12:00:00")}Z`);
+    return Number.isNaN(time) ? [] : [{ time, reliability }];
+  }).sort((a, b) => a.time - b.time);
+  if (dated.length === 0) {
+    return photos.map(knownDate).filter(Boolean).sort()[0] ?? "";
+  }
+  const core = dated.reduce((best, one) => (one.reliability > best.reliability ? one : best));
+  const { time } = dated.find((one) => one.time >= core.time - MAX_STRAY_MS) ?? core;
+  return new Date(time).toISOString().slice(0, 16);
+}

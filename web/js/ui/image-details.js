@@ -1,9 +1,10 @@
 // What is known of one photo: its file, its group, and where else it might belong.
 
-import { formatLength, formatNumber, formatSize, language, t } from "../i18n.js";
+import { dateLocale, formatLength, formatNumber, formatSize, language, t } from "../i18n.js";
 import { knownDate } from "../insight/dates.js";
 import { coordinatesOf, filterOfPlace, nameOfPlace } from "../insight/places.js";
 import { flagsWithScores } from "../insight/quality.js";
+import { formatPeriod } from "../insight/timeline.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
@@ -13,6 +14,9 @@ const UNUSUAL_SCORE = 0.6;
 const percent = (share) => formatNumber(share, { style: "percent", maximumFractionDigits: 0 });
 
 function dateOf(image, file) {
+  if (image.inferred_date) {
+    return ["lightbox.inferred", formatPeriod(image.inferred_date.slice(0, "2025-07-12".length), "full", dateLocale())];
+  }
   if (image.date_precision) {
     return ["lightbox.taken", knownDate(image)];
   }

@@ -9,10 +9,18 @@ struct writer {
     const struct ica_result *result;
     const struct ica_report_options *options;
     struct ica_contents contents;
+    struct ica_scratch memory;
+    const struct ica_capture *captures;
     struct ica_buffer *out;
     struct ica_error *err;
     enum ica_status status; /* of the first failure; nothing is written after one */
 };
+
+static enum ica_status find_dates(struct writer *writer)
+{
+    writer->captures = ica_result_captures(writer->result, &writer->memory);
+    return writer->captures ? ICA_OK : ica_error_nomem(writer->err, "the dates of the images");
+}
 
 static void text(struct writer *writer, const char *s)
 {
@@ -33,7 +41,7 @@ static void value(struct writer *writer, json_t *json)
 
 static json_t *cluster(const struct writer *writer, size_t i)
 {
-    return ica_json_cluster(writer->result, i, writer->options->name_is_text);
+    return ica_json_cluster(writer->result, writer->captures, i, writer->options->name_is_text);
 }
 
 static json_t *theme(const struct writer *writer, size_t i)
@@ -43,7 +51,7 @@ static json_t *theme(const struct writer *writer, size_t i)
 
 static json_t *image(const struct writer *writer, size_t i)
 {
-    return ica_json_image(writer->result, i, writer->options->thumbnails);
+    return ica_json_image(writer->result, writer->captures, i, writer->options->thumbnails);
 }
 
 static json_t *error(const struct writer *writer, size_t i)
@@ -130,6 +138,7 @@ static enum ica_status write_json(const struct ica_result *result,
 {
     struct writer writer = {.result = result, .options = options, .out = out, .err = err};
     writer.status = ica_contents_list(result, &writer.contents, err);
+    writer.status = writer.status ? writer.status : find_dates(&writer);
     text(&writer, "{");
     if (writer.contents.n_themes > 0) {
         list(&writer, "themes", writer.contents.n_themes, theme);
@@ -167,6 +176,7 @@ static enum ica_status write_json(const struct ica_result *result,
     member(&writer, "timings", ica_json_timings(&result->timings));
     text(&writer, "}\n");
     ica_contents_clear(&writer.contents);
+    ica_scratch_clear(&writer.memory);
     return writer.status;
 }
 
@@ -195,10 +205,11 @@ static enum ica_status write_ndjson(const struct ica_result *result,
                                     struct ica_buffer *out, struct ica_error *err)
 {
     struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    writer.status = find_dates(&writer);
     for (size_t i = 0; i < result->n_images && !writer.status; i++) {
         const struct ica_description *description =
             &result->descriptions[result->clustering.memberships[i].cluster];
-        json_t *line = ica_json_image(result, i, false);
+        json_t *line = ica_json_image(result, writer.captures, i, false);
         value(&writer, complete(line, description, &result->model));
         text(&writer, "\n");
     }
@@ -206,6 +217,7 @@ static enum ica_status write_ndjson(const struct ica_result *result,
         value(&writer, ica_json_error(result, e));
         text(&writer, "\n");
     }
+    ica_scratch_clear(&writer.memory);
     return writer.status;
 }
 

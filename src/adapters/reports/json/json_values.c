@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "domain/best_copy.h"
 #include "domain/events/period.h"
+#include "domain/events/photo_dates.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_notes.h"
@@ -87,29 +88,17 @@ static json_t *with_member(json_t *json, const char *name, json_t *value)
 }
 
 /* Add the date range of an event; null for the undated images. */
-static json_t *with_dates(json_t *json, const struct ica_result *result,
+static json_t *with_dates(json_t *json, const struct ica_capture captures[],
                           const struct ica_cluster *cluster)
 {
-    struct ica_capture *captures = ica_array_new(cluster->n_members, sizeof *captures);
-    size_t *members = ica_array_new(cluster->n_members, sizeof *members);
     struct ica_period period;
     char first[ICA_TAKEN_AT_SIZE] = "";
     char last[ICA_TAKEN_AT_SIZE] = "";
-    if (!captures || !members) {
-        json_decref(json);
-        json = NULL;
-    }
-    for (size_t m = 0; m < cluster->n_members && json; m++) {
-        captures[m] = ica_capture_of(&result->images[cluster->members[m]].info);
-        members[m] = m;
-    }
-    if (json && !cluster->unclustered &&
-        ica_period_find(captures, members, cluster->n_members, &period)) {
+    if (!cluster->unclustered &&
+        ica_period_find(captures, cluster->members, cluster->n_members, &period)) {
         ica_clock_write(period.start_s, true, first);
         ica_clock_write(period.end_s, true, last);
     }
-    free(captures);
-    free(members);
     json = with_member(json, "first_taken_at", *first ? json_string(first) : json_null());
     return with_member(json, "last_taken_at", *last ? json_string(last) : json_null());
 }
@@ -136,7 +125,8 @@ json_t *ica_json_theme(const struct ica_listed_theme *theme)
     return json_pack("{s:s, s:o}", "description", theme->name, "clusters", clusters);
 }
 
-json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is_text)
+json_t *ica_json_cluster(const struct ica_result *result, const struct ica_capture captures[],
+                         size_t c, bool name_is_text)
 {
     const struct ica_cluster *cluster = &result->clustering.clusters[c];
     const struct ica_description *description = &result->descriptions[c];
@@ -160,7 +150,7 @@ json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is
         "evidence", evidence_list(description));
     json = with_member(json, "suggestions", ica_json_suggestions(description));
     json = with_group(json, result, c);
-    return ica_clustering_has_events(&result->clustering) ? with_dates(json, result, cluster)
+    return ica_clustering_has_events(&result->clustering) ? with_dates(json, captures, cluster)
                                                           : json;
 }
 
@@ -226,7 +216,8 @@ static json_t *with_facts(json_t *json, const struct ica_result_image *image,
     return json;
 }
 
-json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail)
+json_t *ica_json_image(const struct ica_result *result, const struct ica_capture captures[],
+                       size_t i, bool thumbnail)
 {
     const struct ica_result_image *image = &result->images[i];
     const struct ica_membership *membership = &result->clustering.memberships[i];
@@ -249,9 +240,15 @@ json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail
     json = with_member(json, "tags", tags_of(result, i));
     json = with_member(json, "quality", ica_json_quality(&image->quality));
     json = with_facts(json, image, result->language);
+    const struct ica_capture own = ica_capture_of(&image->info);
     const char *precision = ica_date_precision_name(image->info.taken_at);
     if (precision) {
         json = with_member(json, "date_precision", json_string(precision));
+    }
+    if (captures[i].has_date && !ica_capture_is_dated(&own)) {
+        char date[ICA_TAKEN_AT_SIZE];
+        ica_capture_write_date(&captures[i], date);
+        json = with_member(json, "inferred_date", json_string(date));
     }
     if (image->info.duration_ms) {
         json = with_member(json, "duration", ica_json_duration(&image->info));

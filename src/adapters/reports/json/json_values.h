@@ -9,18 +9,22 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "domain/events/capture.h"
 #include "domain/result.h"
 #include "domain/themes/contents.h"
 
-/* {"name", "image_ids", "description", ...} of cluster `c`. */
-json_t *ica_json_cluster(const struct ica_result *result, size_t c, bool name_is_text);
+/* {"name", "image_ids", "description", ...} of cluster `c`. The `captures` are those of
+ * ica_result_captures(). */
+json_t *ica_json_cluster(const struct ica_result *result, const struct ica_capture captures[],
+                         size_t c, bool name_is_text);
 
 /* {"description", "clusters": [number, ...]} */
 json_t *ica_json_theme(const struct ica_listed_theme *theme);
 
 /* {"id", "cluster", "probability", ...} of image `i`; with its thumbnail if that is wanted and
  * there is one. */
-json_t *ica_json_image(const struct ica_result *result, size_t i, bool thumbnail);
+json_t *ica_json_image(const struct ica_result *result, const struct ica_capture captures[],
+                       size_t i, bool thumbnail);
 
 /* [id, ...] of set `s` of the near-duplicates. */
 json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s);

@@ -3,7 +3,6 @@
 #include "application/collections/search/catalogue_cache.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 void ica_shared_catalogue_release(struct ica_shared_catalogue *catalogue)
 {
@@ -32,10 +31,7 @@ enum ica_status ica_catalogue_cache_refresh(struct ica_catalogue_cache *cache,
                                             struct ica_error *err)
 {
     const struct ica_collection *now = &reader->collection;
-    const struct ica_collection *cached = cache->last ? &cache->last->collection : NULL;
-    /* While an update runs, images arrive without a new revision. */
-    if (cached && strcmp(cached->id, now->id) == 0 &&
-        cached->images_revision == now->images_revision && cached->n_images == now->n_images) {
+    if (cache->last && ica_collection_has_same_images(&cache->last->collection, now)) {
         return ICA_OK;
     }
     ica_shared_catalogue_release(cache->last);

@@ -3,6 +3,7 @@
 
 import { ask, pathOf } from "../../api/collections.js";
 import { formatLength, plural, t } from "../../i18n.js";
+import { knownDate } from "../../insight/dates.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -68,7 +69,7 @@ export class PeopleView extends CollectionView {
     [{ faces: this.#faces }, this.#images] = !this.#person ? [{ faces: [] }, []]
       : await Promise.all([ask(`${pathOf(id, "faces")}?person=${person}`, how), this.client.allImages(id, { person }, how)]);
     this.#images = this.#images.filter((image) => this.whole.has(String(image.id)))
-      .sort((a, b) => (b.taken_at ?? "").localeCompare(a.taken_at ?? ""));
+      .sort((a, b) => knownDate(b).localeCompare(knownDate(a)));
     this.selection.clear();
   }
 

@@ -9,6 +9,7 @@
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "base/memory.h"
 #include "domain/events/period.h"
+#include "domain/events/photo_dates.h"
 
 #define COLUMNS                                                                                    \
     "SELECT number, coalesce(group_id, -1), coalesce(position, -1), found_position, taken_at, "    \
@@ -223,6 +224,35 @@ static struct dates event_date_range(const struct ica_capture captures[],
     return dates;
 }
 
+static enum ica_status add_date(void *dates, struct ica_statement *row, struct ica_error *err)
+{
+    struct ica_image_row read;
+    return ica_collection_read_image(row, &read) && !read.image.problem
+               ? ica_photo_dates_add(dates, read.image.number, read.image.path, &read.image.info,
+                                     err)
+               : ICA_OK;
+}
+
+/* A missing date is inferred from all images, of which the rows may be only a few. */
+static enum ica_status infer_dates(const struct ica_assignment_rows *rows,
+                                   struct ica_capture captures[], struct ica_error *err)
+{
+    const struct ica_sql sql = {ICA_SQL_SELECT_IMAGE
+                                " FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
+                                " ORDER BY number",
+                                rows->collection,
+                                {0}};
+    struct ica_photo_dates dates = {0};
+    enum ica_status status = ica_sql_stream(rows->database, &sql, add_date, &dates, err);
+    status = status ? status : ica_photo_dates_infer(&dates, err);
+    for (size_t i = 0; i < rows->n && !status; i++) {
+        captures[i] = ica_photo_dates_find(&dates, rows->items[i].image);
+        captures[i].album = NULL;
+    }
+    ica_photo_dates_clear(&dates);
+    return status;
+}
+
 /* Collect the metadata that shows how reliable each row's date is; `*out` stays NULL unless the
  * groups are events. */
 static enum ica_status make_captures(const struct ica_assignment_rows *rows,
@@ -242,6 +272,9 @@ static enum ica_status make_captures(const struct ica_assignment_rows *rows,
                                           row->has_camera ? ICA_DATE_TAKEN : ICA_DATE_CHANGED};
         memcpy(info.taken_at, row->taken_at, sizeof info.taken_at);
         (*out)[i] = ica_capture_of(&info);
+        if (!ica_capture_is_dated(&(*out)[i])) {
+            return infer_dates(rows, *out, err);
+        }
     }
     return *out ? ICA_OK : ica_error_nomem(err, "the groups");
 }
