@@ -435,7 +435,7 @@ export interface components {
             }[];
         };
         ExportFiles: {
-            /** @description The screenshots and documents that are in a group of photos from other folders. They may be private. */
+            /** @description The screenshots and documents that are in a group of photos from other folders, if there are any. They may be private. */
             screenshots?: number[];
             /** @description Present if `files` includes any of `screenshots`. */
             warning?: string;
@@ -982,6 +982,8 @@ export interface components {
                 changed: boolean;
                 /** @description It is suggested, but is in an album that the kept shot is not in, or the reverse. */
                 album?: boolean;
+                /** @description For a copy that is suggested to stay beside the best one: what it has that the best lacks. */
+                differences?: ("look" | "raw" | "edit" | "frame" | "resolution" | "format" | "size" | "content" | "date" | "camera" | "place" | "marks" | "notes" | "companions" | "split" | "link")[];
                 /** @description All but `video` protect a shot from being suggested. */
                 traits: ("chosen" | "described" | "edited" | "series" | "video" | "library")[];
             }[];

@@ -22,6 +22,29 @@
 #define BLURRED       0.4 /* below this share of another copy's sharpness, a copy is blurred */
 #define SAME_PLACE_KM 0.005 /* formats round coordinates differently */
 
+const struct ica_choice ica_copy_differences[] = {{"look", ICA_DIFFERS_LOOK},
+                                                  {"raw", ICA_DIFFERS_RAW},
+                                                  {"edit", ICA_DIFFERS_EDIT},
+                                                  {"frame", ICA_DIFFERS_FRAME},
+                                                  {"resolution", ICA_DIFFERS_RESOLUTION},
+                                                  {"format", ICA_DIFFERS_FORMAT},
+                                                  {"size", ICA_DIFFERS_SIZE},
+                                                  {"content", ICA_DIFFERS_CONTENT},
+                                                  {"date", ICA_DIFFERS_DATE},
+                                                  {"camera", ICA_DIFFERS_CAMERA},
+                                                  {"place", ICA_DIFFERS_PLACE},
+                                                  {"marks", ICA_DIFFERS_MARKS},
+                                                  {"notes", ICA_DIFFERS_NOTES},
+                                                  {"companions", ICA_DIFFERS_COMPANIONS},
+                                                  {"split", ICA_DIFFERS_SPLIT},
+                                                  {"link", ICA_DIFFERS_LINK},
+                                                  {0}};
+
+static unsigned bit_if(bool condition, enum ica_copy_difference difference)
+{
+    return condition ? (unsigned)difference : 0;
+}
+
 static bool are_identical(const struct ica_result_image *a, const struct ica_result_image *b)
 {
     return *a->sha256 && strcmp(a->sha256, b->sha256) == 0;
@@ -90,11 +113,18 @@ static bool are_frames(const struct ica_result_image *a, const struct ica_result
            ica_photo_names_are_serial(path_of(a), path_of(b));
 }
 
+static unsigned version_differences(const struct ica_result_image *a,
+                                    const struct ica_result_image *b)
+{
+    return bit_if(a->copy.look != b->copy.look, ICA_DIFFERS_LOOK) |
+           bit_if(copy_is_raw(a) || copy_is_raw(b), ICA_DIFFERS_RAW) |
+           bit_if(copy_is_edit(a) || copy_is_edit(b), ICA_DIFFERS_EDIT) |
+           bit_if(are_frames(a, b), ICA_DIFFERS_FRAME);
+}
+
 bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b)
 {
-    return !are_identical(a, b) &&
-           (a->copy.look != b->copy.look || copy_is_raw(a) || copy_is_raw(b) || copy_is_edit(a) ||
-            copy_is_edit(b) || are_frames(a, b));
+    return !are_identical(a, b) && version_differences(a, b);
 }
 
 /* ---- Metadata and related files ---- */
@@ -130,15 +160,26 @@ static bool has_date(const struct ica_image_info *a, const struct ica_image_info
            (*a->taken_at && a->facts.date_kind > b->facts.date_kind);
 }
 
-/* Whether `a` has the date, camera, lens, place, stars, traits and notes that `b` has. */
-static bool copy_has_metadata_of(const struct ica_result_image *a, const struct ica_result_image *b)
+/* The metadata of `b` that `a` lacks. */
+static unsigned metadata_differences(const struct ica_result_image *a,
+                                     const struct ica_result_image *b)
 {
     const struct ica_photo_facts *x = &a->info.facts;
     const struct ica_photo_facts *y = &b->info.facts;
-    return has_date(&a->info, &b->info) && has_text(x->camera, y->camera) &&
-           has_text(x->lens, y->lens) && (y->rating == 0 || x->rating == y->rating) &&
-           (!y->has_place || ica_photo_distance_km(x, y->latitude, y->longitude) < SAME_PLACE_KM) &&
-           (y->traits & ~x->traits) == 0 && has_notes(a->notes, b->notes);
+    unsigned traits = y->traits & ~x->traits;
+    bool has_place =
+        !y->has_place || ica_photo_distance_km(x, y->latitude, y->longitude) < SAME_PLACE_KM;
+    return bit_if(!has_date(&a->info, &b->info), ICA_DIFFERS_DATE) |
+           bit_if(!has_text(x->camera, y->camera) || !has_text(x->lens, y->lens),
+                  ICA_DIFFERS_CAMERA) |
+           bit_if(!has_place, ICA_DIFFERS_PLACE) |
+           bit_if((y->rating != 0 && x->rating != y->rating) || (traits & ICA_TRAIT_CHOSEN),
+                  ICA_DIFFERS_MARKS) |
+           bit_if(!has_notes(a->notes, b->notes) || (traits & ICA_TRAIT_DESCRIBED),
+                  ICA_DIFFERS_NOTES) |
+           bit_if(traits & ICA_TRAIT_EDITED, ICA_DIFFERS_EDIT) |
+           bit_if(traits & ICA_TRAIT_SERIES, ICA_DIFFERS_FRAME) |
+           bit_if(traits & ICA_TRAIT_VIDEO, ICA_DIFFERS_CONTENT);
 }
 
 /* Whether `a` has an identical related file for each one of `b`. Annotations refer to their image
@@ -184,12 +225,18 @@ static bool has_format_for(const struct ica_result_image *a, const struct ica_re
 
 /* A larger file may be less compressed. Videos, embedded or not, and other unseen content are not
  * compared in full, so they are replaced only by identical files. */
-static bool has_picture_of(const struct ica_result_image *a, const struct ica_result_image *b)
+static unsigned picture_differences(const struct ica_result_image *a,
+                                    const struct ica_result_image *b)
 {
-    return !ica_copies_are_versions(a, b) && !a->info.incomplete && pixels_of(a) >= pixels_of(b) &&
-           !copy_is_sharper(b, a) && has_format_for(a, b) && a->file_bytes >= b->file_bytes &&
-           !(b->info.facts.traits & ICA_TRAIT_VIDEO) && !a->info.duration_ms &&
-           !b->info.duration_ms && !(b->copy.unseen & (ICA_UNSEEN_MORE | ~a->copy.unseen));
+    bool has_video =
+        (b->info.facts.traits & ICA_TRAIT_VIDEO) || a->info.duration_ms || b->info.duration_ms;
+    return version_differences(a, b) |
+           bit_if(a->info.incomplete || pixels_of(a) < pixels_of(b) || copy_is_sharper(b, a),
+                  ICA_DIFFERS_RESOLUTION) |
+           bit_if(!has_format_for(a, b), ICA_DIFFERS_FORMAT) |
+           bit_if(a->file_bytes < b->file_bytes, ICA_DIFFERS_SIZE) |
+           bit_if(has_video || (b->copy.unseen & (ICA_UNSEEN_MORE | ~a->copy.unseen)),
+                  ICA_DIFFERS_CONTENT);
 }
 
 static bool share_folder(const char *a, const char *b)
@@ -198,12 +245,19 @@ static bool share_folder(const char *a, const char *b)
     return strncmp(a, b, length) == 0 && !strchr(b + length, '/');
 }
 
-/* A test set must not shrink because a picture has leaked from it: the training copy goes. */
+/* What is lost if `a` stays and `b` goes. A test set must not shrink because a picture has leaked
+ * from it: the training copy goes. */
+static unsigned differences(const struct ica_result_image *a, const struct ica_result_image *b)
+{
+    return (are_identical(a, b) ? 0 : picture_differences(a, b)) | metadata_differences(a, b) |
+           bit_if(!copy_has_companions_of(a, b), ICA_DIFFERS_COMPANIONS) |
+           bit_if(b->copy.is_favourite, ICA_DIFFERS_MARKS) |
+           bit_if(b->copy.is_held_out && !share_folder(path_of(a), path_of(b)), ICA_DIFFERS_SPLIT);
+}
+
 bool ica_copy_replaces(const struct ica_result_image *a, const struct ica_result_image *b)
 {
-    return (are_identical(a, b) || has_picture_of(a, b)) && copy_has_metadata_of(a, b) &&
-           copy_has_companions_of(a, b) && !b->copy.is_favourite &&
-           (!b->copy.is_held_out || share_folder(path_of(a), path_of(b)));
+    return differences(a, b) == 0;
 }
 
 /* ---- Choosing ---- */
@@ -268,7 +322,7 @@ static bool is_better(enum ica_merit merit, const struct ica_result_image *a,
     case ICA_MERIT_DATE:
         return *a->info.taken_at && !*b->info.taken_at;
     case ICA_MERIT_METADATA:
-        return copy_has_metadata_of(a, b) && !copy_has_metadata_of(b, a);
+        return !metadata_differences(a, b) && metadata_differences(b, a);
     case ICA_MERIT_COMPANIONS:
         return copy_has_companions_of(a, b) && !copy_has_companions_of(b, a);
     default:
@@ -415,9 +469,10 @@ static void follow_choice(const struct copy_set *set)
         others = image->copy.is_chosen && is_reliable(image) ? spare_for(set->rows[m]) : others;
     }
     for (size_t m = 0; m < set->n; m++) {
-        set->fates[m] = member(set, m)->copy.is_chosen ? (struct ica_copy_fate){ICA_COPY_CHOSEN, 0}
-                        : all_intact                   ? others
-                                     : (struct ica_copy_fate){ICA_COPY_UNCONFIRMED, 0};
+        set->fates[m] = member(set, m)->copy.is_chosen
+                            ? (struct ica_copy_fate){.verdict = ICA_COPY_CHOSEN}
+                        : all_intact ? others
+                                     : (struct ica_copy_fate){.verdict = ICA_COPY_UNCONFIRMED};
     }
 }
 
@@ -449,6 +504,10 @@ static void suggest(const struct copy_set *set, size_t best)
                                                           : is_favourite       ? ICA_COPY_CHOSEN
                                                           : is_version         ? ICA_COPY_VERSION
                                                                                : ICA_COPY_UNIQUE};
+        /* Any other difference explains a larger file. */
+        unsigned all = set->rows[m] == best ? 0 : differences(&set->images[best], member(set, m));
+        set->fates[m].differences =
+            all == ICA_DIFFERS_SIZE ? all : all & ~(unsigned)ICA_DIFFERS_SIZE;
     }
     for (size_t m = 0; m < set->n; m++) {
         if (set->rows[m] != best) {
@@ -498,6 +557,7 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
             fates[m].verdict = ICA_COPY_IN_LIBRARY;
         } else if (fates[m].verdict == ICA_COPY_SPARE && is_linked(&set, m)) {
             fates[m].verdict = ICA_COPY_LINKED;
+            fates[m].differences = ICA_DIFFERS_LINK;
         }
     }
 }

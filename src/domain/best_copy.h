@@ -3,6 +3,7 @@
 #ifndef ICA_DOMAIN_BEST_COPY_H
 #define ICA_DOMAIN_BEST_COPY_H
 
+#include "base/choice.h"
 #include "domain/image/miniature.h"
 #include "domain/result.h"
 
@@ -16,6 +17,29 @@ void ica_copies_find_looks(struct ica_result *result, const struct ica_miniature
 /* Whether they are different versions of a photo: raw and developed, original and edited, or
  * frames of a burst. */
 bool ica_copies_are_versions(const struct ica_result_image *a, const struct ica_result_image *b);
+
+/* What a copy has that another one lacks; a bit each. */
+enum ica_copy_difference {
+    ICA_DIFFERS_LOOK = 1 << 0,
+    ICA_DIFFERS_RAW = 1 << 1,
+    ICA_DIFFERS_EDIT = 1 << 2,
+    ICA_DIFFERS_FRAME = 1 << 3,
+    ICA_DIFFERS_RESOLUTION = 1 << 4,
+    ICA_DIFFERS_FORMAT = 1 << 5,
+    ICA_DIFFERS_SIZE = 1 << 6,
+    ICA_DIFFERS_CONTENT = 1 << 7,
+    ICA_DIFFERS_DATE = 1 << 8,
+    ICA_DIFFERS_CAMERA = 1 << 9,
+    ICA_DIFFERS_PLACE = 1 << 10,
+    ICA_DIFFERS_MARKS = 1 << 11,
+    ICA_DIFFERS_NOTES = 1 << 12,
+    ICA_DIFFERS_COMPANIONS = 1 << 13,
+    ICA_DIFFERS_SPLIT = 1 << 14,
+    ICA_DIFFERS_LINK = 1 << 15,
+};
+
+/* The names used in reports, in the order of the bits: "look", ... */
+extern const struct ica_choice ica_copy_differences[];
 
 /* Whether nothing is lost if `a` stays and `b` goes, provided both are still on the disk. Clean-up,
  * the lists of duplicates and dataset exports all decide by this. */
@@ -62,7 +86,8 @@ struct ica_copy_fate {
         ICA_COPY_UNCONFIRMED, /* a chosen copy is changed or missing on disk */
         ICA_COPY_SPARE,
     } verdict;
-    size_t instead; /* for a spare copy: the row of a kept copy that is on disk */
+    size_t instead;       /* for a spare copy: the row of a kept copy that is on disk */
+    unsigned differences; /* for one that stays beside the best: enum ica_copy_difference */
 };
 
 /* Fill in a fate for each member of set `s`, in their order. With `follows_choice`, copies that a

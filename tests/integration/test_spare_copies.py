@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A copy is spare only if the kept file has all of it, and other programs' libraries are read-only."""
+import datetime
 import json
 import math
 import os
@@ -8,6 +9,7 @@ import struct
 import zlib
 
 import server as support
+from camera_roll import PHONE, with_exif
 from collection_server import CollectionTest
 from planted_dataset import files_in
 
@@ -62,6 +64,18 @@ class SpareCopies(CollectionTest):
         self.command("clean-up", "photos", "--accept", "duplicates")
         self.command("clean-up", "photos", "--move-to", self.out)
         self.assertEqual(set(files_in(self.out)) - {".image-cluster-ai.moves"}, set(spare))
+
+    def test_the_difference_between_two_kept_copies_is_named(self):
+        self.add({name: with_exif(SAMPLES[0], datetime.datetime(2024, 5, day, 12), PHONE, None) for name, day in (("a.jpg", 1), ("b.jpg", 2))})
+        self.assertIn("keep  b.jpg (its own capture date)\n", self.command("duplicates", "photos"))
+        rows = json.loads(self.command("duplicates", "photos", "-f", "json"))["images"]
+        self.assertEqual({row["path"]: row["differences"] for row in rows}, {"a.jpg": [], "b.jpg": ["date"]})
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            for _ in ("computed", "stored"):
+                shots = server.get(path + "/clean-up/review")["questions"][0]["shots"]
+                self.assertEqual(sorted((shot["keep"], shot["differences"]) for shot in shots), [(True, []), (True, ["date"])])
 
     def test_later_pages(self):
         self.add({"a.tif": tiff(rows(), rows(step=-1)), "b.tif": tiff(rows(), rows()[::-1]), "first.tif": tiff(rows())})

@@ -72,8 +72,9 @@ static void test_formats_are_not_compared(void **state)
     assert_best(images, 0, "D");
 }
 
-/* A letter for each verdict on two copies. */
-static void assert_fates(struct ica_result_image a, struct ica_result_image b, const char *expected)
+/* Check a letter for each verdict on two copies, and return the differences that are named. */
+static unsigned assert_fates(struct ica_result_image a, struct ica_result_image b,
+                             const char *expected)
 {
     struct ica_result_image images[] = {a, b};
     size_t members[] = {0, 1};
@@ -84,6 +85,7 @@ static void assert_fates(struct ica_result_image a, struct ica_result_image b, c
     ica_copy_fates(&result, 0, true, fates);
     const char found[] = {"BCVULIAX?-"[fates[0].verdict], "BCVULIAX?-"[fates[1].verdict], 0};
     assert_string_equal(found, expected);
+    return fates[0].differences | fates[1].differences;
 }
 
 #define CHANGED(original, statement) (copy = (original), (statement), copy)
@@ -118,11 +120,33 @@ static void test_what_stays_has_everything(void **state)
     assert_fates(CHANGED(plain, copy.copy.is_chosen = copy.copy.is_changed = true), large, "X?");
 }
 
+static void test_the_difference_is_named(void **state)
+{
+    struct ica_result_image plain = image(200, 100, 5, "2024:05:01 12:00:00");
+    struct ica_result_image later = image(200, 100, 5, "2024:05:02 12:00:00");
+    struct ica_result_image large = image(400, 300, 5, "2024:05:01 12:00:00");
+    struct ica_result_image copy;
+    (void)state;
+    assert_int_equal(assert_fates(plain, large, "-B"), 0);
+    assert_int_equal(assert_fates(plain, later, "BU"), ICA_DIFFERS_DATE);
+    assert_int_equal(assert_fates(CHANGED(plain, copy.file_bytes = 400), large, "UB"),
+                     ICA_DIFFERS_SIZE);
+    assert_int_equal(
+        assert_fates(CHANGED(later, (copy.file_bytes = 400, copy.notes = "\nHall\n")), large, "UB"),
+        ICA_DIFFERS_DATE | ICA_DIFFERS_NOTES);
+    assert_int_equal(assert_fates(plain, CHANGED(plain, copy.id = "a-edited.jpg"), "BV"),
+                     ICA_DIFFERS_EDIT);
+    for (unsigned i = 0; ica_copy_differences[i].name; i++) {
+        assert_int_equal(ica_copy_differences[i].value, 1U << i);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_what_counts),
         cmocka_unit_test(test_what_stays_has_everything),
+        cmocka_unit_test(test_the_difference_is_named),
         cmocka_unit_test(test_formats_are_not_compared),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

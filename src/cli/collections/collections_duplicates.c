@@ -18,13 +18,32 @@
 /* Reasons for keeping a copy other than the best. */
 static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_CHOSEN] = "your choice",
-    [ICA_COPY_VERSION] = "another version",
-    [ICA_COPY_UNIQUE] = "has something that the other copies lack",
+    [ICA_COPY_UNIQUE] = "the other copies are links, in a library or changed",
     [ICA_COPY_LINKED] = "a link, or linked to another copy",
     [ICA_COPY_IN_LIBRARY] = "in another program's library",
     [ICA_COPY_IN_ALBUM] = "in an album, or copied into one",
     [ICA_COPY_CHANGED] = "missing or changed since the last update",
     [ICA_COPY_UNCONFIRMED] = "a copy that you chose is missing, changed or a link",
+};
+
+/* In the order of the bits of enum ica_copy_difference. */
+static const char *const differences[] = {
+    "looks different in colour, light, framing or a detail",
+    "one of them is a RAW file",
+    "one of them is an edit",
+    "another frame of a series",
+    "more pixels or sharper",
+    "another file format",
+    "a larger file, perhaps less compressed",
+    "a video, transparency or other content that is not compared",
+    "its own capture date",
+    "its own camera or lens details",
+    "its own position",
+    "its own stars or marks",
+    "its own title, caption or keywords",
+    "its own related files, such as a sidecar",
+    "it is in a validation or test split",
+    "a link, or linked to another copy",
 };
 
 /* ---- As a list ---- */
@@ -33,6 +52,21 @@ static bool has_same_bytes(const struct ica_result *result, size_t a, size_t b)
 {
     return *result->images[a].sha256 &&
            strcmp(result->images[a].sha256, result->images[b].sha256) == 0;
+}
+
+/* " (its own capture date; its own position)" */
+static enum ica_status append_differences(struct ica_buffer *out, unsigned bits,
+                                          struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    const char *before = " (";
+    for (size_t i = 0; i < ICA_ARRAY_LEN(differences) && !status; i++) {
+        if (bits >> i & 1U) {
+            status = ica_buffer_printf(out, err, "%s%s", before, differences[i]);
+            before = "; ";
+        }
+    }
+    return status ? status : ica_buffer_append_text(out, ")", err);
 }
 
 /* "keep  a.jpg (sharper, has its date)", or the path alone. */
@@ -53,6 +87,9 @@ static enum ica_status append_copy(struct ica_buffer *out, const struct ica_coll
     } else if (!status && verdict == ICA_COPY_SPARE &&
                has_same_bytes(&made->result, row, made->fates[row].instead)) {
         status = ica_buffer_append_text(out, " (identical file)", err);
+    } else if (!status && (verdict == ICA_COPY_VERSION || verdict == ICA_COPY_UNIQUE) &&
+               made->fates[row].differences) {
+        status = append_differences(out, made->fates[row].differences, err);
     } else if (!status && reasons[verdict]) {
         status = ica_buffer_printf(out, err, " (%s)", reasons[verdict]);
     }
@@ -132,10 +169,16 @@ static json_t *copy_row(const struct ica_collection_result *made, size_t s, size
             }
         }
     }
-    return json_pack("{s:s, s:I, s:b, s:s, s:o, s:I, s:s?}", "path", image->id, "set",
+    json_t *differs = json_array();
+    for (const struct ica_choice *one = ica_copy_differences; one->name; one++) {
+        if (made->fates[row].differences & (unsigned)one->value) {
+            ica_listing_add(&differs, json_string(one->name));
+        }
+    }
+    return json_pack("{s:s, s:I, s:b, s:s, s:o, s:I, s:s?, s:o}", "path", image->id, "set",
                      (json_int_t)s, "keep", verdict != ICA_COPY_SPARE, "verdict", verdicts[verdict],
                      "because", because, "size_bytes", (json_int_t)made->images[row]->size_bytes,
-                     "path_bytes", image->path_bytes);
+                     "path_bytes", image->path_bytes, "differences", differs);
 }
 
 static json_t *copy_rows(const struct ica_collection_result *made, bool only_rest)

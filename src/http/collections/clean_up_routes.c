@@ -140,9 +140,10 @@ static json_t *shots_json(const struct ica_clean_up *plan, const struct ica_ques
             images = ica_http_json_append(images, number_json(snapshot, file++->image));
         } while (file < end && !file->begins_shot);
         shots = ica_http_json_append(
-            shots, json_pack("{s:o, s:b, s:b, s:b, s:o}", "images", images, "keep", stays,
+            shots, json_pack("{s:o, s:b, s:b, s:b, s:o, s:o}", "images", images, "keep", stays,
                              "changed", is_changed, "album", affects_album, "traits",
-                             ica_http_json_bit_names(trait_names, first->traits)));
+                             ica_http_json_bit_names(trait_names, first->traits), "differences",
+                             ica_http_json_bit_names(ica_copy_differences, first->differences)));
     }
     return shots;
 }

@@ -492,7 +492,8 @@ export const duplicates = (id, how) => ask(pathOf(id, "duplicates"), how);
 
 /**
  * @typedef {"duplicates"|"bursts"|"bad_shots"} Section
- * @typedef {{images: number[], keep: boolean, changed: boolean, album: boolean, traits: string[]}} Shot
+ * @typedef {{images: number[], keep: boolean, changed: boolean, album: boolean, traits: string[],
+ *   differences: string[]}} Shot
  *   identified by its first image
  * @typedef {{section: Section, shots: Shot[], best: number, because: string[], decided: boolean}} Question
  * @typedef {{questions: Question[], suggested: number[], removable: {image: number, instead: number}[]}} Review

@@ -17,12 +17,13 @@
 
 struct ica_question_file {
     size_t image;
-    size_t keeper;    /* `image` if it is to stay; else the one that stays in its place, or
-                         ICA_NO_KEEPER */
-    unsigned traits;  /* enum ica_photo_trait, of any file of its shot */
-    bool begins_shot; /* the files of a shot stay or go together */
-    bool is_changed;  /* missing, or different from the last update */
-    bool is_certain;  /* nothing is lost if it goes; set by ica_clean_up_verify() */
+    size_t keeper;        /* `image` if it is to stay; else the one that stays in its place, or
+                             ICA_NO_KEEPER */
+    unsigned traits;      /* enum ica_photo_trait, of any file of its shot */
+    unsigned differences; /* why a copy stays beside the best: enum ica_copy_difference */
+    bool begins_shot;     /* the files of a shot stay or go together */
+    bool is_changed;      /* missing, or different from the last update */
+    bool is_certain;      /* nothing is lost if it goes; set by ica_clean_up_verify() */
 };
 
 /* One set of copies, burst or bad shot. Nothing is suggested if it is decided or a file has

@@ -331,6 +331,8 @@ enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
                 made->fates[row].verdict = ica_clean_up_affects_album(&plan, set, file)
                                                ? ICA_COPY_IN_ALBUM
                                                : ICA_COPY_UNIQUE;
+                made->fates[row].differences =
+                    made->fates[row].verdict == ICA_COPY_UNIQUE ? ICA_DIFFERS_LOOK : 0;
                 made->result.images[row].copy.unseen |= ICA_UNSEEN_MORE;
             }
         }

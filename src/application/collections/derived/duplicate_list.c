@@ -17,7 +17,7 @@
 
 #define MAX_PATH_BYTES ((size_t)256 << 20)
 
-_Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 24, "the stored layout");
+_Static_assert(ICA_N_MERITS <= 16 && sizeof(struct ica_listed_copy) == 32, "the stored layout");
 
 static struct ica_derived_result cache_entry(struct ica_collections *collections,
                                              const struct ica_collection *collection,
@@ -122,6 +122,7 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_snapshot *
                            ? made->images[made->fates[row].instead]->number
                            : 0,
             .because = row == best.row ? (uint16_t)because : 0,
+            .differences = suggested[m].differences,
             .begins_set = m == 0,
             .is_best = row == best.row,
             .is_kept = made->is_decided[s] && made->fates[row].verdict != ICA_COPY_SPARE,

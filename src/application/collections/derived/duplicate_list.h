@@ -9,8 +9,9 @@
 /* Has no padding, so that it can be stored. */
 struct ica_listed_copy {
     int64_t image;
-    int64_t instead;  /* the copy that makes this one spare, or 0 */
-    uint16_t because; /* why the best copy won: a bit per enum ica_merit */
+    int64_t instead;      /* the copy that makes this one spare, or 0 */
+    uint64_t differences; /* why it stays beside the best: enum ica_copy_difference */
+    uint16_t because;     /* why the best copy won: a bit per enum ica_merit */
     bool begins_set;
     bool is_best;
     bool is_kept;      /* a user has decided on the set, and this copy stays */

@@ -26,7 +26,7 @@ const flagsText = (flags) => flags.map(nameOfFlag).join(", ");
 
 /** Why a shot is suggested, or left alone. @type {(item: Item, shot: Image[], shots: Image[][]) => string|false} */
 function noteOn({ section, best, because, decided, shots: advice }, shot, shots) {
-  const { images, keep, changed, album, traits } =
+  const { images, keep, changed, album, traits, differences } =
     advice.find((one) => one.images.includes(shot[0].id)) ?? advice[0];
   if (changed) {
     return t("copies.changed");
@@ -43,10 +43,13 @@ function noteOn({ section, best, because, decided, shots: advice }, shot, shots)
   if (album) {
     return t("cleanUp.album");
   }
+  if (keep && !decided && differences.length > 0) {
+    return t("copies.suggestedToo", { why: differences.map((name) => t(`copies.differences.${name}`)).join("; ") });
+  }
   if (traits.length > 0) {
     return t(`cleanUp.traits.${traits[0]}`);
   }
-  return keep && !decided && section === "duplicates" && t("copies.suggestedToo");
+  return keep && !decided && section === "duplicates" && t("copies.keptBefore");
 }
 
 /** @type {(words: string, value: string, isBest?: boolean) => HTMLElement} */
