@@ -9,6 +9,7 @@
 
 #include "application/runs/gallery_pictures.h"
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -129,7 +130,7 @@ static enum ica_status write_report(const struct ica_output *output,
     struct ica_strays strays;
     enum ica_status status = ica_strays_find(&strays, result, output->stored, &memory, err);
     if (!status) {
-        options.n_left_out = strays.n;
+        options.n_left_out = ica_size_min(strays.n, result->n_images); /* People overlap. */
         status = report->write(&strays.rest, &options, out, err);
     }
     ica_scratch_clear(&memory);

@@ -63,10 +63,8 @@ pageTest("a collection is exported alike, with its video", () => `${server.url}#
   await client.waitForResults();
   assert.deepEqual(await archivedBy(client), copied);
   assert.ok(copied.some((file) => file.includes(`Lisbon/${roll.video}`)));
-  const [inPage, inProgram] = [contentsOf(await client.exportTo("gallery")), contentsOf(gallery)];
-  assert.ok(inProgram.length > 1);
-  assert.deepEqual(inPage.slice(0, -1), inProgram.slice(0, -1));
-  assert.equal(inPage.at(-1)[1], inProgram.at(-1)[1]); // The ungrouped photos have another heading.
+  assert.ok(contentsOf(gallery).length > 1);
+  assert.deepEqual(contentsOf(await client.exportTo("gallery")), contentsOf(gallery));
   assert.ok(String(run("collections", "show", "Roll", "--format", "html", ...STORE)).includes(`Lisbon/${roll.video}`));
 });
 

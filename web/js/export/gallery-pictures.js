@@ -11,7 +11,8 @@ const SIDE_PER_ROOT_BYTE = 3.5; // A typical photo of this size just fits its by
 const QUALITY = 0.7;
 
 /**
- * @typedef {import("../collection/kept-images.js").KeptImage|import("../images/image-store.js").ChosenImage} Source
+ * @typedef {{file: File, path: string, ground: string, thumbnail: string|null}} Chosen an image of a one-off result
+ * @typedef {import("../collection/kept-images.js").KeptImage|Chosen} Source
  * @typedef {{jpeg: Blob, width: number, height: number}} Picture
  */
 

@@ -1,5 +1,6 @@
 // <ic-export-menu>: the ways to take the result away, and how far the making of a file is.
 
+import { OTHER_THEME } from "../collection/themes.js";
 import { exportAs } from "../export/export.js";
 import { formatSize, plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -146,7 +147,7 @@ export class ExportMenu extends HTMLElement {
     const shown = scope.only && new Set(scope.only);
     const keys = scope.groups ?? [...collection.clusters.map(({ key }) => key), ALONE];
     const sections = keys.map((key) => ({
-      title: actions.titleOf(key),
+      title: key === ALONE ? OTHER_THEME[collection.language] : actions.titleOf(key),
       get ids() {
         return (actions.idsOf(key) ?? []).filter((id) => shown?.has(id) ?? true);
       },

@@ -35,6 +35,9 @@
     ",zscale=t=linear:npl=100,format=gbrpf32le,zscale=p=bt709,tonemap=hable:desat=0,"              \
     "zscale=t=iec61966-2-1"
 
+/* At most about 30 frames a second reach the slow filters. */
+#define THIN_OUT "select='isnan(prev_selected_t)+gte(t-prev_selected_t,0.03)'"
+
 static bool is_installed(void)
 {
     char path[PATH_MAX];
@@ -225,8 +228,8 @@ static enum ica_status convert(int file, const struct ica_image_info *info, bool
 {
     /* H.264 needs even sides. */
     double half = fmin(1, CLIP_SIDE / fmax(info->width, info->height)) / 2;
-    char filters[256];
-    (void)snprintf(filters, sizeof filters, "scale=%.0f:%.0f,setsar=1%s",
+    char filters[512];
+    (void)snprintf(filters, sizeof filters, THIN_OUT ",scale=%.0f:%.0f,setsar=1%s",
                    2 * fmax(1, round(info->width * half)), 2 * fmax(1, round(info->height * half)),
                    maps_tones ? ",format=yuv444p16le" TONE_MAPPING ":m=bt709:r=tv" : "");
     /* The output is a pipe, in which the index cannot be written last, so the file is fragmented.
