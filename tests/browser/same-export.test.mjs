@@ -22,7 +22,7 @@ let roll;
 let server;
 let id;
 
-const run = (...words) => execFileSync(process.env.ICA_TEST_PROGRAM, [...words, "--quiet"]);
+const run = (...words) => execFileSync(process.env.ICA_TEST_PROGRAM, [...words, "--quiet"], { maxBuffer: Infinity });
 
 before(async () => {
   roll = writeCameraRoll(photos.path);
