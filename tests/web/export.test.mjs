@@ -129,6 +129,19 @@ test("an image whose file is gone is left out and told", async () => {
   await assert.rejects(exportZip(collection, images), /gone/);
 });
 
+test("the archive of a list has one folder, in which no name repeats", async () => {
+  const { collection, images } = hostile();
+  const only = [...images.keys()].slice(0, 40);
+  const blob = await exportZip(collection, images, { only, folder: "../Best of: 1/2" });
+  const names = await inFolder(async (folder) => {
+    writeFileSync(join(folder, "a.zip"), new Uint8Array(await blob.arrayBuffer()));
+    return JSON.parse(output("python3", "-c",
+      "import json, sys, zipfile; print(json.dumps(zipfile.ZipFile(sys.argv[1]).namelist()))", join(folder, "a.zip")));
+  });
+  assert.equal(new Set(names.map((name) => name.toLowerCase())).size, only.length);
+  assert.deepEqual([...new Set(names.map((name) => name.replace(/\/[^/]+$/, "")))], [".._Best of_ 1_2"]);
+});
+
 test("a file on disk is finished or not touched", async () => {
   const { collection, images } = hostile();
   const steps = [];
