@@ -22,6 +22,7 @@ from .wall import Tile, draw_wall
 _FORMATS = {".html": "html", ".csv": "csv", ".json": "json", ".ndjson": "ndjson"}
 _COVER_IMAGES = 4
 _UNGROUPED_SHOWN = 60
+_OTHER_PHOTOS = "Other photos"
 _GROUPS_NAMED = 3  # group names printed beside each theme
 
 
@@ -233,7 +234,7 @@ class Result:
         else:
             lines += [f"{group.label:4} {len(group):6}  {group.description}" for group in self.groups]
         if alone := self._shown_alone():
-            lines += ["ungrouped", *(f"{'':13}{description}: {image}" for image, description in alone)]
+            lines += [_OTHER_PHOTOS, *(f"{'':13}{description}: {image}" for image, description in alone)]
         return "\n".join(lines)
 
     def _shown_alone(self) -> list[tuple[str, str]]:
@@ -252,4 +253,4 @@ class Result:
         alone = [(description, 1, [Tile(image, self._thumbnail(numbers[image]))]) for image, description in self._shown_alone()]
         wall = draw_wall(repr(self).splitlines()[0], self.reason, (
             (description, size, [Tile(image, self._thumbnail(numbers[image])) for image in cover]) for description, size, cover in cards))
-        return wall + draw_wall("Ungrouped", "", alone) if alone else wall
+        return wall + draw_wall(_OTHER_PHOTOS, "", alone) if alone else wall

@@ -160,16 +160,18 @@ static void head(struct table *table)
 }
 
 /* What no group has: singletons or their one group. */
-static void unclustered(struct table *table, size_t first, bool lists_all)
+static void unclustered(struct table *table, size_t first, bool lists_all, bool has_heading)
 {
     size_t n_clusters = table->result->clustering.n_clusters;
     if (first == n_clusters) {
         return;
     }
-    style(table, ICA_CONSOLE_DIM);
-    text(table, "ungrouped");
-    style(table, ICA_CONSOLE_PLAIN);
-    text(table, "\n");
+    if (has_heading) {
+        style(table, ICA_CONSOLE_DIM);
+        text(table, ica_other_theme(table->result->language));
+        style(table, ICA_CONSOLE_PLAIN);
+        text(table, "\n");
+    }
     size_t end =
         lists_all || n_clusters - first <= MAX_UNCLUSTERED ? n_clusters : first + SOME_UNCLUSTERED;
     for (size_t c = first; c < end; c++) {
@@ -388,7 +390,7 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
             line(&table, c);
         }
     }
-    unclustered(&table, n_groups, all_groups);
+    unclustered(&table, n_groups, all_groups, !ica_contents_end_with_other(&contents));
     foot(&table, contents.n_themes, n_groups);
     ica_contents_clear(&contents);
     return table.status;

@@ -14,9 +14,9 @@ for (const width of WIDTHS) {
     const page = await openPage(GALLERY, { width });
     const theme = page.getByRole("link", { name: '=Pets, "<b>"' });
     const group = page.getByRole("heading", { name: "dogs" });
-    const ungrouped = page.locator("section", { has: page.getByRole("heading", { name: "Ungrouped" }) });
-    await ungrouped.getByText("castle").waitFor();
+    const ungrouped = page.getByText("castle");
     await theme.waitFor();
+    assert.equal(await ungrouped.isVisible(), false);
     await group.waitFor({ state: "hidden" });
     await assertFits(page, "themes");
     await assertAccessible(page, "themes");
@@ -30,7 +30,7 @@ for (const width of WIDTHS) {
     await page.goBack();
     await page.getByRole("link", { name: "Other photos" }).click();
     await page.getByRole("heading", { name: "black & brown" }).waitFor();
-    assert.equal(await ungrouped.isVisible(), false);
+    await ungrouped.waitFor();
     assert.equal(await group.isVisible(), false);
     await page.getByRole("link", { name: "All themes" }).click();
     await theme.waitFor();

@@ -145,6 +145,30 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.waitForTheme(name);
 });
 
+pageTest("ungrouped photos share one place with the groups that fit no theme", () => server.url, { widths: [1440] }, async (page) => {
+  const client = new ThemeClient(page);
+  const ungrouped = client.wall.locator("[data-place=unclustered] .photo");
+  const other = t("wall.alone");
+  await client.clusterWithThemes();
+  await client.themeCards.last().getByRole("link").press("F2");
+  await client.type("Last");
+  await client.adjust();
+  await client.button("themes.showGroups").click();
+  await client.openGroup(0);
+  await client.photos.locator("[data-key]").first().press("Delete");
+  await client.backToWall();
+  await client.button("themes.show").click();
+  await ungrouped.first().waitFor();
+
+  await client.link("Last").press("F2");
+  await client.type(other);
+  await ungrouped.first().waitFor({ state: "hidden" });
+  await client.link(other).click();
+  await client.waitForTheme(other);
+  await ungrouped.first().waitFor();
+  await client.cards.first().waitFor();
+});
+
 pageTest("themes are edited in a result, exported, saved, and edited in the collection", () => server.url,
   { widths: [1440] }, async (page) => {
     const client = new ThemeClient(page);

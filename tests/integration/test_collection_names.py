@@ -70,7 +70,7 @@ class QuickNames(Case):
         self.assertEqual([image["id"]], self.images("clock-1"))
         self.assertIn("clock", image["description"])
         table = subprocess.check_output([support.PROGRAM, "collections", "show", "Things", "--collections", self.store], text=True)
-        self.assertRegex(table, rf"\nungrouped\n +1  {image['description']} +clock-1.jpg\n15 images")
+        self.assertRegex(table, rf"\nOther photos\n +1  {image['description']} +clock-1.jpg\n15 images")
 
     def test_an_unusable_vocabulary_is_refused(self) -> None:
         file = self.folder / "names.txt"

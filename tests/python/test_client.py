@@ -166,7 +166,7 @@ class Served(unittest.TestCase):
                 ica.cluster(SAMPLES, vocabulary=["mug"])
             result = ica.cluster(SAMPLES[:11])
             self.assertIn("clock", *result.ungrouped.values())
-            self.assertRegex(repr(result), r"\nungrouped\n.*clock")
+            self.assertRegex(repr(result), r"\nOther photos\n.*clock")
 
     def test_a_collection_behind_limits_and_a_compressing_proxy(self):
         with tempfile.TemporaryDirectory() as folder:

@@ -18,6 +18,7 @@
 #include "cli/listing.h"
 #include "domain/best_copy.h"
 #include "domain/collection/theme_list.h"
+#include "domain/themes/contents.h"
 #include "exports/collection_files.h"
 
 #define MAX_TABLE_BYTES    ((size_t)64 << 20)
@@ -250,7 +251,7 @@ static enum ica_status append_groups(struct ica_buffer *out, const struct ica_sn
 
 static enum ica_status append_ungrouped(struct ica_buffer *out, struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, size_t grouping,
-                                        struct ica_error *err)
+                                        const char *heading, struct ica_error *err)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     struct ica_member_sample samples[MAX_UNGROUPED + 1];
@@ -273,7 +274,7 @@ static enum ica_status append_ungrouped(struct ica_buffer *out, struct ica_colle
         return ICA_OK;
     }
     size_t columns = name_columns_of(groups);
-    enum ica_status status = ica_buffer_append_text(out, "ungrouped\n", err);
+    enum ica_status status = heading ? append_heading(out, heading, err) : ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
         size_t used = ica_size_min(ica_text_columns(texts[i].text), columns);
         status = ica_buffer_printf(out, err, "%16d  ", 1);
@@ -313,16 +314,19 @@ enum ica_status ica_collection_print_groups(const struct ica_collection_command 
         status = append_groups(&text, snapshot, grouping, before, themes.items[t].name,
                                name_columns, err);
     }
-    if (!status) {
-        status = themes.n > 0
-                     ? ica_buffer_append_text(&text, "\n", err)
-                     : append_groups(&text, snapshot, grouping, before, NULL, name_columns, err);
+    if (!status && themes.n == 0) {
+        status = append_groups(&text, snapshot, grouping, before, NULL, name_columns, err);
     }
-    ica_theme_list_clear(&themes);
     if (!status && !before && command->tools.collections &&
         ica_collections_config(command->tools.collections)->engine->embedder) {
-        status = append_ungrouped(&text, command->tools.collections, snapshot, grouping, err);
+        bool is_open = themes.n > 0 && ica_theme_is_other(themes.items[themes.n - 1].name);
+        status = append_ungrouped(&text, command->tools.collections, snapshot, grouping,
+                                  is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN), err);
     }
+    if (!status && themes.n > 0) {
+        status = ica_buffer_append_text(&text, "\n", err);
+    }
+    ica_theme_list_clear(&themes);
     if (!status) {
         status = append_tally(&text, snapshot, groups, err);
     }

@@ -80,6 +80,12 @@ enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t
     return ICA_OK;
 }
 
+bool ica_contents_end_with_other(const struct ica_contents *contents)
+{
+    return contents->n_themes > 0 &&
+           ica_theme_is_other(contents->themes[contents->n_themes - 1].name);
+}
+
 void ica_contents_clear(struct ica_contents *contents)
 {
     free(contents->themes);

@@ -41,6 +41,9 @@ enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t
                                          struct ica_contents *out,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether the last theme is "Other photos". Readers then get the ungrouped images as part of it. */
+bool ica_contents_end_with_other(const struct ica_contents *contents);
+
 void ica_contents_clear(struct ica_contents *contents);
 
 #endif

@@ -9,6 +9,9 @@ import { cleanName } from "./group.js";
  */
 export const OTHER_THEME = { en: "Other photos", pt: "Outras fotos", es: "Otras fotos" };
 
+/** @type {(theme: {name: string}) => boolean} */
+export const isOtherTheme = ({ name }) => Object.values(OTHER_THEME).includes(name);
+
 /**
  * Whether a group is its theme's remainder, such as "More dogs".
  * @type {(group: {title: string}, theme: string) => boolean}
@@ -52,8 +55,7 @@ export function listThemes(groups, themeOf) {
       themes.set(name, theme);
     }
   }
-  const isOther = (/** @type {Theme<G>} */ { name }) => Number(Object.values(OTHER_THEME).includes(name));
-  return [...themes.values()].sort((a, b) => isOther(a) - isOther(b) || b.size - a.size);
+  return [...themes.values()].sort((a, b) => Number(isOtherTheme(a)) - Number(isOtherTheme(b)) || b.size - a.size);
 }
 
 /**

@@ -1,5 +1,6 @@
 // <ic-cluster-wall>: the themes or the groups as covers, and below them the places of what is in no group.
 
+import { isOtherTheme } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { cardHeight, cardVersion, clusterCard, renameOnCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
@@ -41,9 +42,16 @@ class Place {
     (this.all.hidden ? this.title : this.all).focus();
   }
 
+  /** Leftovers have one place: the theme "Other photos" if there is one, else the end of the wall. */
+  #belongsHere() {
+    const { collection, showsThemes, theme } = this.actions;
+    const home = this.key === ALONE ? collection.themes.find(isOtherTheme) : undefined;
+    return theme ? theme.name === home?.name : !(showsThemes && home);
+  }
+
   draw() {
     const ids = this.actions.idsOf(this.key);
-    this.node.hidden = ids.length === 0 || this.actions.isPending;
+    this.node.hidden = ids.length === 0 || this.actions.isPending || !this.#belongsHere();
     this.title.replaceChildren(t(this.words), " ",
       element("small", {}, plural("wall.images", ids.length)));
     this.all.replaceChildren(plural("wall.showAll", ids.length), icon("arrow", 16));

@@ -18,7 +18,7 @@ import { disclosure } from "./menu.js";
 import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
 import { SelectionBar } from "./selection-bar.js";
 import { listenForKeys, showShortcuts } from "./shortcuts.js";
-import { ThemeHead } from "./theme-views.js";
+import { countAlone, ThemeHead } from "./theme-views.js";
 import { UndoBar } from "./undo-bar.js";
 
 const WALL = { theme: null, group: null, image: null };
@@ -271,6 +271,10 @@ export class Results extends HTMLElement {
 
   #jump(place) {
     const section = this.#wall.querySelector(`[data-place="${place}"]`);
+    if (section.hidden) {
+      this.#actions.route.go({ group: place });
+      return;
+    }
     section.scrollIntoView({ block: "start", behavior: "smooth" });
     section.querySelector("h3").focus({ preventScroll: true });
   }
@@ -297,7 +301,8 @@ export class Results extends HTMLElement {
     if (now.theme && !this.#actions.theme) {
       now.theme = null;
     }
-    const only = this.#actions.theme?.groups.length === 1 && this.#actions.theme.groups[0];
+    const { theme } = this.#actions;
+    const only = theme?.groups.length === 1 && countAlone(theme, this.#actions) === 0 && theme.groups[0];
     if (only && now.group === null && now.theme !== before.theme) { // its one card would only cost a click
       route.replace({ theme: null, group: only.key });
       now = { ...WALL, group: only.key };

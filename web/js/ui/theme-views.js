@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Themes on the wall: their cards, and the heading above the groups of one theme.
 
-import { isRestOf } from "../collection/themes.js";
+import { isOtherTheme, isRestOf } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { cardHeight, coverCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
@@ -19,8 +19,12 @@ const COVERS = 4;
 const NAMED_GROUPS = 4;
 const NAMES_PX = 20;
 
-/** @param {Theme} theme */
-const factsOf = ({ size, groups }) => `${plural("wall.images", size)} · ${plural("wall.groupCount", groups.length)}`;
+/** The ungrouped images that a theme shows below its groups. @param {Theme} theme @param {Actions} actions */
+export const countAlone = (theme, { collection }) => (isOtherTheme(theme) ? collection.unclustered.length : 0);
+
+/** @param {Theme} theme @param {Actions} actions */
+const factsOf = (theme, actions) =>
+  `${plural("wall.images", theme.size + countAlone(theme, actions))} · ${plural("wall.groupCount", theme.groups.length)}`;
 
 /** Everything that a card shows. @param {Theme} theme @param {Actions} actions */
 function faceOf(theme, actions) {
@@ -28,7 +32,7 @@ function faceOf(theme, actions) {
   const largest = [...theme.groups].sort((a, b) => weight(b) - weight(a)).slice(0, NAMED_GROUPS);
   const covers = new Set([...largest.map(({ cover }) => cover), ...largest.flatMap((group) => group.representatives)]);
   return { title: theme.name, covers: [...covers].slice(0, COVERS),
-    lines: [factsOf(theme), largest.map(({ key }) => actions.titleOf(key)).join("\u00a0· ")] };
+    lines: [factsOf(theme, actions), largest.map(({ key }) => actions.titleOf(key)).join("\u00a0· ")] };
 }
 
 /**
@@ -116,7 +120,7 @@ export class ThemeHead {
   draw(theme) {
     this.node.hidden = !theme;
     this.title.textContent = theme?.name ?? "";
-    this.#facts.textContent = theme && factsOf(theme);
+    this.#facts.textContent = theme && factsOf(theme, this.#actions);
     this.#merge.hidden = this.#actions.collection.themes.length < 2;
   }
 

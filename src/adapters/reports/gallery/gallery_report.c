@@ -152,18 +152,25 @@ static void group(struct page *page, size_t c, bool is_open)
     ica_page_html(&page->base, "</section>\n");
 }
 
-static void unclustered(struct page *page)
+static size_t count_unclustered(const struct page *page)
 {
     const struct ica_clustering *clustering = &page->result->clustering;
     size_t n_alone = 0;
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
         n_alone += clustering->clusters[c].n_members;
     }
+    return n_alone;
+}
+
+static void unclustered(struct page *page)
+{
+    const struct ica_clustering *clustering = &page->result->clustering;
+    size_t n_alone = count_unclustered(page);
     if (n_alone == 0) {
         return;
     }
     ica_page_html(&page->base, "<section class=\"wide\" id=\"none\">");
-    ica_page_html(&page->base, "<div class=\"title\"><h2>Ungrouped</h2><p>");
+    ica_page_html(&page->base, "<div class=\"title\"><h2>Other photos</h2><p>");
     count(page, n_alone, " image", " images");
     ica_page_html(&page->base, strcmp(clustering->strategy, "person") == 0 ? " without these people"
                                                                            : " unlike the others");
@@ -201,7 +208,8 @@ static void theme_title(struct page *page, const struct ica_listed_theme *theme)
     ica_page_html(&page->base, "<h2>");
     ica_page_text(&page->base, theme->name);
     ica_page_html(&page->base, "</h2><p>");
-    count(page, theme->n_images, " image", " images");
+    count(page, theme->n_images + (ica_theme_is_other(theme->name) ? count_unclustered(page) : 0),
+          " image", " images");
     if (n_groups > 1) {
         ica_page_html(&page->base, " in ");
         count(page, n_groups, " group", " groups");
@@ -241,6 +249,9 @@ static void theme_view(struct page *page, size_t t)
     for (size_t i = 0; i < n_groups && !page->base.status; i++) {
         group(page, theme->clusters[i], n_groups == 1);
     }
+    if (ica_theme_is_other(theme->name)) {
+        unclustered(page);
+    }
     ica_page_html(&page->base, "</div>\n");
 }
 
@@ -257,7 +268,9 @@ static void wall(struct page *page)
             group(page, c, false);
         }
     }
-    unclustered(page);
+    if (!ica_contents_end_with_other(&page->contents)) {
+        unclustered(page);
+    }
 }
 
 static void videos(struct page *page, const struct ica_buffer *paths)
