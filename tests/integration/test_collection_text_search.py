@@ -56,6 +56,15 @@ class TextSearch(CollectionTest):
     def found(self, server, text, **parameters):
         return sorted(image["name"] for image in self.search(server, text, **parameters)["images"])
 
+    def test_a_label_hides_no_match_by_content(self):
+        self.add_samples()
+        by_content = [name for name, _ in self.ranking("watch")]
+        self.assertGreater(len(by_content), 1)
+        shutil.copy(pathlib.Path(support.SAMPLES, "balloon-1.jpg"), self.photos / "watch.jpg")
+        self.run_program("collections", "update", "photos")
+        self.assertEqual([name for name, _ in self.ranking("watch")], ["watch.jpg", *by_content])
+        self.assertIn("--limit shows more", self.run_program("collections", "search", "photos", "watch", "-n", "1").stderr)
+
     def test_the_default_model_answers_alike_everywhere(self):
         self.add_samples()
         with Keeper(*self.flags) as server:

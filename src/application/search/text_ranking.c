@@ -23,6 +23,7 @@ struct candidate {
     size_t row;
     double estimate; /* the score without the refined embedding; -1 if only that found the image */
     double score;
+    double unlabelled; /* the score without the labels that users gave */
     bool is_refined;
 };
 
@@ -140,6 +141,9 @@ static enum ica_status score(const struct ranking *self, struct candidate *candi
         candidate->score = ica_text_query_score(self->query, &image);
         candidate->is_refined = true;
     }
+    image.given_labels = 0;
+    candidate->unlabelled =
+        !status && labels.given ? ica_text_query_score(self->query, &image) : candidate->score;
     return status;
 }
 
@@ -167,11 +171,12 @@ static enum ica_status add_shortlist(struct ranking *self, enum shortlist list,
     return status;
 }
 
+/* A keyword or a folder's name on some images does not make the others worse matches. */
 static double cutoff(const struct ranking *self)
 {
     double best = 0;
     for (size_t i = 0; i < self->n_candidates; i++) {
-        best = fmax(best, self->candidates[i].score);
+        best = fmax(best, self->candidates[i].unlabelled);
     }
     return ica_text_query_cutoff(self->query, best);
 }
