@@ -151,6 +151,7 @@ static void test_filters(void **state)
     FOUND("1", .camera = "O'Neil");
     FOUND("1", .sha256 = "aa");
     FOUND("", .colour = "no colour");
+    FOUND("", .media = ICA_MEDIA_VIDEO);
     FOUND("2", .taken_from = "2019-05-02");
     FOUND("1", .taken_from = "2019", .taken_to = "2019-05-01");
     FOUND("1", .near = (const double[]){41.1, 2});

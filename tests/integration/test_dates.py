@@ -87,6 +87,14 @@ class InferredDates(DatesTest):
         self.assertEqual([event["first_taken_at"] for event in result["clusters"] if not event["unclustered"]],
                          ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
 
+    def test_an_album_of_an_event(self):
+        self.command("add", self.photos, "--strategy", "events")
+        images = json.loads(self.command("show", "photos", "-f", "json"))["images"]
+        event = next(image["group_id"] for image in images if image["id"] == "Lisbon/0b.jpg")
+        self.command("albums", "photos", "add-group", "Trip", event)
+        album = json.loads(self.command("albums", "photos", "show", "Trip", "-f", "json"))["images"]
+        self.assertEqual([image["path"] for image in album][:3], ["Lisbon/0.jpg", "Lisbon/0b.jpg", "Lisbon/1.jpg"])
+
     def test_every_route_of_a_collection(self):
         self.command("add", self.photos, "--strategy", "events")
         with self.serve() as server:

@@ -13,6 +13,7 @@
 #include "cli/folders.h"
 #include "cli/listing.h"
 #include "domain/clustering/index_sort.h"
+#include "domain/events/photo_dates.h"
 
 #define MAX_TABLE_BYTES ((size_t)256 << 20)
 #define FIRST_OPERAND   3 /* after the collection, the action and the album */
@@ -147,13 +148,6 @@ static enum ica_status list_paths(const struct view *view, struct ica_number_lis
     return status;
 }
 
-static int compare_dates(const void *context, size_t a, size_t b)
-{
-    const struct ica_collection_image *images = context;
-    int order = strcmp(images[a].info.taken_at, images[b].info.taken_at);
-    return order ? order : strcmp(images[a].path, images[b].path);
-}
-
 /* Sort by date, and leave out what a group or a person does not show. */
 static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_number_list *images,
                             struct ica_error *err)
@@ -164,10 +158,19 @@ static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_numb
         order[n] = ica_snapshot_find_image(snapshot, images->items[i]);
         n += shown_image(snapshot, images->items[i]) && !snapshot->marks[order[n]].is_aside;
     }
-    bool is_sorted = order && ica_index_sort(order, n, compare_dates, snapshot->images->items);
+    struct ica_photo_dates dates = {0};
+    enum ica_status status = ICA_OK;
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        status = ica_photo_dates_add(&dates, image->number, image->path, &image->info, err);
+    }
+    status = status ? status : ica_photo_dates_infer(&dates, err);
+    bool is_sorted =
+        !status && order && ica_index_sort(order, n, ica_captures_by_date, dates.captures);
     for (images->n = 0; is_sorted && images->n < n; images->n++) {
         images->items[images->n] = snapshot->images->numbers[order[images->n]];
     }
+    ica_photo_dates_clear(&dates);
     free(order);
     return is_sorted ? ICA_OK : ica_error_nomem(err, "an album");
 }

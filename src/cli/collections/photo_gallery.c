@@ -15,7 +15,7 @@
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
 #include "domain/clustering/index_sort.h"
-#include "domain/events/capture.h"
+#include "domain/events/photo_dates.h"
 #include "domain/themes/contents.h"
 #include "exports/moves/photo_moves.h"
 
@@ -168,19 +168,6 @@ static enum ica_status write_page(struct gallery *self, const char *title, struc
     return status;
 }
 
-/* Undated photos come last. */
-static int by_date(const void *context, size_t a, size_t b)
-{
-    const struct ica_capture *x = (const struct ica_capture *)context + a;
-    const struct ica_capture *y = (const struct ica_capture *)context + b;
-    if (x->has_date != y->has_date) {
-        return y->has_date - x->has_date;
-    }
-    int64_t later_s = ica_capture_time_s(x) - ica_capture_time_s(y);
-    return later_s ? (later_s > 0) - (later_s < 0)
-                   : (x->file_order > y->file_order) - (x->file_order < y->file_order);
-}
-
 static enum ica_status sort_by_date(struct gallery *self, struct ica_error *err)
 {
     const struct ica_result *result = &self->outline.result;
@@ -188,7 +175,8 @@ static enum ica_status sort_by_date(struct gallery *self, struct ica_error *err)
     bool is_sorted = captures != NULL;
     for (size_t c = 0; c < result->clustering.n_clusters && is_sorted; c++) {
         struct ica_cluster *cluster = &result->clustering.clusters[c];
-        is_sorted = ica_index_sort(cluster->members, cluster->n_members, by_date, captures);
+        is_sorted =
+            ica_index_sort(cluster->members, cluster->n_members, ica_captures_by_date, captures);
     }
     return is_sorted ? ICA_OK : ica_error_nomem(err, "the gallery");
 }

@@ -79,3 +79,15 @@ void ica_capture_write_date(const struct ica_capture *capture, char out[ICA_TAKE
     ica_clock_write(capture->clock_s, true, out);
     out[capture->has_date ? ica_date_length(capture->precision) : 0] = '\0';
 }
+
+int ica_captures_by_date(const void *captures, size_t a, size_t b)
+{
+    const struct ica_capture *x = (const struct ica_capture *)captures + a;
+    const struct ica_capture *y = (const struct ica_capture *)captures + b;
+    if (x->has_date != y->has_date) {
+        return y->has_date - x->has_date;
+    }
+    int64_t later_s = ica_capture_time_s(x) - ica_capture_time_s(y);
+    return later_s ? (later_s > 0) - (later_s < 0)
+                   : (x->file_order > y->file_order) - (x->file_order < y->file_order);
+}

@@ -36,4 +36,7 @@ void ica_photo_dates_clear(struct ica_photo_dates *self);
 /* As much of the date as is known: "2016", "2016-10", "2016-10-23T05:30:44" or "". */
 void ica_capture_write_date(const struct ica_capture *capture, char out[ICA_TAKEN_AT_SIZE]);
 
+/* For ica_index_sort() over an array of captures: the oldest first, and undated ones last. */
+int ica_captures_by_date(const void *captures, size_t a, size_t b);
+
 #endif

@@ -1,6 +1,7 @@
 // <ic-results>: the result as a whole, and its keys.
 
 import { ORDERS } from "../collection/order.js";
+import { isOtherTheme } from "../collection/themes.js";
 import { formatDuration, plural, t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
 import { Actions } from "./actions.js";
@@ -208,7 +209,7 @@ export class Results extends HTMLElement {
     const { seconds } = this.#how;
     const { clusters, themes, unclustered, size } = collection;
     this.#arrange();
-    const grouped = size - unclustered.length;
+    const grouped = showsThemes && themes.some(isOtherTheme) ? size : size - unclustered.length;
     this.classList.toggle("pending", isPending);
     const words = clusters.length
       ? t("wall.title", { images: plural("wall.images", grouped),
