@@ -11,6 +11,8 @@ from camera_roll import PHONE, SAMPLES, mp4, with_exif
 from collection_server import CollectionTest
 
 JPEGS = [path.read_bytes() for path in sorted(SAMPLES.glob("*.jpg"))]
+INFERRED = {"Seaside, 2014/a.jpg": "2014", "Seaside, 2014/b.jpg": "2014", "Seaside, 2014/c.jpg": "2014",
+            "Lisbon/0b.jpg": "2023-05-14T10:00:00"}
 at = datetime.datetime.fromisoformat
 
 
@@ -72,18 +74,16 @@ class RecordedDates(DatesTest):
 
 class InferredDates(DatesTest):
     """The folder of a year without any date, a trip with one undated photo, and a photo of which nothing is known."""
-    DATES = {"Seaside, 2014/a.jpg": "2014", "Seaside, 2014/b.jpg": "2014", "Seaside, 2014/c.jpg": "2014",
-             "Lisbon/0b.jpg": "2023-05-14T10:00:00"}
 
     def setUp(self):
         super().setUp()
         self.shoot("Lisbon/", "2023-05-14T10:00:00", "2023-05-15T10:00:00")
-        self.write(zip([*self.DATES, "loose.jpg"], JPEGS[4::4]))
+        self.write(zip([*INFERRED, "loose.jpg"], JPEGS[4::4]))
 
     def test_a_result(self):
         result = self.cluster()
         self.assertEqual({image["id"].removeprefix(f"{self.photos}/"): image["inferred_date"]
-                          for image in result["images"] if "inferred_date" in image}, self.DATES)
+                          for image in result["images"] if "inferred_date" in image}, INFERRED)
         self.assertEqual([event["first_taken_at"] for event in result["clusters"] if not event["unclustered"]],
                          ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
 
@@ -109,14 +109,14 @@ class InferredDates(DatesTest):
             def starts():
                 return sorted(group["first_taken_at"] for group in server.get(path + "/groups")["groups"])
 
-            seaside = {name: date for name, date in self.DATES.items() if date == "2014"}
-            self.assertEqual(inferred("/images"), {**self.DATES, "loose.jpg": None})
+            seaside = {name: date for name, date in INFERRED.items() if date == "2014"}
+            self.assertEqual(inferred("/images"), {**INFERRED, "loose.jpg": None})
             self.assertEqual(inferred("/search?text=2014"), seaside)
             self.assertEqual(inferred("/images?taken_from=2014-01-01&taken_to=2014"), seaside)
             self.assertEqual(list(inferred("/images?taken_from=2023-05-14&taken_to=2023-05-14")), ["Lisbon/0b.jpg"])
             self.assertEqual(server.get(f"{path}/images/{ids['Seaside, 2014/a.jpg']}")["inferred_date"], "2014")
             days = {names[number]: day["date"] for day in server.get(path + "/timeline?members=9")["periods"] for number in day["members"]}
-            self.assertEqual({name: days[name] for name in self.DATES}, {name: date[:10] for name, date in self.DATES.items()})
+            self.assertEqual({name: days[name] for name in INFERRED}, {name: date[:10] for name, date in INFERRED.items()})
             self.assertEqual(starts(), ["2014-01-01T00:00:00", "2023-05-14T10:00:00"])
 
             server.decide(path, kind="gather", into="new", images=[ids["Seaside, 2014/a.jpg"]])
