@@ -9,9 +9,10 @@
   - types the README's two commands, run.sh and test.sh, on a clean Debian that has nothing but the
     files that git tracks;
   - installs the Python package with pip from a repository, and from its wheel on a clean Debian
-    without a compiler, and uses it.
+    without a compiler, and uses it;
+  - runs the contract and client tests of the last release against this program.
 
-    sudo deploy/prove.py [image | packages | wheel]...
+    sudo deploy/prove.py [image | packages | wheel | clients]...
     sudo deploy/prove.py [--release 12 | 13] commands [options of test.sh, such as: all, or -R web]
 
 --release chooses the Debian for `commands`, which otherwise runs on each supported one. The image, the
@@ -30,12 +31,12 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.fspath(pathlib.Path(__file__).resolve().parent))
-from proof import (commands, compose, container, dockerfile, engine, image, packages,  # noqa: E402
-                   roots, service, wheel)
+from proof import (commands, compose, container, dockerfile, engine, image, old_clients,  # noqa: E402
+                   packages, roots, service, wheel)
 from proof.report import ROOT, Report  # noqa: E402
 
 INSIDE = "ICA_PROVE_INSIDE"  # set in the mount namespace
-PARTS = ["image", "packages", "wheel", "commands"]
+PARTS = ["image", "packages", "wheel", "clients", "commands"]
 
 
 def check_machine():
@@ -55,6 +56,9 @@ def prove(log: Report, what: list[str], releases: list[str], test_options: list[
     if "wheel" in what:
         log.title("the Python package")
         wheel.prove_wheel(log, store)
+    if "clients" in what:
+        log.title(f"the tests of {old_clients.RELEASE} against this program")
+        old_clients.prove_old_clients(log, store)
     if "commands" in what:
         for release in releases:
             log.title(f"the README's commands on Debian {release}")
