@@ -95,6 +95,16 @@ class InferredDates(DatesTest):
         album = json.loads(self.command("albums", "photos", "show", "Trip", "-f", "json"))["images"]
         self.assertEqual([image["path"] for image in album][:3], ["Lisbon/0.jpg", "Lisbon/0b.jpg", "Lisbon/1.jpg"])
 
+    def test_an_album(self):
+        self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "1")
+        self.command("albums", "photos", "add-group", "All", "0")
+        paths = self.command("albums", "photos", "show", "All").splitlines()
+        self.assertEqual([path.split("/")[0] for path in paths], ["Seaside, 2014"] * 3 + ["Lisbon"] * 3 + ["loose.jpg"])
+        with self.serve() as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            (album,) = server.get(path + "/albums")["albums"]
+        self.assertEqual((album["first_taken_at"], album["last_taken_at"]), ("2014", "2023-05-15T10:00:00"))
+
     def test_every_route_of_a_collection(self):
         self.command("add", self.photos, "--strategy", "events")
         with self.serve() as server:

@@ -3,11 +3,9 @@
 #include "application/collections/lookups.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/memory.h"
 #include "domain/collection/decision.h"
-#include "domain/image/exif.h"
 
 enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number,
                                     struct ica_error *err)
@@ -135,42 +133,19 @@ enum ica_status ica_lookup_albums(struct ica_collection_queries *queries,
     return queries->reader.ops->decisions(&queries->reader, apply_to_albums, out, err);
 }
 
-struct shown_part {
-    struct ica_number_list images;
-    struct ica_date_range *dates;
-};
-
-static enum ica_status add_shown(void *context, const struct ica_collection_image *image,
-                                 const struct ica_assignment *assignment, struct ica_error *err)
-{
-    struct shown_part *part = context;
-    struct ica_date_range *dates = part->dates;
-    char date[ICA_TAKEN_AT_SIZE] = "";
-    ica_image_date(&image->info, date);
-    if (*date && (!*dates->first || strcmp(date, dates->first) < 0)) {
-        memcpy(dates->first, date, sizeof date);
-    }
-    if (strcmp(date, dates->last) > 0) {
-        memcpy(dates->last, date, sizeof date);
-    }
-    return add_member(&part->images, assignment, err);
-}
-
 enum ica_status ica_lookup_shown_part(struct ica_collection_queries *queries,
-                                      struct ica_user_album *album, struct ica_date_range *dates,
-                                      struct ica_error *err)
+                                      struct ica_user_album *album, struct ica_error *err)
 {
     const struct ica_image_query query = {.filter = {.numbers = album->images,
                                                      .n_numbers = album->n,
                                                      .is_embedded = true,
                                                      .is_visible = true},
                                           .limit = SIZE_MAX};
-    struct ica_date_range unused = {0};
-    struct shown_part part = {.dates = dates ? dates : &unused};
+    struct ica_number_list shown = {0};
     enum ica_status status =
-        album->n > 0 ? queries->ops->images(queries, &query, add_shown, &part, err) : ICA_OK;
-    ica_user_album_narrow(album, part.images.items, part.images.n);
-    free(part.images.items);
+        album->n > 0 ? ica_lookup_images(queries, &query, &shown, err) : ICA_OK;
+    ica_user_album_narrow(album, shown.items, shown.n);
+    free(shown.items);
     return status;
 }
 
@@ -181,7 +156,7 @@ enum ica_status ica_lookup_album(struct ica_collection_queries *queries, int64_t
     enum ica_status status = ica_lookup_albums(queries, &albums, err);
     struct ica_user_album *album = ica_user_albums_find(&albums, id);
     if (!status) {
-        status = album ? ica_lookup_shown_part(queries, album, NULL, err)
+        status = album ? ica_lookup_shown_part(queries, album, err)
                        : ica_error_set(err, ICA_ENOTFOUND, "Album %lld not found.", (long long)id);
     }
     for (size_t i = 0; album && i < album->n && !status; i++) {

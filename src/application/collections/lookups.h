@@ -51,16 +51,9 @@ enum ica_status ica_lookup_albums(struct ica_collection_queries *queries,
                                   struct ica_user_albums *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* In ISO 8601; "" if no image has a date. */
-struct ica_date_range {
-    char first[ICA_TAKEN_AT_SIZE];
-    char last[ICA_TAKEN_AT_SIZE];
-};
-
-/* Take the hidden, missing and unreadable images out of `album`. `dates`, if not NULL, starts all
- * zero and gets those of the others. */
+/* Take the hidden, missing and unreadable images out of `album`. */
 enum ica_status ica_lookup_shown_part(struct ica_collection_queries *queries,
-                                      struct ica_user_album *album, struct ica_date_range *dates,
+                                      struct ica_user_album *album,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill the empty `out` with the shown images of an album, in its order. Fails with ICA_ENOTFOUND.
