@@ -61,12 +61,10 @@ static enum ica_status insert_images(const struct ica_database *database,
                    " RETURNING id",
                    collection->model->name, collection->model->version,
                    collection->model->weights_sha256);
-    enum ica_status status =
-        ica_sql_number(database, &(struct ica_sql){.text = model_sql}, model, err);
-    const struct ica_sql images = {
-        images_sql,
-        collection->id,
-        {(int64_t)collection->n_images, *model, (int64_t)collection->model->dim}};
+    enum ica_status status = ica_sql_number(database, ICA_PLAIN_SQL(model_sql), model, err);
+    const struct ica_sql images = {images_sql,
+                                   {ICA_AS_TEXT(collection->id), ICA_AS_INT(collection->n_images),
+                                    ICA_AS_INT(*model), ICA_AS_INT(collection->model->dim)}};
     return status ? status : ica_sql_number(database, &images, first_row, err);
 }
 
@@ -83,8 +81,7 @@ static enum ica_status insert_rows(const struct ica_database *database, void *co
                                     : ica_error_nomem(err, "a vector");
     const struct ica_sql sql = {
         "INSERT INTO vectors (model, n_numbers, image, vector) VALUES (?2, ?3, ?4, ?5)",
-        NULL,
-        {model, (int64_t)dim}};
+        {ICA_AS_TEXT(NULL), ICA_AS_INT(model), ICA_AS_INT(dim)}};
     status = status ? status : ica_database_run(database, "ANALYZE images", err);
     status = status ? status : ica_sql_prepare(database, &sql, &insert, err);
     for (int64_t i = 0; i < (int64_t)collection->n_images && !status; i++) {

@@ -20,6 +20,25 @@ enum ica_status ica_pool_give_back(struct ica_sql_pool *pool, const struct ica_d
     return status;
 }
 
+enum ica_status ica_pool_read(struct ica_sql_pool *pool, const struct ica_sql *sql,
+                              ica_visit_row *visit, void *context, struct ica_error *err)
+{
+    const struct ica_database *database;
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_sql_run(database, sql, visit, context, err);
+    return ica_pool_give_back(pool, database, status);
+}
+
+enum ica_status ica_pool_number(struct ica_sql_pool *pool, const struct ica_sql *sql, int64_t *out,
+                                struct ica_error *err)
+{
+    const struct ica_database *database;
+    *out = 0;
+    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
+    status = status ? status : ica_sql_number(database, sql, out, err);
+    return ica_pool_give_back(pool, database, status);
+}
+
 enum ica_status ica_pool_write(struct ica_sql_pool *pool, ica_sql_transaction *body, void *context,
                                struct ica_error *err)
 {

@@ -5,7 +5,7 @@
 
 #include <stdatomic.h>
 
-#include "support/sql/database.h"
+#include "support/sql/rows.h"
 
 #define ICA_BRIEF_WAIT_MS 50
 
@@ -44,6 +44,13 @@ enum ica_status ica_pool_take(struct ica_sql_pool *pool, enum ica_connection_use
 /* Accepts a NULL `database`. Returns `status`. */
 enum ica_status ica_pool_give_back(struct ica_sql_pool *pool, const struct ica_database *database,
                                    enum ica_status status);
+
+/* ica_sql_run() and ica_sql_number() for a SELECT on a connection of its own. */
+enum ica_status ica_pool_read(struct ica_sql_pool *pool, const struct ica_sql *sql,
+                              ica_visit_row *visit, void *context,
+                              struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_pool_number(struct ica_sql_pool *pool, const struct ica_sql *sql, int64_t *out,
+                                struct ica_error *err) ICA_MUST_CHECK;
 
 typedef enum ica_status ica_sql_transaction(const struct ica_database *database, void *context,
                                             struct ica_error *err);

@@ -8,14 +8,10 @@ enum ica_status ica_sql_prepare(const struct ica_database *database, const struc
                                 struct ica_statement **out, struct ica_error *err)
 {
     enum ica_status status = ica_database_prepare(database, sql->text, out, err);
-    if (status) {
-        return status;
+    if (!status) {
+        ica_bind_values(*out, 1, sql->values, ICA_MAX_SQL_VALUES);
     }
-    ica_bind_text(*out, 1, sql->collection);
-    for (int i = 0; i < ICA_SQL_NUMBERS; i++) {
-        ica_bind_int(*out, i + 2, sql->numbers[i]);
-    }
-    return ICA_OK;
+    return status;
 }
 
 enum ica_status ica_rows_visit(const struct ica_database *database, struct ica_statement *statement,
@@ -42,6 +38,12 @@ enum ica_status ica_sql_run(const struct ica_database *database, const struct ic
     return status;
 }
 
+enum ica_status ica_sql_execute(const struct ica_database *database, const struct ica_sql *sql,
+                                struct ica_error *err)
+{
+    return ica_sql_run(database, sql, NULL, NULL, err);
+}
+
 enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
                                ica_visit_row *visit, void *context, struct ica_error *err)
 {
@@ -55,18 +57,52 @@ enum ica_status ica_sql_stream(const struct ica_database *database, const struct
     return status;
 }
 
-static enum ica_status read_number(void *context, struct ica_statement *row, struct ica_error *err)
+struct numbers {
+    int64_t *items;
+    int n;
+};
+
+static enum ica_status read_numbers(void *context, struct ica_statement *row, struct ica_error *err)
 {
+    const struct numbers *numbers = context;
     (void)err;
-    *(int64_t *)context = ica_column_int64(row, 0);
+    for (int i = 0; i < numbers->n; i++) {
+        numbers->items[i] = ica_column_int64(row, i);
+    }
     return ICA_OK;
+}
+
+enum ica_status ica_sql_numbers(const struct ica_database *database, const struct ica_sql *sql,
+                                int64_t out[], int n, struct ica_error *err)
+{
+    memset(out, 0, (size_t)n * sizeof *out);
+    return ica_sql_run(database, sql, read_numbers, &(struct numbers){out, n}, err);
 }
 
 enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,
                                int64_t *out, struct ica_error *err)
 {
-    *out = 0;
-    return ica_sql_run(database, sql, read_number, out, err);
+    return ica_sql_numbers(database, sql, out, 1, err);
+}
+
+struct text {
+    char *bytes;
+    size_t size;
+};
+
+static enum ica_status read_text(void *context, struct ica_statement *row, struct ica_error *err)
+{
+    const struct text *text = context;
+    (void)err;
+    ica_row_copy_text(row, 0, text->bytes, text->size);
+    return ICA_OK;
+}
+
+enum ica_status ica_sql_text(const struct ica_database *database, const struct ica_sql *sql,
+                             char *out, size_t size, struct ica_error *err)
+{
+    out[0] = 0;
+    return ica_sql_run(database, sql, read_text, &(struct text){out, size}, err);
 }
 
 const char *ica_row_text(struct ica_statement *row, int column)

@@ -7,18 +7,20 @@
 
 #include "support/sql/statement.h"
 
-#define ICA_SQL_NUMBERS 3
+#define ICA_MAX_SQL_VALUES 12
 
 /* SQLite has no OFFSET without a LIMIT, and PostgreSQL no negative LIMIT. */
 #define ICA_SQL_NO_LIMIT " LIMIT 9223372036854775807"
 
-/* A statement about one collection, which is bound to ?1. `numbers` are bound from ?2 on, if
- * used. */
+/* A statement and its parameters, from ?1 on. */
 struct ica_sql {
     const char *text;
-    const char *collection;
-    int64_t numbers[ICA_SQL_NUMBERS];
+    struct ica_value values[ICA_MAX_SQL_VALUES];
 };
+
+/* A statement as the argument of a call, with or without parameters. */
+#define ICA_SQL(sql, ...)  (&(const struct ica_sql){sql, {__VA_ARGS__}})
+#define ICA_PLAIN_SQL(sql) (&(const struct ica_sql){.text = (sql)})
 
 typedef enum ica_status ica_visit_row(void *context, struct ica_statement *row,
                                       struct ica_error *err);
@@ -37,6 +39,10 @@ enum ica_status ica_sql_run(const struct ica_database *database, const struct ic
                             ica_visit_row *visit, void *context,
                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_sql_run(), without reading any rows. */
+enum ica_status ica_sql_execute(const struct ica_database *database, const struct ica_sql *sql,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* Like ica_sql_run(), for a result of any size: see ica_statement_stream(). */
 enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
                                ica_visit_row *visit, void *context,
@@ -45,6 +51,15 @@ enum ica_status ica_sql_stream(const struct ica_database *database, const struct
 /* The first column of the last row; 0 for NULL or without a row. */
 enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,
                                int64_t *out, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like ica_sql_number(), for the first `n` columns. */
+enum ica_status ica_sql_numbers(const struct ica_database *database, const struct ica_sql *sql,
+                                int64_t out[], int n, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like ica_sql_number(), for a text, which is truncated to `size` bytes; "" for NULL or without a
+ * row. */
+enum ica_status ica_sql_text(const struct ica_database *database, const struct ica_sql *sql,
+                             char *out, size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
 /* A column as text; "" for NULL. */
 const char *ica_row_text(struct ica_statement *row, int column);

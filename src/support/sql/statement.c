@@ -84,6 +84,37 @@ void ica_bind_bytes(struct ica_statement *statement, int parameter, const char *
     ica_bind_blob(statement, parameter, text, text ? strlen(text) : 0);
 }
 
+void ica_bind_values(struct ica_statement *statement, int first, const struct ica_value values[],
+                     size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_value *value = &values[i];
+        int parameter = first + (int)i;
+        switch (value->type) {
+        case ICA_VALUE_NONE:
+            break;
+        case ICA_VALUE_INT:
+            ica_bind_int(statement, parameter, value->integer);
+            break;
+        case ICA_VALUE_BOOL:
+            ica_bind_bool(statement, parameter, value->integer != 0);
+            break;
+        case ICA_VALUE_DOUBLE:
+            ica_bind_double(statement, parameter, value->real);
+            break;
+        case ICA_VALUE_TEXT:
+            ica_bind_text(statement, parameter, value->bytes);
+            break;
+        case ICA_VALUE_BYTES:
+            ica_bind_bytes(statement, parameter, value->bytes);
+            break;
+        case ICA_VALUE_BLOB:
+            ica_bind_blob(statement, parameter, value->size ? value->bytes : "", value->size);
+            break;
+        }
+    }
+}
+
 void ica_bind_clear(struct ica_statement *statement)
 {
     statement->driver->bind_clear(statement);

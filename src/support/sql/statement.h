@@ -58,6 +58,41 @@ void ica_bind_blob(struct ica_statement *statement, int parameter, const void *b
 /* A C string as a blob: paths need not be UTF-8. */
 void ica_bind_bytes(struct ica_statement *statement, int parameter, const char *text);
 
+/* A parameter's value, for lists of them. All zero: the parameter is left as it is. */
+struct ica_value {
+    enum {
+        ICA_VALUE_NONE,
+        ICA_VALUE_INT,
+        ICA_VALUE_BOOL,
+        ICA_VALUE_DOUBLE,
+        ICA_VALUE_TEXT,
+        ICA_VALUE_BYTES,
+        ICA_VALUE_BLOB
+    } type;
+    union {
+        int64_t integer;
+        double real;
+        const void *bytes;
+    };
+    size_t size;
+};
+
+#define ICA_AS_INT(value)    ((struct ica_value){ICA_VALUE_INT, .integer = (int64_t)(value)})
+#define ICA_AS_BOOL(value)   ((struct ica_value){ICA_VALUE_BOOL, .integer = (bool)(value)})
+#define ICA_AS_DOUBLE(value) ((struct ica_value){ICA_VALUE_DOUBLE, .real = (value)})
+#define ICA_AS_TEXT(text)    ((struct ica_value){ICA_VALUE_TEXT, .bytes = (text)})
+#define ICA_AS_BYTES(text)   ((struct ica_value){ICA_VALUE_BYTES, .bytes = (text)})
+/* Never NULL: no bytes make an empty blob. */
+#define ICA_AS_BLOB(data, n) ((struct ica_value){ICA_VALUE_BLOB, .bytes = (data), .size = (n)})
+
+/* Bind the values to consecutive parameters, beginning with `first`. */
+void ica_bind_values(struct ica_statement *statement, int first, const struct ica_value values[],
+                     size_t n);
+
+#define ICA_BIND(statement, first, ...)                                                            \
+    ica_bind_values(statement, first, (struct ica_value[]){__VA_ARGS__},                           \
+                    sizeof(struct ica_value[]){__VA_ARGS__} / sizeof(struct ica_value))
+
 /* Set all parameters to NULL. */
 void ica_bind_clear(struct ica_statement *statement);
 

@@ -52,7 +52,7 @@ static int64_t sql(const char *text)
     const struct ica_database *database = NULL;
     int64_t number = 0;
     require(ica_pool_take(f.pool, ICA_CONNECTION_WRITE, &database, &f.err));
-    require(ica_sql_number(database, &(struct ica_sql){.text = text}, &number, &f.err));
+    require(ica_sql_number(database, ICA_PLAIN_SQL(text), &number, &f.err));
     return ica_pool_give_back(f.pool, database, ICA_OK) ? 0 : number;
 }
 

@@ -48,13 +48,11 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
                             struct ica_error *err)
 {
     const struct ica_sql select = {.text = "SELECT " COLUMNS " FROM access_keys ORDER BY rowid"};
-    const struct ica_database *database;
-    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
-    status = status ? status : ica_sql_run(database, &select, read_key, out, err);
+    enum ica_status status = ica_pool_read(pool_of(self), &select, read_key, out, err);
     if (status) {
         ica_access_keys_clear(out);
     }
-    return ica_pool_give_back(pool_of(self), database, status);
+    return status;
 }
 
 /* A checksum of 60 bits, so that changes made with psql or by a restore count too. */
@@ -63,12 +61,9 @@ static uint64_t version(struct ica_key_store *self)
     const struct ica_sql select = {
         .text = "SELECT ('x' || left(encode(sha256(string_agg(record_send(access_keys), ''"
                 " ORDER BY rowid)), 'hex'), 15))::bit(60)::bigint FROM access_keys"};
-    const struct ica_database *database;
     int64_t checksum = 0;
-    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, NULL);
-    status = status ? status : ica_sql_number(database, &select, &checksum, NULL);
-    return ica_pool_give_back(pool_of(self), database, status) ? UNKNOWN_VERSION
-                                                               : (uint64_t)checksum;
+    return ica_pool_number(pool_of(self), &select, &checksum, NULL) ? UNKNOWN_VERSION
+                                                                    : (uint64_t)checksum;
 }
 
 /* ---- Writing ---- */
@@ -76,25 +71,16 @@ static uint64_t version(struct ica_key_store *self)
 static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
                                           struct ica_error *err)
 {
-    static const char sql[] =
-        "INSERT INTO access_keys (" COLUMNS ") SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7"
-        " WHERE (SELECT count(*) FROM access_keys) < ?8";
     const struct ica_access_key *key = context;
-    struct ica_statement *statement = NULL;
+    const struct ica_sql insert = {
+        "INSERT INTO access_keys (" COLUMNS ") SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7"
+        " WHERE (SELECT count(*) FROM access_keys) < ?8",
+        {ICA_AS_TEXT(key->id), ICA_AS_TEXT(key->name), ICA_AS_TEXT(key->sha256),
+         ICA_AS_TEXT(ica_choice_name(ica_rights_names, (int)key->rights)),
+         ICA_AS_INT(key->max_requests), ICA_AS_INT(key->max_images), ICA_AS_INT(key->created_s),
+         ICA_AS_INT(ICA_MAX_ACCESS_KEYS)}};
     enum ica_status status = ica_sql_lock_name(database, "access_keys", err);
-    status = status ? status : ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, key->id);
-        ica_bind_text(statement, 2, key->name);
-        ica_bind_text(statement, 3, key->sha256);
-        ica_bind_text(statement, 4, ica_choice_name(ica_rights_names, (int)key->rights));
-        ica_bind_int(statement, 5, (int64_t)key->max_requests);
-        ica_bind_int(statement, 6, (int64_t)key->max_images);
-        ica_bind_int(statement, 7, key->created_s);
-        ica_bind_int(statement, 8, ICA_MAX_ACCESS_KEYS);
-        status = ica_database_execute(database, statement, err);
-    }
-    ica_statement_free(statement);
+    status = status ? status : ica_sql_execute(database, &insert, err);
     return status || ica_database_changes(database) > 0
                ? status
                : ica_error_set(err, ICA_EFULL, "The limit of %d API keys is reached: revoke one.",
@@ -118,14 +104,8 @@ static enum ica_status edit_in_transaction(const struct ica_database *database, 
                                            struct ica_error *err)
 {
     const struct edit *edit = context;
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, edit->sql, &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, edit->id);
-        ica_bind_text(statement, 2, edit->sha256);
-        status = ica_database_execute(database, statement, err);
-    }
-    ica_statement_free(statement);
+    enum ica_status status = ica_sql_execute(
+        database, ICA_SQL(edit->sql, ICA_AS_TEXT(edit->id), ICA_AS_TEXT(edit->sha256)), err);
     return status || ica_database_changes(database) > 0
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "API key %.40s not found.", edit->id);

@@ -2,38 +2,22 @@
 /* Reads the schema version ("format") of a PostgreSQL store, and applies missing migrations. */
 #include "adapters/stores/postgres/schema.h"
 
-#include "support/sql/statement.h"
+#include "support/sql/rows.h"
 
 /* Above the ids of tables, which other advisory locks use as keys. */
 #define LOCK_MIGRATIONS "SELECT pg_advisory_xact_lock(x'4943414300000001'::bigint)"
 
-static enum ica_status run_with(const struct ica_database *database, const char *sql, int parameter,
-                                int *out, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 1, parameter);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    if (out) {
-        *out = row ? ica_column_int(statement, 0) : 0;
-    }
-    ica_statement_free(statement);
-    return status;
-}
-
 enum ica_status ica_postgres_read_format(const struct ica_database *database, int *format,
                                          struct ica_error *err)
 {
-    enum ica_status status = run_with(database,
-                                      "SELECT 1 FROM pg_tables WHERE tablename = 'ica_migrations'"
-                                      " AND schemaname = ANY (current_schemas(false))",
-                                      0, format, err);
-    if (!status && *format) {
-        status = run_with(database, "SELECT max(format) FROM ica_migrations", 0, format, err);
-    }
+    const struct ica_sql exists = {.text =
+                                       "SELECT 1 FROM pg_tables WHERE tablename = 'ica_migrations'"
+                                       " AND schemaname = ANY (current_schemas(false))"};
+    const struct ica_sql latest = {.text = "SELECT max(format) FROM ica_migrations"};
+    int64_t number = 0;
+    enum ica_status status = ica_sql_number(database, &exists, &number, err);
+    status = status || !number ? status : ica_sql_number(database, &latest, &number, err);
+    *format = (int)number;
     return status || *format <= ICA_POSTGRES_FORMAT
                ? status
                : ica_error_newer_format(err, database->path, *format, ICA_POSTGRES_FORMAT);
@@ -59,8 +43,9 @@ static enum ica_status apply_missing(const struct ica_database *database, struct
         }
         status = ica_database_run(database, step->sql, err);
         if (!status && step[1].format != step->format) {
-            status = run_with(database, "INSERT INTO ica_migrations VALUES (?1)", step->format,
-                              NULL, err);
+            status = ica_sql_execute(
+                database,
+                ICA_SQL("INSERT INTO ica_migrations VALUES (?1)", ICA_AS_INT(step->format)), err);
         }
     }
     return status;

@@ -24,9 +24,6 @@ enum ica_status ica_sql_now_ms(const struct ica_database *database, int64_t *out
 #define ICA_SQL_LOCKING(database, before, lock, after)                                             \
     ica_database_choose(database, before after, before " " lock after)
 
-/* For an OFFSET, which SQLite accepts only after a LIMIT. */
-#define ICA_SQL_NO_LIMIT " LIMIT 9223372036854775807"
-
 /* Keep out all other transactions that lock the same name, until this one ends. */
 enum ica_status ica_sql_lock_name(const struct ica_database *database, const char *name,
                                   struct ica_error *err) ICA_MUST_CHECK;

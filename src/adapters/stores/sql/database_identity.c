@@ -50,11 +50,9 @@ static enum ica_status read_control_data(const struct ica_database *database, in
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < ICA_ARRAY_LEN(parts) && !status; i++) {
         int64_t is_allowed = 0;
-        status = ica_sql_number(database, &(struct ica_sql){.text = parts[i].is_allowed},
-                                &is_allowed, err);
+        status = ica_sql_number(database, ICA_PLAIN_SQL(parts[i].is_allowed), &is_allowed, err);
         if (!status && is_allowed) {
-            status = ica_sql_number(database, &(struct ica_sql){.text = parts[i].select},
-                                    parts[i].out, err);
+            status = ica_sql_number(database, ICA_PLAIN_SQL(parts[i].select), parts[i].out, err);
         }
     }
     return status;
@@ -73,15 +71,12 @@ static enum ica_status identify_postgres(const struct ica_database *database,
     int64_t timeline = 0;
     const char *user_end = strchr(database->path, '@');
     const char *address = user_end ? user_end + 1 : database->path + strlen("postgres://");
-    struct ica_statement *select = NULL;
-    bool has_row = false;
+    char ids[64] = "";
     enum ica_status status = read_control_data(database, &cluster, &timeline, err);
-    status = status ? status : ica_database_prepare(database, sql, &select, err);
-    status = status ? status : ica_database_step(database, select, &has_row, err);
+    status = status ? status : ica_sql_text(database, ICA_PLAIN_SQL(sql), ids, sizeof ids, err);
     (void)snprintf(out, ICA_DATABASE_IDENTITY_SIZE,
                    "postgres://%s (cluster %lld, timeline %lld, %s)", address, (long long)cluster,
-                   (long long)timeline, has_row ? ica_row_text(select, 0) : "");
-    ica_statement_free(select);
+                   (long long)timeline, ids);
     return status;
 }
 

@@ -18,6 +18,7 @@
 #include "adapters/stores/sqlite/store_folder.h"
 #include "base/file_io.h"
 #include "base/log.h"
+#include "support/sql/rows.h"
 
 #define STAGE            "copying"
 #define MAX_OPEN_FOLDERS 8
@@ -155,20 +156,14 @@ static enum ica_status copy_uploads(struct copy *copy, const struct ica_database
 static enum ica_status count(const struct ica_database *database,
                              struct ica_backup_summary *summary, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "SELECT count(*), total(n_images), (SELECT page_count * page_size"
-                             "  FROM pragma_page_count, pragma_page_size) FROM collections",
-                             &statement, err);
-    status = status ? status : ica_database_step(database, statement, &row, err);
-    if (row) {
-        summary->n_collections = (size_t)ica_column_int64(statement, 0);
-        summary->n_images = (size_t)ica_column_int64(statement, 1);
-        summary->bytes += (uint64_t)ica_column_int64(statement, 2);
-    }
-    ica_statement_free(statement);
+    const struct ica_sql sql = {
+        .text = "SELECT count(*), total(n_images), (SELECT page_count * page_size"
+                "  FROM pragma_page_count, pragma_page_size) FROM collections"};
+    int64_t counts[3];
+    enum ica_status status = ica_sql_numbers(database, &sql, counts, 3, err);
+    summary->n_collections = (size_t)counts[0];
+    summary->n_images = (size_t)counts[1];
+    summary->bytes += (uint64_t)counts[2];
     return status;
 }
 
@@ -212,17 +207,13 @@ static enum ica_status write_snapshot(struct copy *copy, const char *path, struc
     struct ica_database source = {.path = copy->from.database,
                                   .driver = &ica_sqlite_driver,
                                   .schema = &ica_collection_schema};
-    struct ica_statement *statement = NULL;
     enum ica_status status = ica_database_open_to_read(&source, err);
-    status = status ? status : ica_database_prepare(&source, "VACUUM INTO ?1", &statement, err);
     if (!status) {
-        ica_bind_text(statement, 1, path);
-        status = ica_database_execute(&source, statement, err);
+        status = ica_sql_execute(&source, ICA_SQL("VACUUM INTO ?1", ICA_AS_TEXT(path)), err);
         status = status == ICA_EFULL
                      ? ica_error_set(err, status, "No space left in %.200s.", copy->to.path)
                      : status;
     }
-    ica_statement_free(statement);
     ica_database_close(&source);
     return status;
 }

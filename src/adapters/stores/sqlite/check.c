@@ -8,22 +8,16 @@
 #include "adapters/stores/sqlite/collections/collection_schema.h"
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
+#include "support/sql/rows.h"
 
 /* SQLite returns "ok" or the first problem. */
 static enum ica_status check_integrity(const struct ica_database *database, const char *remedy,
                                        struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    char answer[128] = "";
+    char answer[8];
     enum ica_status status =
-        ica_database_prepare(database, "PRAGMA quick_check(1)", &statement, err);
-    if (!status) {
-        status = ica_database_step(database, statement, &row, err);
-    }
-    bool is_short = row && ica_column_text(statement, 0, answer, sizeof answer);
-    ica_statement_free(statement);
-    return status || (is_short && strcmp(answer, "ok") == 0)
+        ica_sql_text(database, ICA_PLAIN_SQL("PRAGMA quick_check(1)"), answer, sizeof answer, err);
+    return status || strcmp(answer, "ok") == 0
                ? status
                : ica_error_set(err, ICA_ECORRUPT, "The %s %.200s is damaged: %s.",
                                database->schema->what, database->path, remedy);

@@ -2,24 +2,11 @@
 /* Bringing a database to the version of its schema that this program knows. */
 #include "adapters/stores/sqlite/schema.h"
 #include "base/deadline.h"
+#include "support/sql/rows.h"
 
 #include <stdio.h>
 
 #define RETRY_MS 10
-
-static enum ica_status read_number(const struct ica_database *database, const char *sql,
-                                   int64_t *number, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        status = ica_database_step(database, statement, &row, err);
-    }
-    *number = row ? ica_column_int64(statement, 0) : 0;
-    ica_statement_free(statement);
-    return status;
-}
 
 /* The database's version, 0 if it is empty. */
 static enum ica_status read_version(const struct ica_database *database, int64_t *version,
@@ -27,13 +14,14 @@ static enum ica_status read_version(const struct ica_database *database, int64_t
 {
     int64_t n_tables;
     int64_t application;
-    enum ica_status status =
-        read_number(database, "SELECT count(*) FROM sqlite_master", &n_tables, err);
+    enum ica_status status = ica_sql_number(
+        database, ICA_PLAIN_SQL("SELECT count(*) FROM sqlite_master"), &n_tables, err);
     if (!status) {
-        status = read_number(database, "PRAGMA application_id", &application, err);
+        status =
+            ica_sql_number(database, ICA_PLAIN_SQL("PRAGMA application_id"), &application, err);
     }
     if (!status) {
-        status = read_number(database, "PRAGMA user_version", version, err);
+        status = ica_sql_number(database, ICA_PLAIN_SQL("PRAGMA user_version"), version, err);
     }
     if (status || n_tables == 0) {
         *version = 0;

@@ -55,20 +55,13 @@ static enum ica_status find_index(const struct ica_database *database,
         " AND to_regtype('halfvec') IS NOT NULL"
         " AND NOT EXISTS (SELECT FROM vectors WHERE" ICA_PGVECTOR_IS_PENDING
         "  ORDER BY vectors.id OFFSET ?6)";
-    struct ica_statement *select = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
-    if (!status) {
-        ica_bind_text(select, 1, search->collection);
-        ica_pgvector_bind_model(select, search->model);
-        ica_bind_int(select, 6, MAX_PENDING);
-        status = ica_database_step(database, select, &row, err);
-    }
-    if (!status && row) {
-        *out = (struct index){ica_column_int64(select, 0), (size_t)ica_column_int64(select, 1),
-                              ica_column_int(select, 2) != 0};
-    }
-    ica_statement_free(select);
+    int64_t row[3];
+    enum ica_status status =
+        ica_sql_numbers(database,
+                        ICA_SQL(sql, ICA_AS_TEXT(search->collection), ICA_AS_MODEL(search->model),
+                                ICA_AS_INT(MAX_PENDING)),
+                        row, 3, err);
+    *out = (struct index){.id = row[0], .n_images = (size_t)row[1], .can_iterate = row[2] != 0};
     return status;
 }
 
@@ -150,12 +143,11 @@ static enum ica_status visit_rows(const struct ica_database *database,
     float vector[ICA_MAX_HALFVEC_DIM];
     const size_t size = search->model->dim * sizeof *vector;
     struct ica_statement *select = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
-    if (!status) {
-        ica_bind_text(select, 1, ica_buffer_text(&ranking->best.text));
-        ica_pgvector_bind_model(select, search->model);
-        ica_bind_int(select, 6, ranking->index.id);
-    }
+    enum ica_status status =
+        ica_sql_prepare(database,
+                        ICA_SQL(sql, ICA_AS_TEXT(ica_buffer_text(&ranking->best.text)),
+                                ICA_AS_MODEL(search->model), ICA_AS_INT(ranking->index.id)),
+                        &select, err);
     for (bool row = true; row && !status;) {
         status = ica_database_step(database, select, &row, err);
         if (!status && row && ica_column_size(select, 1) == size) {

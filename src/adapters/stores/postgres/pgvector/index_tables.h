@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "adapters/stores/sql/collections/vector_rows.h"
 #include "ports/vector_index.h"
 #include "support/sql/pool.h"
 #include "support/sql/statement.h"
@@ -40,16 +41,6 @@ static inline enum ica_status ica_pgvector_use_schema(const struct ica_database 
         "  current_setting('search_path') || ',' || extnamespace::regnamespace, true)"
         " FROM pg_extension WHERE extname = 'vector'",
         err);
-}
-
-/* Bind ?2 to ?5. */
-static inline void ica_pgvector_bind_model(struct ica_statement *statement,
-                                           const struct ica_model *model)
-{
-    ica_bind_text(statement, 2, model->name);
-    ica_bind_text(statement, 3, model->version);
-    ica_bind_text(statement, 4, model->weights_sha256);
-    ica_bind_int(statement, 5, (int64_t)(model->dim + model->n_classes));
 }
 
 struct ica_pgvector_search {

@@ -12,6 +12,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/vectors/dot.h"
+#include "support/sql/rows.h"
 
 #define BATCH_ROWS 200
 #define SQL_SIZE   512
@@ -34,19 +35,10 @@ static enum ica_status select_index(const struct ica_database *database, const c
                                     const struct ica_model *model, int64_t number,
                                     struct index *out, struct ica_error *err)
 {
-    struct ica_statement *select = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
-    if (!status) {
-        ica_bind_int(select, 1, number);
-        ica_pgvector_bind_model(select, model);
-        status = ica_database_step(database, select, &row, err);
-    }
-    *out = status || !row
-               ? (struct index){0}
-               : (struct index){ica_column_int64(select, 0), ica_column_int(select, 1) != 0,
-                                ica_column_int64(select, 2)};
-    ica_statement_free(select);
+    int64_t row[3];
+    enum ica_status status = ica_sql_numbers(
+        database, ICA_SQL(sql, ICA_AS_INT(number), ICA_AS_MODEL(model)), row, 3, err);
+    *out = (struct index){.id = row[0], .has_graph = row[1] != 0, .revision = row[2]};
     return status;
 }
 
@@ -164,12 +156,9 @@ static enum ica_status append_batch(const struct ica_database *database,
     struct ica_statement *select = NULL;
     struct ica_statement *insert = NULL;
     long long last_vector = 0;
-    enum ica_status status = ica_database_prepare(database, select_sql, &select, err);
+    enum ica_status status = ica_sql_prepare(
+        database, ICA_SQL(select_sql, ICA_AS_INT(index->id), ICA_AS_INT(BATCH_ROWS)), &select, err);
     status = status ? status : ica_database_prepare(database, insert_sql, &insert, err);
-    if (!status) {
-        ica_bind_int(select, 1, index->id);
-        ica_bind_int(select, 2, BATCH_ROWS);
-    }
     for (bool row = true; row && !status;) {
         status = ica_database_step(database, select, &row, err);
         if (!status && row) {

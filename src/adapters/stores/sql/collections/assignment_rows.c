@@ -62,8 +62,8 @@ static enum ica_status list_numbers(struct ica_assignment_rows *rows, struct ica
 enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
                                              struct ica_error *err)
 {
-    const struct ica_sql sql = {
-        ICA_SQL_FOR(rows->database, ALL_IMAGES), rows->collection, {rows->grouping}};
+    const struct ica_sql sql = {ICA_SQL_FOR(rows->database, ALL_IMAGES),
+                                {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
     enum ica_status status = ica_sql_stream(rows->database, &sql, add_row, rows, err);
     return status ? status : list_numbers(rows, err);
 }
@@ -72,7 +72,7 @@ enum ica_status ica_assignment_rows_read_all(struct ica_assignment_rows *rows,
 static enum ica_status read_each(struct ica_assignment_rows *rows, const char *text,
                                  const int64_t numbers[], size_t n, struct ica_error *err)
 {
-    const struct ica_sql sql = {text, rows->collection, {rows->grouping}};
+    const struct ica_sql sql = {text, {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
     return ica_lookup_run(rows->database, &sql, 3, numbers, n, add_row, rows, err);
 }
 
@@ -162,8 +162,7 @@ static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
         "INSERT INTO assignments (collection, grouping, image, group_id, position,"
         " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (collection, grouping, image)"
         " DO UPDATE SET group_id = ?4, position = ?5, found_position = ?6",
-        rows->collection,
-        {rows->grouping}};
+        {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
     struct ica_statement *statement = NULL;
     size_t next = 0;
     enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
@@ -240,8 +239,7 @@ static enum ica_status infer_dates(const struct ica_assignment_rows *rows,
     const struct ica_sql sql = {ICA_SQL_SELECT_IMAGE
                                 " FROM images WHERE collection = ?1 AND" ICA_SQL_IS_SHOWN
                                 " ORDER BY number",
-                                rows->collection,
-                                {0}};
+                                {ICA_AS_TEXT(rows->collection)}};
     struct ica_photo_dates dates = {0};
     enum ica_status status = ica_sql_stream(rows->database, &sql, add_date, &dates, err);
     status = status ? status : ica_photo_dates_infer(&dates, err);
@@ -286,8 +284,7 @@ static enum ica_status write_groups(const struct ica_assignment_rows *rows,
         "INSERT INTO groups (collection, grouping, id, size, first_taken_at, last_taken_at)"
         " VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (collection, grouping, id)"
         " DO UPDATE SET size = ?4, first_taken_at = ?5, last_taken_at = ?6",
-        rows->collection,
-        {rows->grouping}};
+        {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
     struct ica_statement *statement = NULL;
     struct ica_capture *captures = NULL;
     enum ica_status status = make_captures(rows, &captures, err);

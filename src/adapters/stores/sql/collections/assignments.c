@@ -24,8 +24,9 @@ struct update {
 static enum ica_status run(const struct update *update, const char *text, int64_t first,
                            int64_t second, struct ica_error *err)
 {
-    const struct ica_sql sql = {text, update->id, {first, second}};
-    return ica_sql_run(update->database, &sql, NULL, NULL, err);
+    const struct ica_sql sql = {text,
+                                {ICA_AS_TEXT(update->id), ICA_AS_INT(first), ICA_AS_INT(second)}};
+    return ica_sql_execute(update->database, &sql, err);
 }
 
 static enum ica_status mark_void(const struct update *update, const struct ica_decision *decision,
@@ -47,21 +48,17 @@ static enum ica_status write_attributes(const struct ica_assignment_rows *rows,
     const struct ica_sql sql = {"UPDATE groups SET is_hidden = ?4, is_pinned = ?5, name = ?6,"
                                 " description = ?7, cover = ?8, theme = ?9" OF_GROUPING
                                 " AND id = ?3",
-                                rows->collection,
-                                {rows->grouping}};
+                                {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
     struct ica_statement *statement = NULL;
     enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
     for (size_t g = 0; g < outcome->n_groups && !status; g++) {
         const struct ica_decided_group *group = &outcome->items[g];
         if (group->is_hidden || group->is_pinned || group->name || group->description ||
             group->chosen_cover || group->theme) {
-            ica_bind_int(statement, 3, group->id);
-            ica_bind_bool(statement, 4, group->is_hidden);
-            ica_bind_bool(statement, 5, group->is_pinned);
-            ica_bind_text(statement, 6, group->name);
-            ica_bind_text(statement, 7, group->description);
-            ica_bind_int(statement, 8, group->chosen_cover);
-            ica_bind_text(statement, 9, group->theme);
+            ICA_BIND(statement, 3, ICA_AS_INT(group->id), ICA_AS_BOOL(group->is_hidden),
+                     ICA_AS_BOOL(group->is_pinned), ICA_AS_TEXT(group->name),
+                     ICA_AS_TEXT(group->description), ICA_AS_INT(group->chosen_cover),
+                     ICA_AS_TEXT(group->theme));
             status = ica_database_enqueue(rows->database, statement, err);
         }
     }
@@ -88,8 +85,8 @@ static enum ica_status drop_stale_rows(const struct update *update,
                                        const struct ica_assignment_rows *rows,
                                        struct ica_error *err)
 {
-    const struct ica_sql count = {
-        "SELECT count(*) FROM assignments" OF_GROUPING, update->id, {rows->grouping}};
+    const struct ica_sql count = {"SELECT count(*) FROM assignments" OF_GROUPING,
+                                  {ICA_AS_TEXT(update->id), ICA_AS_INT(rows->grouping)}};
     int64_t n;
     enum ica_status status = ica_sql_number(update->database, &count, &n, err);
     return status || (size_t)n == rows->n
@@ -183,19 +180,10 @@ static enum ica_status set_attribute(const struct update *update, int64_t groupi
 #undef SET
     const struct ica_decision *decision = update->decision;
     const struct ica_sql sql = {statements[decision->kind],
-                                update->id,
-                                {grouping, group, decision->n_images ? decision->images[0] : 0}};
-    struct ica_statement *statement = NULL;
-    if (!sql.text) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_sql_prepare(update->database, &sql, &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 5, decision->text);
-        status = ica_database_execute(update->database, statement, err);
-    }
-    ica_statement_free(statement);
-    return status;
+                                {ICA_AS_TEXT(update->id), ICA_AS_INT(grouping), ICA_AS_INT(group),
+                                 ICA_AS_INT(decision->n_images ? decision->images[0] : 0),
+                                 ICA_AS_TEXT(decision->text)}};
+    return sql.text ? ica_sql_execute(update->database, &sql, err) : ICA_OK;
 }
 
 static enum ica_status write_gathering(const struct update *update,
@@ -275,8 +263,7 @@ static enum ica_status decide_in_other_scope(struct update *update, int64_t grou
 {
     const struct ica_sql sql = {
         "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide' AND group_id = ?2",
-        update->id,
-        {update->decision->group}};
+        {ICA_AS_TEXT(update->id), ICA_AS_INT(update->decision->group)}};
     int64_t n_hidings = 0;
     enum ica_status status = ica_sql_number(update->database, &sql, &n_hidings, err);
     if (status || n_hidings > 0) {
@@ -324,15 +311,14 @@ static enum ica_status for_each_grouping(struct update *update, ica_visit_row *v
                                 "  EXISTS (SELECT 1 FROM group_texts WHERE collection = ?1"
                                 "   AND grouping = groupings.id AND theme <> '')"
                                 " FROM groupings WHERE collection = ?1 ORDER BY id",
-                                update->id,
-                                {0}};
+                                {ICA_AS_TEXT(update->id)}};
     return ica_sql_run(update->database, &sql, visit, update, err);
 }
 
 static enum ica_status find_first_grouping(struct update *update, struct ica_error *err)
 {
-    const struct ica_sql sql = {
-        "SELECT min(id) FROM groupings WHERE collection = ?1", update->id, {0}};
+    const struct ica_sql sql = {"SELECT min(id) FROM groupings WHERE collection = ?1",
+                                {ICA_AS_TEXT(update->id)}};
     return ica_sql_number(update->database, &sql, &update->first_grouping, err);
 }
 
@@ -373,7 +359,8 @@ static enum ica_status apply_change(struct update *update,
 static enum ica_status update_hidden(struct update *update, struct ica_error *err)
 {
     const struct ica_sql sql = {
-        "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide'", update->id, {0}};
+        "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide'",
+        {ICA_AS_TEXT(update->id)}};
     enum ica_decision_kind kind = update->decision ? update->decision->kind : ICA_DECISION_UNSET;
     bool may_change =
         update->has_decisions || kind == ICA_DECISION_HIDE || kind == ICA_DECISION_GATHER;

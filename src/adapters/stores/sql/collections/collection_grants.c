@@ -7,13 +7,12 @@ enum ica_status ica_collection_read_grants(const struct ica_database *database, 
 {
     struct ica_statement *statement = NULL;
     bool row = true;
-    enum ica_status status = ica_database_prepare(
+    enum ica_status status = ica_sql_prepare(
         database,
-        "SELECT key, can_write, is_view_only FROM grants WHERE collection = ?1 ORDER BY key",
+        ICA_SQL(
+            "SELECT key, can_write, is_view_only FROM grants WHERE collection = ?1 ORDER BY key",
+            ICA_AS_TEXT(id)),
         &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, id);
-    }
     while (!status && row) {
         status = ica_database_step(database, statement, &row, err);
         if (!status && row) {
@@ -33,17 +32,11 @@ enum ica_status ica_collection_read_grants(const struct ica_database *database, 
 static enum ica_status run(const struct ica_database *database, const char *sql, const char *id,
                            const struct ica_grant *grant, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, id);
-        ica_bind_text(statement, 2, grant->key);
-        ica_bind_bool(statement, 3, grant->role == ICA_ROLE_WRITE);
-        ica_bind_bool(statement, 4, grant->role == ICA_ROLE_VIEW);
-        status = ica_database_execute(database, statement, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    return ica_sql_execute(database,
+                           ICA_SQL(sql, ICA_AS_TEXT(id), ICA_AS_TEXT(grant->key),
+                                   ICA_AS_BOOL(grant->role == ICA_ROLE_WRITE),
+                                   ICA_AS_BOOL(grant->role == ICA_ROLE_VIEW)),
+                           err);
 }
 
 enum ica_status ica_collection_write_grant(const struct ica_database *database, const char *id,

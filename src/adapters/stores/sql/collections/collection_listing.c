@@ -56,8 +56,7 @@ enum ica_status ica_collection_list(const struct ica_database *database, const c
 {
     const struct ica_sql sql = {id ? SELECT_COLLECTIONS " WHERE id = ?1"
                                    : SELECT_COLLECTIONS " ORDER BY created, id",
-                                id,
-                                {0}};
+                                {ICA_AS_TEXT(id)}};
     struct listing listing = {database, visit, context};
     return ica_sql_run(database, &sql, visit_collection, &listing, err);
 }

@@ -132,8 +132,7 @@ static enum ica_status count_all(struct ica_collection_queries *self, bool only_
     const struct ica_sql sql = {
         "SELECT count((SELECT 1 FROM images WHERE collection = ?1 AND number = image"
         " AND" ICA_SQL_IS_SHOWN ")) FROM hidden_images WHERE collection = ?1",
-        id_of(self),
-        {0}};
+        {ICA_AS_TEXT(id_of(self))}};
     int64_t n_hidden = 0;
     enum ica_status status =
         only_visible ? ica_sql_number(database_of(self), &sql, &n_hidden, err) : ICA_OK;
@@ -219,8 +218,7 @@ static enum ica_status groupings(struct ica_collection_queries *self,
         "SELECT id, name, settings, reason, is_due,"
         "  (SELECT count(*) FROM groups WHERE collection = ?1 AND grouping = groupings.id),"
         "  captures_stamp FROM groupings WHERE collection = ?1 ORDER BY id",
-        id_of(self),
-        {0}};
+        {ICA_AS_TEXT(id_of(self))}};
     struct visit rows = {.context = context, .grouping = visit};
     return ica_sql_run(database_of(self), &sql, visit_grouping, &rows, err);
 }
@@ -314,9 +312,9 @@ static enum ica_status list_groups(void *self, const struct ica_group_query *que
                                                         query->grouping, &is_by_event, err);
     const struct ica_sql sql = {is_by_event ? GROUPS_FROM_OFFSET(database_of(self), BY_DATE)
                                             : GROUPS_FROM_OFFSET(database_of(self), BY_SIZE),
-                                id_of(self),
-                                {query->grouping, (int64_t)ica_size_min(query->offset, INT64_MAX),
-                                 (int64_t)listing.n_members}};
+                                {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(query->grouping),
+                                 ICA_AS_INT(ica_size_min(query->offset, INT64_MAX)),
+                                 ICA_AS_INT(listing.n_members)}};
     return status ? status
                   : ica_sql_stream(database_of(self), &sql, visit_listed_group, &listing, err);
 }
@@ -326,8 +324,8 @@ static enum ica_status groups(struct ica_collection_queries *self,
                               void *context, struct ica_error *err)
 {
     const struct ica_sql one = {ICA_SQL_FOR(database_of(self), ONE_GROUP),
-                                id_of(self),
-                                {query->grouping, query->group ? *query->group : 0}};
+                                {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(query->grouping),
+                                 ICA_AS_INT(query->group ? *query->group : 0)}};
     struct visit rows = {.context = context, .group = visit};
     enum ica_status status = query->group
                                  ? ica_sql_run(database_of(self), &one, visit_group, &rows, err)
@@ -357,8 +355,7 @@ static enum ica_status group_counts(struct ica_collection_queries *self,
 {
     const struct ica_sql sql = {
         "SELECT grouping, id, size FROM groups WHERE collection = ?1 ORDER BY grouping, id",
-        id_of(self),
-        {0}};
+        {ICA_AS_TEXT(id_of(self))}};
     struct visit rows = {.context = context, .group_count = visit};
     return ica_sql_run(database_of(self), &sql, visit_group_count, &rows, err);
 }
@@ -400,8 +397,8 @@ static enum ica_status members(struct ica_collection_queries *self, int64_t grou
     }
     const struct ica_sql sql = {SELECT_ASSIGNMENTS
                                 " AND group_id = ?3 ORDER BY position, image LIMIT ?4",
-                                id_of(self),
-                                {grouping, group, (int64_t)ica_size_min(limit, INT64_MAX)}};
+                                {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping), ICA_AS_INT(group),
+                                 ICA_AS_INT(ica_size_min(limit, INT64_MAX))}};
     struct visit rows = {.context = context, .assignment = visit};
     return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
 }
@@ -410,7 +407,8 @@ static enum ica_status all_assignments(struct ica_collection_reader *self, int64
                                        ica_visit_assignment *visit, void *context,
                                        struct ica_error *err)
 {
-    const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image", id_of(self), {grouping}};
+    const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image",
+                                {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping)}};
     struct visit rows = {.context = context, .assignment = visit};
     return ica_sql_stream(database_of(self), &sql, visit_assignment, &rows, err);
 }
@@ -429,8 +427,7 @@ static enum ica_status hidden(struct ica_collection_queries *self, int64_t group
     const struct ica_sql sql = {
         grouping ? ICA_SQL_FOR(database_of(self), SELECT_HIDDEN)
                  : "SELECT image, -1, 0 FROM hidden_images WHERE collection = ?1 ORDER BY image",
-        id_of(self),
-        {grouping}};
+        {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping)}};
     struct visit rows = {.context = context, .assignment = visit};
     return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
 }
@@ -460,8 +457,7 @@ static enum ica_status history(struct ica_collection_queries *self,
         "  (SELECT max(number) FROM decisions WHERE collection = ?1),"
         "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0"
         "   AND kind = 'gather')",
-        id_of(self),
-        {0}};
+        {ICA_AS_TEXT(id_of(self))}};
     return ica_sql_run(database_of(self), &sql, read_history, out, err);
 }
 

@@ -160,8 +160,7 @@ enum ica_status ica_collection_read_preview(const struct ica_database *database,
 {
     const struct ica_sql sql = {"SELECT jpeg FROM previews WHERE image ="
                                 " (SELECT id FROM images WHERE collection = ?1 AND number = ?2)",
-                                id,
-                                {image}};
+                                {ICA_AS_TEXT(id), ICA_AS_INT(image)}};
     return ica_sql_run(database, &sql, append_preview, out, err);
 }
 
@@ -241,8 +240,7 @@ static enum ica_status look_up_features(const struct ica_database *database, con
 {
     const struct ica_sql sql = {model ? ICA_SQL_FOR(database, FEATURES_OF_IMAGE)
                                       : ICA_SQL_FOR(database, SELECT_MINIATURE),
-                                id,
-                                {0}};
+                                {ICA_AS_TEXT(id)}};
     struct ica_lookup lookup;
     enum ica_status status = ica_lookup_prepare(database, &sql, 7, &lookup, err);
     if (!status) {
@@ -415,8 +413,7 @@ enum ica_status ica_collection_read_groupings(const struct ica_database *databas
     const struct ica_sql sql = {
         "SELECT id, name, settings, reason, is_due, places, captures_stamp"
         " FROM groupings WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
-        id,
-        {grouping}};
+        {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
     return ica_sql_run(database, &sql, visit_grouping, &rows, err);
 }
 
@@ -430,8 +427,8 @@ static enum ica_status take_kind(void *context, struct ica_statement *row, struc
 enum ica_status ica_collection_is_by_event(const struct ica_database *database, const char *id,
                                            int64_t grouping, bool *out, struct ica_error *err)
 {
-    const struct ica_sql sql = {
-        "SELECT settings FROM groupings WHERE collection = ?1 AND id = ?2", id, {grouping}};
+    const struct ica_sql sql = {"SELECT settings FROM groupings WHERE collection = ?1 AND id = ?2",
+                                {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
     *out = false;
     return ica_sql_run(database, &sql, take_kind, out, err);
 }

@@ -44,29 +44,18 @@ static enum ica_status insert_collection(const struct ica_database *database,
                                          const struct ica_collection *collection,
                                          struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "INSERT INTO collections (id, name, folder, created, owner, revision,"
-                             "  has_videos) VALUES (?1, ?2, ?3, ?4, ?5, 0, ?6)",
-                             &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, collection->id);
-        ica_bind_text(statement, 2, collection->name);
-        if (*collection->folder) {
-            ica_bind_bytes(statement, 3, collection->folder);
-        }
-        ica_bind_int(statement, 4, collection->created_s);
-        ica_bind_text(statement, 5, collection->owner);
-        ica_bind_bool(statement, 6, collection->has_videos);
-        status = ica_database_execute(database, statement, err);
-        if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
-            status = ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.",
-                                   *collection->folder ? collection->folder : collection->id);
-        }
-    }
-    ica_statement_free(statement);
-    return status;
+    const char *folder = *collection->folder ? collection->folder : NULL;
+    const struct ica_sql sql = {
+        "INSERT INTO collections (id, name, folder, created, owner, revision, has_videos)"
+        " VALUES (?1, ?2, ?3, ?4, ?5, 0, ?6)",
+        {ICA_AS_TEXT(collection->id), ICA_AS_TEXT(collection->name), ICA_AS_BYTES(folder),
+         ICA_AS_INT(collection->created_s), ICA_AS_TEXT(collection->owner),
+         ICA_AS_BOOL(collection->has_videos)}};
+    enum ica_status status = ica_sql_execute(database, &sql, err);
+    return status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT
+               ? ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.",
+                               folder ? folder : collection->id)
+               : status;
 }
 
 struct write_args {
@@ -111,22 +100,21 @@ static enum ica_status lease_files(const struct ica_database *database, const ch
 {
     int64_t now_ms = 0;
     enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
-    const struct ica_sql prune = {
-        "DELETE FROM locks WHERE owner = ?1 AND lease_ms < ?2", "removal", {now_ms}};
+    const struct ica_sql prune = {"DELETE FROM locks WHERE owner = ?1 AND lease_ms < ?2",
+                                  {ICA_AS_TEXT("removal"), ICA_AS_INT(now_ms)}};
     const struct ica_sql hold = {
         ica_database_choose(database, HOLD_FILES(SQLITE), HOLD_FILES(POSTGRES)),
-        id,
-        {now_ms + GRACE_MS}};
-    status = status ? status : ica_sql_run(database, &prune, NULL, NULL, err);
-    return status ? status : ica_sql_run(database, &hold, NULL, NULL, err);
+        {ICA_AS_TEXT(id), ICA_AS_INT(now_ms + GRACE_MS)}};
+    status = status ? status : ica_sql_execute(database, &prune, err);
+    return status ? status : ica_sql_execute(database, &hold, err);
 }
 
 enum ica_status ica_collection_delete(const struct ica_database *database, const char *id,
                                       struct ica_error *err)
 {
-    const struct ica_sql sql = {"DELETE FROM collections WHERE id = ?1", id, {0}};
+    const struct ica_sql sql = {"DELETE FROM collections WHERE id = ?1", {ICA_AS_TEXT(id)}};
     enum ica_status status = lease_files(database, id, err);
-    status = status ? status : ica_sql_run(database, &sql, NULL, NULL, err);
+    status = status ? status : ica_sql_execute(database, &sql, err);
     return status || ica_database_changes(database) > 0
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
@@ -213,24 +201,13 @@ static enum ica_status change(struct ica_collection_store *self, const char *id,
     return status;
 }
 
-static enum ica_status read_number(struct ica_collection_store *self, const struct ica_sql *sql,
-                                   int64_t *out, struct ica_error *err)
-{
-    *out = 0;
-    const struct ica_database *database;
-    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
-    status = status ? status : ica_sql_number(database, sql, out, err);
-    return ica_pool_give_back(pool_of(self), database, status);
-}
-
 static enum ica_status uses(struct ica_collection_store *self, const char *sha256, bool *used,
                             struct ica_error *err)
 {
     const struct ica_sql sql = {
         "SELECT 1 FROM images JOIN collections ON collection = collections.id"
         " WHERE (sha256 = ?1 OR sidecar = ?1) AND folder IS NULL LIMIT 1",
-        sha256,
-        {0}};
+        {ICA_AS_TEXT(sha256)}};
     const struct ica_database *database;
     int64_t found = 0;
     enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
@@ -243,10 +220,9 @@ static enum ica_status uses(struct ica_collection_store *self, const char *sha25
 static enum ica_status released_at(struct ica_collection_store *self, const char *sha256,
                                    int64_t *time_s, struct ica_error *err)
 {
-    const struct ica_sql sql = {
-        "SELECT (lease_ms - ?2) / 1000 FROM locks WHERE name = ?1", sha256, {GRACE_MS}};
-    *time_s = 0;
-    return read_number(self, &sql, time_s, err);
+    const struct ica_sql sql = {"SELECT (lease_ms - ?2) / 1000 FROM locks WHERE name = ?1",
+                                {ICA_AS_TEXT(sha256), ICA_AS_INT(GRACE_MS)}};
+    return ica_pool_number(pool_of(self), &sql, time_s, err);
 }
 
 static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
@@ -257,7 +233,7 @@ static enum ica_status size(struct ica_collection_store *self, uint64_t *bytes,
                     ? "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size"
                     : "SELECT pg_database_size(current_database())"};
     int64_t n;
-    enum ica_status status = read_number(self, &sql, &n, err);
+    enum ica_status status = ica_pool_number(pool_of(self), &sql, &n, err);
     *bytes = (uint64_t)n;
     return status;
 }
@@ -271,8 +247,8 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
     struct collection_store *store =
         (struct collection_store *)((char *)(uintptr_t)self -
                                     offsetof(struct collection_store, miniatures));
-    const struct ica_sql sql = {
-        "SELECT samples FROM miniatures WHERE image = ?2", NULL, {(int64_t)place}};
+    const struct ica_sql sql = {"SELECT samples FROM miniatures WHERE image = ?1",
+                                {ICA_AS_INT(place)}};
     const struct ica_database *database;
     struct ica_statement *statement = NULL;
     bool row = false;

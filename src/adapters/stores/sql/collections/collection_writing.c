@@ -8,7 +8,6 @@
 #include "adapters/stores/sql/jobs/job_tables.h"
 #include "base/memory.h"
 #include "domain/collection/decision.h"
-#include "support/sql/statement.h"
 
 /* ---- Corrected dates and places -------------------------------------------------------------- */
 
@@ -93,7 +92,7 @@ static bool bind_corrected(const struct replay *replay, size_t i, struct ica_sta
 static enum ica_status write_images(const struct replay *replay, const char *text, bool corrects,
                                     struct ica_error *err)
 {
-    const struct ica_sql sql = {text, replay->id, {0}};
+    const struct ica_sql sql = {text, {ICA_AS_TEXT(replay->id)}};
     struct ica_statement *statement = NULL;
     enum ica_status status = ica_sql_prepare(replay->database, &sql, &statement, err);
     for (size_t i = 0; i < replay->changed->n_images && !status; i++) {
@@ -109,7 +108,8 @@ static enum ica_status write_images(const struct replay *replay, const char *tex
 static enum ica_status replay_images(struct replay *replay, struct ica_error *err)
 {
     const struct ica_decision *changed = replay->changed;
-    const struct ica_sql dates = {"SELECT number, taken_at FROM images" OF_IMAGE, replay->id, {0}};
+    const struct ica_sql dates = {"SELECT number, taken_at FROM images" OF_IMAGE,
+                                  {ICA_AS_TEXT(replay->id)}};
     bool is_date = changed->kind == ICA_DECISION_DATE;
     replay->dates = ica_array_new(changed->n_images, sizeof *replay->dates);
     if (!replay->dates) {
@@ -135,8 +135,7 @@ static enum ica_status update_corrections(const struct ica_database *database, c
 {
     const struct ica_sql count = {"SELECT count(*) FROM decisions WHERE collection = ?1 AND number "
                                   "= ?2 AND kind IN ('date', 'place')",
-                                  id,
-                                  {decision}};
+                                  {ICA_AS_TEXT(id), ICA_AS_INT(decision)}};
     struct replay replay = {.database = database, .id = id};
     int64_t n = 0;
     enum ica_status status = ica_sql_number(database, &count, &n, err);
@@ -161,8 +160,8 @@ static enum ica_status update_corrections(const struct ica_database *database, c
 static enum ica_status run(const struct ica_database *database, const char *text, const char *id,
                            int64_t number, struct ica_error *err)
 {
-    const struct ica_sql sql = {text, id, {number}};
-    return ica_sql_run(database, &sql, NULL, NULL, err);
+    const struct ica_sql sql = {text, {ICA_AS_TEXT(id), ICA_AS_INT(number)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
 /* ---- Groupings ---- */
@@ -184,20 +183,12 @@ static enum ica_status put_texts(const struct ica_database *database, const char
         &statement, err);
     for (size_t i = 0; i < grouping->n_texts && !status; i++) {
         const struct ica_group_text *text = &grouping->texts[i];
-        struct ica_binder binder = {.statement = statement};
-        ica_binder_text(&binder, id);
-        ica_binder_int(&binder, grouping->id);
-        ica_binder_int(&binder, text->group);
-        ica_binder_text(&binder, text->text);
-        ica_binder_double(&binder, text->score);
-        ica_binder_int(&binder, text->origin);
-        ica_binder_int(&binder, text->decision);
-        ica_binder_int(&binder, (int64_t)text->members.n_members);
-        ica_binder_blob(&binder, text->members.images,
-                        text->members.n * sizeof *text->members.images);
-        ica_binder_text(&binder, text->theme ? text->theme : "");
-        ica_binder_text(&binder, text->label);
-        ica_binder_bool(&binder, text->is_broad);
+        ICA_BIND(statement, 1, ICA_AS_TEXT(id), ICA_AS_INT(grouping->id), ICA_AS_INT(text->group),
+                 ICA_AS_TEXT(text->text), ICA_AS_DOUBLE(text->score), ICA_AS_INT(text->origin),
+                 ICA_AS_INT(text->decision), ICA_AS_INT(text->members.n_members),
+                 ICA_AS_BLOB(text->members.images, text->members.n * sizeof *text->members.images),
+                 ICA_AS_TEXT(text->theme ? text->theme : ""), ICA_AS_TEXT(text->label),
+                 ICA_AS_BOOL(text->is_broad));
         status = ica_database_enqueue(database, statement, err);
     }
     ica_statement_free(statement);
@@ -209,35 +200,25 @@ static enum ica_status put_grouping(const struct ica_database *database, const c
                                     const struct ica_grouping *grouping, struct ica_error *err)
 {
     int64_t *assignments = ica_array_new(3 * grouping->n_assignments, sizeof *assignments);
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(
-        database,
-        "INSERT INTO groupings"
-        " (collection, id, name, settings, reason, is_due, places, captures_stamp)"
-        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT (collection, id) DO UPDATE"
-        " SET name = ?3, settings = ?4, reason = ?5, is_due = ?6, places = ?7, captures_stamp = ?8",
-        &statement, err);
-    if (!status && !assignments) {
-        status = ica_error_nomem(err, "a grouping");
+    if (!assignments) {
+        return ica_error_nomem(err, "a grouping");
     }
-    for (size_t i = 0; i < grouping->n_assignments && !status; i++) {
+    for (size_t i = 0; i < grouping->n_assignments; i++) {
         assignments[3 * i] = grouping->assignments[i].image;
         assignments[3 * i + 1] = grouping->assignments[i].group;
         assignments[3 * i + 2] = grouping->assignments[i].position;
     }
-    if (!status) {
-        struct ica_binder binder = {.statement = statement};
-        ica_binder_text(&binder, id);
-        ica_binder_int(&binder, grouping->id);
-        ica_binder_text(&binder, grouping->name);
-        ica_binder_text(&binder, grouping->settings);
-        ica_binder_text(&binder, grouping->reason);
-        ica_binder_bool(&binder, grouping->is_due);
-        ica_binder_blob(&binder, assignments, 3 * grouping->n_assignments * sizeof *assignments);
-        ica_binder_int(&binder, grouping->captures_stamp);
-        status = ica_database_execute(database, statement, err);
-    }
-    ica_statement_free(statement);
+    const struct ica_sql sql = {
+        "INSERT INTO groupings"
+        " (collection, id, name, settings, reason, is_due, places, captures_stamp)"
+        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT (collection, id) DO UPDATE"
+        " SET name = ?3, settings = ?4, reason = ?5, is_due = ?6, places = ?7, captures_stamp = ?8",
+        {ICA_AS_TEXT(id), ICA_AS_INT(grouping->id), ICA_AS_TEXT(grouping->name),
+         ICA_AS_TEXT(grouping->settings), ICA_AS_TEXT(grouping->reason),
+         ICA_AS_BOOL(grouping->is_due),
+         ICA_AS_BLOB(assignments, 3 * grouping->n_assignments * sizeof *assignments),
+         ICA_AS_INT(grouping->captures_stamp)}};
+    enum ica_status status = ica_sql_execute(database, &sql, err);
     free(assignments);
     if (!status) {
         status = run(database, "DELETE FROM group_texts WHERE collection = ?1 AND grouping = ?2",
@@ -250,22 +231,12 @@ static enum ica_status put_grouping_settings(const struct ica_database *database
                                              const struct ica_grouping *grouping,
                                              struct ica_error *err)
 {
-    struct ica_binder binder = {0};
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "UPDATE groupings SET name = ?3, settings = ?4, is_due = ?5"
-                             " WHERE collection = ?1 AND id = ?2",
-                             &binder.statement, err);
-    if (!status) {
-        ica_binder_text(&binder, id);
-        ica_binder_int(&binder, grouping->id);
-        ica_binder_text(&binder, grouping->name);
-        ica_binder_text(&binder, grouping->settings);
-        ica_binder_bool(&binder, grouping->is_due);
-        status = ica_database_execute(database, binder.statement, err);
-    }
-    ica_statement_free(binder.statement);
-    return status;
+    const struct ica_sql sql = {"UPDATE groupings SET name = ?3, settings = ?4, is_due = ?5"
+                                " WHERE collection = ?1 AND id = ?2",
+                                {ICA_AS_TEXT(id), ICA_AS_INT(grouping->id),
+                                 ICA_AS_TEXT(grouping->name), ICA_AS_TEXT(grouping->settings),
+                                 ICA_AS_BOOL(grouping->is_due)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
 /* ---- The map ---- */
@@ -273,19 +244,11 @@ static enum ica_status put_grouping_settings(const struct ica_database *database
 static enum ica_status put_map(const struct ica_database *database, const char *id,
                                const struct ica_map_place map[], size_t n, struct ica_error *err)
 {
-    struct ica_binder binder = {0};
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "INSERT INTO maps (collection, places) VALUES (?1, ?2)"
-                             " ON CONFLICT (collection) DO UPDATE SET places = ?2",
-                             &binder.statement, err);
-    if (!status) {
-        ica_binder_text(&binder, id);
-        ica_binder_blob(&binder, map, n * sizeof *map); /* the struct has no padding */
-        status = ica_database_execute(database, binder.statement, err);
-    }
-    ica_statement_free(binder.statement);
-    return status;
+    /* The struct has no padding. */
+    const struct ica_sql sql = {"INSERT INTO maps (collection, places) VALUES (?1, ?2)"
+                                " ON CONFLICT (collection) DO UPDATE SET places = ?2",
+                                {ICA_AS_TEXT(id), ICA_AS_BLOB(map, n * sizeof *map)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
 /* ---- Decisions ---- */
@@ -299,68 +262,48 @@ static enum ica_status add_decision(const struct ica_database *database, const c
     const struct ica_sql close_undone = {
         "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = 1"
         " AND (?2 = 0 OR kind NOT LIKE 'person-%')",
-        id,
-        {change->keeps_people_redo}};
-    struct ica_binder binder = {0};
-    enum ica_status status = ica_sql_run(database, &close_undone, NULL, NULL, err);
-    if (!status) {
-        status = ica_database_prepare(
-            database,
-            "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-            "  last_image, group_size, witnesses, images, text, scope, theme)"
-            " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
-            &binder.statement, err);
-    }
-    if (!status) {
-        ica_binder_text(&binder, id);
-        ica_binder_int(&binder, decision->number);
-        ica_binder_text(&binder, ica_choice_name(ica_decision_kinds, (int)decision->kind));
-        ica_binder_int(&binder, decision->decided_s);
-        ica_binder_int(&binder, decision->group);
-        ica_binder_int(&binder, decision->last_image);
-        ica_binder_int(&binder, (int64_t)decision->group_size);
-        /* A cull has no witnesses (images that identify a group), so its replacements use that
-         * column. */
-        ica_binder_blob(&binder, decision->instead ? decision->instead : decision->witnesses,
-                        (decision->instead ? decision->n_images : decision->n_witnesses) *
-                            sizeof(int64_t));
-        ica_binder_blob(&binder, decision->images, decision->n_images * sizeof *decision->images);
-        ica_binder_text(&binder, decision->text);
-        ica_binder_int(&binder, decision->scope);
-        ica_binder_text(&binder, decision->theme);
-        status = ica_database_execute(database, binder.statement, err);
-    }
-    ica_statement_free(binder.statement);
-    return status;
+        {ICA_AS_TEXT(id), ICA_AS_INT(change->keeps_people_redo)}};
+    /* A cull has no witnesses (images that identify a group), so its replacements use that column.
+     */
+    const int64_t *witnesses = decision->instead ? decision->instead : decision->witnesses;
+    size_t n_witnesses = decision->instead ? decision->n_images : decision->n_witnesses;
+    const struct ica_sql insert = {
+        "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
+        "  last_image, group_size, witnesses, images, text, scope, theme)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
+        {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
+         ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
+         ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
+         ICA_AS_INT(decision->last_image), ICA_AS_INT(decision->group_size),
+         ICA_AS_BLOB(witnesses, n_witnesses * sizeof *witnesses),
+         ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
+         ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme)}};
+    enum ica_status status = ica_sql_execute(database, &close_undone, err);
+    return status ? status : ica_sql_execute(database, &insert, err);
 }
 
 /* ---- The whole change ---- */
 
-#define SELECT_REVISION "SELECT revision, n_text_revisions FROM collections WHERE id = ?1"
+#define SELECT_REVISION                                                                            \
+    "SELECT 1, revision, revision - n_text_revisions FROM collections WHERE id = ?1"
 
 static enum ica_status lock_revision(const struct ica_database *database, const char *id,
                                      int64_t expected, int64_t *now, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(
-        database,
+    const struct ica_sql sql = {
         ica_database_choose(database, SELECT_REVISION, SELECT_REVISION " FOR NO KEY UPDATE"),
-        &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, id);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    *now = row ? ica_column_int64(statement, 0) : 0;
-    int64_t oldest = row ? *now - ica_column_int64(statement, 1) : 0;
-    ica_statement_free(statement);
+        {ICA_AS_TEXT(id)}};
+    enum { EXISTS, NOW, OLDEST, N_COLUMNS };
+    int64_t row[N_COLUMNS];
+    enum ica_status status = ica_sql_numbers(database, &sql, row, N_COLUMNS, err);
+    *now = row[NOW];
     if (status) {
         return status;
     }
-    if (!row) {
+    if (!row[EXISTS]) {
         return ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
     }
-    return expected == 0 || (expected >= oldest && expected <= *now)
+    return expected == 0 || (expected >= row[OLDEST] && expected <= *now)
                ? ICA_OK
                : ica_error_set(
                      err, ICA_ECONFLICT,
@@ -375,9 +318,7 @@ static enum ica_status put_head(const struct ica_database *database, const char 
     bool images = corrects || change->ends_quiet || (has_images && !change->is_quiet);
     bool groupings = change->grouping || change->grouping_settings || change->removed_grouping;
     bool decisions = change->decision || change->toggled_decision;
-    struct ica_binder binder = {0};
-    enum ica_status status = ica_database_prepare(
-        database,
+    const struct ica_sql sql = {
         "UPDATE collections SET name = coalesce(?2, name), revision = ?3,"
         "  images_revision = CASE WHEN ?4 THEN ?3 ELSE images_revision END,"
         "  groupings_revision = CASE WHEN ?5 THEN ?3 ELSE groupings_revision END,"
@@ -389,43 +330,24 @@ static enum ica_status put_head(const struct ica_database *database, const char 
         "  n_text_revisions = CASE WHEN ?10 THEN n_text_revisions + 1"
         "   WHEN revision = ?3 THEN n_text_revisions ELSE 0 END"
         " WHERE id = ?1",
-        &binder.statement, err);
-    if (!status) {
-        ica_binder_text(&binder, id);
-        ica_binder_text(&binder, change->name);
-        ica_binder_int(&binder, revision);
-        ica_binder_bool(&binder, images);
-        ica_binder_bool(&binder, groupings);
-        ica_binder_bool(&binder, decisions);
-        ica_binder_int(&binder, change->next_image);
-        ica_binder_int(&binder, change->next_group);
-        ica_binder_bool(&binder, has_images);
-        ica_binder_bool(&binder, change->grouping_texts || change->keeps_groups);
-        ica_binder_bool(&binder, change->has_videos != NULL);
-        ica_binder_bool(&binder, change->has_videos && *change->has_videos);
-        status = ica_database_execute(database, binder.statement, err);
-    }
-    ica_statement_free(binder.statement);
-    return status;
+        {ICA_AS_TEXT(id), ICA_AS_TEXT(change->name), ICA_AS_INT(revision), ICA_AS_BOOL(images),
+         ICA_AS_BOOL(groupings), ICA_AS_BOOL(decisions), ICA_AS_INT(change->next_image),
+         ICA_AS_INT(change->next_group), ICA_AS_BOOL(has_images),
+         ICA_AS_BOOL(change->grouping_texts || change->keeps_groups),
+         ICA_AS_BOOL(change->has_videos != NULL),
+         ICA_AS_BOOL(change->has_videos && *change->has_videos)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
 static enum ica_status put_folder(const struct ica_database *database, const char *id,
                                   const char *folder, struct ica_error *err)
 {
-    struct ica_binder binder = {0};
-    enum ica_status status = ica_database_prepare(
-        database, "UPDATE collections SET folder = ?2 WHERE id = ?1", &binder.statement, err);
-    if (!status) {
-        ica_binder_text(&binder, id);
-        ica_binder_blob(&binder, folder, strlen(folder));
-        status = ica_database_execute(database, binder.statement, err);
-    }
-    if (status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT) {
-        status =
-            ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.", folder);
-    }
-    ica_statement_free(binder.statement);
-    return status;
+    const struct ica_sql sql = {"UPDATE collections SET folder = ?2 WHERE id = ?1",
+                                {ICA_AS_TEXT(id), ICA_AS_BYTES(folder)}};
+    enum ica_status status = ica_sql_execute(database, &sql, err);
+    return status && ica_database_failure(database) == ICA_SQL_FAILURE_CONSTRAINT
+               ? ica_error_set(err, ICA_EINVALID, "A collection for %.200s already exists.", folder)
+               : status;
 }
 
 enum ica_status ica_collection_write(const struct ica_database *database, const char *id,

@@ -40,18 +40,11 @@ static struct ica_sql_embedding_queue *queue_of(struct ica_embedding_queue *self
 
 static enum ica_status run(const struct call *call, struct statement what, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(call->database, what.sql, &statement, err);
-    if (!status) {
-        ica_vector_rows_bind(statement, call->id, call->model);
-        ica_bind_int(statement, 6, call->now_ms);
-        for (int i = 0; i < 3; i++) {
-            ica_bind_int(statement, 7 + i, what.numbers[i]);
-        }
-        status = ica_rows_visit(call->database, statement, what.visit, what.context, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    const struct ica_sql sql = {what.sql,
+                                {ICA_AS_TEXT(call->id), ICA_AS_MODEL(call->model),
+                                 ICA_AS_INT(call->now_ms), ICA_AS_INT(what.numbers[0]),
+                                 ICA_AS_INT(what.numbers[1]), ICA_AS_INT(what.numbers[2])}};
+    return ica_sql_run(call->database, &sql, what.visit, what.context, err);
 }
 
 /* The collection's other writers change its queue too, by triggers and in another order. */

@@ -51,14 +51,14 @@ enum ica_status ica_hidden_images_update(const struct ica_database *database, co
                                          const struct ica_decisions *decisions,
                                          struct ica_error *err)
 {
-    const struct ica_sql highest = {
-        "SELECT max(number) FROM images WHERE collection = ?1", id, {0}};
-    const struct ica_sql members = {ICA_SQL_FOR(database, IN_HIDDEN_GROUPS), id, {0}};
-    const struct ica_sql stored = {
-        "SELECT image FROM hidden_images WHERE collection = ?1", id, {0}};
-    const struct ica_sql hide = {"INSERT INTO hidden_images VALUES (?1, ?2)", id, {0}};
-    const struct ica_sql show = {
-        "DELETE FROM hidden_images WHERE collection = ?1 AND image = ?2", id, {0}};
+    const struct ica_sql highest = {"SELECT max(number) FROM images WHERE collection = ?1",
+                                    {ICA_AS_TEXT(id)}};
+    const struct ica_sql members = {ICA_SQL_FOR(database, IN_HIDDEN_GROUPS), {ICA_AS_TEXT(id)}};
+    const struct ica_sql stored = {"SELECT image FROM hidden_images WHERE collection = ?1",
+                                   {ICA_AS_TEXT(id)}};
+    const struct ica_sql hide = {"INSERT INTO hidden_images VALUES (?1, ?2)", {ICA_AS_TEXT(id)}};
+    const struct ica_sql show = {"DELETE FROM hidden_images WHERE collection = ?1 AND image = ?2",
+                                 {ICA_AS_TEXT(id)}};
     int64_t last = 0;
     enum ica_status status = ica_sql_number(database, &highest, &last, err);
     size_t n = (size_t)last + 1;

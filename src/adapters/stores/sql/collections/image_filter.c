@@ -207,8 +207,8 @@ static enum ica_status run_query(const struct ica_database *database, const char
     status = status ? status : ica_buffer_append_text(&text, " ORDER BY number LIMIT ?4", err);
     if (!status) {
         const struct ica_sql sql = {ica_buffer_text(&text),
-                                    collection,
-                                    {query->grouping, query->after, (int64_t)page.remaining}};
+                                    {ICA_AS_TEXT(collection), ICA_AS_INT(query->grouping),
+                                     ICA_AS_INT(query->after), ICA_AS_INT(page.remaining)}};
         status = filter->numbers ? ica_lookup_prepare(database, &sql, 5, &lookup, err)
                                  : ica_sql_prepare(database, &sql, &lookup.statement, err);
     }

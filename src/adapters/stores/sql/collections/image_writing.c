@@ -166,8 +166,8 @@ static enum ica_status for_each_image(struct image_writer *writer, image_step *s
 
 static enum ica_status put_image_rows(struct image_writer *writer, struct ica_error *err)
 {
-    const struct ica_sql ids = {
-        "SELECT id FROM images WHERE collection = ?1 AND number = ?2", writer->id, {0}};
+    const struct ica_sql ids = {"SELECT id FROM images WHERE collection = ?1 AND number = ?2",
+                                {ICA_AS_TEXT(writer->id)}};
     enum ica_status status = for_each_image(writer, put_image, err);
     status = status ? status
                     : ica_lookup_run(writer->database, &ids, 2, writer->numbers,
@@ -238,8 +238,7 @@ static enum ica_status assign_numbers(struct image_writer *writer, struct ica_er
     }
     const struct ica_sql sql = {"UPDATE collections SET next_image = next_image + ?2 WHERE id = ?1"
                                 " RETURNING next_image - ?2",
-                                writer->id,
-                                {n}};
+                                {ICA_AS_TEXT(writer->id), ICA_AS_INT(n)}};
     enum ica_status status = n ? ica_sql_number(writer->database, &sql, &next, err) : ICA_OK;
     for (size_t i = 0; i < change->n_images; i++) {
         writer->numbers[i] =
@@ -263,8 +262,7 @@ static enum ica_status count_shown(const struct image_writer *writer, int64_t *c
     const struct ica_collection_change *change = writer->change;
     const struct ica_sql sql = {
         "SELECT 1 FROM images WHERE collection = ?1 AND number = ?2 AND" ICA_SQL_IS_SHOWN,
-        writer->id,
-        {0}};
+        {ICA_AS_TEXT(writer->id)}};
     size_t n = change->n_images + change->n_gone;
     int64_t *touched = ica_array_new(n, sizeof *touched);
     *count = 0;
@@ -309,9 +307,8 @@ static enum ica_status write_rows(struct image_writer *writer, struct ica_error 
     status = status ? status : delete_images(writer, err);
     status = status ? status : count_shown(writer, &after, err);
     const struct ica_sql recount = {"UPDATE collections SET n_images = n_images + ?2 WHERE id = ?1",
-                                    writer->id,
-                                    {after - before}};
-    return status ? status : ica_sql_run(writer->database, &recount, NULL, NULL, err);
+                                    {ICA_AS_TEXT(writer->id), ICA_AS_INT(after - before)}};
+    return status ? status : ica_sql_execute(writer->database, &recount, err);
 }
 
 static enum ica_status put_images(const struct ica_database *database, const char *id,

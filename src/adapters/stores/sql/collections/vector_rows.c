@@ -20,37 +20,17 @@ void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
 {
     ica_bind_text(statement, 1, id);
     if (model) {
-        ica_bind_text(statement, 2, model->name);
-        ica_bind_text(statement, 3, model->version);
-        ica_bind_text(statement, 4, model->weights_sha256);
-        ica_bind_int(statement, 5, (int64_t)model->dim + (int64_t)model->n_classes);
+        ICA_BIND(statement, 2, ICA_AS_MODEL(model));
     }
-}
-
-/* `*answer` gets the first column of the first row, if there is one. */
-static enum ica_status run(const struct ica_vector_writer *writer, const char *sql, const char *id,
-                           int64_t *answer, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(writer->database, sql, &statement, err);
-    if (!status) {
-        ica_vector_rows_bind(statement, id, writer->model);
-        status = ica_database_step(writer->database, statement, &row, err);
-    }
-    if (!status && row) {
-        *answer = ica_column_int64(statement, 0);
-    }
-    ica_statement_free(statement);
-    return status;
 }
 
 enum ica_status ica_vector_rows_invalidate(const struct ica_database *database, const char *id,
                                            struct ica_error *err)
 {
     const struct ica_sql sql = {
-        "UPDATE collection_models SET revision = revision + 1 WHERE collection = ?1", id, {0}};
-    return ica_sql_run(database, &sql, NULL, NULL, err);
+        "UPDATE collection_models SET revision = revision + 1 WHERE collection = ?1",
+        {ICA_AS_TEXT(id)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
 enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
@@ -91,13 +71,14 @@ enum ica_status ica_vector_writer_open(struct ica_vector_writer *writer,
     size_t n_steps = model ? ICA_ARRAY_LEN(steps) : 0;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n_steps && !status; i++) {
-        status = run(writer, steps[i], id, &writer->model_row, err);
+        status = ica_sql_number(database, ICA_SQL(steps[i], ICA_AS_TEXT(id), ICA_AS_MODEL(model)),
+                                &writer->model_row, err);
     }
     for (size_t i = 0; i < ICA_ARRAY_LEN(statements) && !status; i++) {
         status = ica_database_prepare(database, statements[i].sql, statements[i].out, err);
     }
     for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
-        ica_vector_rows_bind(writer->drop[i], id, NULL);
+        ica_bind_text(writer->drop[i], 1, id);
     }
     return status;
 }

@@ -9,7 +9,11 @@
 #include "ports/feature_cache.h"
 #include "support/sql/statement.h"
 
-/* For statements whose first parameters ica_vector_rows_bind() has bound. */
+/* A model as four parameters. The conditions below expect them as ?2 to ?5. */
+#define ICA_AS_MODEL(model)                                                                        \
+    ICA_AS_TEXT((model)->name), ICA_AS_TEXT((model)->version),                                     \
+        ICA_AS_TEXT((model)->weights_sha256), ICA_AS_INT((model)->dim + (model)->n_classes)
+
 #define ICA_SQL_MODEL                                                                              \
     "(SELECT id FROM models WHERE name = ?2 AND version = ?3 AND weights_sha256 = ?4)"
 #define ICA_SQL_VECTOR_OF_IMAGE                                                                    \

@@ -39,35 +39,6 @@ static struct ica_sql_vector_store *store_of(struct ica_vector_store *self)
     return (struct ica_sql_vector_store *)self;
 }
 
-static enum ica_status prepare(const struct ica_database *database, const char *sql, const char *id,
-                               const struct ica_model *model, struct ica_statement **out,
-                               struct ica_error *err)
-{
-    enum ica_status status = ica_database_prepare(database, sql, out, err);
-    if (!status) {
-        ica_vector_rows_bind(*out, id, model);
-    }
-    return status;
-}
-
-static enum ica_status select_all(const struct ica_database *database, const char *sql,
-                                  const char *id, const struct ica_model *model,
-                                  ica_visit_row *visit, void *context, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    enum ica_status status = prepare(database, sql, id, model, &statement, err);
-    status = status ? status : ica_rows_visit(database, statement, visit, context, err);
-    ica_statement_free(statement);
-    return status;
-}
-
-static enum ica_status read_number(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    (void)err;
-    *(int64_t *)context = ica_column_int64(row, 0);
-    return ICA_OK;
-}
-
 /* ---- put ---- */
 
 struct image_row {
@@ -116,7 +87,10 @@ static enum ica_status put_entries(const struct ica_database *database, const ch
     struct ica_vector_writer writer = {0};
     struct ica_statement *mark = NULL;
     enum ica_status status = ica_vector_writer_open(&writer, database, id, model, err);
-    status = status ? status : prepare(database, mark_sql, id, model, &mark, err);
+    status =
+        status ? status
+               : ica_sql_prepare(database, ICA_SQL(mark_sql, ICA_AS_TEXT(id), ICA_AS_MODEL(model)),
+                                 &mark, err);
     for (size_t i = 0; i < n && !status; i++) {
         status = put_entry(&writer, id, mark, &entries[i], err);
     }
@@ -140,7 +114,7 @@ static enum ica_status write_entries(const struct ica_database *database, void *
     const char *lock = ica_database_choose(
         database, "SELECT 1", "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE");
     enum ica_status status =
-        ica_sql_run(database, &(struct ica_sql){lock, put_args->id, {0}}, NULL, NULL, err);
+        ica_sql_execute(database, ICA_SQL(lock, ICA_AS_TEXT(put_args->id)), err);
     return status ? status
                   : put_entries(database, put_args->id, put_args->model, put_args->entries,
                                 put_args->n, err);
@@ -196,9 +170,11 @@ static enum ica_status scan(struct ica_vector_store *self, const char *id,
     struct ica_statement *statement = NULL;
     enum ica_status status =
         ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
-    status =
-        status ? status
-               : prepare(database, ICA_SQL_FOR(database, SELECT_RANGE), id, model, &statement, err);
+    status = status ? status
+                    : ica_sql_prepare(database,
+                                      ICA_SQL(ICA_SQL_FOR(database, SELECT_RANGE), ICA_AS_TEXT(id),
+                                              ICA_AS_MODEL(model)),
+                                      &statement, err);
     if (!status && !which) {
         ica_statement_stream(statement);
     }
@@ -283,20 +259,17 @@ static enum ica_status load(const struct ica_database *database,
 {
     struct loader loader = {.database = database, .dim = cached->model.dim};
     struct ica_vector_matrix *loaded = NULL;
-    struct ica_statement *keys = NULL;
+    const struct ica_sql keys = {sql,
+                                 {ICA_AS_TEXT(cached->collection), ICA_AS_MODEL(&cached->model),
+                                  ICA_AS_INT(cached->last_row)}};
     ica_buffer_init(&loader.ids, SIZE_MAX);
-    enum ica_status status = prepare(database, sql, cached->collection, &cached->model, &keys, err);
-    if (!status) {
-        ica_bind_int(keys, 6, cached->last_row);
-        status = ica_rows_visit(database, keys, add_key, &loader, err);
-    }
+    enum ica_status status = ica_sql_run(database, &keys, add_key, &loader, err);
     status = status ? status : prepare_reads(&loader, *matrix, err);
     if (!status) {
         const struct ica_vector_source source = {loader.keys, loader.n, loader.dim, read_vector,
                                                  &loader};
         status = ica_vector_matrix_make(&loaded, &source, *matrix, err);
     }
-    ica_statement_free(keys);
     ica_statement_free(loader.select);
     ica_buffer_clear(&loader.ids);
     free(loader.keys);
@@ -331,11 +304,15 @@ static enum ica_status refresh(const struct ica_database *database,
         "SELECT max(id) FROM vectors WHERE in_collection = ?1 AND model = " ICA_SQL_MODEL);
     int64_t revision = 0;
     int64_t last_row = 0;
-    enum ica_status status = select_all(database, revision_sql, cached->collection, &cached->model,
-                                        read_number, &revision, err);
+    enum ica_status status = ica_sql_number(
+        database,
+        ICA_SQL(revision_sql, ICA_AS_TEXT(cached->collection), ICA_AS_MODEL(&cached->model)),
+        &revision, err);
     if (!status) {
-        status = select_all(database, last_row_sql, cached->collection, &cached->model, read_number,
-                            &last_row, err);
+        status = ica_sql_number(
+            database,
+            ICA_SQL(last_row_sql, ICA_AS_TEXT(cached->collection), ICA_AS_MODEL(&cached->model)),
+            &last_row, err);
     }
     if (!status && (!cached->matrix || cached->revision != revision ||
                     last_row - cached->last_row > MAX_RECENT_ROWS)) {
@@ -437,18 +414,12 @@ static enum ica_status visit_model(void *context, struct ica_statement *row, str
 static enum ica_status models(struct ica_vector_store *self, const char *id, ica_visit_model *visit,
                               void *context, struct ica_error *err)
 {
+    const struct ica_sql sql = {
+        "SELECT name, version, weights_sha256 FROM collection_models"
+        " JOIN models ON models.id = model WHERE collection = ?1 ORDER BY 1, 2, 3",
+        {ICA_AS_TEXT(id)}};
     struct model_visit rows = {visit, context};
-    const struct ica_database *database;
-    enum ica_status status =
-        ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
-    if (!status) {
-        status =
-            select_all(database,
-                       "SELECT name, version, weights_sha256 FROM collection_models"
-                       " JOIN models ON models.id = model WHERE collection = ?1 ORDER BY 1, 2, 3",
-                       id, NULL, visit_model, &rows, err);
-    }
-    return ica_pool_give_back(store_of(self)->pool, database, status);
+    return ica_pool_read(store_of(self)->pool, &sql, visit_model, &rows, err);
 }
 
 static const struct ica_vector_store_ops ops = {

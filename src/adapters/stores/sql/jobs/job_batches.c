@@ -47,13 +47,13 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
     return status;
 }
 
-enum ica_status ica_job_batches_add(struct ica_sql_pool *pool, const char *job,
+enum ica_status ica_job_batches_add(struct ica_job_store *self, const char *job,
                                     const struct ica_model *model,
                                     const struct ica_new_batch batches[], size_t n,
                                     struct ica_error *err)
 {
     struct add_args add_args = {.job = job, .model = key_of(model), .batches = batches, .n = n};
-    return ica_pool_write(pool, add_in_transaction, &add_args, err);
+    return ica_pool_write(ica_job_pool(self), add_in_transaction, &add_args, err);
 }
 
 /* ---- take ---- */
@@ -82,30 +82,29 @@ static enum ica_status take_in_transaction(const struct ica_database *database, 
     const struct model_key model = key_of(request->model);
     int64_t now_ms = 0;
     enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
-    const struct ica_job_query take = {
-        .sql = ICA_SQL_LOCKING(
+    const struct ica_sql take = {
+        ICA_SQL_LOCKING(
             database,
-            "UPDATE job_batches SET owner = ?2, lease_ms = ?7"
-            " WHERE id = (SELECT id FROM job_batches WHERE is_done = false AND lease_ms < ?6"
+            "UPDATE job_batches SET owner = ?2, lease_ms = ?6"
+            " WHERE id = (SELECT id FROM job_batches WHERE is_done = false AND lease_ms < ?5"
             "  AND model = ?1 AND (?3 = '' OR job = ?3) AND job <> ?4 ORDER BY id LIMIT 1",
             "FOR UPDATE SKIP LOCKED",
             ") RETURNING id, job, (SELECT collection FROM jobs WHERE jobs.id = job), tasks"),
-        .texts = {model.text, request->owner, request->job ? request->job : "",
-                  request->except_job ? request->except_job : ""},
-        .numbers = {now_ms, now_ms + request->lease_ms},
-        .read = read_batch,
-        .out = take_args->out,
-    };
+        {ICA_AS_TEXT(model.text), ICA_AS_TEXT(request->owner),
+         ICA_AS_TEXT(request->job ? request->job : ""),
+         ICA_AS_TEXT(request->except_job ? request->except_job : ""), ICA_AS_INT(now_ms),
+         ICA_AS_INT(now_ms + request->lease_ms)}};
     take_args->out->id = 0;
-    return status ? status : ica_job_query_run(database, &take, err);
+    return status ? status : ica_sql_run(database, &take, read_batch, take_args->out, err);
 }
 
-enum ica_status ica_job_batches_take(struct ica_sql_pool *pool,
+enum ica_status ica_job_batches_take(struct ica_job_store *self,
                                      const struct ica_batch_request *request,
                                      struct ica_job_batch *out, struct ica_error *err)
 {
     out->id = 0;
-    return ica_pool_write(pool, take_in_transaction, &(struct take_args){request, out}, err);
+    return ica_pool_write(ica_job_pool(self), take_in_transaction,
+                          &(struct take_args){request, out}, err);
 }
 
 /* ---- renew, finish, sum ---- */
@@ -122,21 +121,21 @@ static enum ica_status renew_in_transaction(const struct ica_database *database,
     struct renewal *renewal = context;
     int64_t now_ms = 0;
     enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
-    const struct ica_job_query renew = {
-        .sql = "UPDATE job_batches SET lease_ms = ?7 WHERE id = ?6 AND owner = ?1 AND NOT is_done",
-        .texts = {renewal->lease->owner},
-        .numbers = {renewal->lease->batch, renewal->lease_ms ? now_ms + renewal->lease_ms : 0},
-    };
-    status = status ? status : ica_job_query_run(database, &renew, err);
+    const struct ica_sql renew = {
+        "UPDATE job_batches SET lease_ms = ?3 WHERE id = ?2 AND owner = ?1 AND NOT is_done",
+        {ICA_AS_TEXT(renewal->lease->owner), ICA_AS_INT(renewal->lease->batch),
+         ICA_AS_INT(renewal->lease_ms ? now_ms + renewal->lease_ms : 0)}};
+    status = status ? status : ica_sql_execute(database, &renew, err);
     renewal->is_lost = !status && ica_database_changes(database) == 0;
     return status;
 }
 
-enum ica_status ica_job_batches_renew(struct ica_sql_pool *pool, const struct ica_lease *lease,
+enum ica_status ica_job_batches_renew(struct ica_job_store *self, const struct ica_lease *lease,
                                       unsigned lease_ms, bool *lost, struct ica_error *err)
 {
     struct renewal renewal = {.lease = lease, .lease_ms = lease_ms};
-    enum ica_status status = ica_pool_write(pool, renew_in_transaction, &renewal, err);
+    enum ica_status status =
+        ica_pool_write(ica_job_pool(self), renew_in_transaction, &renewal, err);
     *lost = !status && renewal.is_lost;
     return status;
 }
@@ -144,13 +143,12 @@ enum ica_status ica_job_batches_renew(struct ica_sql_pool *pool, const struct ic
 enum ica_status ica_job_batches_finish(const struct ica_database *database,
                                        const struct ica_batch_report *report, struct ica_error *err)
 {
-    const struct ica_job_query finish = {
-        .sql = "UPDATE job_batches SET is_done = true, n_embedded = ?7, n_failed = ?8,"
-               " failure = ?1, tasks = substr(tasks, 1, 0) WHERE id = ?6 AND NOT is_done",
-        .texts = {report->failure},
-        .numbers = {report->batch, (int64_t)report->n_embedded, (int64_t)report->n_failed},
-    };
-    enum ica_status status = ica_job_query_run(database, &finish, err);
+    const struct ica_sql finish = {
+        "UPDATE job_batches SET is_done = true, n_embedded = ?3, n_failed = ?4,"
+        " failure = ?1, tasks = substr(tasks, 1, 0) WHERE id = ?2 AND NOT is_done",
+        {ICA_AS_TEXT(report->failure), ICA_AS_INT(report->batch), ICA_AS_INT(report->n_embedded),
+         ICA_AS_INT(report->n_failed)}};
+    enum ica_status status = ica_sql_execute(database, &finish, err);
     return status || ica_database_changes(database) == 1
                ? status
                : ica_error_set(err, ICA_ECANCELLED, "The batch is no longer needed.");
@@ -167,18 +165,15 @@ static enum ica_status read_totals(void *out, struct ica_statement *row, struct 
     return ICA_OK;
 }
 
-enum ica_status ica_job_batches_sum(struct ica_sql_pool *pool, const char *job,
+enum ica_status ica_job_batches_sum(struct ica_job_store *self, const char *job,
                                     struct ica_batch_totals *out, struct ica_error *err)
 {
-    const struct ica_job_query sum = {
-        .sql = "SELECT CAST(sum(n_tasks) AS bigint), CAST(sum(n_embedded) AS bigint),"
-               "  CAST(sum(n_failed) AS bigint), (SELECT failure FROM job_batches WHERE id ="
-               "   (SELECT min(id) FROM job_batches WHERE job = ?1 AND n_failed > 0))"
-               " FROM job_batches WHERE job = ?1 AND is_done = true",
-        .texts = {job},
-        .read = read_totals,
-        .out = out,
-    };
+    const struct ica_sql sum = {
+        "SELECT CAST(sum(n_tasks) AS bigint), CAST(sum(n_embedded) AS bigint),"
+        "  CAST(sum(n_failed) AS bigint), (SELECT failure FROM job_batches WHERE id ="
+        "   (SELECT min(id) FROM job_batches WHERE job = ?1 AND n_failed > 0))"
+        " FROM job_batches WHERE job = ?1 AND is_done = true",
+        {ICA_AS_TEXT(job)}};
     *out = (struct ica_batch_totals){0};
-    return ica_job_query_read(pool, &sum, err);
+    return ica_pool_read(ica_job_pool(self), &sum, read_totals, out, err);
 }

@@ -3,7 +3,6 @@
  * it for a limited time. */
 #include "adapters/stores/sql/jobs/job_store.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "adapters/stores/sql/coordination.h"
@@ -15,16 +14,6 @@
 #define COLUMNS                                                                                    \
     "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total,"          \
     " message, owner"
-
-struct job_store {
-    struct ica_job_store base;
-    struct ica_sql_pool *pool;
-};
-
-static struct ica_sql_pool *pool_of(struct ica_job_store *self)
-{
-    return ((struct job_store *)self)->pool;
-}
 
 static enum ica_status read_job(void *out, struct ica_statement *row, struct ica_error *err)
 {
@@ -48,12 +37,22 @@ static enum ica_status read_job(void *out, struct ica_statement *row, struct ica
     return ICA_OK;
 }
 
-/* Run a query whose ?9 is the time. */
-static enum ica_status run_now(const struct ica_database *database, struct ica_job_query query,
-                               struct ica_error *err)
+/* Like ica_sql_run(), with the time as ?9. */
+static enum ica_status run_now(const struct ica_database *database, struct ica_sql sql,
+                               ica_visit_row *visit, void *context, struct ica_error *err)
 {
-    enum ica_status status = ica_sql_now_ms(database, &query.numbers[3], err);
-    return status ? status : ica_job_query_run(database, &query, err);
+    int64_t now_ms = 0;
+    enum ica_status status = ica_sql_now_ms(database, &now_ms, err);
+    sql.values[8] = ICA_AS_INT(now_ms);
+    return status ? status : ica_sql_run(database, &sql, visit, context, err);
+}
+
+/* Read a job's id or owner into a buffer of ICA_MAX_JOB_OWNER bytes. */
+static enum ica_status read_name(void *out, struct ica_statement *row, struct ica_error *err)
+{
+    (void)err;
+    (void)ica_column_text(row, 0, out, ICA_MAX_JOB_OWNER);
+    return ICA_OK;
 }
 
 /* ---- Adding ---- */
@@ -68,15 +67,12 @@ struct add_args {
 static enum ica_status lock_collection(const struct ica_database *database, const char *id,
                                        struct ica_error *err)
 {
-    bool exists = false;
-    const struct ica_job_query lock = {
-        .sql = ICA_SQL_LOCKING(database, "SELECT 1 FROM collections WHERE id = ?1",
-                               "FOR NO KEY UPDATE", ""),
-        .texts = {id},
-        .read = ica_job_query_note_row,
-        .out = &exists,
-    };
-    enum ica_status status = ica_job_query_run(database, &lock, err);
+    int64_t exists = 0;
+    const struct ica_sql lock = {ICA_SQL_LOCKING(database,
+                                                 "SELECT 1 FROM collections WHERE id = ?1",
+                                                 "FOR NO KEY UPDATE", ""),
+                                 {ICA_AS_TEXT(id)}};
+    enum ica_status status = ica_sql_number(database, &lock, &exists, err);
     return status || exists ? status
                             : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
@@ -85,47 +81,39 @@ static enum ica_status insert_job(const struct ica_database *database,
                                   const struct add_args *add_args, struct ica_error *err)
 {
     char id[ICA_RANDOM_ID_SIZE];
-    const struct ica_job_query insert = {
-        .sql = "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
-               " SELECT ?1, ?2, 'waiting', ?6 <> 0, ?9, ?9"
-               " WHERE (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?7 RETURNING " COLUMNS,
-        .texts = {id, add_args->collection},
-        .numbers = {add_args->forgets_missing, (int64_t)add_args->max_waiting},
-        .read = read_job,
-        .out = add_args->out,
-    };
-    const struct ica_job_query forget = {
-        .sql = ICA_SQL_LOCKING(database,
-                               "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE id IN"
-                               " (SELECT id FROM jobs WHERE state NOT IN ('waiting', 'running')"
-                               "  ORDER BY created_ms DESC" ICA_SQL_NO_LIMIT " OFFSET ?6)",
-                               "FOR UPDATE SKIP LOCKED", ")"),
-        .numbers = {MAX_KEPT},
-    };
+    const struct ica_sql insert = {
+        "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
+        " SELECT ?1, ?2, 'waiting', ?3 <> 0, ?9, ?9"
+        " WHERE (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?4 RETURNING " COLUMNS,
+        {ICA_AS_TEXT(id), ICA_AS_TEXT(add_args->collection), ICA_AS_INT(add_args->forgets_missing),
+         ICA_AS_INT(add_args->max_waiting)}};
+    const struct ica_sql forget = {
+        ICA_SQL_LOCKING(database,
+                        "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE id IN"
+                        " (SELECT id FROM jobs WHERE state NOT IN ('waiting', 'running')"
+                        "  ORDER BY created_ms DESC" ICA_SQL_NO_LIMIT " OFFSET ?1)",
+                        "FOR UPDATE SKIP LOCKED", ")"),
+        {ICA_AS_INT(MAX_KEPT)}};
     enum ica_status status = ica_random_id(id, err);
-    status = status ? status : run_now(database, insert, err);
+    status = status ? status : run_now(database, insert, read_job, add_args->out, err);
     if (!status && !*add_args->out->id) {
         return ica_error_set(err, ICA_EBUSY, "%zu jobs are waiting: try again later.",
                              add_args->max_waiting);
     }
-    return status ? status : ica_job_query_run(database, &forget, err);
+    return status ? status : ica_sql_execute(database, &forget, err);
 }
 
 static enum ica_status add_in_transaction(const struct ica_database *database, void *context,
                                           struct ica_error *err)
 {
     const struct add_args *add_args = context;
-    const struct ica_job_query join = {
-        .sql = "UPDATE jobs SET forgets_missing = (forgets_missing OR ?6 <> 0)"
-               " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
-        .texts = {add_args->collection},
-        .numbers = {add_args->forgets_missing},
-        .read = read_job,
-        .out = add_args->out,
-    };
+    const struct ica_sql join = {
+        "UPDATE jobs SET forgets_missing = (forgets_missing OR ?2 <> 0)"
+        " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
+        {ICA_AS_TEXT(add_args->collection), ICA_AS_INT(add_args->forgets_missing)}};
     *add_args->out = (struct ica_job){0};
     enum ica_status status = lock_collection(database, add_args->collection, err);
-    status = status ? status : ica_job_query_run(database, &join, err);
+    status = status ? status : ica_sql_run(database, &join, read_job, add_args->out, err);
     return status || *add_args->out->id ? status : insert_job(database, add_args, err);
 }
 
@@ -134,7 +122,7 @@ static enum ica_status add(struct ica_job_store *self, const char *collection, b
 {
     struct add_args add_args = {collection, forgets_missing, max_waiting, out};
     *out = (struct ica_job){0};
-    return ica_pool_write(pool_of(self), add_in_transaction, &add_args, err);
+    return ica_pool_write(ica_job_pool(self), add_in_transaction, &add_args, err);
 }
 
 /* ---- Taking ---- */
@@ -150,49 +138,33 @@ struct take_args {
     struct ica_job *out;
 };
 
-static enum ica_status read_id(void *out, struct ica_statement *row, struct ica_error *err)
-{
-    (void)err;
-    (void)ica_column_text(row, 0, out, ICA_COLLECTION_ID_SIZE);
-    return ICA_OK;
-}
-
 /* `find` locks the collection too: that keeps other takers from its second job, and skips it while
  * an earlier owner is writing (job_lease.c). `claim` then checks again with a newer snapshot. */
 static enum ica_status take_in_transaction(const struct ica_database *database, void *context,
                                            struct ica_error *err)
 {
     const struct take_args *take_args = context;
-    char id[ICA_COLLECTION_ID_SIZE] = "";
-    const struct ica_job_query find = {
-        .sql = ICA_SQL_LOCKING(
-            database,
-            "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
-            " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
-            " ORDER BY state = 'waiting', changed_ms, jobs.rowid LIMIT 1",
-            "FOR UPDATE SKIP LOCKED", ""),
-        .texts = {take_args->collection ? take_args->collection : ""},
-        .read = read_id,
-        .out = id,
-    };
-    const struct ica_job_query claim = {
-        .sql = "UPDATE jobs SET state = 'running', owner = ?2, lease_ms = ?9 + ?6, changed_ms = ?9"
-               " WHERE id = ?1 AND" IS_AVAILABLE " RETURNING " COLUMNS,
-        .texts = {id, take_args->owner},
-        .numbers = {take_args->lease_ms},
-        .read = read_job,
-        .out = take_args->out,
-    };
+    char id[ICA_MAX_JOB_OWNER] = "";
+    const struct ica_sql find = {
+        ICA_SQL_LOCKING(database,
+                        "SELECT jobs.id FROM jobs JOIN collections ON collections.id = collection"
+                        " WHERE (?1 = '' OR collection = ?1) AND" IS_AVAILABLE
+                        " ORDER BY state = 'waiting', changed_ms, jobs.rowid LIMIT 1",
+                        "FOR UPDATE SKIP LOCKED", ""),
+        {ICA_AS_TEXT(take_args->collection ? take_args->collection : "")}};
+    const struct ica_sql claim = {
+        "UPDATE jobs SET state = 'running', owner = ?2, lease_ms = ?9 + ?3, changed_ms = ?9"
+        " WHERE id = ?1 AND" IS_AVAILABLE " RETURNING " COLUMNS,
+        {ICA_AS_TEXT(id), ICA_AS_TEXT(take_args->owner), ICA_AS_INT(take_args->lease_ms)}};
     /* The trigger does not drop the batches if a process retakes its own expired job. */
-    const struct ica_job_query drop_batches = {.sql = "DELETE FROM job_batches WHERE job = ?1",
-                                               .texts = {id}};
+    const struct ica_sql drop_batches = {"DELETE FROM job_batches WHERE job = ?1",
+                                         {ICA_AS_TEXT(id)}};
     *take_args->out = (struct ica_job){0};
-    enum ica_status status = run_now(database, find, err);
+    enum ica_status status = run_now(database, find, read_name, id, err);
     if (!status && *id) {
-        status = run_now(database, claim, err);
+        status = run_now(database, claim, read_job, take_args->out, err);
     }
-    return status || !*take_args->out->id ? status
-                                          : ica_job_query_run(database, &drop_batches, err);
+    return status || !*take_args->out->id ? status : ica_sql_execute(database, &drop_batches, err);
 }
 
 static enum ica_status take(struct ica_job_store *self, const char *owner, unsigned lease_ms,
@@ -200,79 +172,78 @@ static enum ica_status take(struct ica_job_store *self, const char *owner, unsig
 {
     struct take_args take_args = {owner, lease_ms, collection, out};
     *out = (struct ica_job){0};
-    return ica_pool_write(pool_of(self), take_in_transaction, &take_args, err);
+    return ica_pool_write(ica_job_pool(self), take_in_transaction, &take_args, err);
 }
 
 /* ---- Running jobs ---------------------------------------------------------------------------- */
 
-/* One query whose ?9 is the time, as a transaction. */
-static enum ica_status write_query(const struct ica_database *database, void *query,
+/* A transaction of one statement, which has the time as ?9 and returns an owner. */
+struct lease_write {
+    const struct ica_sql *sql;
+    char *owner; /* stays as it is if no row is returned */
+};
+
+static enum ica_status write_lease(const struct ica_database *database, void *context,
                                    struct ica_error *err)
 {
-    return run_now(database, *(const struct ica_job_query *)query, err);
+    const struct lease_write *write = context;
+    return run_now(database, *write->sql, read_name, write->owner, err);
 }
 
 static enum ica_status report(struct ica_job_store *self, const char *owner, unsigned lease_ms,
                               const struct ica_job *job, bool *lost, struct ica_error *err)
 {
-    bool is_held = false;
-    struct ica_job_query update = {
-        .sql = "UPDATE jobs SET state = ?3, stage = ?4, message = ?5, done = ?6, total = ?7,"
-               "  changed_ms = ?9, lease_ms = ?9 + ?8"
-               " WHERE id = ?1 AND owner = ?2 AND state = 'running' RETURNING 1",
-        .texts = {job->id, owner, ica_choice_name(ica_job_states, (int)job->state), job->stage,
-                  job->message},
-        .numbers = {(int64_t)job->done, (int64_t)job->total, lease_ms},
-        .read = ica_job_query_note_row,
-        .out = &is_held,
-    };
-    enum ica_status status = ica_pool_write(pool_of(self), write_query, &update, err);
-    *lost = !status && !is_held;
+    char holder[ICA_MAX_JOB_OWNER] = "";
+    const struct ica_sql update = {
+        "UPDATE jobs SET state = ?3, stage = ?4, message = ?5, done = ?6, total = ?7,"
+        "  changed_ms = ?9, lease_ms = ?9 + ?8"
+        " WHERE id = ?1 AND owner = ?2 AND state = 'running' RETURNING owner",
+        {ICA_AS_TEXT(job->id), ICA_AS_TEXT(owner),
+         ICA_AS_TEXT(ica_choice_name(ica_job_states, (int)job->state)), ICA_AS_TEXT(job->stage),
+         ICA_AS_TEXT(job->message), ICA_AS_INT(job->done), ICA_AS_INT(job->total),
+         ICA_AS_INT(lease_ms)}};
+    enum ica_status status = ica_pool_write(ica_job_pool(self), write_lease,
+                                            &(struct lease_write){&update, holder}, err);
+    *lost = !status && !*holder;
     return status;
 }
 
 static enum ica_status release_in_transaction(const struct ica_database *database, void *owner,
                                               struct ica_error *err)
 {
-    const struct ica_job_query requeue = {
-        .sql = "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
-        .texts = {owner},
-    };
-    const struct ica_job_query unlock = {.sql = "DELETE FROM locks WHERE owner = ?1",
-                                         .texts = {owner}};
-    enum ica_status status = ica_job_query_run(database, &requeue, err);
-    return status ? status : ica_job_query_run(database, &unlock, err);
+    const struct ica_sql requeue = {
+        "UPDATE jobs SET state = 'waiting' WHERE owner = ?1 AND state = 'running'",
+        {ICA_AS_TEXT(owner)}};
+    const struct ica_sql unlock = {"DELETE FROM locks WHERE owner = ?1", {ICA_AS_TEXT(owner)}};
+    enum ica_status status = ica_sql_execute(database, &requeue, err);
+    return status ? status : ica_sql_execute(database, &unlock, err);
 }
 
 static enum ica_status release(struct ica_job_store *self, const char *owner, struct ica_error *err)
 {
-    return ica_pool_write(pool_of(self), release_in_transaction, (void *)(uintptr_t)owner, err);
+    return ica_pool_write(ica_job_pool(self), release_in_transaction, (void *)(uintptr_t)owner,
+                          err);
 }
 
 static enum ica_status cancel_in_transaction(const struct ica_database *database, void *id,
                                              struct ica_error *err)
 {
-    bool exists = false;
-    const struct ica_job_query find = {.sql = "SELECT 1 FROM jobs WHERE id = ?1",
-                                       .texts = {id},
-                                       .read = ica_job_query_note_row,
-                                       .out = &exists};
-    const struct ica_job_query update = {
-        .sql = "UPDATE jobs SET state = 'cancelled', changed_ms = ?9"
-               " WHERE id = ?1 AND state IN ('waiting', 'running')",
-        .texts = {id},
-    };
+    int64_t exists = 0;
+    const struct ica_sql find = {"SELECT 1 FROM jobs WHERE id = ?1", {ICA_AS_TEXT(id)}};
+    const struct ica_sql update = {"UPDATE jobs SET state = 'cancelled', changed_ms = ?9"
+                                   " WHERE id = ?1 AND state IN ('waiting', 'running')",
+                                   {ICA_AS_TEXT(id)}};
     enum ica_status status = ica_job_lock_collection(database, id, err);
-    status = status ? status : ica_job_query_run(database, &find, err);
+    status = status ? status : ica_sql_number(database, &find, &exists, err);
     if (!status && !exists) {
         return ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", (const char *)id);
     }
-    return status ? status : run_now(database, update, err);
+    return status ? status : run_now(database, update, NULL, NULL, err);
 }
 
 static enum ica_status cancel(struct ica_job_store *self, const char *id, struct ica_error *err)
 {
-    return ica_pool_write(pool_of(self), cancel_in_transaction, (void *)(uintptr_t)id, err);
+    return ica_pool_write(ica_job_pool(self), cancel_in_transaction, (void *)(uintptr_t)id, err);
 }
 
 /* ---- Reading ---- */
@@ -293,14 +264,12 @@ static enum ica_status visit_row(void *out, struct ica_statement *row, struct ic
 static enum ica_status list(struct ica_job_store *self, const char *collection, const char *id,
                             ica_visit_job *visit, void *context, struct ica_error *err)
 {
-    const struct ica_job_query select = {
-        .sql = "SELECT " COLUMNS " FROM jobs WHERE collection = coalesce(?1, collection)"
-               " AND id = coalesce(?2, id) ORDER BY created_ms DESC, id",
-        .texts = {collection, id},
-        .read = visit_row,
-        .out = &(struct listing){visit, context},
-    };
-    return ica_job_query_read(pool_of(self), &select, err);
+    const struct ica_sql select = {"SELECT " COLUMNS
+                                   " FROM jobs WHERE collection = coalesce(?1, collection)"
+                                   " AND id = coalesce(?2, id) ORDER BY created_ms DESC, id",
+                                   {ICA_AS_TEXT(collection), ICA_AS_TEXT(id)}};
+    return ica_pool_read(ica_job_pool(self), &select, visit_row, &(struct listing){visit, context},
+                         err);
 }
 
 static enum ica_status read_queue_length(void *out, struct ica_statement *row,
@@ -318,82 +287,43 @@ static enum ica_status read_queue_length(void *out, struct ica_statement *row,
 static enum ica_status queue_length(struct ica_job_store *self, struct ica_queue_length *out,
                                     struct ica_error *err)
 {
-    const struct ica_job_query count = {
-        .sql = "SELECT (SELECT count(*) FROM jobs WHERE state IN ('waiting', 'running')),"
-               "  (SELECT count(*) FROM jobs WHERE state = 'running' AND lease_ms >= ?9),"
-               "  count(*), count(*) FILTER (WHERE lease_ms >= ?9)"
-               " FROM job_batches WHERE is_done = false",
-        .read = read_queue_length,
-        .out = out,
-    };
+    const struct ica_sql count = {
+        .text = "SELECT (SELECT count(*) FROM jobs WHERE state IN ('waiting', 'running')),"
+                "  (SELECT count(*) FROM jobs WHERE state = 'running' AND lease_ms >= ?9),"
+                "  count(*), count(*) FILTER (WHERE lease_ms >= ?9)"
+                " FROM job_batches WHERE is_done = false"};
     const struct ica_database *database = NULL;
     *out = (struct ica_queue_length){0};
-    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
+    enum ica_status status = ica_pool_take(ica_job_pool(self), ICA_CONNECTION_READ, &database, err);
     return status ? status
-                  : ica_pool_give_back(pool_of(self), database, run_now(database, count, err));
+                  : ica_pool_give_back(ica_job_pool(self), database,
+                                       run_now(database, count, read_queue_length, out, err));
 }
 
-/* ---- Batches and locks ---- */
-
-static enum ica_status add_batches(struct ica_job_store *self, const char *job,
-                                   const struct ica_model *model,
-                                   const struct ica_new_batch batches[], size_t n,
-                                   struct ica_error *err)
-{
-    return ica_job_batches_add(pool_of(self), job, model, batches, n, err);
-}
-
-static enum ica_status take_batch(struct ica_job_store *self,
-                                  const struct ica_batch_request *request,
-                                  struct ica_job_batch *out, struct ica_error *err)
-{
-    return ica_job_batches_take(pool_of(self), request, out, err);
-}
-
-static enum ica_status renew_batch(struct ica_job_store *self, const struct ica_lease *lease,
-                                   unsigned lease_ms, bool *lost, struct ica_error *err)
-{
-    return ica_job_batches_renew(pool_of(self), lease, lease_ms, lost, err);
-}
-
-static enum ica_status sum_batches(struct ica_job_store *self, const char *job,
-                                   struct ica_batch_totals *out, struct ica_error *err)
-{
-    return ica_job_batches_sum(pool_of(self), job, out, err);
-}
-
-static enum ica_status read_holder(void *out, struct ica_statement *row, struct ica_error *err)
-{
-    (void)err;
-    (void)ica_column_text(row, 0, out, ICA_MAX_JOB_OWNER);
-    return ICA_OK;
-}
+/* ---- Locks ---- */
 
 static enum ica_status take_lock(struct ica_job_store *self, const char *name, const char *owner,
                                  unsigned lease_ms, char holder[ICA_MAX_JOB_OWNER],
                                  struct ica_error *err)
 {
-    struct ica_job_query upsert = {
-        .sql = "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?9 + ?6)"
-               " ON CONFLICT (name) DO UPDATE SET"
-               "  owner = CASE WHEN locks.lease_ms < ?9 THEN ?2 ELSE locks.owner END,"
-               "  lease_ms = CASE WHEN locks.lease_ms < ?9 OR locks.owner = ?2"
-               "   THEN ?9 + ?6 ELSE locks.lease_ms END"
-               " RETURNING owner",
-        .texts = {name, owner},
-        .numbers = {lease_ms},
-        .read = read_holder,
-        .out = holder,
-    };
+    const struct ica_sql upsert = {
+        "INSERT INTO locks (name, owner, lease_ms) VALUES (?1, ?2, ?9 + ?3)"
+        " ON CONFLICT (name) DO UPDATE SET"
+        "  owner = CASE WHEN locks.lease_ms < ?9 THEN ?2 ELSE locks.owner END,"
+        "  lease_ms = CASE WHEN locks.lease_ms < ?9 OR locks.owner = ?2"
+        "   THEN ?9 + ?3 ELSE locks.lease_ms END"
+        " RETURNING owner",
+        {ICA_AS_TEXT(name), ICA_AS_TEXT(owner), ICA_AS_INT(lease_ms)}};
     holder[0] = 0;
-    return ica_pool_write(pool_of(self), write_query, &upsert, err);
+    return ica_pool_write(ica_job_pool(self), write_lease, &(struct lease_write){&upsert, holder},
+                          err);
 }
 
 /* ---- Opening ---- */
 
 static void destroy(struct ica_job_store *self)
 {
-    ica_pool_release(pool_of(self));
+    ica_pool_release(ica_job_pool(self));
     free(self);
 }
 
@@ -402,10 +332,10 @@ static const struct ica_job_store_ops ops = {
     .take = take,
     .report = report,
     .bind = ica_job_lease_bind,
-    .add_batches = add_batches,
-    .take_batch = take_batch,
-    .renew_batch = renew_batch,
-    .sum_batches = sum_batches,
+    .add_batches = ica_job_batches_add,
+    .take_batch = ica_job_batches_take,
+    .renew_batch = ica_job_batches_renew,
+    .sum_batches = ica_job_batches_sum,
     .lock = take_lock,
     .release = release,
     .cancel = cancel,
@@ -417,12 +347,12 @@ static const struct ica_job_store_ops ops = {
 enum ica_status ica_sql_job_store_open(struct ica_job_store **out, struct ica_sql_pool *pool,
                                        struct ica_error *err)
 {
-    struct job_store *store = malloc(sizeof *store);
+    struct ica_sql_job_store *store = malloc(sizeof *store);
     *out = NULL;
     if (!store) {
         return ica_error_nomem(err, "the jobs");
     }
-    *store = (struct job_store){.base = {&ops}, .pool = ica_pool_keep(pool)};
+    *store = (struct ica_sql_job_store){.base = {&ops}, .pool = ica_pool_keep(pool)};
     *out = &store->base;
     return ICA_OK;
 }

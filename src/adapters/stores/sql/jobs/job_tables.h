@@ -8,42 +8,31 @@
 #include "support/sql/pool.h"
 #include "support/sql/rows.h"
 
-/* ---- Statements (job_query.c) ---------------------------------------------------------------- */
-
-struct ica_job_query {
-    const char *sql;
-    const char *texts[5]; /* ?1 to ?5 */
-    int64_t numbers[4];   /* ?6 to ?9 */
-    ica_visit_row *read;  /* may be NULL */
-    void *out;
+struct ica_sql_job_store {
+    struct ica_job_store base;
+    struct ica_sql_pool *pool;
 };
 
-enum ica_status ica_job_query_run(const struct ica_database *database,
-                                  const struct ica_job_query *query,
-                                  struct ica_error *err) ICA_MUST_CHECK;
-
-/* Run a SELECT on a connection of its own. */
-enum ica_status ica_job_query_read(struct ica_sql_pool *pool, const struct ica_job_query *query,
-                                   struct ica_error *err) ICA_MUST_CHECK;
-
-/* A `read` that sets the bool `out`. */
-enum ica_status ica_job_query_note_row(void *out, struct ica_statement *row, struct ica_error *err);
+static inline struct ica_sql_pool *ica_job_pool(struct ica_job_store *self)
+{
+    return ((struct ica_sql_job_store *)self)->pool;
+}
 
 /* ---- Batches (job_batches.c) ----------------------------------------------------------------- */
 
 /* Contracts and errors are those of ports/job_store.h. */
 
-enum ica_status ica_job_batches_add(struct ica_sql_pool *pool, const char *job,
+enum ica_status ica_job_batches_add(struct ica_job_store *self, const char *job,
                                     const struct ica_model *model,
                                     const struct ica_new_batch batches[], size_t n,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-enum ica_status ica_job_batches_take(struct ica_sql_pool *pool,
+enum ica_status ica_job_batches_take(struct ica_job_store *self,
                                      const struct ica_batch_request *request,
                                      struct ica_job_batch *out,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-enum ica_status ica_job_batches_renew(struct ica_sql_pool *pool, const struct ica_lease *lease,
+enum ica_status ica_job_batches_renew(struct ica_job_store *self, const struct ica_lease *lease,
                                       unsigned lease_ms, bool *lost,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
@@ -53,7 +42,7 @@ enum ica_status ica_job_batches_finish(const struct ica_database *database,
                                        const struct ica_batch_report *report,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-enum ica_status ica_job_batches_sum(struct ica_sql_pool *pool, const char *job,
+enum ica_status ica_job_batches_sum(struct ica_job_store *self, const char *job,
                                     struct ica_batch_totals *out,
                                     struct ica_error *err) ICA_MUST_CHECK;
 

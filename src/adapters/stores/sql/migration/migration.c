@@ -112,15 +112,9 @@ static enum ica_status migrate_files(const struct ica_sql_store_parts *from,
     struct file_copy copy = {from->blobs, to->blobs, monitor, summary};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < ICA_ARRAY_LEN(queries) && !status; i++) {
-        struct ica_statement *select = NULL;
-        status = ica_database_prepare(from->database, queries[i], &select, err);
-        if (!status) {
-            ica_bind_bool(select, 1, to->offloads_previews);
-            ica_bind_int(select, 2, HASH_LENGTH);
-            ica_statement_stream(select);
-            status = ica_rows_visit(from->database, select, copy_file, &copy, err);
-        }
-        ica_statement_free(select);
+        const struct ica_sql select = {
+            queries[i], {ICA_AS_BOOL(to->offloads_previews), ICA_AS_INT(HASH_LENGTH)}};
+        status = ica_sql_stream(from->database, &select, copy_file, &copy, err);
     }
     return status || summary->n_files == 0 ? status : to->blobs->ops->sync(to->blobs, err);
 }

@@ -64,10 +64,8 @@ static enum ica_status read_columns(const struct ica_database *database, const c
         "SELECT attname::text, format_type(atttypid, NULL) FROM pg_attribute"
         " WHERE attrelid = to_regclass(?1) AND attnum > 0 AND NOT attisdropped");
     struct ica_statement *select = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
-    if (!status) {
-        ica_bind_text(select, 1, table);
-    }
+    enum ica_status status =
+        ica_sql_prepare(database, ICA_SQL(sql, ICA_AS_TEXT(table)), &select, err);
     out->n = 0;
     for (bool row = true; row && !status;) {
         status = ica_database_step(database, select, &row, err);

@@ -16,7 +16,7 @@ static enum ica_status holds(const struct ica_database *database, const char *sq
                              struct ica_error *err)
 {
     int64_t answer = 0;
-    enum ica_status status = ica_sql_number(database, &(struct ica_sql){.text = sql}, &answer, err);
+    enum ica_status status = ica_sql_number(database, ICA_PLAIN_SQL(sql), &answer, err);
     *out = answer != 0;
     return status;
 }

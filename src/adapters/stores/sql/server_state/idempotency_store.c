@@ -31,7 +31,7 @@ struct claim_args {
     struct ica_stored_response *response;
 };
 
-static enum ica_status read_entry(struct ica_statement *row, void *out, struct ica_error *err)
+static enum ica_status read_entry(void *out, struct ica_statement *row, struct ica_error *err)
 {
     struct claim_args *claim_args = out;
     struct ica_stored_response *response = claim_args->response;
@@ -55,22 +55,19 @@ static enum ica_status read_entry(struct ica_statement *row, void *out, struct i
 static enum ica_status insert_claim(const struct ica_state_transaction *transaction,
                                     struct claim_args *claim_args, struct ica_error *err)
 {
-    const struct ica_state_query evict_oldest = {
-        .sql =
-            "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
-            " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?6 THEN 0 ELSE count(*) + 1 - ?6 END"
-            "  FROM responses))",
-        .number = ICA_MAX_STORED_RESPONSES,
-    };
-    const struct ica_state_query insert = {
-        .sql = "INSERT INTO responses (key, request, owner, expires)"
-               " SELECT ?1, ?2, ?3, ?7 + ?6"
-               " WHERE (SELECT count(*) FROM responses) < " TEXT_OF(ICA_MAX_STORED_RESPONSES),
-        .texts = {claim_args->key, claim_args->request, claim_args->owner},
-        .number = ICA_CLAIM_LEASE_S,
-    };
-    enum ica_status status = ica_state_step(transaction, &evict_oldest, err);
-    status = status ? status : ica_state_step(transaction, &insert, err);
+    const struct ica_sql evict_oldest = {
+        "DELETE FROM responses WHERE id IN (SELECT id FROM responses WHERE owner IS NULL"
+        " ORDER BY id LIMIT (SELECT CASE WHEN count(*) < ?1 THEN 0 ELSE count(*) + 1 - ?1 END"
+        "  FROM responses))",
+        {ICA_AS_INT(ICA_MAX_STORED_RESPONSES)}};
+    const struct ica_sql insert = {
+        "INSERT INTO responses (key, request, owner, expires)"
+        " SELECT ?1, ?2, ?3, ?7 + ?4"
+        " WHERE (SELECT count(*) FROM responses) < " TEXT_OF(ICA_MAX_STORED_RESPONSES),
+        {ICA_AS_TEXT(claim_args->key), ICA_AS_TEXT(claim_args->request),
+         ICA_AS_TEXT(claim_args->owner), ICA_AS_INT(ICA_CLAIM_LEASE_S)}};
+    enum ica_status status = ica_state_step(transaction, evict_oldest, NULL, NULL, err);
+    status = status ? status : ica_state_step(transaction, insert, NULL, NULL, err);
     claim_args->result =
         ica_database_changes(transaction->database) ? ICA_CLAIM_GRANTED : ICA_CLAIM_NO_ROOM;
     return status;
@@ -80,17 +77,14 @@ static enum ica_status claim_in_transaction(const struct ica_state_transaction *
                                             void *context, struct ica_error *err)
 {
     struct claim_args *claim_args = context;
-    const struct ica_state_query expire = {.sql = "DELETE FROM responses WHERE expires < ?7"};
-    const struct ica_state_query select = {
-        .sql = "SELECT request != ?2, owner IS NOT NULL, status, location, etag, body"
-               " FROM responses WHERE key = ?1",
-        .texts = {claim_args->key, claim_args->request},
-        .read = read_entry,
-        .out = claim_args,
-    };
+    const struct ica_sql expire = {.text = "DELETE FROM responses WHERE expires < ?7"};
+    const struct ica_sql select = {
+        "SELECT request != ?2, owner IS NOT NULL, status, location, etag, body"
+        " FROM responses WHERE key = ?1",
+        {ICA_AS_TEXT(claim_args->key), ICA_AS_TEXT(claim_args->request)}};
     claim_args->result = ICA_CLAIM_GRANTED;
-    enum ica_status status = ica_state_step(transaction, &expire, err);
-    status = status ? status : ica_state_step(transaction, &select, err);
+    enum ica_status status = ica_state_step(transaction, expire, NULL, NULL, err);
+    status = status ? status : ica_state_step(transaction, select, read_entry, claim_args, err);
     return status || claim_args->result != ICA_CLAIM_GRANTED
                ? status
                : insert_claim(transaction, claim_args, err);
@@ -121,33 +115,29 @@ static enum ica_status claim(struct ica_idempotency_store *self, const char *key
 static enum ica_status store_and_prune(const struct ica_state_transaction *transaction,
                                        void *context, struct ica_error *err)
 {
-    const struct ica_state_query *update = context;
-    const struct ica_state_query prune = {
-        .sql = "DELETE FROM responses WHERE key != ?1 AND id IN (SELECT id FROM"
-               " (SELECT id, sum(size) OVER (ORDER BY is_new DESC, id DESC) AS total FROM"
-               "  (SELECT id, key = ?1 AS is_new, length(body) AS size FROM responses"
-               "   WHERE owner IS NULL" ICA_SQL_NO_LIMIT
-               ") AS sizes)" /* the limit keeps bodies out of the sort */
-               " AS totals WHERE total > ?6)",
-        .texts = {update->texts[0]},
-        .number = (double)ICA_MAX_STORED_RESPONSE_BYTES,
-    };
-    enum ica_status status = ica_state_step(transaction, update, err);
-    return status ? status : ica_state_step(transaction, &prune, err);
+    const struct ica_sql *update = context;
+    const struct ica_sql prune = {
+        "DELETE FROM responses WHERE key != ?1 AND id IN (SELECT id FROM"
+        " (SELECT id, sum(size) OVER (ORDER BY is_new DESC, id DESC) AS total FROM"
+        "  (SELECT id, key = ?1 AS is_new, length(body) AS size FROM responses"
+        "   WHERE owner IS NULL" ICA_SQL_NO_LIMIT
+        ") AS sizes)" /* the limit keeps bodies out of the sort */
+        " AS totals WHERE total > ?2)",
+        {update->values[0], ICA_AS_INT(ICA_MAX_STORED_RESPONSE_BYTES)}};
+    enum ica_status status = ica_state_step(transaction, *update, NULL, NULL, err);
+    return status ? status : ica_state_step(transaction, prune, NULL, NULL, err);
 }
 
 static enum ica_status store_response(struct idempotency_store *store, const char *key,
                                       const struct ica_stored_response *response,
                                       struct ica_error *err)
 {
-    struct ica_state_query update = {
-        .sql =
-            "UPDATE responses SET owner = NULL, location = ?3, etag = ?4, status = ?6, body = ?8,"
-            " expires = ?7 + " TEXT_OF(ICA_STORED_RESPONSE_S) " WHERE key = ?1 AND owner = ?2",
-        .texts = {key, store->owner, response->location, response->etag},
-        .number = response->status,
-        .blob = &response->body,
-    };
+    struct ica_sql update = {
+        "UPDATE responses SET owner = NULL, location = ?3, etag = ?4, status = ?5, body = ?6,"
+        " expires = ?7 + " TEXT_OF(ICA_STORED_RESPONSE_S) " WHERE key = ?1 AND owner = ?2",
+        {ICA_AS_TEXT(key), ICA_AS_TEXT(store->owner), ICA_AS_TEXT(response->location),
+         ICA_AS_TEXT(response->etag), ICA_AS_INT(response->status),
+         ICA_AS_BLOB(response->body.data, response->body.size)}};
     return ica_state_write(&store->state, LOCK, store_and_prune, &update, err);
 }
 
@@ -155,29 +145,27 @@ static enum ica_status finish(struct ica_idempotency_store *self, const char *ke
                               const struct ica_stored_response *response, struct ica_error *err)
 {
     struct idempotency_store *store = (struct idempotency_store *)self;
-    const struct ica_state_query release = {
-        .sql = "DELETE FROM responses WHERE key = ?1 AND owner = ?2", .texts = {key, store->owner}};
+    const struct ica_sql release = {"DELETE FROM responses WHERE key = ?1 AND owner = ?2",
+                                    {ICA_AS_TEXT(key), ICA_AS_TEXT(store->owner)}};
     atomic_fetch_sub(&store->n_claims, 1);
     return response ? store_response(store, key, response, err)
-                    : ica_state_run(&store->state, LOCK, &release, err);
+                    : ica_state_run(&store->state, LOCK, release, err);
 }
 
 /* A claim whose finish() failed is renewed only as long as other claims are open. */
 static enum ica_status renew(struct ica_idempotency_store *self, struct ica_error *err)
 {
     struct idempotency_store *store = (struct idempotency_store *)self;
-    const struct ica_state_query query = {
-        .sql = "UPDATE responses SET expires = ?7 + ?6 WHERE owner = ?1 AND expires >= ?7",
-        .texts = {store->owner},
-        .number = ICA_CLAIM_LEASE_S,
-    };
+    const struct ica_sql query = {
+        "UPDATE responses SET expires = ?7 + ?2 WHERE owner = ?1 AND expires >= ?7",
+        {ICA_AS_TEXT(store->owner), ICA_AS_INT(ICA_CLAIM_LEASE_S)}};
     double now_s = store->state.clock ? ica_clock_now_s(store->state.clock) : ica_now_s();
     double age_s = now_s - atomic_load(&store->renewed_s);
     if (atomic_load(&store->n_claims) == 0 || (age_s >= 0 && age_s < RENEWAL_S)) {
         return ICA_OK;
     }
     atomic_store(&store->renewed_s, now_s);
-    return ica_state_run(&store->state, LOCK, &query, err);
+    return ica_state_run(&store->state, LOCK, query, err);
 }
 
 static void destroy(struct ica_idempotency_store *self)

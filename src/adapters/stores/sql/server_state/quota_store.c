@@ -15,7 +15,7 @@ struct take_args {
     double wait_s;
 };
 
-static enum ica_status read_rate_limit(struct ica_statement *row, void *out, struct ica_error *err)
+static enum ica_status read_rate_limit(void *out, struct ica_statement *row, struct ica_error *err)
 {
     (void)err;
     ((struct ica_rate_limit *)out)->full_at_s = ica_column_double(row, 0);
@@ -29,28 +29,22 @@ static enum ica_status take_in_transaction(const struct ica_state_transaction *t
     const struct ica_quota *quota = take_args->quota;
     struct ica_rate_limit rate_limit = {0};
     /* The cap matters when the system's clock was set back. */
-    const struct ica_state_query select = {
-        .sql = "SELECT CASE WHEN refilled < ?7 + ?6 THEN refilled ELSE ?7 + ?6 END"
-               " FROM quotas WHERE key = ?1 AND unit = ?2",
-        .texts = {quota->key, quota->unit},
-        .number = quota->period_s,
-        .read = read_rate_limit,
-        .out = &rate_limit,
-    };
-    enum ica_status status = ica_state_step(transaction, &select, err);
+    const struct ica_sql select = {
+        "SELECT CASE WHEN refilled < ?7 + ?3 THEN refilled ELSE ?7 + ?3 END"
+        " FROM quotas WHERE key = ?1 AND unit = ?2",
+        {ICA_AS_TEXT(quota->key), ICA_AS_TEXT(quota->unit), ICA_AS_DOUBLE(quota->period_s)}};
+    enum ica_status status = ica_state_step(transaction, select, read_rate_limit, &rate_limit, err);
     take_args->wait_s =
         ica_rate_limit_take(&rate_limit, quota->max, quota->period_s, transaction->now_s);
-    const struct ica_state_query update = {
-        .sql = "INSERT INTO quotas VALUES (?1, ?2, ?6)"
-               " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?6 WHERE quotas.refilled != ?6",
-        .texts = {quota->key, quota->unit},
-        .number = rate_limit.full_at_s,
-    };
+    const struct ica_sql update = {
+        "INSERT INTO quotas VALUES (?1, ?2, ?3)"
+        " ON CONFLICT (key, unit) DO UPDATE SET refilled = ?3 WHERE quotas.refilled != ?3",
+        {ICA_AS_TEXT(quota->key), ICA_AS_TEXT(quota->unit), ICA_AS_DOUBLE(rate_limit.full_at_s)}};
     /* The network thread must not wait for the disk. A crash forgets the last few requests. */
     if (!status && ica_database_dialect(transaction->database) == ICA_SQL_POSTGRES) {
         status = ica_database_run(transaction->database, "SET LOCAL synchronous_commit = off", err);
     }
-    return status ? status : ica_state_step(transaction, &update, err);
+    return status ? status : ica_state_step(transaction, update, NULL, NULL, err);
 }
 
 static enum ica_status take(struct ica_quota_store *self, const struct ica_quota *quota,

@@ -5,7 +5,8 @@
 #include <stdio.h>
 
 #include "adapters/stores/sql/coordination.h"
-#include "base/memory.h"
+
+#define TIME_VALUE 6 /* the index of ?7 */
 
 struct ica_state_database ica_state_keep(const struct ica_state_database *state)
 {
@@ -23,44 +24,22 @@ static enum ica_status read_clock(const struct ica_state_database *state,
     return status;
 }
 
-static void bind(struct ica_statement *statement, const struct ica_state_query *query, double now_s)
+enum ica_status ica_state_step(const struct ica_state_transaction *transaction, struct ica_sql sql,
+                               ica_visit_row *visit, void *context, struct ica_error *err)
 {
-    for (int i = 0; i < (int)ICA_ARRAY_LEN(query->texts); i++) {
-        ica_bind_text(statement, i + 1, query->texts[i]);
-    }
-    ica_bind_double(statement, 6, query->number);
-    ica_bind_double(statement, 7, now_s);
-    if (query->blob) {
-        ica_bind_blob(statement, 8, query->blob->data, query->blob->size);
-    }
+    sql.values[TIME_VALUE] = ICA_AS_DOUBLE(transaction->now_s);
+    return ica_sql_run(transaction->database, &sql, visit, context, err);
 }
 
-enum ica_status ica_state_step(const struct ica_state_transaction *transaction,
-                               const struct ica_state_query *query, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status =
-        ica_database_prepare(transaction->database, query->sql, &statement, err);
-    if (!status) {
-        bind(statement, query, transaction->now_s);
-        status = ica_database_step(transaction->database, statement, &row, err);
-    }
-    if (row && query->read) {
-        status = query->read(statement, query->out, err);
-    }
-    ica_statement_free(statement);
-    return status;
-}
-
-enum ica_status ica_state_read(const struct ica_state_database *state,
-                               const struct ica_state_query *query, struct ica_error *err)
+enum ica_status ica_state_read(const struct ica_state_database *state, struct ica_sql sql,
+                               char *out, size_t size, struct ica_error *err)
 {
     struct ica_state_transaction transaction = {0};
     enum ica_status status =
         ica_pool_take(state->pool, ICA_CONNECTION_READ, &transaction.database, err);
     status = status ? status : read_clock(state, &transaction, err);
-    status = status ? status : ica_state_step(&transaction, query, err);
+    sql.values[TIME_VALUE] = ICA_AS_DOUBLE(transaction.now_s);
+    status = status ? status : ica_sql_text(transaction.database, &sql, out, size, err);
     return ica_pool_give_back(state->pool, transaction.database, status);
 }
 
@@ -110,16 +89,15 @@ enum ica_status ica_state_write(const struct ica_state_database *state, const ch
     return ica_pool_write(state->pool, write_in_transaction, &write_args, err);
 }
 
-static enum ica_status run_query(const struct ica_state_transaction *transaction, void *query,
+static enum ica_status run_query(const struct ica_state_transaction *transaction, void *sql,
                                  struct ica_error *err)
 {
-    return ica_state_step(transaction, query, err);
+    return ica_state_step(transaction, *(struct ica_sql *)sql, NULL, NULL, err);
 }
 
 enum ica_status ica_state_run(const struct ica_state_database *state, const char *lock,
-                              const struct ica_state_query *query, struct ica_error *err)
+                              struct ica_sql sql, struct ica_error *err)
 {
-    struct ica_state_query copy = *query;
-    struct write_args write_args = {state, lock, run_query, &copy};
+    struct write_args write_args = {state, lock, run_query, &sql};
     return ica_pool_write(state->pool, write_in_transaction, &write_args, err);
 }

@@ -4,33 +4,20 @@
 #define ICA_ADAPTERS_STORES_SQL_SERVER_STATE_STATE_DATABASE_H
 
 #include "adapters/stores/sql/server_state/server_state.h"
-#include "support/sql/statement.h"
+#include "support/sql/rows.h"
 
-/* A write transaction. */
+/* A transaction. Its statements get the time in seconds as ?7. */
 struct ica_state_transaction {
     const struct ica_database *database;
     double now_s;
 };
 
-/* A statement with its parameters: the texts are ?1 to ?5, `number` is ?6, the time in seconds ?7,
- * and `blob` ?8. */
-struct ica_state_query {
-    const char *sql;
-    const char *texts[5];
-    double number;
-    const struct ica_buffer *blob;
-    /* Gets the first row, if there is one; may be NULL. */
-    enum ica_status (*read)(struct ica_statement *row, void *out, struct ica_error *err);
-    void *out;
-};
-
 typedef enum ica_status ica_state_body(const struct ica_state_transaction *transaction,
                                        void *context, struct ica_error *err);
 
-/* Run one SELECT. */
-enum ica_status ica_state_read(const struct ica_state_database *state,
-                               const struct ica_state_query *query,
-                               struct ica_error *err) ICA_MUST_CHECK;
+/* Run one SELECT, as ica_sql_text() does. */
+enum ica_status ica_state_read(const struct ica_state_database *state, struct ica_sql sql,
+                               char *out, size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Run `body` in a write transaction, which excludes all others that name the same `lock`. It may
  * run more than once. */
@@ -40,12 +27,11 @@ enum ica_status ica_state_write(const struct ica_state_database *state, const ch
 
 /* Like ica_state_write() for one statement, but never falls back to another database. */
 enum ica_status ica_state_run(const struct ica_state_database *state, const char *lock,
-                              const struct ica_state_query *query,
-                              struct ica_error *err) ICA_MUST_CHECK;
+                              struct ica_sql sql, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Run one statement of a body. */
-enum ica_status ica_state_step(const struct ica_state_transaction *transaction,
-                               const struct ica_state_query *query,
+/* Run one statement of a body, as ica_sql_run() does. */
+enum ica_status ica_state_step(const struct ica_state_transaction *transaction, struct ica_sql sql,
+                               ica_visit_row *visit, void *context,
                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* A copy with a reference of its own to the pool. */

@@ -24,15 +24,10 @@ static void truncate_wal(const struct ica_database *database)
 
 static bool has_free_pages(const struct ica_database *database)
 {
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    bool has = !ica_database_prepare(database,
-                                     "SELECT 1 FROM pragma_freelist_count, pragma_auto_vacuum"
-                                     " WHERE freelist_count > 0 AND auto_vacuum = 2",
-                                     &statement, NULL) &&
-               !ica_database_step(database, statement, &row, NULL) && row;
-    ica_statement_free(statement);
-    return has;
+    const struct ica_sql sql = {.text = "SELECT freelist_count FROM pragma_freelist_count, "
+                                        "pragma_auto_vacuum WHERE auto_vacuum = 2"};
+    int64_t n = 0;
+    return !ica_sql_number(database, &sql, &n, NULL) && n > 0;
 }
 
 /* Return free pages to the disk, as far as there is room to do so. */
@@ -56,9 +51,8 @@ static enum ica_status delete_images(const struct ica_database *database, const 
         truncate_wal(database);
         const struct ica_sql sql = {"DELETE FROM images WHERE id IN"
                                     " (SELECT id FROM images WHERE collection = ?1 LIMIT ?2)",
-                                    id,
-                                    {batch}};
-        status = ica_sql_run(database, &sql, NULL, NULL, err);
+                                    {ICA_AS_TEXT(id), ICA_AS_INT(batch)}};
+        status = ica_sql_execute(database, &sql, err);
         found = !status && ica_database_changes(database) > 0;
         if (status == ICA_EFULL && batch > 1) {
             batch /= 2;

@@ -14,6 +14,7 @@
 #include "base/file_io.h"
 #include "base/locked_files.h"
 #include "base/text.h"
+#include "support/sql/rows.h"
 
 struct sqlite_index {
     struct ica_image_index base;
@@ -75,25 +76,22 @@ static bool read_generation(struct ica_statement *row, char folder[ICA_MAX_INDEX
             ica_column_text(row, 4, model->weights_sha256, sizeof model->weights_sha256));
 }
 
-static enum ica_status visit_generations(const struct ica_database *database,
-                                         struct ica_statement *statement,
-                                         ica_index_visit_generation *visit, void *context,
-                                         struct ica_error *err)
+struct generation_visit {
+    const struct ica_database *database;
+    ica_index_visit_generation *visit; /* may be NULL */
+    void *context;
+};
+
+static enum ica_status visit_generation(void *context, struct ica_statement *row,
+                                        struct ica_error *err)
 {
-    bool row = true;
-    enum ica_status status = ICA_OK;
-    while (!status && row) {
-        char folder[ICA_MAX_INDEX_PATH];
-        struct ica_index_generation generation = {0};
-        status = ica_database_step(database, statement, &row, err);
-        if (status || !row) {
-            break;
-        }
-        status = read_generation(statement, folder, &generation)
-                     ? visit(context, folder, &generation, err)
-                     : damaged(database, err);
+    const struct generation_visit *rows = context;
+    char folder[ICA_MAX_INDEX_PATH];
+    struct ica_index_generation generation = {0};
+    if (!read_generation(row, folder, &generation)) {
+        return damaged(rows->database, err);
     }
-    return status;
+    return rows->visit ? rows->visit(rows->context, folder, &generation, err) : ICA_OK;
 }
 
 static enum ica_status list(struct ica_image_index *self, const char *folder,
@@ -105,39 +103,10 @@ static enum ica_status list(struct ica_image_index *self, const char *folder,
         "  (SELECT count(*) FROM files WHERE generation = g.id AND reason <> '')"
         " FROM folders JOIN generations AS g ON g.folder = folders.id"
         " WHERE ?1 IS NULL OR path = ?1 ORDER BY path, model, is_current DESC";
-    struct ica_database *database = lock(self);
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status && folder) {
-        ica_bind_bytes(statement, 1, folder);
-    }
-    if (!status) {
-        status = visit_generations(database, statement, visit, context, err);
-    }
-    ica_statement_free(statement);
+    struct generation_visit rows = {lock(self), visit, context};
+    enum ica_status status = ica_sql_run(rows.database, ICA_SQL(sql, ICA_AS_BYTES(folder)),
+                                         visit_generation, &rows, err);
     return unlock(self, status, err);
-}
-
-/* Run one statement whose parameters are the folder, then the model's name, version, weights and
- * dimension, as many as it has; `*id` gets its answer's first column, or 0. */
-static enum ica_status with_model(const struct ica_database *database, const char *sql,
-                                  const char *folder, const struct ica_model *model, int64_t *id,
-                                  struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_bytes(statement, 1, folder);
-        ica_bind_bytes(statement, 2, model->name);
-        ica_bind_bytes(statement, 3, model->version);
-        ica_bind_bytes(statement, 4, model->weights_sha256);
-        ica_bind_int(statement, 5, (int64_t)model->dim);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    *id = row ? ica_column_int64(statement, 0) : 0;
-    ica_statement_free(statement);
-    return status;
 }
 
 static enum ica_status begin_within(const struct ica_database *database, const char *folder,
@@ -156,7 +125,11 @@ static enum ica_status begin_within(const struct ica_database *database, const c
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
-        status = with_model(database, steps[i], folder, model, generation, err);
+        const struct ica_sql sql = {steps[i],
+                                    {ICA_AS_BYTES(folder), ICA_AS_BYTES(model->name),
+                                     ICA_AS_BYTES(model->version),
+                                     ICA_AS_BYTES(model->weights_sha256), ICA_AS_INT(model->dim)}};
+        status = ica_sql_number(database, &sql, generation, err);
     }
     return status;
 }
@@ -174,21 +147,6 @@ static enum ica_status begin(struct ica_image_index *self, const char *folder,
     return unlock(self, status, err);
 }
 
-/* Run a statement whose one parameter is a generation; `*n_changed` rows were changed. */
-static enum ica_status with_generation(const struct ica_database *database, const char *sql,
-                                       int64_t generation, int *n_changed, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 1, generation);
-        status = ica_database_execute(database, statement, err);
-    }
-    *n_changed = sqlite3_changes(database->handle);
-    ica_statement_free(statement);
-    return status;
-}
-
 static enum ica_status gone(const struct ica_database *database, struct ica_error *err)
 {
     return ica_error_set(
@@ -204,12 +162,10 @@ static enum ica_status promote_within(const struct ica_database *database, int64
         "DELETE FROM generations WHERE is_current = 1 AND id <> ?1 AND (folder, model) ="
         "  (SELECT folder, model FROM generations WHERE id = ?1)";
     static const char raise[] = "UPDATE generations SET is_current = 1 WHERE id = ?1";
-    int n;
-    enum ica_status status = with_generation(database, drop, generation, &n, err);
-    if (!status) {
-        status = with_generation(database, raise, generation, &n, err);
-    }
-    return status || n == 1 ? status : gone(database, err);
+    enum ica_status status = ica_sql_execute(database, ICA_SQL(drop, ICA_AS_INT(generation)), err);
+    status =
+        status ? status : ica_sql_execute(database, ICA_SQL(raise, ICA_AS_INT(generation)), err);
+    return status || ica_database_changes(database) == 1 ? status : gone(database, err);
 }
 
 static enum ica_status promote(struct ica_image_index *self, int64_t generation,
@@ -226,28 +182,16 @@ static enum ica_status promote(struct ica_image_index *self, int64_t generation,
 static enum ica_status remove_within(const struct ica_database *database, const char *folder,
                                      const char *model, size_t *n_removed, struct ica_error *err)
 {
-    static const char *const steps[] = {
+    const struct ica_sql generations = {
         "DELETE FROM generations WHERE folder = (SELECT id FROM folders WHERE path = ?1)"
         "  AND (?2 IS NULL OR model = ?2)",
+        {ICA_AS_BYTES(folder), ICA_AS_BYTES(model)}};
+    const struct ica_sql unused = {
         "DELETE FROM folders WHERE path = ?1 AND id NOT IN (SELECT folder FROM generations)",
-    };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
-        struct ica_statement *statement = NULL;
-        status = ica_database_prepare(database, steps[i], &statement, err);
-        if (!status) {
-            ica_bind_bytes(statement, 1, folder);
-            if (model) {
-                ica_bind_bytes(statement, 2, model);
-            }
-            status = ica_database_execute(database, statement, err);
-        }
-        if (i == 0) {
-            *n_removed = (size_t)sqlite3_changes(database->handle);
-        }
-        ica_statement_free(statement);
-    }
-    return status;
+        {ICA_AS_BYTES(folder)}};
+    enum ica_status status = ica_sql_execute(database, &generations, err);
+    *n_removed = (size_t)ica_database_changes(database);
+    return status ? status : ica_sql_execute(database, &unused, err);
 }
 
 static enum ica_status remove_folder(struct ica_image_index *self, const char *folder,
@@ -269,6 +213,9 @@ static enum ica_status remove_folder(struct ica_image_index *self, const char *f
 /* Where a file's path and vector are for the time of its visit; what the database lends is not
  * aligned for floats. */
 struct file_room {
+    const struct ica_database *database;
+    ica_index_visit_file *visit;
+    void *context;
     char path[ICA_MAX_INDEX_PATH];
     float vector[ICA_MAX_DIM];
     struct ica_image_info info;
@@ -312,10 +259,9 @@ static void read_facts(struct ica_statement *row, struct file_room *room,
 }
 
 /* A row has FILE_COLUMNS, then the columns of a vector or of the facts. */
-static enum ica_status visit_row(const struct ica_database *database, struct ica_statement *row,
-                                 struct file_room *room, ica_index_visit_file *visit, void *context,
-                                 struct ica_error *err)
+static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
 {
+    struct file_room *room = context;
     struct ica_index_file file = {
         .path = room->path,
         .size_bytes = (uint64_t)ica_column_int64(row, 1),
@@ -330,7 +276,7 @@ static enum ica_status visit_row(const struct ica_database *database, struct ica
     } else {
         read_facts(row, room, &file);
     }
-    return good ? visit(context, &file, err) : damaged(database, err);
+    return good ? room->visit(room->context, &file, err) : damaged(room->database, err);
 }
 
 /* Parameters of `sql`: generation and, unless it is NULL, path. */
@@ -343,23 +289,12 @@ static enum ica_status visit_files(struct ica_image_index *self, const char *sql
     if (!room) {
         return ica_error_nomem(err, "a file of the index");
     }
-    struct ica_database *database = lock(self);
-    struct ica_statement *statement = NULL;
-    bool row = true;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 1, generation);
-        if (path) {
-            ica_bind_bytes(statement, 2, path);
-        }
-    }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            status = visit_row(database, statement, room, visit, context, err);
-        }
-    }
-    ica_statement_free(statement);
+    room->database = lock(self);
+    room->visit = visit;
+    room->context = context;
+    enum ica_status status =
+        ica_sql_run(room->database, ICA_SQL(sql, ICA_AS_INT(generation), ICA_AS_BYTES(path)),
+                    visit_row, room, err);
     free(room);
     return unlock(self, status, err);
 }
@@ -387,164 +322,71 @@ static enum ica_status vectors(struct ica_image_index *self, int64_t generation,
     return visit_files(self, sql, generation, path, visit, context, err);
 }
 
-/* The statements that write files, compiled once for all of them. */
-struct writer {
-    const struct ica_database *database;
-    int64_t generation;
-    struct ica_statement *take_out;
-    struct ica_statement *keep;
-    struct ica_statement *put_file;
-    struct ica_statement *put_facts;
-    struct ica_statement *put_vector;
-};
-
-static enum ica_status writer_open(struct writer *writer, struct ica_error *err)
-{
-    const struct ica_database *database = writer->database;
-    enum ica_status status = ica_database_prepare(
-        database, "DELETE FROM files WHERE generation = ?1 AND path = ?2", &writer->take_out, err);
-    if (!status) {
-        status = ica_database_prepare(
-            database, "UPDATE files SET reading = ?3 WHERE generation = ?1 AND path = ?2",
-            &writer->keep, err);
-    }
-    if (!status) {
-        status = ica_database_prepare(
-            database,
-            "INSERT INTO files (generation, path, size, mtime_ns, reason, reading, notes)"
-            " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-            &writer->put_file, err);
-    }
-    if (!status) {
-        status = ica_database_prepare(
-            database,
-            "UPDATE files SET notes = coalesce(?3, iif(facts_stamp IS NULL, notes, NULL)),"
-            "  taken_at = ?4, date_kind = ?5, latitude = ?6, longitude = ?7, facts_stamp = ?8"
-            " WHERE generation = ?1 AND path = ?2",
-            &writer->put_facts, err);
-    }
-    if (!status) {
-        status =
-            ica_database_prepare(database,
-                                 "INSERT INTO vectors (file, vector) SELECT ?1, ?2 FROM generations"
-                                 " WHERE id = ?3 AND dim * 4 = length(?2)",
-                                 &writer->put_vector, err);
-    }
-    return status;
-}
-
-static void writer_close(struct writer *writer)
-{
-    ica_statement_free(writer->take_out);
-    ica_statement_free(writer->keep);
-    ica_statement_free(writer->put_file);
-    ica_statement_free(writer->put_facts);
-    ica_statement_free(writer->put_vector);
-}
-
-static enum ica_status take_out(struct writer *writer, const char *path, struct ica_error *err)
-{
-    ica_bind_int(writer->take_out, 1, writer->generation);
-    ica_bind_bytes(writer->take_out, 2, path);
-    return ica_database_execute(writer->database, writer->take_out, err);
-}
-
-static enum ica_status put_vector(struct writer *writer, const struct ica_index_file *file,
-                                  size_t dim, struct ica_error *err)
-{
-    ica_bind_int(writer->put_vector, 1, sqlite3_last_insert_rowid(writer->database->handle));
-    ica_bind_blob(writer->put_vector, 2, file->vector, dim * sizeof(float));
-    ica_bind_int(writer->put_vector, 3, writer->generation);
-    return ica_database_execute(writer->database, writer->put_vector, err);
-}
+#define OF_FILE " WHERE generation = ?1 AND path = ?2"
 
 /* Notes from before there were facts stay unless there are new ones: a header has none. */
-static enum ica_status put_facts(struct writer *writer, const struct ica_index_file *file,
-                                 struct ica_error *err)
+static enum ica_status put_facts(const struct ica_database *database, int64_t generation,
+                                 const struct ica_index_file *file, struct ica_error *err)
 {
-    struct ica_statement *statement = writer->put_facts;
     const struct ica_photo_facts *facts = &file->info->facts;
-    ica_bind_clear(statement);
-    ica_bind_int(statement, 1, writer->generation);
-    ica_bind_bytes(statement, 2, file->path);
-    ica_bind_text(statement, 3, file->notes);
-    if (*file->info->taken_at) {
-        ica_bind_text(statement, 4, file->info->taken_at);
-        ica_bind_int(statement, 5, (int)facts->date_kind);
-    }
-    if (facts->has_place) {
-        ica_bind_double(statement, 6, facts->latitude);
-        ica_bind_double(statement, 7, facts->longitude);
-    }
-    ica_bind_int(statement, 8, file->facts_stamp);
-    return ica_database_execute(writer->database, statement, err);
+    const struct ica_value null = {0};
+    bool has_date = *file->info->taken_at != 0;
+    const struct ica_sql sql = {
+        "UPDATE files SET notes = coalesce(?3, iif(facts_stamp IS NULL, notes, NULL)),"
+        "  taken_at = ?4, date_kind = ?5, latitude = ?6, longitude = ?7, facts_stamp = ?8" OF_FILE,
+        {ICA_AS_INT(generation), ICA_AS_BYTES(file->path), ICA_AS_TEXT(file->notes),
+         has_date ? ICA_AS_TEXT(file->info->taken_at) : null,
+         has_date ? ICA_AS_INT(facts->date_kind) : null,
+         facts->has_place ? ICA_AS_DOUBLE(facts->latitude) : null,
+         facts->has_place ? ICA_AS_DOUBLE(facts->longitude) : null, ICA_AS_INT(file->facts_stamp)}};
+    return ica_sql_execute(database, &sql, err);
 }
 
-/* What is known of a file stays, and is of another reading. */
-static enum ica_status keep(struct writer *writer, const struct ica_index_file *file,
-                            struct ica_error *err)
+static enum ica_status put(const struct ica_database *database, int64_t generation,
+                           const struct ica_index_file *file, size_t dim, struct ica_error *err)
 {
-    ica_bind_int(writer->keep, 1, writer->generation);
-    ica_bind_bytes(writer->keep, 2, file->path);
-    ica_bind_int(writer->keep, 3, file->reading);
-    return ica_database_execute(writer->database, writer->keep, err);
-}
-
-static enum ica_status put(struct writer *writer, const struct ica_index_file *file, size_t dim,
-                           struct ica_error *err)
-{
-    struct ica_statement *statement = writer->put_file;
-    enum ica_status status = take_out(writer, file->path, err);
-    if (status) {
-        return status;
+    /* A file that keeps its vector only gets the new reading. Any other is replaced, which deletes
+     * its vector. */
+    const char *text = !file->vector && !file->reason
+                           ? "UPDATE files SET reading = ?3" OF_FILE
+                           : "INSERT OR REPLACE INTO files (generation, path, reading, size, "
+                             "mtime_ns, reason, notes)"
+                             " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+    const struct ica_sql row = {text,
+                                {ICA_AS_INT(generation), ICA_AS_BYTES(file->path),
+                                 ICA_AS_INT(file->reading), ICA_AS_INT(file->size_bytes),
+                                 ICA_AS_INT(file->mtime_ns), ICA_AS_TEXT(file->reason),
+                                 ICA_AS_TEXT(file->notes)}};
+    const struct ica_sql vector = {
+        "INSERT INTO vectors (file, vector) VALUES (last_insert_rowid(), ?1)",
+        {ICA_AS_BLOB(file->vector, dim * sizeof(float))}};
+    enum ica_status status = ica_sql_execute(database, &row, err);
+    if (!status && file->vector && !file->reason) {
+        status = ica_sql_execute(database, &vector, err);
     }
-    ica_bind_int(statement, 1, writer->generation);
-    ica_bind_bytes(statement, 2, file->path);
-    ica_bind_int(statement, 3, (int64_t)file->size_bytes);
-    ica_bind_int(statement, 4, file->mtime_ns);
-    ica_bind_text(statement, 5, file->reason);
-    ica_bind_int(statement, 6, file->reading);
-    ica_bind_text(statement, 7, file->notes);
-    status = ica_database_execute(writer->database, statement, err);
-    return status || file->reason ? status : put_vector(writer, file, dim, err);
-}
-
-/* The dimension of a generation; 0 if it is gone. */
-static enum ica_status find_dim(const struct ica_database *database, int64_t generation,
-                                size_t *dim, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    enum ica_status status = ica_database_prepare(
-        database, "SELECT dim FROM generations WHERE id = ?1", &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 1, generation);
-        status = ica_database_step(database, statement, &row, err);
-    }
-    *dim = row ? (size_t)ica_column_int64(statement, 0) : 0;
-    ica_statement_free(statement);
-    return status || *dim > 0 ? status : gone(database, err);
+    return status || !file->info ? status : put_facts(database, generation, file, err);
 }
 
 static enum ica_status write_within(const struct ica_database *database, int64_t generation,
                                     size_t n, const struct ica_index_file to_put[], size_t n_gone,
                                     const char *const to_take_out[], struct ica_error *err)
 {
-    struct writer writer = {.database = database, .generation = generation};
-    size_t dim;
-    enum ica_status status = find_dim(database, generation, &dim, err);
-    if (!status) {
-        status = writer_open(&writer, err);
-    }
+    const struct ica_sql find_dim = {"SELECT dim FROM generations WHERE id = ?1",
+                                     {ICA_AS_INT(generation)}};
+    const struct ica_sql removal = {"DELETE FROM files" OF_FILE, {ICA_AS_INT(generation)}};
+    struct ica_statement *take_out = NULL;
+    int64_t dim = 0;
+    enum ica_status status = ica_sql_number(database, &find_dim, &dim, err);
+    status = status || dim > 0 ? status : gone(database, err);
+    status = status ? status : ica_sql_prepare(database, &removal, &take_out, err);
     for (size_t i = 0; i < n_gone && !status; i++) {
-        status = take_out(&writer, to_take_out[i], err);
+        ica_bind_bytes(take_out, 2, to_take_out[i]);
+        status = ica_database_execute(database, take_out, err);
     }
+    ica_statement_free(take_out);
     for (size_t i = 0; i < n && !status; i++) {
-        status = to_put[i].vector || to_put[i].reason ? put(&writer, &to_put[i], dim, err)
-                                                      : keep(&writer, &to_put[i], err);
-        status = status || !to_put[i].info ? status : put_facts(&writer, &to_put[i], err);
+        status = put(database, generation, &to_put[i], (size_t)dim, err);
     }
-    writer_close(&writer);
     return status;
 }
 
@@ -585,17 +427,6 @@ static const struct ica_image_index_ops ops = {
     .destroy = destroy,
 };
 
-static enum ica_status skip_generation(void *context, const char *folder,
-                                       const struct ica_index_generation *generation,
-                                       struct ica_error *err)
-{
-    (void)context;
-    (void)folder;
-    (void)generation;
-    (void)err;
-    return ICA_OK;
-}
-
 enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *path,
                                       struct ica_error *err)
 {
@@ -625,7 +456,7 @@ enum ica_status ica_sqlite_index_open(struct ica_image_index **out, const char *
     index->base.path = copy;
     index->base.is_read_only = index->database.is_read_only;
     /* What every command begins with: damage that it would find is handled here. */
-    (void)!list(&index->base, NULL, skip_generation, NULL, NULL);
+    (void)!list(&index->base, NULL, NULL, NULL, NULL);
     *out = &index->base;
     return ICA_OK;
 }
