@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { asideOf, isFavourite } from "../../web/js/collection/kept-state.js";
+import { asideOf, favouritesOf } from "../../web/js/collection/kept-state.js";
 import { cullOf, decisionOf } from "../../web/js/insight/clean-up.js";
 
 const burst = (changed) => ({ section: "bursts", shots: [{ images: [2, 3] }, { images: [1] }, { images: [4], changed }] });
@@ -31,6 +31,6 @@ test("a favourite comes back from being set aside, and the last mark counts", ()
   const [on, off] = ["yes", null].map((text) => ({ kind: "favourite", images: [7], text }));
   const aside = { kind: "cull", images: [7] };
   assert.deepEqual([on, off].map((mark) => asideOf([aside, mark]).has(7)), [false, true]);
-  assert.deepEqual([[on], [on, off], [on, { ...off, undone: true }]].map((log) => isFavourite(log, 7)), [true, false, true]);
-  assert.equal(isFavourite([on], 8), false);
+  assert.deepEqual([[on], [on, off], [on, { ...off, undone: true }]].map((log) => favouritesOf(log).has(7)), [true, false, true]);
+  assert.equal(favouritesOf([on]).has(8), false);
 });

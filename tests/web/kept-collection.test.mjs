@@ -43,6 +43,9 @@ class SmallServer {
         groups: this.groups.map(({ id, name, named, members }) => ({ id, members, cover: members[0],
           name: named ?? name, named_by_user: Boolean(named), hidden: false, pinned: false })) };
     }
+    if (path.endsWith("/albums")) {
+      return { albums: [] };
+    }
     if (path.includes("/images")) {
       const images = path.includes("problem") ? [{ id: 7, name: "torn.jpg", problem: "It is torn." }]
         : [{ id: 6, name: "tree.jpg", problem: null, modified_at: "2019-06-01T00:00:00Z" }];

@@ -205,6 +205,7 @@ function noteOnKeeping() {
 
 const notes = () => [noteOnKeeping(), shown.names.progress];
 
+/** Save the result, and open a view of it. Resolves to the collection, unless the user cancels. */
 async function keepResult(view) {
   const { askToKeep } = await import("./ui/collection/keep-dialog.js");
   const { collection, images: sent, options } = shown;
@@ -221,6 +222,7 @@ async function keepResult(view) {
     await openCollection(id, view);
     say(t("kept.done"));
   }
+  return id === null ? undefined : kept.collection;
 }
 
 // ---- Choosing ----

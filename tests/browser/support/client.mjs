@@ -38,6 +38,7 @@ export class Client {
     this.lightbox = page.locator("dialog.lightbox");
     this.moveDialog = page.locator("dialog.sheet.move");
     this.searchField = page.getByRole("combobox", { name: t("find.words") });
+    this.selectionBar = page.locator("ic-selection-bar");
     this.dock = page.locator(".dock-bar:visible");
   }
 
@@ -132,8 +133,8 @@ export class Client {
     const tabs = this.page.locator(".kept-views");
     if (key === "find.title") {
       await this.searchField.press("Enter");
-    } else if (/^(labels|outliers|compare|map)\./.test(key)) {
-      await tabs.getByRole("button", { name: t("kept.dataset") }).click();
+    } else if (/^(labels|outliers|compare|map)\./.test(key) || (key === "cleanUp.title" && this.page.viewportSize().width < 600)) {
+      await tabs.locator("[aria-haspopup]").click();
       await tabs.getByRole("menuitem", { name: t(key) }).click();
     } else {
       await tabs.getByText(t(key), { exact: true }).click();
@@ -301,14 +302,30 @@ export class Client {
       .waitFor({ state: "hidden" });
   }
 
-  /** Use a tool of the open group. On a phone it is in a menu. */
-  async useInGroup(key) {
-    if (this.page.viewportSize().width < 600) {
-      await this.tool("cluster.actions").click();
-      await this.page.getByRole("menuitem", { name: t(key), exact: true }).click();
-    } else {
-      await this.view.getByText(t(key), { exact: true }).click();
+  /**
+   * Use an action of the table: its button, or else its entry in the menu beside the buttons.
+   * @param {string} key of its words
+   * @param {import("playwright-core").Locator} [root] by default the selection bar
+   */
+  async act(key, root = this.selectionBar) {
+    const buttons = root.locator(".action-buttons");
+    const named = (role) => buttons.getByRole(role, { name: t(key), exact: true });
+    await buttons.getByRole("button").first().waitFor();
+    if (await named("button").count() === 0) {
+      await buttons.locator(".action-more").click();
     }
+    await named("button").or(named("menuitem")).click();
+  }
+
+  /** Use an action of the open group. */
+  useInGroup(key) {
+    return this.act(key, this.results.locator(".toolbar"));
+  }
+
+  /** Answer the dialog that asks for the name of a new group or album. */
+  async giveName(name = "") {
+    await this.page.locator("#new-name").fill(name);
+    await this.page.keyboard.press("Enter");
   }
 
   /** A tool of the toolbar by the key of its words. */

@@ -45,9 +45,9 @@ import { ApiError, info, problem } from "./client.js";
  *   total: number, message: string|null}} Job
  * @typedef {{kind: string, group?: number, into?: "new"|"none", groups?: number[],
  *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number,
- *   person?: number, other?: number, faces?: number[]}} Decision
+ *   person?: number, other?: number, faces?: number[], album?: number, before?: number}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
- *   instead?: number[], undone: boolean, redoable: boolean, holds: boolean}} MadeDecision
+ *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean}} MadeDecision
  * @typedef {{revision: Revision, group: number|null}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
  *   XMP file
@@ -263,6 +263,26 @@ export const undo = (id, revision) => ask(pathOf(id, "undo"), { method: "POST", 
 /** @type {(id: string, revision: Revision) => Promise<Decided>} */
 export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", revision });
 
+// ---- Albums ----
+
+/**
+ * @typedef {{id: number, name: string, size: number, cover: number|null, first_taken_at: string|null,
+ *   last_taken_at: string|null}} Album
+ */
+
+/** Newest first. @type {(id: string, how?: How) => Promise<Album[]>} */
+export const albums = async (id, how) => (await ask(pathOf(id, "albums"), how)).albums;
+
+/** @type {(id: string, number: number, how?: How) => Promise<Album & {images: number[]}>} */
+export const album = (id, number, how) => ask(pathOf(id, "albums", number), how);
+
+/**
+ * Similar photos that are not in the album, best first.
+ * @type {(id: string, number: number, limit: number, how?: How) => Promise<{images: {id: number}[]}>}
+ */
+export const albumSuggestions = (id, number, limit, how) =>
+  ask(withQuery(pathOf(id, "albums", number, "suggestions"), { limit }), how);
+
 // ---- Images ----
 
 /**
@@ -445,7 +465,7 @@ export async function waitForJob(first, { onProgress = () => {}, signal } = {}) 
  *   a date or place in the words of a search
  * @typedef {{tag?: string, colour?: string, camera?: string, near?: string, place?: string, name?: string,
  *   taken_from?: string, taken_to?: string, min_size?: string, max_size?: string, group?: string,
- *   flag?: string, copies?: string, favourite?: string}} Filters as the image list and searches take them
+ *   flag?: string, copies?: string, favourite?: string, media?: string}} Filters as the image list and searches take them
  * @typedef {Filters & {language?: string, grouping?: number, facets?: boolean, limit?: number, offset?: number,
  *   threshold?: number, filter?: string}} SearchOptions
  * @typedef {Image & {score?: number, match?: "confident"|"unfiltered"|"weak", line?: string}} Hit

@@ -296,13 +296,10 @@ export class Collection extends EventTarget {
     return this.#take(["move", [...known], target], step)?.key ?? null;
   }
 
-  makeAlbum(ids, name, theme) {
+  makeGroup(ids, name) {
     const key = this.move(ids, "new");
     if (key !== null) {
       this.rename(key, name);
-    }
-    if (key !== null && theme) {
-      this.moveToTheme([key], theme);
     }
   }
 

@@ -8,9 +8,9 @@ import { nameOfPlace } from "../insight/places.js";
 import { criterionOf, withCriterion } from "./criterion.js";
 import { KeptContents } from "./kept-contents.js";
 import { readState } from "./kept-reading.js";
-import { actionOf, lastDone, nextToRedo } from "./kept-state.js";
+import { actionOf, albumActionOf, lastDone, nextToRedo } from "./kept-state.js";
 import { stopsOf } from "./slider-stops.js";
-import { albumDecisions, inGroup, renameAction } from "./themes.js";
+import { inGroup, namedGroupDecisions, renameAction } from "./themes.js";
 
 /**
  * @typedef {import("./kept-state.js").Action} Action
@@ -25,7 +25,7 @@ const AFTER_GROUPING = ["describing", "mapping"]; // stages of a job in which it
 
 /**
  * A "change" event. `kind` is an edit's kind, "undo", "redo", "level", "grown" after a job, "names"
- * if only descriptions changed, or "elsewhere" after another client's edit.
+ * if only descriptions changed, "decided" after a view's own decision, or "elsewhere" after another client's edit.
  */
 class CollectionEvent extends Event {
   /** @param {string} kind */
@@ -90,6 +90,9 @@ export class KeptCollection extends KeptContents {
       const place = this.images.get(String(decision.images[0])).record?.place;
       return { kind: "place", count: decision.images.length, title: place ? nameOfPlace(place) : "", key: null };
     }
+    if (decision?.kind.startsWith("album-")) {
+      return albumActionOf(decision, this.state.decisions);
+    }
     return decision && this.#lastEdit?.decisions.includes(decision.id) ? this.#lastEdit.action
       : actionOf(decision, (key) => this.cluster(key)?.title ?? "");
   }
@@ -109,9 +112,9 @@ export class KeptCollection extends KeptContents {
       { kind: "move", count: ids.length, target });
   }
 
-  /** @param {string[]} ids @param {string} name @param {string|null} theme */
-  makeAlbum(ids, name, theme) {
-    const decisions = albumDecisions(ids.map(Number), name, theme);
+  /** @param {string[]} ids @param {string} name */
+  makeGroup(ids, name) {
+    const decisions = namedGroupDecisions(ids.map(Number), name);
     return this.#decide(decisions, { kind: "move", count: ids.length, title: name }, decisions.length);
   }
 
@@ -157,13 +160,56 @@ export class KeptCollection extends KeptContents {
 
   /** @param {string[]} ids @param {boolean} on */
   hide(ids, on) {
-    return this.#decide({ kind: "hide", images: ids.map(Number), on }, { kind: on ? "hide" : "unhide" });
+    return this.#decideAnyway(on ? "hide" : "unhide", () => ({ kind: "hide", images: ids.map(Number), on }));
   }
 
-  /** @param {string} id */
-  toggleFavourite(id) {
-    return this.#change("favourite", (revision) =>
-      api.decide(this.id, revision, { kind: "favourite", images: [Number(id)], on: !this.isFavourite(id) }));
+  /** Make all of these favourites, or none if all are. @param {string[]} ids */
+  toggleFavourite(ids) {
+    return this.#decideAnyway("favourite",
+      () => ({ kind: "favourite", images: ids.map(Number), on: !ids.every((id) => this.isFavourite(id)) }));
+  }
+
+  /** @param {"remove"|"cover"} kind @param {number} person @param {number[]} faces */
+  correctPerson(kind, person, faces) {
+    return this.#decideAnyway(`person-${kind}`, () => ({ kind: `person-${kind}`, person, faces }));
+  }
+
+  /** @param {number|string} album an id, or a new album's name @param {string[]} ids */
+  addToAlbum(album, ids) {
+    return this.#editAlbum("album-add", { ...(typeof album === "string" ? { text: album } : { album }), images: ids.map(Number) });
+  }
+
+  /** @param {number} album @param {string[]} ids @param {string} [before] without it, they go to the end */
+  moveInAlbum(album, ids, before) {
+    return this.#editAlbum("album-move", { album, images: ids.map(Number), ...(before && { before: Number(before) }) });
+  }
+
+  /** @param {number} album @param {string[]} ids */
+  removeFromAlbum(album, ids) {
+    return this.#editAlbum("album-remove", { album, images: ids.map(Number) });
+  }
+
+  /** @param {number} album @param {string} text */
+  renameAlbum(album, text) {
+    return this.#editAlbum("album-name", { album, text });
+  }
+
+  /** @param {number} album */
+  deleteAlbum(album) {
+    return this.#editAlbum("album-delete", { album });
+  }
+
+  /** @param {string} kind @param {Omit<api.Decision, "kind">} rest */
+  #editAlbum(kind, rest) {
+    return this.#decideAnyway(kind, () => ({ kind, ...rest }));
+  }
+
+  /**
+   * Send a decision that names no group, so it holds whatever has changed since the page last looked.
+   * @param {string} kind @param {() => api.Decision} make called when it is the decision's turn
+   */
+  #decideAnyway(kind, make) {
+    return this.#change(kind, () => api.decide(this.id, api.ANY_REVISION, make()));
   }
 
   toggleHidden() {
@@ -489,7 +535,7 @@ export class KeptCollection extends KeptContents {
       this.#enqueue(async () => {
         this.#isStale = false;
         await this.#read();
-        this.dispatchEvent(new CollectionEvent("grown"));
+        this.dispatchEvent(new CollectionEvent("decided"));
       }).catch(() => {}); // `check` retries soon.
     }
   }

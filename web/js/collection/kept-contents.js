@@ -6,7 +6,7 @@ import * as api from "../api/collections.js";
 import { knownDate } from "../insight/dates.js";
 import { isByCategory } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
-import { groupKeysOf, isFavourite } from "./kept-state.js";
+import { favouritesOf, groupKeysOf } from "./kept-state.js";
 import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
 
 /**
@@ -24,6 +24,11 @@ export class KeptContents extends EventTarget {
   showsHidden = false;
   /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
   selected = { kind: null, keys: [] };
+  /** @type {Set<string>} loaded after the groups */
+  videoIds = new Set();
+  #videosKey = ""; // what they were loaded for
+  /** @type {Set<number>} */
+  #favourites = new Set();
   #state = /** @type {State} */ ({});
   /** @type {Map<string, string|null>|null} */
   #groupKeysCache = null;
@@ -54,6 +59,8 @@ export class KeptContents extends EventTarget {
     this.images.hidden = state.hidden;
     this.learn(null, PRELOADED_UNGROUPED);
     this.#describeUngrouped();
+    this.#favourites = favouritesOf(state.decisions);
+    this.#learnVideos();
   }
 
   get id() {
@@ -156,7 +163,23 @@ export class KeptContents extends EventTarget {
 
   /** @param {string} id */
   isFavourite(id) {
-    return isFavourite(this.#state.decisions, Number(id));
+    return this.#favourites.has(Number(id));
+  }
+
+  /** Newest first. */
+  get albums() {
+    return this.#state.albums;
+  }
+
+  /**
+   * Sort images as the timeline does. Undated ones come last.
+   * @param {string[]} ids @param {"oldest"|"newest"} first
+   */
+  async byDate(ids, first) {
+    const { periods } = await api.timeline(this.id);
+    const dated = periods.filter(({ date }) => date).flatMap(({ members }) => members.map(String));
+    const wanted = new Set(ids);
+    return [...new Set([...(first === "oldest" ? dated.reverse() : dated).filter((id) => wanted.has(id)), ...ids])];
   }
 
   /** Whether faces are on, and this user may see the people. */
@@ -267,6 +290,24 @@ export class KeptContents extends EventTarget {
   }
 
   // ---- Image details ----
+
+  async #learnVideos() {
+    const key = [this.count, this.hiddenCount, this.showsHidden].join();
+    if (!this.videos || key === this.#videosKey) {
+      return;
+    }
+    this.#videosKey = key;
+    try {
+      const records = await api.allImages(this.id, { media: "video", hidden: this.showsHidden });
+      if (key === this.#videosKey && records.length + this.videoIds.size > 0) {
+        this.images.learn(records);
+        this.videoIds = new Set(records.map(({ id }) => String(id)));
+        this.dispatchEvent(new Event("images"));
+      }
+    } catch {
+      this.#videosKey = ""; // Videos count as images until the next attempt.
+    }
+  }
 
   #describeUngrouped() {
     const { grouping, loose } = this.#state;

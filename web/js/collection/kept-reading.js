@@ -8,7 +8,7 @@ import { asideOf, narrowGroups, readGroup } from "./kept-state.js";
  * @typedef {{collection: api.Collection, grouping: api.Grouping, groups: import("./kept-state.js").KeptGroup[],
  *   loose: string[], asideCount: number, hidden: Set<string>, boxes: Map<number, number[][]>,
  *   problems: {file: string, reason: string}[],
- *   decisions: api.MadeDecision[], role: api.Role}} State
+ *   decisions: api.MadeDecision[], albums: api.Album[], role: api.Role}} State
  */
 
 const MAX_ATTEMPTS = 5; // attempts to read one revision during concurrent changes
@@ -36,9 +36,9 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
   for (let attempt = 1; ; attempt++) {
     const collection = await api.collection(id, how);
     const grouping = collection.groupings.find((one) => one.id === wanted) ?? collection.groupings[0];
-    const [{ groups, ungrouped, hidden: hiddenNumbers, revision }, unread, log, { role }] = await Promise.all([
+    const [{ groups, ungrouped, hidden: hiddenNumbers, revision }, unread, log, albums, { role }] = await Promise.all([
       api.allGroups(id, { ...how, grouping: grouping.id }),
-      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.access(id, how)]);
+      api.allImages(id, { problem: true }, how), api.decisions(id, how), api.albums(id, how), api.access(id, how)]);
     if (revision === collection.revision || attempt === MAX_ATTEMPTS) {
       // Undo and redo skip the decisions about people that the key may not see.
       const decisions = log.filter(({ kind }) => role === "owner" || collection.people || !kind.startsWith("person-"));
@@ -53,7 +53,7 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
       const asideCount = [...groups.flatMap(({ members }) => members), ...ungrouped]
         .filter((image) => aside.has(image)).length;
       const covers = await readCovers(collection, shown.flatMap(({ representatives }) => representatives.map(Number)), boxes, how);
-      return { collection, grouping, groups: shown, loose, asideCount, hidden, boxes, problems, decisions, role,
+      return { collection, grouping, groups: shown, loose, asideCount, hidden, boxes, problems, decisions, albums, role,
         records: [...unread, ...covers] };
     }
   }

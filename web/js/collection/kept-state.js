@@ -8,7 +8,7 @@ import { makeGroup } from "./group.js";
  * @typedef {import("../api/collections.js").MadeDecision} MadeDecision
  * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, began: string, date: string,
  *   theme: string|null}} KeptGroup
- * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string}} Action
+ * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string, album?: number}} Action
  */
 
 /** @type {(group: ServerGroup) => KeptGroup} */
@@ -60,6 +60,15 @@ export function actionOf(decision, titleOf) {
   return { ...known, kind: kind === "name" ? "rename" : taken ? `un${kind}` : kind };
 }
 
+/**
+ * Converts a decision about an album to an action. The name comes from the log, since the album may be gone.
+ * @type {(decision: MadeDecision, decisions: MadeDecision[]) => Action}
+ */
+export function albumActionOf({ id, kind, album, images, text }, decisions) {
+  const named = decisions.filter((one) => one.album === album && one.text && (one.id === id || (one.id < id && !one.undone)));
+  return { kind: kind === "album-add" && text ? "album-new" : kind, count: images.length, title: named.at(-1)?.text ?? "", key: null, album };
+}
+
 /** The images that are set aside; the last decision about each counts. @type {(decisions: MadeDecision[]) => Set<number>} */
 export function asideOf(decisions) {
   const aside = new Set();
@@ -71,9 +80,14 @@ export function asideOf(decisions) {
   return aside;
 }
 
-/** @type {(decisions: MadeDecision[], image: number) => boolean} */
-export const isFavourite = (decisions, image) => Boolean(decisions
-  .filter(({ kind, images, undone }) => kind === "favourite" && !undone && images.includes(image)).at(-1)?.text);
+/** The last decision about each image counts. @type {(decisions: MadeDecision[]) => Set<number>} */
+export function favouritesOf(decisions) {
+  const favourites = new Set();
+  for (const { images, text } of decisions.filter(({ kind, undone }) => kind === "favourite" && !undone)) {
+    images.forEach((image) => (text ? favourites.add(image) : favourites.delete(image)));
+  }
+  return favourites;
+}
 
 /**
  * The groups without the images that are set aside.

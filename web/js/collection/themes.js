@@ -98,11 +98,11 @@ export function withThemes(document) {
 const MADE = -1;
 
 /**
- * An album is a new, named group.
- * @type {(images: number[], name: string, theme: string|null) => import("../api/collections.js").Decision[]}
+ * The decisions that make a new, named group.
+ * @type {(images: number[], name: string) => import("../api/collections.js").Decision[]}
  */
-export const albumDecisions = (images, name, theme) => [{ kind: "gather", images, into: "new" },
-  { kind: "name", group: MADE, text: name }, ...(theme ? [{ kind: "theme", group: MADE, text: theme }] : [])];
+export const namedGroupDecisions = (images, name) => [{ kind: "gather", images, into: "new" },
+  { kind: "name", group: MADE, text: name }];
 
 /** @type {<D extends {group?: number}>(decision: D, made: number|null) => D} */
 export const inGroup = (decision, made) => (decision.group === MADE ? { ...decision, group: made } : decision);

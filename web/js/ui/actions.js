@@ -4,20 +4,31 @@ import { inOrder, oldestFirst } from "../collection/order.js";
 import { cleanThemeName, isRestOf, OTHER_THEME } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { keep, kept } from "../insight/kept.js";
-import { button, element } from "./element.js";
-import { icon } from "./icons.js";
+import { countText } from "./count-text.js";
+import { Dock } from "./dock.js";
 import { say } from "./live.js";
-import { albumOf, askTarget, askTheme } from "./move-dialog.js";
+import { askTarget, askTheme, newNameOf } from "./move-dialog.js";
 import { ALL_GROUPS, ALONE, Route, UNUSUAL } from "./route.js";
 import { Selection } from "./selection.js";
+import { askName } from "./sheet.js";
 
 /** The first theme that has one of these groups. */
 const themeWith = (themes, wanted) =>
   themes.find(({ groups }) => groups.some((group) => wanted.some(({ key }) => key === group.key)));
 
-/** The verbs of the results page. Edits are the collection's; here is what goes with them. */
-export class Actions {
-  selection = new Selection();
+/**
+ * The verbs of a view. Edits are the collection's; here is what goes with them, and action-table.js offers them.
+ * Sends `shown` when the view shows other photos.
+ */
+export class Actions extends EventTarget {
+  selection;
+  /** @type {() => import("./action-table.js").Shown} */
+  shown;
+  /** @type {((view: string) => Promise<import("../collection/kept-collection.js").KeptCollection|undefined>)|null} */
+  save;
+  /** @type {AbortSignal} */
+  signal;
+  images;
   collection;
   route;
   #themes; // as they were before the last change
@@ -28,19 +39,40 @@ export class Actions {
    * @param {import("../images/image-store.js").ImageStore
    *   | import("../collection/kept-images.js").KeptImages} images
    * @param {AbortSignal} signal  ends the listening to the collection
-   * @param {string} [address]  of the view, for the route
+   * @param {object} view
+   * @param {Actions["shown"]} view.shown
+   * @param {object} [view.route]  a Route; by default that of the groups
+   * @param {Selection} [view.selection]  by default, the one that the last view left
+   * @param {Actions["save"]} [view.save]  makes a collection of a one-off result, and opens that view of it
    */
-  constructor(collection, images, signal, address = collection.groupsAddress) {
-    Object.assign(this, { collection, images, signal, 
-      route: new Route(signal, address) });
+  constructor(collection, images, signal,
+    { shown, route = new Route(signal, collection.groupsAddress), selection, save = null }) {
+    super();
+    Object.assign(this, { collection, images, signal, shown, route, save, selection: selection ?? new Selection() });
     collection.addEventListener("change", () => this.#forget(), { signal });
     this.#themes = collection.themes;
     this.order = kept(this.#orderKey, collection.id ?? "", collection.byEvent ? "date" : "size");
-    if (collection.selected) {
+    if (collection.selected && !selection) {
       const { kind, keys } = collection.selected;
       this.selection.set(keys.length ? kind : null, keys);
       collection.selected = this.selection;
     }
+    this.dock = new Dock(this);
+  }
+
+  noteShown() {
+    this.dispatchEvent(new Event("shown"));
+  }
+
+  async selectAll() {
+    await this.shown().complete?.();
+    this.selection.set("image", this.shown().ids);
+  }
+
+  /** "12 images"; in a collection with videos, "10 photos, 2 videos". @param {string[]} ids */
+  countOf(ids) {
+    const { videoIds } = this.collection;
+    return countText(ids.length, videoIds?.size ? ids.filter((id) => videoIds.has(id)).length : null);
   }
 
   /** Whether the server has yet to make the first groups. */
@@ -144,11 +176,27 @@ export class Actions {
 
   /** @param {string} to  key of a group, "new" or "unclustered" */
   move(ids, to) {
+    if (to === "new") {
+      this.#askNewGroup(ids);
+      return;
+    }
     const moving = ids.filter((id) => this.collection.clusterOf(id) !== (to === ALONE ? null : to));
     if (this.canEdit && moving.length) {
       this.selection.clear();
       this.collection.move(moving, to);
     }
+  }
+
+  async #askNewGroup(ids) {
+    const name = await askName({ title: t("edit.newGroup"), submit: t("edit.makeIt"), hint: t("edit.newGroupWhy") });
+    if (name !== null) {
+      this.#makeGroup(ids, name);
+    }
+  }
+
+  #makeGroup(ids, name) {
+    this.selection.clear();
+    name ? this.collection.makeGroup(ids, name) : this.collection.move(ids, "new");
   }
 
   merge(keys) {
@@ -183,10 +231,9 @@ export class Actions {
   /** Ask where to, then move the images. Resolves to whether they were moved. */
   async askMove(ids) {
     const to = this.canEdit && await askTarget(this, { kind: "image", keys: ids });
-    const name = to ? albumOf(to) : null;
+    const name = to ? newNameOf(to) : null;
     if (name) {
-      this.selection.clear();
-      this.collection.makeAlbum(ids, name, this.collection.themes.length ? t("themes.albums") : null);
+      this.#makeGroup(ids, name);
     } else if (to) {
       this.move(ids, to);
     }
@@ -218,19 +265,6 @@ export class Actions {
       this.selection.clear();
       collection.moveToTheme(moving, to);
     }
-  }
-
-  /** Buttons that pin and hide groups, or take that back; none where nothing is kept. */
-  marksFor(keys, className) {
-    const { collection, selection } = this;
-    return collection.mark ? ["pin", "hide"].map((kind) => {
-      const isOn = keys.every((key) => collection.cluster(key)?.[kind === "pin" ? "pinned" : "hidden"]);
-      return button(className, [icon(kind, 16),
-        element("span", {}, t(`kept.${isOn ? "un" : ""}${kind}`))], () => {
-        selection.clear();
-        collection.mark(keys, kind, !isOn);
-      });
-    }) : [];
   }
 
   /** What is gone can be neither selected nor shown. */

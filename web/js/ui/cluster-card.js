@@ -1,6 +1,6 @@
 // A group on the wall: its most typical picture large, different ones beside it, name and number.
 
-import { plural, t } from "../i18n.js";
+import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { keepFacesWhole } from "./face-crop.js";
 import { icon } from "./icons.js";
@@ -16,8 +16,8 @@ export function cardHeight(width) {
 }
 
 /** What of a group is to be seen on its card; a card is made anew when it changes. */
-export function cardVersion({ title, ids, representatives, pinned }) {
-  return JSON.stringify([title, ids.length, representatives, pinned]);
+export function cardVersion({ title, ids, representatives, pinned }, actions) {
+  return JSON.stringify([title, actions.countOf(ids), representatives, pinned]);
 }
 
 /** Let the reader write another name on a card. */
@@ -67,7 +67,7 @@ export function coverCard({ title, covers, lines, place, rename }, actions) {
  */
 export function clusterCard({ key, ids, representatives, pinned, hidden }, actions) {
   const title = actions.titleOf(key);
-  const facts = [plural("wall.images", ids.length), pinned && t("kept.pinned"), hidden && t("kept.hidden")];
+  const facts = [actions.countOf(ids), pinned && t("kept.pinned"), hidden && t("kept.hidden")];
   const card = coverCard({ title, covers: representatives, lines: [facts.filter(Boolean).join(" · ")],
     place: { group: key }, rename: () => renameOnCard(card, key, actions) }, actions);
   card.append(button("tick", icon("check", 18), null, { role: "checkbox", "aria-checked": "false",

@@ -1,9 +1,11 @@
 // <ic-cluster-view>: all photos of one group, or of one of the other places of the wall.
 
-import { plural, t } from "../i18n.js";
+import { t } from "../i18n.js";
+import { ActionButtons } from "./action-buttons.js";
+import { targetOf } from "./action-table.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
-import { menuItem, menuOf } from "./menu.js";
+import { menuItem } from "./menu.js";
 import { photoGrid } from "./photo-grid.js";
 import { renameGroup } from "./rename-field.js";
 import { ALONE, UNUSUAL } from "./route.js";
@@ -21,7 +23,7 @@ export class ClusterView extends HTMLElement {
   #key = null;
   #title = element("h2", { className: "cluster-title", tabIndex: -1 });
   #facts = element("p", { className: "hint" });
-  #tools = element("div", { className: "cluster-tools" });
+  #tools;
   #steps = element("div", { className: "cluster-steps" });
   #grids; // with and without captions
 
@@ -32,24 +34,28 @@ export class ClusterView extends HTMLElement {
     const open = (id) => actions.route.go({ group: this.#key, image: id });
     this.#grids = [photoGrid(actions, { open }), photoGrid(actions, { open, captions: true })];
     this.#title.addEventListener("dblclick", () => this.rename());
-    const opener = button("button small group-menu", t("cluster.actions"), null);
-    /** For the toolbar: on a phone, a menu takes the place of the group's buttons. */
-    this.menu = [opener, menuOf(opener, { id: "group-menu", label: t("cluster.actions"), items: () => this.#menuItems() })];
+    this.#tools = new ActionButtons(() => targetOf(actions, "view"), { room: [0, 3], signal: actions.signal,
+      except: ["export", "download"], moreItems: () => this.#menuItems() });
   }
 
+  /** The group's actions, for the toolbar. */
+  get tools() {
+    return this.#tools.node;
+  }
+
+  /** What a phone has no room for. */
   #menuItems() {
     const { canEdit, collection } = this.#actions;
-    const tools = [...this.#tools.children, ...this.#steps.children]
-      .filter((tool) => !tool.disabled && (canEdit || !tool.matches(".edits")));
-    return [...tools.map((tool) => menuItem(tool.title || tool.textContent, () => tool.click())),
-      ...(canEdit && collection.canRedo ? [menuItem(t("edit.redo"), () => this.#actions.redo())] : [])];
+    const steps = [...this.#steps.children].filter((step) => !step.disabled);
+    return this.#steps.checkVisibility() ? [] : [
+      ...steps.map((step) => menuItem(step.title, () => step.click(), step.dataset.sign)),
+      ...(canEdit && collection.canRedo ? [menuItem(t("edit.redo"), () => this.#actions.redo(), "redo")] : [])];
   }
 
   connectedCallback() {
     if (!this.firstChild) {
       this.append(element("div", { className: "cluster-head" },
-        element("div", { className: "cluster-names" }, this.#title, this.#facts), this.#tools,
-        this.#steps), ...this.#grids);
+        element("div", { className: "cluster-names" }, this.#title, this.#facts), this.#steps), ...this.#grids);
     }
   }
 
@@ -83,12 +89,12 @@ export class ClusterView extends HTMLElement {
     const group = collection.cluster(key);
     this.#title.textContent = this.#actions.titleOf(key);
     this.#facts.replaceChildren(group ? this.#describe(group)
-      : `${plural("wall.images", ids.length)}. ${t(`${key === ALONE ? this.#actions.aloneWords : WORDS[key]}Why`)}`);
+      : `${this.#actions.countOf(ids)}. ${t(`${key === ALONE ? this.#actions.aloneWords : WORDS[key]}Why`)}`);
     const [before, after] = neighbours(this.#actions.groupsAround(key), key);
     this.#steps.replaceChildren(...(group ? [
       this.#step("left", before, "cluster.previous"), this.#step("right", after, "cluster.next"),
     ] : []));
-    this.#tools.replaceChildren(...this.#makeTools(group, ids));
+    this.#tools.draw();
     this.#grid.items = ids;
     this.#grid.setAttribute("aria-label", this.#actions.titleOf(key));
     this.#grid.markAll();
@@ -96,14 +102,14 @@ export class ClusterView extends HTMLElement {
 
   #describe({ ids, description, note, broad, renamed }) {
     const { collection } = this.#actions;
-    const parts = [plural("wall.images", ids.length)];
+    const parts = [this.#actions.countOf(ids)];
     if (collection.themes.length > 0) {
       parts.push(t("themes.of", { title: collection.themeOf(collection.cluster(this.#key)) }));
     }
     if (renamed && description) {
       parts.push(t("cluster.describedAs", { description }));
     }
-    if (broad && !renamed) {
+    if (broad && !renamed && !collection.byEvent) { // An event's title is no description.
       parts.push(t("kept.broad"));
     }
     return parts.join(" · ") + (note && !renamed ? `. ${note}` : "");
@@ -116,28 +122,7 @@ export class ClusterView extends HTMLElement {
     };
     const name = group ? t(words, { title: this.#actions.titleOf(group.key) }) : t(`${words}None`);
     return button("icon-button", icon(sign), go, { disabled: !group, "aria-label": name,
-      title: name });
-  }
-
-  #makeTools(group, ids) {
-    const { selection, collection } = this.#actions;
-    const selectAll = button("button quiet small", t("cluster.selectAll"),
-      () => selection.set("image", ids));
-    if (!group) {
-      return ids.length ? [selectAll] : [];
-    }
-    return [
-      button("button small edits", [icon("pencil", 16), t("edit.rename")], () => this.rename()),
-      collection.clusters.length > 1 && button("button small edits", [icon("merge", 16),
-        t("edit.mergeWith")], () => this.#actions.askMerge([group.key])),
-      collection.themes.length > 0 && button("button small edits", [icon("move", 16),
-        t("themes.moveTo")], () => this.#actions.askMoveToTheme([group.key])),
-      ...this.#actions.marksFor([group.key], "button small edits"),
-      collection.address && element("a", { className: "button small",
-        href: `#${collection.address}/search?like=${group.representatives}` },
-      icon("alike", 16), t("find.moreLikeThis")),
-      selectAll,
-    ].filter(Boolean);
+      title: name, "data-sign": sign });
   }
 
   /** Begin to rename the group. */

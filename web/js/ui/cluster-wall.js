@@ -53,7 +53,7 @@ class Place {
     const ids = this.actions.idsOf(this.key);
     this.node.hidden = ids.length === 0 || this.actions.isPending || !this.#belongsHere();
     this.title.replaceChildren(t(this.words), " ",
-      element("small", {}, plural("wall.images", ids.length)));
+      element("small", {}, this.actions.countOf(ids)));
     this.all.replaceChildren(plural("wall.showAll", ids.length), icon("arrow", 16));
     this.grid.items = ids;
     this.all.hidden = ids.length <= this.grid.shown;
@@ -127,7 +127,7 @@ export class ClusterWall extends HTMLElement {
       label: t("wall.groups"),
       rowHeight: cardHeight,
       key: ({ key }) => key,
-      version: (group) => cardVersion(group) + route.place.theme, // which is in its link
+      version: (group) => cardVersion(group, this.#actions) + route.place.theme, // which is in its link
       headings: (groups) => this.#yearHeadings(groups),
       render: (group) => clusterCard(group, this.#actions),
       mark: (card, { key }) => {
@@ -139,13 +139,13 @@ export class ClusterWall extends HTMLElement {
     });
   }
 
-  /** Events in the order of their dates are divided by year. */
+  /** Events in the order of their dates are divided by year; years with few events share a row. */
   #yearHeadings(groups) {
     const { collection, order } = this.#actions;
     const names = !collection.byEvent || order !== "date" ? [] : groups.map((group) =>
       (group.pinned ? t("byEvent.pinned") : collection.dateOf(group).slice(0, 4) || t("timeline.undated")));
     return names.flatMap((name, start) => (name === names[start - 1] ? []
-      : [{ start, height: YEAR_PX, render: () => element("div", { className: "grid-heading" }, name) }]));
+      : [{ start, height: YEAR_PX, inline: true, render: () => element("div", { className: "grid-heading" }, name) }]));
   }
 
   #acceptDrops() {

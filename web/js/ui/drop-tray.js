@@ -13,7 +13,7 @@ const MAX_GROUPS = 14;
 export function likelyGroups(collection, ids) {
   const votes = new Map();
   for (const id of ids) {
-    const { nearest } = collection.image(id);
+    const nearest = collection.image(id)?.nearest;
     votes.set(nearest, (votes.get(nearest) ?? 0) + 1);
   }
   const homes = new Set(ids.map((id) => collection.clusterOf(id)));

@@ -3,6 +3,7 @@
 import { OTHER_THEME } from "../collection/themes.js";
 import { exportAs } from "../export/export.js";
 import { formatSize, plural, t } from "../i18n.js";
+import { targetOf } from "./action-table.js";
 import { button, element } from "./element.js";
 import { openExport } from "./export-dialog.js";
 import { icon } from "./icons.js";
@@ -90,7 +91,6 @@ export class ExportMenu extends HTMLElement {
   #actions;
   #button;
   #menu;
-  #progress = new ExportProgress();
 
   /** @param {import("./actions.js").Actions} actions */
   constructor(actions) {
@@ -107,14 +107,17 @@ export class ExportMenu extends HTMLElement {
     }
   }
 
-  /** For the dock at the bottom of the page. */
-  get progressBar() {
-    return this.#progress.node;
+  get #progress() {
+    return this.#actions.dock.exports;
   }
 
-  /** What is on screen: an open group or theme. It is empty for the whole wall. */
+  /** The selection, or else what is on screen: an open group or theme. It is empty for the whole wall. */
   get #scope() {
     const actions = this.#actions;
+    if (actions.selection.size > 0) {
+      const { ids, groups } = targetOf(actions, "selection", actions.selection);
+      return { only: ids, groups, title: t("edit.selection") };
+    }
     const { theme, route: { place: { group } } } = actions;
     const isWithheld = (key) => actions.collection.cluster(key)?.hidden && !actions.collection.showsHidden;
     const keys = group === null ? theme?.groups.map(({ key }) => key) : [group];
@@ -125,7 +128,8 @@ export class ExportMenu extends HTMLElement {
   #items() {
     const { collection, images } = this.#actions;
     const { only, title } = this.#scope;
-    const scope = only ? plural("export.part", only.length, { title }) : plural("export.all", collection.size);
+    const scope = this.#actions.selection.size > 0 ? plural("edit.imagesSelected", only.length)
+      : only ? plural("export.part", only.length, { title }) : plural("export.all", collection.size);
     this.#menu.ariaDescription = scope;
     return [element("p", { className: "menu-scope", "aria-hidden": "true" }, scope), ...KINDS.map((kind) => button("menu-item", [
       element("span", { className: "menu-title" }, t(`edit.${kind}`)),
@@ -144,6 +148,10 @@ export class ExportMenu extends HTMLElement {
       this.#progress.run(kind, collection, images, scope);
       return;
     }
+    if (actions.selection.size > 0) {
+      actions.dock.export(targetOf(actions, "selection", actions.selection), kind);
+      return;
+    }
     const shown = scope.only && new Set(scope.only);
     const keys = scope.groups ?? [...collection.clusters.map(({ key }) => key), ALONE];
     const sections = keys.map((key) => ({
@@ -155,13 +163,6 @@ export class ExportMenu extends HTMLElement {
     openExport({ collection, images, progress: this.#progress, kind, sections, isWhole: !shown,
       title: scope.title ?? collection.name,
       groups: scope.groups ?? [...keys, "null"] }); // The videos that fit no event have the group null.
-  }
-
-  /** The files of what is selected, as an archive. */
-  exportSelection() {
-    const { collection, images, selection: { kind, keys } } = this.#actions;
-    const only = kind === "group" ? keys.flatMap((key) => collection.cluster(key).ids) : keys;
-    this.#progress.run("zip", collection, images, { only, groups: kind === "group" ? keys : [] });
   }
 }
 

@@ -18,11 +18,6 @@ export class FullImages {
     return this.#held.get(id);
   }
 
-  /** The address of the original file, until `keep` frees it. */
-  urlOf(id) {
-    return this.#hold(id).url;
-  }
-
   /**
    * @returns {Promise<HTMLImageElement>} decoded; rejects where the browser cannot show the file
    */

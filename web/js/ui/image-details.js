@@ -6,7 +6,6 @@ import { coordinatesOf, filterOfPlace, nameOfPlace } from "../insight/places.js"
 import { flagsWithScores } from "../insight/quality.js";
 import { formatPeriod } from "../insight/timeline.js";
 import { button, element } from "./element.js";
-import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 
 const UNUSUAL_SCORE = 0.6;
@@ -49,9 +48,7 @@ function groupPart(actions, id, known) {
   }
   const lines = [element("p", { className: "details-group" }, actions.titleOf(key))];
   if (known.cluster === undefined) { // a kept collection has no measures, but covers of its own
-    const isCover = collection.cluster(key).cover === id;
-    lines.push(element("p", { className: "hint" }, isCover ? t("kept.isCover") : ""), !isCover
-      && button("button small edits", [icon("image", 16), t("kept.setCover")], () => collection.setCover(id)));
+    lines.push(element("p", { className: "hint" }, collection.cluster(key).cover === id ? t("kept.isCover") : ""));
   } else if (isWhereItWas(collection, id, known.cluster)) {
     lines.push(element("p", { className: "hint" },
       t("lightbox.belongs", { share: percent(known.probability) })));
@@ -159,8 +156,7 @@ export function imageDetails(actions, id, isOpen) {
   const known = actions.factsOf(id);
   const image = actions.images.get(id);
   return [
-    element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known),
-      button("button small edits", [icon("move", 16), t("edit.moveTo")], () => actions.askMove([id]))),
+    element("div", {}, element("h3", {}, t("lightbox.group")), ...groupPart(actions, id, known)),
     isOpen && image?.text && textPart(image),
     actions.collection.hasPeople && peoplePart(actions.collection, id),
     nearestPart(actions, id, known),

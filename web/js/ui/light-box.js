@@ -4,12 +4,13 @@ import { dateLocale, t } from "../i18n.js";
 import { knownDate } from "../insight/dates.js";
 import { shortNameOfPlace } from "../insight/places.js";
 import { formatPeriod } from "../insight/timeline.js";
+import { ActionButtons } from "./action-buttons.js";
+import { performKey, targetOf } from "./action-table.js";
 import { button, element } from "./element.js";
 import { FullImages } from "./full-images.js";
 import { icon } from "./icons.js";
 import { imageDetails } from "./image-details.js";
 import { say } from "./live.js";
-import { ALONE } from "./route.js";
 import { Slideshow } from "./slideshow.js";
 import { videoPlayer } from "./video-player.js";
 import { Zoom } from "./zoom.js";
@@ -47,10 +48,9 @@ export class LightBox {
   #in = button("icon-button", icon("zoomIn"), () => this.#zoom.by(STEP), named("lightbox.zoomIn"));
   #info = button("icon-button lb-info", icon("info"), () => this.#toggleDetails(),
     named("lightbox.details"));
-  #similar = element("a", { className: "icon-button", ...named("find.moreLikeThis") }, icon("alike"));
-  #download = element("a", { className: "icon-button", ...named("lightbox.download") }, icon("download"));
-  #favourite = button("icon-button lb-favourite edits", icon("heart"), () => this.#toggleFavourite(),
-    named("lightbox.favourite"));
+  #dock = element("div", { className: "dock" });
+  #buttons;
+  #route;
   #slideshow;
   #zoom;
   #words;
@@ -58,13 +58,18 @@ export class LightBox {
 
   /**
    * @param {import("./actions.js").Actions} actions
-   * @param {string} [words] of a search: videos start at the moment that matches them
+   * @param {object} [how]
+   * @param {string} [how.words] of a search: videos start at the moment that matches them
+   * @param {object} [how.route] in place of the view's
+   * @param {AbortSignal} [how.signal] ends the viewer before the view
    */
-  constructor(actions, words = "") {
+  constructor(actions, { words = "", route = actions.route, signal = actions.signal } = {}) {
     this.#actions = actions;
+    this.#route = route;
+    this.#buttons = new ActionButtons(() => this.#target, { room: [3, 7], iconsOnly: true, signal });
     this.#words = words;
     this.#full = new FullImages(actions.images);
-    const close = () => actions.route.up();
+    const close = () => route.up();
     const stage = element("div", { className: "lb-stage" }, this.#photo, this.#previous,
       this.#next);
     this.#slideshow = new Slideshow(stage, () => this.#go(this.#ids[this.#ids.indexOf(this.#id) + 1] ?? this.#ids[0]));
@@ -73,12 +78,8 @@ export class LightBox {
         button("icon-button", icon("close"), close, named("edit.close")),
         element("div", { className: "lb-names" }, this.#name, element("p", {}, this.#position, this.#file))),
       element("div", { className: "lb-tools" },
-        this.#out, this.#in, this.#slideshow.node, actions.collection.address && this.#favourite,
-        actions.collection.address && this.#similar, this.#download,
-        button("icon-button edits", icon("move"), () => actions.askMove([this.#id]),
-          named("edit.moveTo")),
-        this.#info),
-      stage, this.#note, this.#panel);
+        this.#out, this.#in, this.#slideshow.node, this.#buttons.node, this.#info),
+      stage, this.#note, this.#panel, this.#dock);
     this.#zoom = new Zoom(stage, this.#photo, {
       swipe: (direction) => this.#step(direction),
       dismiss: close,
@@ -94,6 +95,15 @@ export class LightBox {
       close();
     });
     this.node.addEventListener("keydown", (event) => this.#onKey(event));
+  }
+
+  get #target() {
+    return targetOf(this.#actions, "viewer", { kind: "image", keys: [this.#id] });
+  }
+
+  /** Start the slideshow. */
+  play() {
+    this.#slideshow.toggle();
   }
 
   get isOpen() {
@@ -116,6 +126,7 @@ export class LightBox {
     this.#ids = ids;
     if (!this.node.open) {
       this.node.showModal();
+      this.#dock.append(this.#actions.dock.messages);
       this.#panel.hidden = !this.#details;
     } else if (!other) {
       this.#write();
@@ -134,14 +145,14 @@ export class LightBox {
     const index = this.#ids.indexOf(this.#id);
     const next = this.#ids.slice(index).find((id) => ids.includes(id)) ?? ids.at(-1);
     if (next === undefined) {
-      this.#actions.route.up();
+      this.#route.up();
     } else {
       this.#go(next);
     }
   }
 
   #go(image) {
-    this.#actions.route.replace({ group: this.#actions.route.place.group, image });
+    this.#route.replace({ group: this.#route.place.group, image });
   }
 
   close() {
@@ -150,6 +161,7 @@ export class LightBox {
       this.#slideshow.pause();
       this.#showing.abort();
       this.node.close();
+      this.#actions.dock.node.prepend(this.#actions.dock.messages);
       this.#photo.removeAttribute("src");
       this.#full.keep([]);
     }
@@ -221,7 +233,7 @@ export class LightBox {
     this.#photo.addEventListener("load", () => this.#zoom.fit(this.#photo.naturalWidth, this.#photo.naturalHeight), { signal });
     this.#photo.src = image.frames;
     this.#note.replaceChildren(t("videos.unplayable"), " ", element("a",
-      { className: "button small", href: image.original, download: this.#download.download }, t("lightbox.download")));
+      { className: "button small", href: image.original, download: this.#actions.nameOf(image.id) }, t("lightbox.download")));
     this.#note.hidden = false;
   }
 
@@ -234,7 +246,7 @@ export class LightBox {
   }
 
   #writeTitle() {
-    const name = this.#download.download = this.#actions.nameOf(this.#id);
+    const name = this.#actions.nameOf(this.#id);
     const title = whenAndWhere(this.#actions.factsOf(this.#id));
     this.#name.textContent = title || name;
     this.#file.textContent = title && ` · ${name}`;
@@ -243,13 +255,11 @@ export class LightBox {
   #write() {
     const index = this.#ids.indexOf(this.#id);
     this.#writeTitle();
-    this.#favourite.ariaPressed = String(this.#actions.collection.isFavourite?.(this.#id));
+    this.#buttons.draw();
     this.#slideshow.node.hidden = this.#ids.length < 2;
     if (this.#slideshow.node.hidden) {
       this.#slideshow.pause();
     }
-    this.#download.href = this.#full.urlOf(this.#id);
-    this.#similar.href = `#${this.#actions.collection.address}/search?like=${this.#id}`;
     this.#position.textContent = t("lightbox.position",
       { index: index + 1, count: this.#ids.length });
     this.#previous.disabled = index <= 0;
@@ -271,12 +281,6 @@ export class LightBox {
     }
   }
 
-  #toggleFavourite() {
-    if (this.#actions.canEdit) {
-      this.#actions.collection.toggleFavourite?.(this.#id);
-    }
-  }
-
   #toggleDetails() {
     this.#details = !this.#details;
     this.#panel.hidden = !this.#details;
@@ -285,26 +289,25 @@ export class LightBox {
   }
 
   #onKey(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches("input, textarea, video")) {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("input, textarea, video, .menu")) {
       return;
     }
     const video = this.node.querySelector("video");
     const act = {
       " ": this.#slideshow.isPlaying ? () => this.#slideshow.toggle()
         : video && (() => (video.paused ? video.play().catch(() => {}) : video.pause())),
-      s: () => this.#ids.length > 1 && this.#slideshow.toggle(), f: () => this.#toggleFavourite(),
+      s: () => this.#ids.length > 1 && this.#slideshow.toggle(),
       ArrowLeft: () => this.#arrow(-1, 0), ArrowRight: () => this.#arrow(1, 0),
       ArrowUp: () => this.#arrow(0, -1), ArrowDown: () => this.#arrow(0, 1),
       Home: () => this.#step(-this.#ids.indexOf(this.#id)),
       End: () => this.#step(this.#ids.length - 1 - this.#ids.indexOf(this.#id)),
       "+": () => this.#zoom.by(STEP), "=": () => this.#zoom.by(STEP),
       "-": () => this.#zoom.by(1 / STEP), 0: () => this.#zoom.reset(),
-      i: () => this.#toggleDetails(), m: () => this.#actions.askMove([this.#id]),
-      Delete: () => this.#actions.move([this.#id], ALONE),
+      i: () => this.#toggleDetails(),
     }[event.key];
-    if (act) {
+    if (act || performKey(event.key, [this.#target])) {
       event.preventDefault();
-      act();
+      act?.();
     }
   }
 

@@ -36,9 +36,12 @@ export function menuOf(opener, { id, label, items }) {
   return menu;
 }
 
-/** An entry that closes its menu, then acts. @param {string} text @param {() => unknown} act */
-export function menuItem(text, act) {
-  const item = button("menu-item", text, () => {
+/**
+ * An entry that closes its menu, then acts.
+ * @param {string} text @param {() => unknown} act @param {Parameters<typeof icon>[0]} [sign]
+ */
+export function menuItem(text, act, sign) {
+  const item = button(sign ? "menu-item with-icon" : "menu-item", [sign && icon(sign, 18), text], () => {
     item.parentElement?.hidePopover();
     act();
   }, { role: "menuitem", tabIndex: -1 });
@@ -46,9 +49,10 @@ export function menuItem(text, act) {
 }
 
 /** @param {HTMLElement} menu @param {DOMRect} below */
-function place(menu, { right, bottom }) {
+function place(menu, { right, top: above, bottom }) {
   const { width, height } = menu.getBoundingClientRect();
-  const top = Math.min(bottom + MARGIN_PX, innerHeight - height - MARGIN_PX);
+  const goesAbove = bottom + height + 2 * MARGIN_PX > innerHeight && above - height >= 2 * MARGIN_PX;
+  const top = goesAbove ? above - height - MARGIN_PX : Math.min(bottom + MARGIN_PX, innerHeight - height - MARGIN_PX);
   menu.style.left = `${Math.max(MARGIN_PX, right - width)}px`;
   menu.style.top = `${Math.max(MARGIN_PX, top)}px`;
 }

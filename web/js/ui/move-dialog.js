@@ -1,4 +1,4 @@
-// A dialog that asks for a group or a theme: where something goes, or what it is merged with.
+// A dialog that asks for a group, a theme or an album: where something goes, or what it is merged with.
 
 import { cleanThemeName } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
@@ -10,9 +10,10 @@ import { ALONE } from "./route.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const ROW_PX = 60;
-const ALBUM = "album:"; // a key's prefix
+const NEW = "new:"; // a key's prefix
 
-export const albumOf = (target) => (target.startsWith(ALBUM) ? target.slice(ALBUM.length) : null);
+/** The name that was typed for a new group or album, or null. */
+export const newNameOf = (target) => (target.startsWith(NEW) ? target.slice(NEW.length) : null);
 
 /** Without accents and capitals, for searching. */
 const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLowerCase();
@@ -43,12 +44,12 @@ function rowsFor(actions, { kind, keys }) {
   ];
 }
 
-function renderRow(actions, { key, sign, cover, title, count }, choose) {
+function renderRow(actions, { key, sign, cover, title, count, words = "wall.images" }, choose) {
   const face = sign ? element("span", { className: "picture sign" }, icon(sign, 24))
     : picture(actions.images.get(cover));
   return element("div", {}, button("move-row", [face, element("span", { className: "move-words" },
     element("span", { className: "move-title" }, title),
-    count !== undefined && element("span", { className: "hint" }, plural("wall.images", count)))],
+    count !== undefined && element("span", { className: "hint" }, plural(words, count)))],
   () => choose(key)));
 }
 
@@ -56,16 +57,34 @@ function renderRow(actions, { key, sign, cover, title, count }, choose) {
  * Ask for a group.
  * @param {import("./actions.js").Actions} actions
  * @param {{kind: 'image'|'group', keys: string[]}} what is to be moved or merged
- * @returns {Promise<string|null>} key of a group, "new", "unclustered" or a new album (`albumOf`); null: never mind
+ * @returns {Promise<string|null>} key of a group, "new", "unclustered" or a named new group (`newNameOf`); null: never mind
  */
 export function askTarget(actions, { kind, keys }) {
   const words = plural(kind === "image" ? "edit.moveTitle" : "edit.mergeTitle", keys.length,
     { title: actions.titleOf(keys[0]) });
   const rows = rowsFor(actions, { kind, keys });
   const taken = actions.collection.clusters.map(({ key }) => actions.titleOf(key));
-  const find = (typed) => matchingOrNew(rows, typed, taken, kind === "image" && "edit.create", ALBUM + typed);
+  const find = (typed) => matchingOrNew(rows, typed, taken, kind === "image" && "edit.create", NEW + typed);
   return ask(actions, words, find,
     { list: t("wall.groups"), search: t("edit.search"), none: t("edit.noneFound") });
+}
+
+/**
+ * Ask for an album.
+ * @param {import("../collection/kept-collection.js").KeptCollection} collection
+ * @param {string} words the question
+ * @param {string} title offered as a new album's name
+ * @returns {Promise<number|string|null>} an album's id, or a new one's name, which may be ""; null: never mind
+ */
+export async function askAlbum({ albums, images }, words, title) {
+  const rows = albums.map(({ id, name, cover, size }) => ({ key: String(id), title: name, count: size, words: "albums.size",
+    ...(cover === null ? { sign: "album" } : { cover: String(cover) }) }));
+  const taken = albums.map(({ name }) => name);
+  const orNew = (some, name) => matchingOrNew(some, name, taken, "albums.newNamed", NEW + name);
+  const find = (typed) => (typed ? orNew(rows, typed)
+    : [...orNew([], title), { key: NEW, sign: "add", title: t("albums.newAsk") }, ...rows]);
+  const key = await ask({ images }, words, find, { list: t("albums.title"), search: t("albums.search"), none: "" });
+  return key === null ? null : newNameOf(key) ?? Number(key);
 }
 
 /**

@@ -15,6 +15,9 @@ function leastColumn(width) {
   return width < 480 ? 92 : width < 900 ? 132 : width < 1600 ? 158 : 184;
 }
 
+/** The photo that has the focus, as a selection of one. @param {VirtualGrid} [grid] */
+export const focusedIn = (grid) => (grid?.contains(document.activeElement) ? { kind: "image", keys: [grid.current] } : undefined);
+
 /**
  * @param {import("./actions.js").Actions} actions
  * @param {{open: (id: string) => void, captions?: boolean, maxRows?: number,

@@ -1,35 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 // The photo viewer for views whose address does not name an image.
 
-import { Actions } from "./actions.js";
 import { LightBox } from "./light-box.js";
 
 /**
  * Show an image above the page, until it is closed or the browser goes back.
- * @param {import("./collection/collection-view.js").CollectionView} view
- * @param {import("../api/collections.js").Image} image
- * @param {import("../api/collections.js").Image[]} [images] the images to browse
+ * @param {import("./actions.js").Actions} actions
+ * @param {string} id
+ * @param {string[]} ids the images to browse; those that leave the view are skipped
  * @param {string} [words] the search that found them
  */
-export function showPicture({ whole: collection }, image, images = [image], words = "") {
+export function showPicture(actions, id, ids, words = "") {
   const life = new AbortController();
   const { signal } = life;
-  const ids = images.map(({ id }) => String(id));
-  const actions = Object.assign(new Actions(collection, collection.images, signal), { route: {
-    place: { theme: null, group: null },
-    up: () => history.back(),
-    replace: (/** @type {{image: string}} */ place) => viewer.show(place.image, ids),
-  } });
+  const collection = /** @type {any} */ (actions.collection);
+  const route = {
+    place: { group: null },
+    up: () => {
+      if (!signal.aborted) { // A second step back would leave the view.
+        life.abort();
+        history.back();
+      }
+    },
+    replace: (/** @type {{image: string}} */ { image }) => viewer.show(image, remaining()),
+  };
   /** @type {LightBox} */
-  const viewer = new LightBox(actions, words);
-  collection.images.learn(images);
-  collection.addEventListener("change", () => viewer.update(ids), { signal });
+  const viewer = new LightBox(actions, { route, words, signal });
+  const listed = new Set(actions.shown().ids);
+  const remaining = () => {
+    const now = new Set(actions.shown().ids);
+    return ids.filter((one) => (listed.has(one) ? now.has(one) : collection.showsHidden || !collection.isHidden?.(one)));
+  };
+  collection.addEventListener("change", () => viewer.update(remaining()), { signal });
+  actions.addEventListener("shown", () => viewer.update(remaining()), { signal });
   history.pushState(history.state, "");
   addEventListener("popstate", () => {
     life.abort();
     viewer.close();
     viewer.node.remove();
-  }, { signal });
-  document.body.append(viewer.node);
-  viewer.show(String(image.id), ids);
+  }, { once: true });
+  document.body.prepend(viewer.node); // It goes first, since the view's own viewer has the same ids.
+  viewer.show(id, ids);
+  return viewer;
 }

@@ -17,10 +17,8 @@ import { icon } from "./icons.js";
 import { LightBox } from "./light-box.js";
 import { disclosure } from "./menu.js";
 import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
-import { SelectionBar } from "./selection-bar.js";
 import { listenForKeys, showShortcuts } from "./shortcuts.js";
 import { countAlone, ThemeHead } from "./theme-views.js";
-import { UndoBar } from "./undo-bar.js";
 
 const WALL = { theme: null, group: null, image: null };
 
@@ -77,8 +75,9 @@ export class Results extends HTMLElement {
     this.#leave();
     this.#how = how;
     this.#life = new AbortController();
+    this.#place = WALL;
     const { signal } = this.#life;
-    this.#actions = new Actions(collection, images, signal);
+    this.#actions = new Actions(collection, images, signal, { shown: () => this.#shown, save: how.save });
     this.#build();
     collection.addEventListener("change", ({ detail }) => this.#edited(detail.kind), { signal });
     collection.addEventListener("images", () => this.#learned(), { signal });
@@ -139,12 +138,9 @@ export class Results extends HTMLElement {
     this.#group.hidden = true;
     this.#lightBox = new LightBox(actions);
     const exports = new ExportMenu(actions);
-    const dock = element("div", { className: "dock" }, exports.progressBar, new UndoBar(actions),
-      new SelectionBar(actions, (key) => this.#rename(key), () => exports.exportSelection()));
     const bar = collection.address ? "" : unsavedBar(collection, this.#how.groupings, this.#how.save);
     this.replaceChildren(bar, this.#makeToolbar(exports), this.#panel, this.#groupBy.categories,
-      ...unused, this.#wall, this.#group, ...this.#how.notes?.() ?? [], dock, new DropTray(actions), this.#lightBox.node);
-    this.#place = WALL;
+      ...unused, this.#wall, this.#group, ...this.#how.notes?.() ?? [], actions.dock.node, new DropTray(actions), this.#lightBox.node);
     if (actions.showsThemes) {
       this.#deselectGroups();
     }
@@ -160,7 +156,7 @@ export class Results extends HTMLElement {
     return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
       this.#back, this.#title, this.#themeHead.node, element("div", { className: "toolbar-actions" },
         this.#undo, this.#redo, this.#groupBy.node, disclosure(t("wall.adjust"), this.#panel),
-        exports, ...this.#group.menu,
+        this.#group.tools, exports,
         this.#actions.collection.suggested && button("button restart",
           [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
           () => this.dispatchEvent(new Event("restart")))));
@@ -207,12 +203,12 @@ export class Results extends HTMLElement {
   #draw({ glide = false } = {}) {
     const { collection, showsThemes, isPending } = this.#actions;
     const { seconds } = this.#how;
-    const { clusters, themes, unclustered, size } = collection;
+    const { clusters, themes, unclustered } = collection;
     this.#arrange();
-    const grouped = showsThemes && themes.some(isOtherTheme) ? size : size - unclustered.length;
+    const grouped = [...clusters.flatMap(({ ids }) => ids), ...(showsThemes && themes.some(isOtherTheme) ? unclustered : [])];
     this.classList.toggle("pending", isPending);
     const words = clusters.length
-      ? t("wall.title", { images: plural("wall.images", grouped),
+      ? t("wall.title", { images: this.#actions.countOf(grouped),
         groups: showsThemes ? plural("themes.count", themes.length)
           : plural(collection.byEvent ? "byEvent.count" : "wall.groupCount", clusters.length) })
       : t(isPending ? "kept.comes" : collection.edited ? "wall.noGroupsHere" : "wall.noGroups");
@@ -367,38 +363,27 @@ export class Results extends HTMLElement {
 
   // ---- Keys ----
 
-  get #focusedImage() {
-    return this.#place.group === null ? this.#wall.focusedImage : this.#group.focusedImage;
+  /** @returns {import("./action-table.js").Shown} */
+  get #shown() {
+    const actions = this.#actions;
+    const { group } = this.#place;
+    const image = group === null ? this.#wall.focusedImage : this.#group.focusedImage;
+    const card = this.#wall.focusedGroup;
+    return { ids: (group !== null && actions.idsOf(group)) || [], rename: (key) => this.#rename(key),
+      ...(group !== null && { title: actions.titleOf(group), group: actions.collection.cluster(group)?.key }),
+      focused: image !== null ? { kind: "image", keys: [image] } : card !== null ? { kind: "group", keys: [card] } : undefined };
   }
 
+  /** The keys of themes and of the way back; dock.js has the others. */
   #keys() {
     const actions = this.#actions;
-    const { selection, route } = actions;
-    const images = () => (selection.kind === "image" ? selection.keys
-      : [this.#focusedImage].filter((id) => id !== null));
-    const groups = () => (selection.kind === "group" ? selection.keys
-      : [this.#wall.focusedGroup].filter((key) => key !== null));
-    const openOrChosen = () => (actions.collection.cluster(this.#place.group) ? [this.#place.group] : groups());
     const theme = () => this.#wall.themes.focused;
-    const withImages = (act) => (images().length ? act(images()) : false);
     const keys = {
-      "Ctrl+z": () => actions.undo(),
-      "Ctrl+Shift+z": () => actions.redo(),
-      "Ctrl+y": () => actions.redo(),
-      t: () => (actions.collection.themes.length > 0 && openOrChosen().length
-        ? actions.askMoveToTheme(openOrChosen()) : false),
-      m: () => (selection.size === 0 && theme() !== null ? actions.askMergeTheme(theme())
-        : groups().length > 1 ? actions.merge(groups())
-        : groups().length ? actions.askMerge(groups()) : withImages((ids) => actions.askMove(ids))),
-      n: () => withImages((ids) => actions.move(ids, "new")),
-      Delete: () => withImages((ids) => actions.move(ids, ALONE)),
-      F2: () => this.#rename(groups()[0] ?? null),
-      "?": showShortcuts,
-      Escape: () => (selection.size ? selection.clear()
-        : !this.#back.hidden && route.up()),
+      m: () => theme() !== null && actions.askMergeTheme(theme()),
+      F2: () => this.#rename(null),
+      Escape: () => !this.#back.hidden && actions.route.up(),
     };
-    const guarded = ([name, act]) => [name, () => (this.hidden ? false
-      : this.#lightBox.isOpen && !name.startsWith("Ctrl") && name !== "?" ? false : act())];
+    const guarded = ([name, act]) => [name, () => !this.hidden && !document.querySelector("dialog[open]") && act()];
     return Object.fromEntries(Object.entries(keys).map(guarded));
   }
 

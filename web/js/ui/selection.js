@@ -122,9 +122,9 @@ function onLongPress(grid, then) {
  * selected a tap selects more.
  * @param {import("./virtual-grid.js").VirtualGrid} grid
  * @param {{kind: 'image'|'group', selection: Selection, order: () => string[],
- *   open: (key: string) => void}} how
+ *   open: (key: string) => void, selectAll?: () => void}} how
  */
-export function selectIn(grid, { kind, selection, order, open }) {
+export function selectIn(grid, { kind, selection, order, open, selectAll = () => selection.set(kind, order()) }) {
   const swallowed = onLongPress(grid, (key) => key && selection.toggle(kind, key));
   grid.addEventListener("click", (event) => {
     const key = event.target.closest("[data-key]")?.dataset.key;
@@ -156,7 +156,7 @@ export function selectIn(grid, { kind, selection, order, open }) {
     } else if (event.key === "Enter") {
       open(key);
     } else if (event.key.toLowerCase() === "a" && (ctrlKey || metaKey)) {
-      selection.set(kind, order());
+      selectAll();
     } else {
       if (event.key.startsWith("Arrow") && shiftKey && !selection.size) {
         selection.toggle(kind, key);

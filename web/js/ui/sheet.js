@@ -5,6 +5,8 @@ import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 
+const MAX_NAME_LENGTH = 200;
+
 /**
  * @param {string} title
  * @param {(HTMLElement|string|false)[]} content
@@ -26,6 +28,25 @@ export function openSheet(title, content, { canClose = () => true, className = "
   document.body.append(dialog);
   dialog.showModal();
   return dialog;
+}
+
+/**
+ * Ask for the name of something new.
+ * @param {{title: string, submit: string, hint?: string}} texts a hint says what happens without a name, and
+ *   makes it optional
+ * @returns {Promise<string|null>} null if the dialog was cancelled
+ */
+export function askName({ title, submit, hint }) {
+  const field = /** @type {HTMLInputElement} */ (element("input", { className: "input", id: "new-name", type: "text",
+    required: !hint, pattern: ".*\\S.*", maxLength: MAX_NAME_LENGTH, autocomplete: "off", enterKeyHint: "done" }));
+  const dialog = openSheet(title, [element("form", { method: "dialog" },
+    element("div", { className: "field" }, element("label", { htmlFor: field.id }, t("kept.name")), field,
+      hint && element("p", { className: "hint" }, hint)),
+    element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit", value: "named" })))]);
+  field.focus();
+  return new Promise((resolve) => {
+    dialog.addEventListener("close", () => resolve(dialog.returnValue ? field.value.trim() : null));
+  });
 }
 
 /** A line for a dialog that shows why the last attempt failed. */

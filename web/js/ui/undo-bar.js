@@ -30,6 +30,10 @@ function sentence({ kind, count, title, target }) {
       return plural(`kept.did.${kind}`, count);
     case "pin": case "unpin": case "cover":
       return t(`kept.did.${kind}`, { title: name });
+    case "album-add": case "album-remove":
+      return plural(`albums.did.${kind.slice("album-".length)}`, count, { title });
+    case "album-new": case "album-move": case "album-name": case "album-delete":
+      return t(`albums.did.${kind.slice("album-".length)}`, { title });
     case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":
       return t(`kept.noted.${kind}`, { title: name });
     default:
@@ -41,8 +45,11 @@ export class UndoBar extends HTMLElement {
   #actions;
   #text = element("span", { className: "dock-text" });
   #button = button("button quiet small edits", "", () => this.#act());
-  #show = button("button quiet small", t("edit.show"), () => this.#open());
-  #key = null; // of the group that the last step led to
+  #show = button("button quiet small", t("edit.show"), () => {
+    this.#close();
+    this.#open();
+  });
+  #open = null; // goes to the group or album that the last step led to
   #timer = 0;
 
   /** @param {import("./actions.js").Actions} actions */
@@ -51,7 +58,7 @@ export class UndoBar extends HTMLElement {
     this.#actions = actions;
     this.className = "dock-bar";
     this.hidden = true;
-    actions.collection.addEventListener("change", ({ detail: { kind } }) => this.#tell(kind),
+    actions.collection.addEventListener("change", ({ detail: { kind } }) => this.tell(kind),
       { signal: actions.signal });
     this.addEventListener("pointerenter", () => clearTimeout(this.#timer));
     this.addEventListener("focusin", () => clearTimeout(this.#timer));
@@ -70,14 +77,23 @@ export class UndoBar extends HTMLElement {
     this.dataset.does === "redo" ? this.#actions.redo() : this.#actions.undo();
   }
 
-  #open() {
-    this.#close();
-    this.#actions.route.go({ group: this.#key });
+  #wayTo({ kind, key, album }) {
+    const { collection, route } = this.#actions;
+    if (kind === "move" && key !== null) {
+      return () => route.go({ group: key });
+    }
+    const isElsewhere = ["album-add", "album-new"].includes(kind) && album !== this.#actions.shown().album;
+    return isElsewhere ? () => location.assign(`#${collection.address}/albums/${album}`) : null;
   }
 
-  #tell(kind) {
+  /** @param {string} kind of the collection's change */
+  tell(kind) {
     const { collection } = this.#actions;
     if (kind === "names") {
+      return;
+    }
+    if (kind === "decided") { // The view has its own message.
+      this.#close();
       return;
     }
     if (kind === "level" || kind === "grown") {
@@ -95,8 +111,8 @@ export class UndoBar extends HTMLElement {
     this.dataset.does = undone ? "redo" : "undo";
     this.#text.textContent = text;
     this.#button.textContent = t(undone ? "edit.redo" : "edit.undo");
-    this.#key = action.kind === "move" && !undone ? action.key : null;
-    this.#show.hidden = this.#key === null;
+    this.#open = undone ? null : this.#wayTo(action);
+    this.#show.hidden = this.#open === null;
     this.hidden = false;
     say(text);
     this.#wait();

@@ -10,6 +10,7 @@ import { sortOut } from "../../images/files.js";
 import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
 import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
+import { countText } from "../count-text.js";
 import { listenForFiles } from "../drop-area.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
@@ -22,19 +23,21 @@ import { keptPlace } from "../route.js";
 import { siglipOffer } from "../siglip-offer.js";
 import { JobProgress } from "./job-progress.js";
 import { LibraryBar } from "./library-bar.js";
-import { SearchField, suggestFavourites, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
+import { SearchField, suggestAlbums, suggestGroups, suggestPlacesAndDates } from "./search-field.js";
 import { stageText } from "../stage-text.js";
 import { WorkBar } from "./work-bar.js";
 
 /**
- * The views of a collection, by the last part of the address: #/c/ID/VIEW. Each module's `show` makes the
- * element; its signal ends when the view is left.
+ * The views of a collection, by the last part of the address: #/c/ID/VIEW; an item's key may follow a slash.
+ * Each module's `show` makes the element; its signal ends when the view is left.
  * @type {Record<string, () => Promise<{show: (collection: KeptCollection, signal: AbortSignal,
  *   field: HTMLInputElement) => HTMLElement}>>}
  */
 const VIEWS = {
   "": async () => ({ show: showGroups }),
   timeline: () => import("../timeline/timeline-view.js"),
+  albums: () => import("../albums/albums-view.js"),
+  "albums/": () => import("../albums/album-view.js"),
   people: () => import("../people/people-view.js"),
   search: () => import("../insight/search-view.js"),
   map: () => import("../insight/map-view.js"),
@@ -89,7 +92,7 @@ export class CollectionPage extends HTMLElement {
   #lifetime = new AbortController(); // aborted when the collection closes
   #viewLifetime = new AbortController();
   #bar = new LibraryBar(new SearchField((words) => this.#search(words), () => (this.#collection
-    ? [suggestFavourites(this.#collection.address), suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`),
+    ? [suggestAlbums(this.#collection), suggestGroups(this.#collection, `#${this.#collection.groupsAddress}?`),
       suggestPlacesAndDates(this.#collection.id)] : [])));
   #body = element("div", { className: "kept-body" });
   #work = new WorkBar();
@@ -115,6 +118,10 @@ export class CollectionPage extends HTMLElement {
       onFiles: (found, isChosen) => ("takeFiles" in this.#shown && !isChosen
         ? this.#shown.takeFiles(found) : this.add(found)) });
     document.addEventListener("languagechange", () => this.#write());
+  }
+
+  get collection() {
+    return this.#collection;
   }
 
   /** Show the current route. */
@@ -168,6 +175,7 @@ export class CollectionPage extends HTMLElement {
   /** @param {KeptCollection} collection @param {AbortSignal} signal */
   #listen(collection, signal) {
     collection.addEventListener("change", () => this.#drawWork(), { signal });
+    collection.addEventListener("images", () => this.#drawWork(), { signal });
     collection.addEventListener("job", () => this.#drawWork(), { signal });
     collection.addEventListener("background", () => this.#drawWork(), { signal });
     collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
@@ -210,7 +218,8 @@ export class CollectionPage extends HTMLElement {
   /** @param {string} name */
   async #showView(name) {
     const collection = this.#collection;
-    const view = name in VIEWS ? name : RENAMED[name] ?? "";
+    const module = name.replace(/\/.*/, "/");
+    const view = module in VIEWS ? name : RENAMED[name] ?? "";
     if (!collection) {
       return;
     }
@@ -230,7 +239,7 @@ export class CollectionPage extends HTMLElement {
     this.#viewLifetime.abort();
     this.#viewLifetime = new AbortController();
     const { signal } = this.#viewLifetime;
-    const { show } = await VIEWS[view]();
+    const { show } = await (VIEWS[module] ?? VIEWS[view])();
     if (signal.aborted) {
       return;
     }
@@ -275,7 +284,7 @@ export class CollectionPage extends HTMLElement {
       : view === "clean-up" ? collection?.role === "view"
         : ["", "events"].includes(view) && collection?.isReadOnly
           && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
-    this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view,
+    this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view?.split("/")[0] ?? null,
       (view) => (collection && !isMissing(view) ? `#${collection.address}${view && `/${view}`}` : null));
   }
 
@@ -343,7 +352,7 @@ export class CollectionPage extends HTMLElement {
     const isReadOnly = collection?.isReadOnly ?? false;
     this.classList.toggle("read-only", isReadOnly);
     this.#bar.facts.textContent = collection === null ? ""
-      : [plural("wall.images", collection.count), isReadOnly && t("kept.readOnly")]
+      : [countText(collection.count, collection.videoIds.size || null), isReadOnly && t("kept.readOnly")]
         .filter(Boolean).join(" · ");
     this.#body.classList.toggle("cutting", collection?.isCutting ?? false);
     const isEmpty = collection !== null && collection.size === 0 && collection.errors.length === 0;

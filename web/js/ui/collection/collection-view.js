@@ -5,10 +5,14 @@ import * as api from "../../api/collections.js";
 import { criterionOf } from "../../collection/criterion.js";
 import { capitalised } from "../../collection/group.js";
 import { t } from "../../i18n.js";
+import { ActionButtons } from "../action-buttons.js";
+import { targetOf } from "../action-table.js";
+import { Actions } from "../actions.js";
 import { button, element } from "../element.js";
 import { ExportProgress } from "../export-menu.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
+import { showPicture } from "../picture-dialog.js";
 import { Selection } from "../selection.js";
 
 /**
@@ -55,8 +59,11 @@ export class CollectionView extends HTMLElement {
   #queue = Promise.resolve();
   #exporting = new ExportProgress();
   selection = new Selection();
-  /** Stays at the bottom of the window. */
-  dock = element("div", { className: "dock" }, this.#exporting.node);
+  /** Whether the view has the selection bar and the keys of the actions. */
+  hasActions = false;
+  /** @type {{actions: Actions, life: AbortController, buttons?: ActionButtons}|null} made anew for each language */
+  #made = null;
+  #dock = element("div", { className: "dock" }, this.#exporting.node);
   #message = element("div", { className: "notice told", hidden: true });
 
   constructor() {
@@ -74,6 +81,60 @@ export class CollectionView extends HTMLElement {
     return this.#life.signal;
   }
 
+  /** Override to say what actions apply to. @returns {import("../action-table.js").Shown} */
+  shown() {
+    return { ids: [] };
+  }
+
+  get actions() {
+    return this.#parts.actions;
+  }
+
+  get #parts() {
+    if (!this.#made) {
+      const { whole, selection } = this;
+      const life = new AbortController();
+      // The address holds the view's own query, so the only place to go to is a group of the wall.
+      const route = { place: { theme: null, group: null, image: null },
+        go: (/** @type {{group: string}} */ place) => location.assign(`#${whole.groupsAddress}?${new URLSearchParams(place)}`) };
+      whole.addEventListener("change", (event) => {
+        if (/** @type {CustomEvent} */ (event).detail.kind !== "decided") {
+          this.collection.revision = whole.revision;
+        }
+      }, { signal: life.signal });
+      this.#made = { life, actions: new Actions(whole, whole.images, life.signal, { shown: () => this.shown(), route, selection }) };
+    }
+    return this.#made;
+  }
+
+  #dropParts() {
+    this.#made?.life.abort();
+    this.#made = null;
+  }
+
+  /**
+   * The actions for all that the view shows; `actions.noteShown()` draws them.
+   * @param {Omit<ConstructorParameters<typeof ActionButtons>[1], "signal">} how
+   */
+  viewButtons(how) {
+    const parts = this.#parts;
+    const { actions, life: { signal } } = parts;
+    if (!parts.buttons) {
+      parts.buttons = new ActionButtons(() => targetOf(actions, "view"), { ...how, signal });
+      actions.addEventListener("shown", () => parts.buttons?.draw(), { signal });
+    }
+    return parts.buttons.node;
+  }
+
+  /**
+   * Open the viewer.
+   * @param {Image} image @param {Image[]} [images] those to browse @param {string} [words] the search that found them
+   */
+  showPicture(image, images = [image], words = "") {
+    this.whole.images.learn(images);
+    showPicture(this.actions, String(image.id), images.map(({ id }) => String(id)), words);
+  }
+
   /** Prefers a grouping by content: a photo belongs to its event whatever it shows. */
   get contentGrouping() {
     const { groupings, grouping } = this.whole;
@@ -85,12 +146,15 @@ export class CollectionView extends HTMLElement {
     if (this.life.aborted) {
       this.#life = new AbortController();
     }
-    document.addEventListener("languagechange", () => this.collection && this.draw(),
-      { signal: this.life });
+    document.addEventListener("languagechange", () => {
+      this.#dropParts();
+      this.collection && this.draw();
+    }, { signal: this.life });
   }
 
   disconnectedCallback() {
     this.#life.abort();
+    this.#dropParts();
   }
 
   /**
@@ -111,6 +175,7 @@ export class CollectionView extends HTMLElement {
     }
     await this.attempt(async () => {
       await this.load();
+      this.life.throwIfAborted();
       this.#message.hidden = true;
       this.draw();
     });
@@ -173,7 +238,8 @@ export class CollectionView extends HTMLElement {
 
   /** Replace the view's content. @param {...(Node|false|null)} nodes */
   fill(...nodes) {
-    this.replaceChildren(this.#message, ...nodes.filter((node) => node instanceof Node), this.dock);
+    this.replaceChildren(this.#message, ...nodes.filter((node) => node instanceof Node),
+      this.hasActions ? this.actions.dock.node : this.#dock);
   }
 
   /**

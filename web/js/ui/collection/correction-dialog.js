@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The dialog that corrects when or where the selected photos were taken.
+// The dialog that corrects when or where photos were taken.
 
 import { plural, t } from "../../i18n.js";
 import { button, element } from "../element.js";
 import { openSheet } from "../sheet.js";
 
-/** @param {import("../../collection/kept-collection.js").KeptCollection} collection */
-export function askCorrection(collection) {
-  const ids = collection.selectedImages;
+/** @param {import("../../collection/kept-collection.js").KeptCollection} collection @param {string[]} ids */
+export function askCorrection(collection, ids) {
   const what = /** @type {HTMLSelectElement} */ (element("select", { className: "select", id: "correct-what" },
     ...["date", "shift", "place"].map((value) => element("option", { value }, t(`correct.what.${value}`)))));
   const input = /** @type {HTMLInputElement} */ (element("input", { className: "input", type: "text",

@@ -9,8 +9,10 @@ import { SearchField, suggestGroups } from "./search-field.js";
 
 /** Each view by the last part of its address, with the key of its name and its icon. */
 const TABS = /** @type {const} */ ([["", "themes.title", "alike"], ["events", "byEvent.title", "calendar"],
-  ["people", "people.title", "person"], ["timeline", "timeline.title", "image"], ["clean-up", "cleanUp.title", "bin"]]);
+  ["albums", "albums.title", "album"], ["people", "people.title", "person"], ["timeline", "timeline.title", "image"],
+  ["clean-up", "cleanUp.title", "bin"]]);
 const DATASET_VIEWS = ["labels", "outliers", "compare", "map"];
+const WIDE_ONLY = "clean-up"; // A phone has this tab in the last one's menu, which is then called "More".
 
 export class LibraryBar {
   title = element("h1", { className: "kept-name", tabIndex: -1 });
@@ -37,15 +39,19 @@ export class LibraryBar {
     const tabs = TABS.flatMap(([view, words, sign]) => {
       const target = targetOf(view);
       const content = [icon(sign), t(words)];
-      return typeof target === "string" ? element("a", { href: target, ...mark(view === current) }, ...content)
-        : target ? button("", content, target, mark(view === current)) : [];
+      const properties = { className: view === WIDE_ONLY ? "wide-only" : "", ...mark(view === current) };
+      return typeof target === "string" ? element("a", { href: target, ...properties }, ...content)
+        : target ? button("", content, target, properties) : [];
     });
-    const dataset = /** @type {HTMLButtonElement} */ (button("", [icon("table"), t("kept.dataset")], null,
+    const dataset = /** @type {HTMLButtonElement} */ (button("", [icon("more"), element("span", { className: "wide-only" }, t("kept.dataset")),
+      element("span", { className: "narrow-only" }, t("kept.more"))], null,
       { hidden: !targetOf("map"), ...mark(DATASET_VIEWS.includes(current ?? "")) }));
-    const items = () => DATASET_VIEWS.map((view) => menuItem(t(`${view}.title`), () => {
-      const target = targetOf(view);
-      typeof target === "string" ? location.assign(target) : target?.();
-    }));
+    const isFolded = () => this.#tabs.querySelector(":scope > .wide-only")?.checkVisibility() === false;
+    const items = () => [...(isFolded() ? [WIDE_ONLY] : []), ...DATASET_VIEWS].map((view) => menuItem(
+      t(view === WIDE_ONLY ? "cleanUp.title" : `${view}.title`), () => {
+        const target = targetOf(view);
+        typeof target === "string" ? location.assign(target) : target?.();
+      }));
     this.#tabs.replaceChildren(...tabs, dataset, menuOf(dataset, { id: "dataset-menu", label: t("kept.dataset"), items }));
     /** @type {HTMLElement|undefined} */ (this.#tabs.children[focused])?.focus();
     this.#tabs.ariaLabel = t("kept.views");

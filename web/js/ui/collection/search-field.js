@@ -4,10 +4,11 @@
 import * as api from "../../api/collections.js";
 import { language, t } from "../../i18n.js";
 import { formatPeriod } from "../../insight/timeline.js";
+import { LISTS } from "../albums/lists.js";
 import { element } from "../element.js";
 import { icon } from "../icons.js";
 
-/** @typedef {{sign: "image"|"place"|"calendar"|"heart"|"options", text: string, open?: () => void}} Suggestion */
+/** @typedef {{sign: "image"|"place"|"calendar"|"heart"|"play"|"album"|"options", text: string, open?: () => void}} Suggestion */
 
 const PER_KIND = 3;
 
@@ -27,9 +28,13 @@ export function suggestGroups({ themes, clusters }, prefix) {
     ...clusters.filter(({ title }) => title).map(({ key, title }) => link(title, { group: key }))];
 }
 
-/** @type {(address: string) => Suggestion[]} */
-export const suggestFavourites = (address) =>
-  [{ sign: "heart", text: t("find.favourites"), open: () => location.assign(`#${address}/search?favourite=true`) }];
+/** The favourites, the videos and the albums. @param {import("../../collection/kept-collection.js").KeptCollection} collection */
+export function suggestAlbums({ address, albums, videoIds }) {
+  /** @type {(sign: Suggestion["sign"], text: string, key: string|number) => Suggestion} */
+  const link = (sign, text, key) => ({ sign, text, open: () => location.assign(`#${address}/albums/${key}`) });
+  return [...Object.entries(LISTS).filter(([key]) => key !== "videos" || videoIds.size > 0)
+    .map(([key, { sign, words }]) => link(sign, t(words), key)), ...albums.map(({ id, name }) => link("album", name, id))];
+}
 
 /** The places, years and months that a collection has photos of. @type {(id: string) => Promise<Suggestion[]>} */
 export async function suggestPlacesAndDates(id) {
@@ -88,7 +93,7 @@ export class SearchField {
   #matches() {
     const typed = folded(this.input.value.trim());
     const found = this.#known.flat().filter(({ text }) => folded(text).includes(typed));
-    const best = ["heart", "image", "place", "calendar"].flatMap((kind) => found.filter(({ sign }) => sign === kind).slice(0, PER_KIND));
+    const best = ["heart", "play", "album", "image", "place", "calendar"].flatMap((kind) => found.filter(({ sign }) => sign === kind).slice(0, PER_KIND));
     return typed.trim() ? best : [...best, { sign: "options", text: t("find.all"), open: () => this.#search("") }];
   }
 
@@ -125,9 +130,7 @@ export class SearchField {
   #take({ text, open }) {
     this.#draw(false);
     this.input.value = open ? "" : text;
-    if (matchMedia("(hover: none)").matches) {
-      this.input.blur(); // The on-screen keyboard would cover the results.
-    }
+    this.input.blur(); // Keys such as Ctrl+A now act on the results, and no on-screen keyboard covers them.
     open ? open() : this.#search(text);
   }
 }

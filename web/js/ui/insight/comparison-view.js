@@ -7,7 +7,6 @@ import { askSettings } from "../collection/collection-dialogs.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
-import { showPicture } from "../picture-dialog.js";
 import { stageText } from "../stage-text.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { WorkBar } from "../collection/work-bar.js";
@@ -189,7 +188,7 @@ export class ComparisonView extends CollectionView {
           return id === null ? t("wall.alone") : titleOf(this.#groups[/** @type {Side} */ (side)].get(id));
         });
         return element("div", { className: "photo" },
-          button("picture", this.preview(image.id), () => showPicture(this, image), { "aria-label": image.name }),
+          button("picture", this.preview(image.id), () => this.showPicture(image), { "aria-label": image.name }),
           element("span", { className: "caption way" }, way[0], element("br"), `→ ${way[1]}`));
       } });
     this.#grid.items = this.#moved;

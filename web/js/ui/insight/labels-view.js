@@ -6,7 +6,6 @@ import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { askClass } from "../move-dialog.js";
-import { showPicture } from "../picture-dialog.js";
 import { listenForKeys } from "../shortcuts.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { showExport, showLeaks } from "./dataset-dialogs.js";
@@ -116,7 +115,7 @@ export class LabelsView extends CollectionView {
     /** @type {(id: number, others?: number[]) => () => unknown} */
     const enlarge = (id, others = [id]) => () => this.attempt(async () => {
       const found = await this.imagesOf(others);
-      found.filter((one) => one.id === id).forEach((one) => showPicture(this, one, found));
+      found.filter((one) => one.id === id).forEach((one) => this.showPicture(one, found));
     });
     const typical = (/** @type {string} */ name) => {
       const examples = this.#examples.get(name) ?? [];

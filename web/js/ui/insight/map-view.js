@@ -8,12 +8,10 @@ import { spacingOf, spread } from "../../insight/map-spread.js";
 import { pause } from "../../insight/slices.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
-import { PickBar } from "../group-choice.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { listenForGestures } from "./map-gestures.js";
 import { MapPainter } from "./map-painter.js";
-import { showPicture } from "../picture-dialog.js";
 
 /**
  * @typedef {import("../../insight/map-points.js").Point} Point
@@ -28,9 +26,11 @@ const NAME_PX = 28; // room for labels at the top
 const PICTURES = 1500; // cached thumbnails
 const PICTURE_PX = 128;
 const MAX_DOWNLOADS = 12; // concurrent downloads
+const REDRAWING = ["move", "hide", "unhide", "undo", "redo", "elsewhere"]; // changes that move or remove points
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
 export class MapView extends CollectionView {
+  hasActions = true;
   #points = new MapPoints([]);
   /** @type {import("../../insight/map-regions.js").Regions|null} */
   #regions = null;
@@ -60,7 +60,6 @@ export class MapView extends CollectionView {
 
   constructor() {
     super();
-    this.dock.append(new PickBar(this, this.selection));
     this.selection.addEventListener("change", () => this.#takeScene());
     this.#canvas.addEventListener("keydown", (event) => this.#onKey(event));
     this.#canvas.addEventListener("focus", () => this.#paint());
@@ -82,8 +81,14 @@ export class MapView extends CollectionView {
     });
   }
 
+  shown() {
+    return { ids: Array.from(this.#points.images, String) };
+  }
+
   connectedCallback() {
     super.connectedCallback();
+    this.whole.addEventListener("change", (event) =>
+      REDRAWING.includes(/** @type {CustomEvent} */ (event).detail.kind) && this.reload(), { signal: this.life });
     this.#observer.observe(this.#canvas);
     DARK.addEventListener("change", () => this.#takeScene(), { signal: this.life });
   }
@@ -125,6 +130,7 @@ export class MapView extends CollectionView {
       element("div", {}, element("p", { className: "view-lead" }, t("map.lead"))), this.#tools()),
       element("div", { className: "map-frame" }, this.#canvas, this.#peek),
       element("p", { className: "hint keys-hint" }, t("map.keys")));
+    this.actions.noteShown();
     this.#takeScene();
   }
 
@@ -317,7 +323,7 @@ export class MapView extends CollectionView {
   async #open(number) {
     const [image] = await this.attempt(() => this.imagesOf([number])) ?? [];
     if (image) {
-      showPicture(this, image);
+      this.showPicture(image);
     }
   }
 
@@ -355,7 +361,6 @@ export class MapView extends CollectionView {
       0: () => this.#showAll(),
       Enter: withImage((image) => this.#open(image)),
       " ": withImage((image) => this.selection.toggle("image", String(image))),
-      Escape: () => this.selection.clear(),
     };
     const act = event.ctrlKey || event.metaKey || event.altKey ? null : keys[event.key];
     if (act) {

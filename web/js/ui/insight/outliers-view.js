@@ -5,7 +5,6 @@ import { plural, t } from "../../i18n.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
 import { flagsWithScores } from "../../insight/quality.js";
 import { button, element } from "../element.js";
-import { showPicture } from "../picture-dialog.js";
 import { listenForKeys } from "../shortcuts.js";
 import { VirtualGrid } from "../virtual-grid.js";
 
@@ -79,7 +78,7 @@ export class OutliersView extends CollectionView {
     const choice = (words, act) => button("button small", element("span", {}, words), act,
       { title: words, "aria-label": `${words}: ${short}` });
     return element("div", { className: "doubt" },
-      button("doubt-picture", this.preview(id), () => showPicture(this, image, this.#images), { "aria-label": name }),
+      button("doubt-picture", this.preview(id), () => this.showPicture(image, this.#images), { "aria-label": name }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: name }, short),
         element("p", { className: "doubt-groups" }, [flagsWithScores(image.quality), where].filter(Boolean).join(" · "))),

@@ -58,7 +58,7 @@ export class SearchFilters {
     const typed = (name, type) => field(`find.${name}`, element("input", { className: "input", type,
       value: this.#values[name] ?? "",
       oninput: (/** @type {any} */ { target }) => this.#change({ [name]: target.value }) }));
-    /** @type {(words: string, name: "group"|"copies"|"favourite", value: string) => HTMLElement} */
+    /** @type {(words: string, name: "group"|"copies"|"favourite"|"media", value: string) => HTMLElement} */
     const ticked = (words, name, value) => element("label", { className: "check" },
       element("input", { type: "checkbox", checked: this.#values[name] === value,
         onchange: (/** @type {any} */ { target }) => this.#change({ [name]: target.checked ? value : undefined }) }),
@@ -71,7 +71,8 @@ export class SearchFilters {
         field("find.place", this.#selects.place), field("find.camera", this.#selects.camera), typed("name", "search"),
         typed("taken_from", "date"), typed("taken_to", "date"), field("lightbox.size", this.#sizes()),
         field("cleanUp.faults", this.#flags()),
-        ticked("find.favourites", "favourite", "true"), ticked("find.alone", "group", "none"), ticked("find.copies", "copies", "only")),
+        ticked("find.favourites", "favourite", "true"), ticked("albums.videos", "media", "video"),
+        ticked("find.alone", "group", "none"), ticked("find.copies", "copies", "only")),
       element("div", { className: "filters-seen" }, this.#colours, this.#places));
   }
 

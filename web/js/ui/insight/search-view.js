@@ -2,6 +2,7 @@
 // <ic-search>: searches a collection by text, similarity and metadata.
 
 import { models } from "../../api/models.js";
+import { capitalised } from "../../collection/group.js";
 import { formatLength, language, plural, t } from "../../i18n.js";
 import { acceptedTypes } from "../../images/file-types.js";
 import { filesOfInput } from "../../images/files.js";
@@ -10,12 +11,11 @@ import { filtersOf } from "../../insight/words.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { WorkBar } from "../collection/work-bar.js";
 import { button, element } from "../element.js";
-import { PickBar } from "../group-choice.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { disclosure } from "../menu.js";
 import { chooseModel } from "../model-dialog.js";
-import { showPicture } from "../picture-dialog.js";
+import { focusedIn } from "../photo-grid.js";
 import { FilterChips } from "./filter-chips.js";
 import { keptPlace } from "../route.js";
 import { isEmpty, SearchFilters } from "./search-filters.js";
@@ -53,6 +53,7 @@ function headingsOf(images) {
 }
 
 export class SearchView extends CollectionView {
+  hasActions = true;
   #words = "";
   /** @type {Example|null} the query of a similarity search */
   #example = null;
@@ -95,11 +96,17 @@ export class SearchView extends CollectionView {
   constructor(field) {
     super();
     this.#field = field;
-    this.dock.append(new PickBar(this, this.selection));
     const order = () => this.#grid.items.map(({ id }) => String(id));
     selectIn(this.#grid, { kind: "image", selection: this.selection, order,
-      open: (id) => this.#open(Number(id)) });
+      open: (id) => this.#open(Number(id)), selectAll: () => this.actions.selectAll() });
     this.selection.addEventListener("change", () => this.#grid.markAll());
+  }
+
+  shown() {
+    const { images } = this.#page;
+    const idsOf = (/** @type {Image[]} */ some) => some.map(({ id }) => String(id));
+    return { ids: idsOf(images), matches: idsOf(images.filter(({ match }) => match !== "weak")), title: capitalised(this.#words),
+      focused: focusedIn(this.#grid), complete: () => this.#loadAll() };
   }
 
   connectedCallback() {
@@ -113,8 +120,10 @@ export class SearchView extends CollectionView {
         this.reload();
       }
     }, { signal: this.life });
-    this.whole.addEventListener("change", () => {
-      if (this.whole.count !== this.collection.images) { // An import has brought more photos.
+    this.whole.addEventListener("change", (event) => {
+      if (this.#isAffectedBy(/** @type {CustomEvent} */ (event).detail.kind)) {
+        this.#repeat();
+      } else if (this.whole.count !== this.collection.images) { // An import has brought more photos.
         this.collection.images = this.whole.count;
         this.#refresh();
       }
@@ -220,6 +229,7 @@ export class SearchView extends CollectionView {
       element("h2", { className: "visually-hidden", tabIndex: -1 }, t("find.title")),
       element("div", { className: "find-status" }, this.#chips.node, this.#likeness, this.#count, this.#pending,
         this.#showBetter, element("span", { className: "toolbar-actions" },
+          this.viewButtons({ room: [0, 2] }),
           button("icon-button", icon("camera"), () => file.click(),
             { "aria-label": t("find.byPicture"), title: t("find.byPicture") }), file,
           disclosure(t("find.filters"), this.#filters.node))),
@@ -291,6 +301,45 @@ export class SearchView extends CollectionView {
       }
     }
     this.#page = await this.#list(null, signal);
+  }
+
+  /** Whether an edit may change the results. @param {string} kind */
+  #isAffectedBy(kind) {
+    return kind === "favourite" ? Boolean(this.#filters.values.favourite)
+      : !kind.startsWith("album-") && !["names", "grown", "cover"].includes(kind);
+  }
+
+  /** Ask again for as many results as are shown, so that the user stays where they are. */
+  async #repeat() {
+    const { signal } = this.#asked;
+    const page = await this.attempt(() => (this.#example || this.#isTextSearch ? this.#findAlike(signal)
+      : this.#list(null, signal, Math.min(MAX_HITS, Math.max(PAGE, this.#page.images.length)))));
+    if (page) {
+      this.#show(page);
+    }
+  }
+
+  /** Load the rest of a list. A ranking has no end, so it stays as it is shown. */
+  async #loadAll() {
+    const { signal } = this.#asked;
+    if (this.#page.isByDate && this.#page.hasMore) {
+      this.#reach = { ...this.#reach, limit: MAX_HITS };
+      await this.#repeat();
+    }
+    await this.attempt(async () => {
+      while (this.#page.next) {
+        await this.#append(this.#page.next, signal, MAX_HITS);
+      }
+    });
+  }
+
+  /** Add the page at a cursor, unless another request was faster. @param {string} next @param {AbortSignal} signal */
+  async #append(next, signal, limit = PAGE) {
+    const page = await this.#list(next, signal, limit);
+    if (next === this.#page.next) {
+      this.#page = { ...page, images: [...this.#page.images, ...page.images] };
+      this.#grid.items = this.#page.images;
+    }
   }
 
   // ---- Results that improve ----
@@ -370,11 +419,11 @@ export class SearchView extends CollectionView {
   }
 
   /** @param {string|null} cursor @param {AbortSignal} signal @returns {Promise<Page>} */
-  async #list(cursor, signal) {
+  async #list(cursor, signal, limit = PAGE) {
     const instead = this.#words ? filtersOf(this.#words, await this.#known(signal)) : {};
     const { id } = this.collection;
     const query = { ...this.#query, ...instead, cursor };
-    const page = await this.client.images(id, { ...query, limit: query.copies ? MAX_HITS : PAGE }, { signal });
+    const page = await this.client.images(id, { ...query, limit: query.copies ? MAX_HITS : limit }, { signal });
     if (query.copies) { // Duplicates are shown side by side.
       const { sets } = await this.client.duplicates(id, { signal });
       const places = new Map(sets.flatMap((set) => set.images).map((image, place) => [image, place]));
@@ -432,14 +481,11 @@ export class SearchView extends CollectionView {
     if (isByDate && hasMore && this.#reach.limit < MAX_HITS) {
       await this.#loadMoreHits();
     } else if (next) {
-      this.#page.next = null; // prevents a second request
-      const page = await this.attempt(() => this.#list(next, this.#asked.signal));
-      if (page) {
-        this.#page = { ...page, images: [...this.#page.images, ...page.images] };
-        this.#grid.items = this.#page.images;
+      await this.attempt(async () => {
+        await this.#append(next, this.#asked.signal);
         this.#observer.unobserve(this.#more);
         this.#observer.observe(this.#more); // The list's end may still be visible.
-      }
+      });
     }
   }
 
@@ -459,6 +505,7 @@ export class SearchView extends CollectionView {
     this.#writeStatus();
     this.#grid.items = images;
     this.#grid.markAll();
+    this.actions.noteShown();
     if (facets) {
       this.#filters.offer(facets);
     }
@@ -520,7 +567,7 @@ export class SearchView extends CollectionView {
   #open(id) {
     const image = this.#page.images.find((one) => one.id === id);
     if (image) {
-      showPicture(this, image, this.#page.images, this.#page.content);
+      this.showPicture(image, this.#page.images, this.#page.content);
     }
   }
 }

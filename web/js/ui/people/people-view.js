@@ -8,18 +8,19 @@ import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { menuItem, menuOf } from "../menu.js";
-import { showPicture } from "../picture-dialog.js";
+import { focusedIn } from "../photo-grid.js";
 import { renameInPlace } from "../rename-field.js";
 import { selectIn } from "../selection.js";
-import { listenForKeys } from "../shortcuts.js";
 import { VirtualGrid } from "../virtual-grid.js";
 import { askPerson, askQuestions, confirmOff, nameOf, portrait } from "./people-dialogs.js";
 
 /** @typedef {import("./people-dialogs.js").Person} Person */
 
 const POLL_MS = 2000;
+const RELOADING = /^(person-|hide|date|undo|redo|elsewhere)/; // changes that concern people or their photos
 
 export class PeopleView extends CollectionView {
+  hasActions = true;
   #state = { enabled: false, shared: false, working: false, done: 0, total: 0, people: /** @type {Person[]} */ ([]) };
   /** @type {Person|undefined} the one whose photos are shown */
   #person;
@@ -30,23 +31,34 @@ export class PeopleView extends CollectionView {
   #showsHidden = false;
   #grid = new VirtualGrid();
   #progress = element("p", { className: "view-lead" });
-  #tools = element("div", { className: "dock-bar edits", hidden: true });
 
   constructor() {
     super();
     this.#grid.className = "photos";
     this.#grid.ariaMultiSelectable = "true";
     selectIn(this.#grid, { kind: "image", selection: this.selection, order: () => this.#grid.items,
-      open: (/** @type {string} */ key) => showPicture(this, this.#images[this.#grid.items.indexOf(key)], this.#images) });
-    this.selection.addEventListener("change", () => this.#drawSelection());
-    this.dock.append(this.#tools);
+      open: (/** @type {string} */ key) => this.showPicture(this.#images[this.#grid.items.indexOf(key)], this.#images) });
+    this.selection.addEventListener("change", () => this.#grid.markAll());
+  }
+
+  shown() {
+    const person = this.#person;
+    const facesIn = (/** @type {string[]} */ ids) => {
+      const wanted = new Set(ids);
+      return this.#faces.filter(({ image }) => wanted.has(String(image))).map(({ id }) => id);
+    };
+    return { ids: this.#images.map(({ id }) => String(id)), focused: focusedIn(this.#grid),
+      ...(person && { title: person.name ?? undefined, person: { id: person.id, facesIn } }) };
   }
 
   connectedCallback() {
     super.connectedCallback();
     const signal = this.life;
     addEventListener("hashchange", () => location.hash.includes("/people") && this.reload().then(() => scrollTo(0, 0)), { signal });
-    listenForKeys({ "Ctrl+z": () => this.whole.canUndo && this.undo() }, signal);
+    this.whole.addEventListener("change", (event) => {
+      const { kind } = /** @type {CustomEvent} */ (event).detail;
+      return RELOADING.test(kind) && this.reload();
+    }, { signal });
     const timer = setInterval(() => this.#state.working && !this.#person && this.#poll().catch(() => {}), POLL_MS);
     signal.addEventListener("abort", () => clearInterval(timer));
   }
@@ -154,7 +166,6 @@ export class PeopleView extends CollectionView {
   #drawPerson(person) {
     const faces = new Map(this.#faces.map(({ id, image }) => [String(image), id]));
     const images = new Map(this.#images.map((image) => [String(image.id), image]));
-    const others = this.#state.people.filter((other) => other !== person && !other.hidden);
     this.#grid.configure({ role: "listbox", label: t("cluster.photos"), gap: 4, minColumn: (width) => (width < 480 ? 110 : 180),
       rowHeight: (width) => width, key: (key) => key,
       render: (key) => element("div", { className: "photo", "aria-label": images.get(key)?.name },
@@ -162,29 +173,24 @@ export class PeopleView extends CollectionView {
         portrait(this, faces.get(key) ?? person.cover),
         element("span", { className: "tick", "aria-hidden": "true" }, icon("check", 18))),
       mark: (cell, key) => cell.setAttribute("aria-selected", String(cell.classList.toggle("selected", this.selection.has(key)))) });
-    this.fill(element("div", { className: "view-head" },
+    this.fill(element("div", { className: "view-head album-head" },
       element("div", { className: "person-head" },
         element("a", { className: "icon-button", href: `#${this.whole.address}/people`, "aria-label": t("people.title") }, icon("back")),
-        portrait(this, person.cover), element("h2", {}, this.#name(person))),
-      element("div", { className: "view-tools" },
-        button("button small edits", t("edit.mergeWith"), () => askPerson(this, others, (into) => this.#correct(into, "merge", { other: person.id }))),
-        button("button small edits", t(person.hidden ? "kept.unhide" : "kept.hide"), () => this.#correct(person, "hide", { on: !person.hidden })),
-        button("button small", [icon("download", 18), plural("export.part", images.size, { title: nameOf(person) })],
-          () => this.exportImages([...images.keys()], nameOf(person)), { title: t("edit.export") }))), this.#grid);
+        portrait(this, person.cover), element("div", {}, element("h2", {}, this.#name(person)),
+          element("p", { className: "hint" }, this.actions.countOf([...images.keys()])))),
+      this.viewButtons({ room: [1, 3], moreItems: () => this.#personItems() })), this.#grid);
     this.#grid.items = [...images.keys()];
     this.#grid.refresh();
+    this.actions.noteShown();
   }
 
-  #drawSelection() {
+  #personItems() {
     const person = this.#person;
-    const faces = this.#faces.filter(({ image }) => this.selection.has(String(image))).map(({ id }) => id);
-    this.#tools.hidden = faces.length === 0;
-    if (person) {
-      this.#grid.markAll();
-      this.#tools.replaceChildren(element("span", { className: "dock-text" }, plural("edit.imagesSelected", this.selection.size)),
-        button("button quiet small", t("people.remove"), () => this.#correct(person, "remove", { faces })),
-        button("button quiet small", t("kept.setCover"), () => this.#correct(person, "cover", { faces }), { hidden: faces.length > 1 }));
-    }
+    const others = this.#state.people.filter((other) => other !== person && !other.hidden);
+    return person && this.actions.canEdit ? [
+      menuItem(t("edit.mergeWith"), () => askPerson(this, others, (into) => this.#correct(into, "merge", { other: person.id })), "merge"),
+      menuItem(t(person.hidden ? "people.unhide" : "people.hide"), () => this.#correct(person, "hide", { on: !person.hidden }), "hide"),
+    ] : [];
   }
 }
 

@@ -9,13 +9,10 @@ import { formatPeriod, Timeline } from "../../insight/timeline.js";
 import { Actions } from "../actions.js";
 import { titleOf } from "../collection/collection-view.js";
 import { element } from "../element.js";
-import { ExportProgress } from "../export-menu.js";
 import { icon } from "../icons.js";
 import { LightBox } from "../light-box.js";
-import { photoGrid } from "../photo-grid.js";
-import { SelectionBar } from "../selection-bar.js";
-import { listenForKeys } from "../shortcuts.js";
-import { UndoBar } from "../undo-bar.js";
+import { focusedIn, photoGrid } from "../photo-grid.js";
+import { Route } from "../route.js";
 import { Scrubber } from "./scrubber.js";
 
 /**
@@ -53,6 +50,7 @@ class TimelineParts {
   #collection;
   #signal;
   #actions;
+  /** @type {import("../virtual-grid.js").VirtualGrid} */
   #grid;
   #lightBox;
 
@@ -61,9 +59,8 @@ class TimelineParts {
     this.#collection = collection;
     this.#signal = signal;
     collection.selected = { kind: "image", keys: collection.selectedImages };
-    const actions = new Actions(collection, collection.images, signal, `${collection.address}/timeline`);
-    const exports = new ExportProgress();
-    const download = () => exports.run("zip", collection, collection.images, { only: actions.selection.keys });
+    const actions = new Actions(collection, collection.images, signal, { route: new Route(signal, `${collection.address}/timeline`),
+      shown: () => ({ ids: this.#timeline.ids, focused: focusedIn(this.#grid) }) });
     this.#actions = actions;
     this.#lightBox = new LightBox(actions);
     this.#grid = photoGrid(actions, { open: (image) => actions.route.go({ image }),
@@ -72,16 +69,13 @@ class TimelineParts {
     this.#scrubber.node.hidden = true;
     this.nodes = [element("h2", { className: "visually-hidden", tabIndex: -1 }, t("timeline.title")),
       this.#empty, element("div", { className: "timeline-body" }, this.#grid, this.#scrubber.node),
-      element("div", { className: "dock" }, exports.node, new UndoBar(actions),
-        new SelectionBar(actions, () => {}, download)),
-      this.#lightBox.node];
+      actions.dock.node, this.#lightBox.node];
     this.#listen();
     this.#load();
   }
 
   #listen() {
     const [actions, signal] = [this.#actions, this.#signal];
-    const { selection } = actions;
     actions.route.addEventListener("change", () => this.#go(), { signal });
     this.#collection.addEventListener("change", () => this.#load(), { signal });
     addEventListener("scroll", () => this.#scrolled(), { signal, passive: true });
@@ -94,9 +88,6 @@ class TimelineParts {
       clearTimeout(this.#timer);
       this.#lightBox.close();
     });
-    listenForKeys({ "Ctrl+z": () => actions.undo(), "Ctrl+Shift+z": () => actions.redo(),
-      m: () => selection.size > 0 && actions.askMove(selection.keys),
-      Escape: () => !this.#lightBox.isOpen && selection.clear() }, signal);
   }
 
   // ---- Loading ----
@@ -138,6 +129,7 @@ class TimelineParts {
     this.#grid.hidden = timeline.ids.length === 0;
     this.#scrubber.node.hidden = timeline.months.length < 2;
     this.#grid.items = timeline.ids;
+    this.#actions.noteShown();
     this.#restore(position);
     this.#drawScrubber();
     if (this.#lightBox.isOpen) {

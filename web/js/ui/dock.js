@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// What every view of photos has: the bars at the bottom of the window, and the keys of the actions.
+
+import { download } from "../export/download.js";
+import { ACTIONS, inViewOrder, performKey, targetOf, titleOf } from "./action-table.js";
+import { element } from "./element.js";
+import { openExport } from "./export-dialog.js";
+import { ExportProgress } from "./export-menu.js";
+import { showPicture } from "./picture-dialog.js";
+import { SelectionBar } from "./selection-bar.js";
+import { listenForKeys, showShortcuts } from "./shortcuts.js";
+import { UndoBar } from "./undo-bar.js";
+
+/** @typedef {import("./action-table.js").Target} Target */
+
+export class Dock {
+  exports = new ExportProgress();
+  #actions;
+
+  /** @param {import("./actions.js").Actions} actions */
+  constructor(actions) {
+    this.#actions = actions;
+    this.undoBar = new UndoBar(actions);
+    /** The viewer borrows these while it covers the page. */
+    this.messages = element("div", { className: "dock-messages" }, this.exports.node, this.undoBar);
+    this.node = element("div", { className: "dock" }, this.messages, new SelectionBar(actions));
+    this.#listenForKeys();
+  }
+
+  #listenForKeys() {
+    const actions = this.#actions;
+    const { selection } = actions;
+    const isCovered = () => document.querySelector("dialog[open]") !== null;
+    const targets = () => [targetOf(actions, "selection", selection.size > 0 ? selection : actions.shown().focused ?? selection),
+      ...(selection.size > 0 ? [] : [targetOf(actions, "view")])];
+    /** @type {[string, () => unknown][]} */
+    const keys = [
+      ["Ctrl+z", () => actions.canEdit && actions.undo()],
+      ["Ctrl+Shift+z", () => actions.canEdit && actions.redo()],
+      ["Ctrl+y", () => actions.canEdit && actions.redo()],
+      ["?", showShortcuts],
+      ["Escape", () => !isCovered() && selection.size > 0 && selection.clear()],
+    ];
+    for (const { key } of ACTIONS) {
+      if (key) {
+        keys.push([key, () => !isCovered() && performKey(key, targets())]);
+      }
+    }
+    listenForKeys(Object.fromEntries(keys.map(([key, act]) => [key, () => this.node.checkVisibility() && act()])), actions.signal);
+  }
+
+  /** Preview an export, with a section for each group. @param {Target} target @param {"gallery"|"zip"} [kind] */
+  export(target, kind) {
+    const { actions, collection, ids, groups, shown } = target;
+    const contents = groups.length === 0 ? { ids: inViewOrder(ids, shown) }
+      : { groups, sections: groups.map((key) => ({ title: actions.titleOf(key), ids: actions.idsOf(key) })) };
+    return openExport({ collection, images: actions.images, progress: this.exports, kind, title: titleOf(target), ...contents });
+  }
+
+  /** Save the files as a ZIP archive. @param {Target} target */
+  download(target) {
+    const { actions, collection, ids, groups } = target;
+    return this.exports.run("zip", collection, actions.images, { only: ids, groups, title: titleOf(target) });
+  }
+
+  /** @param {string} id */
+  downloadOriginal(id) {
+    const { original, file } = /** @type {any} */ (this.#actions.images.get(id));
+    const name = this.#actions.nameOf(id);
+    original ? element("a", { href: original, download: name }).click() : download(file, name);
+  }
+
+  /** @param {string[]} ids */
+  playSlideshow(ids) {
+    showPicture(this.#actions, ids[0], ids).play();
+  }
+}
