@@ -21,6 +21,7 @@ const themeWith = (themes, wanted) =>
  * Sends `shown` when the view shows other photos.
  */
 export class Actions extends EventTarget {
+  /** @type {Selection} */
   selection;
   /** @type {() => import("./action-table.js").Shown} */
   shown;

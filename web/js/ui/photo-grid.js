@@ -16,7 +16,7 @@ function leastColumn(width) {
 }
 
 /** The photo that has the focus, as a selection of one. @param {VirtualGrid} [grid] */
-export const focusedIn = (grid) => (grid?.contains(document.activeElement) ? { kind: "image", keys: [grid.current] } : undefined);
+export const focusedIn = (grid) => (grid?.contains(document.activeElement) ? { kind: "image", keys: [String(grid.current)] } : undefined);
 
 /**
  * @param {import("./actions.js").Actions} actions

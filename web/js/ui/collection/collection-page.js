@@ -33,7 +33,7 @@ import { WorkBar } from "./work-bar.js";
  * @type {Record<string, () => Promise<{show: (collection: KeptCollection, signal: AbortSignal,
  *   field: HTMLInputElement) => HTMLElement}>>}
  */
-const VIEWS = {
+export const VIEWS = {
   "": async () => ({ show: showGroups }),
   timeline: () => import("../timeline/timeline-view.js"),
   albums: () => import("../albums/albums-view.js"),

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+// Every view with every action. The page's own tables list both, so a new one fails here until it is covered.
+
+import assert from "node:assert/strict";
+import { after, before } from "node:test";
+
+import { readArchive } from "./support/archive.mjs";
+import { assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { Client, plural, t } from "./support/client.mjs";
+import { Family, HAS_CLIPS, HAS_FACES, SCREENS } from "./support/family.mjs";
+
+const family = new Family();
+const OF_PHOTOS = ["album", "favourite", "hide", "move", "similar", "correct", "cover", "new-group", "ungroup"];
+const OF_LISTS = ["album", "export", "download", "slideshow", "correct", "select-all"];
+const OF_GROUP = ["album", "rename", "merge-with", "theme", "pin-groups", "hide-groups", "slideshow", "similar", "correct"];
+const WITHOUT_SELECTION = ["albums", "clean-up", "outliers", "labels", "compare"];
+
+/** `module` is the view's key in the page's table, `own` its further actions, and `whole` those in its head. */
+const VIEWS = [
+  { name: "group", module: "", address: () => `?group=${known.group}`, whole: [...OF_GROUP, "select-all"] },
+  { name: "event", module: "", address: () => `/events?group=${known.event}`,
+    whole: [...OF_GROUP.filter((id) => id !== "theme"), "select-all"] },
+  { name: "timeline", module: "timeline", address: () => "/timeline" },
+  { name: "search", module: "search", address: () => "/search?words=Sintra", whole: OF_LISTS },
+  { name: "map", module: "map", address: () => "/map" },
+  { name: "person", module: "people", address: () => `/people?person=${known.person}`, own: ["not-person"], whole: OF_LISTS,
+    skip: !HAS_FACES && "no face models at ICA_TEST_FACES" },
+  { name: "album", module: "albums/", address: () => `/albums/${known.album}`, own: ["remove"], reorders: true, whole: OF_LISTS.slice(1) },
+  { name: "favourites", module: "albums/", address: () => "/albums/favourites", whole: OF_LISTS },
+  { name: "videos", module: "albums/", address: () => "/albums/videos", whole: OF_LISTS, skip: !HAS_CLIPS && "there is no ffmpeg" },
+];
+const known = {};
+
+before(async () => {
+  await family.start({ faces: HAS_FACES });
+  const largest = async (grouping) => (await family.ask(`groups?grouping=${grouping}&members=9`)).groups
+    .sort((a, b) => b.images - a.images)[0];
+  const [subjects, events] = (await family.ask("groupings")).groupings;
+  const [group, event] = [await largest(subjects.id), await largest(events.id)];
+  const images = event.members.slice(1, 5);
+  await family.ask("decisions", "POST", { kind: "theme", group: group.id, text: "Things" });
+  await family.ask("decisions", "POST", { kind: "favourite", images, on: true });
+  Object.assign(known, { group: group.id, event: event.id, person: HAS_FACES && (await family.ask("people")).people[0].id,
+    album: (await family.ask("decisions", "POST", { kind: "album-add", text: "Best of", images })).album });
+});
+after(() => family.stop());
+
+/** An action that sends a decision about its photos, after `answer` has dealt with its dialog. It is undone again. */
+const decides = (kind, answer) => async ({ page, client, ids, start }) => {
+  const decided = page.waitForResponse((response) => response.url().endsWith("/decisions") && response.request().method() === "POST");
+  await start();
+  await answer?.(client);
+  const response = await decided;
+  const sent = response.request().postDataJSON();
+  assert.ok(response.ok(), await response.text());
+  assert.match(sent.kind, kind);
+  if (ids && sent.images) {
+    assert.deepEqual(sent.images.map(String).sort(), [...ids].sort());
+  }
+  const bar = page.locator("ic-undo-bar");
+  await bar.getByRole("button", { name: t("edit.undo") }).click();
+  await bar.getByRole("button", { name: t("edit.redo") }).waitFor();
+};
+
+const chooseLast = ({ moveDialog }) => moveDialog.locator(".move-row:not(:has(.sign))").first().click();
+const type = (selector, text) => async ({ page }) => {
+  await page.locator(selector).fill(text);
+  await page.keyboard.press("Enter");
+};
+const downloaded = async ({ page, start }) => (await Promise.all([page.waitForEvent("download"), start()]))[0];
+
+/** What each action must do. `ids` are the photos that it acts on, where the test knows them. */
+const EFFECTS = {
+  album: decides(/^album-add$/, type("dialog.move input", "Gift")),
+  favourite: decides(/^favourite$/),
+  hide: decides(/^hide$/),
+  move: decides(/^gather$/, chooseLast),
+  correct: decides(/^date$/, type("#correct-value", "1999")),
+  cover: decides(/cover$|^album-move$/),
+  "new-group": decides(/^gather$/, (client) => client.giveName("Mine")),
+  ungroup: decides(/^gather$/),
+  remove: decides(/^album-remove$/),
+  "not-person": decides(/^person-remove$/),
+  earlier: decides(/^album-move$/),
+  later: decides(/^album-move$/),
+  last: decides(/^album-move$/),
+  rename: decides(/^name$/, type("input.rename", "Ours")),
+  merge: decides(/^gather$/),
+  "merge-with": decides(/^gather$/, chooseLast),
+  theme: decides(/^theme$/, type("dialog.move input", "Others")),
+  "pin-groups": decides(/^pin$/),
+  "hide-groups": decides(/^hide$/),
+  async export({ page, ids, start }) {
+    await start();
+    await page.locator(`dialog.export ${ids ? `[aria-setsize="${ids.length}"]` : ".export-tile"}`).first().waitFor();
+    await page.keyboard.press("Escape");
+  },
+  async download(run) {
+    const files = readArchive(await (await downloaded(run)).path()).filter(({ name }) => /\.(jpg|png|mp4)$/i.test(name));
+    assert.ok(run.ids ? files.length === run.ids.length : files.length > 1, `${files.length} files`);
+  },
+  async original(run) {
+    assert.ok((await downloaded(run)).url().endsWith(`/images/${run.ids[0]}/original`));
+  },
+  async slideshow({ page, client, start }) {
+    await start();
+    await client.button("lightbox.pause").waitFor();
+    await page.keyboard.press("Escape");
+    await page.locator("dialog[open]").waitFor({ state: "detached" });
+  },
+  async similar({ page, ids, start }) {
+    await start();
+    await page.locator(".likeness img").waitFor();
+    assert.match(page.url(), new RegExp(`search\\?like=${ids?.[0] ?? ""}`));
+  },
+  async "select-all"({ client, start }) {
+    await start();
+    await eventually(async () => assert.ok(parseInt(await client.selectionBar.locator(".dock-text").textContent(), 10) > 1));
+  },
+};
+
+/** One view, in which photos are chosen anew for each action. */
+class Visit {
+  constructor(page, view) {
+    Object.assign(this, { page, view, client: new Client(page) });
+    this.photos = page.locator(".kept-body ic-virtual-grid:visible > .photo");
+  }
+
+  /** Go to the view, or return to it, with nothing open or selected. */
+  async reset(address = this.view.address()) {
+    const { page, client } = this;
+    if (await page.locator(".lightbox[open]").count() > 0) {
+      await page.keyboard.press("Escape");
+      await page.locator(".lightbox[open]").waitFor({ state: "detached" });
+    }
+    if (page.url() !== family.url(address)) {
+      await page.goto(family.url(address));
+    }
+    await page.locator("canvas.map").or(this.photos.nth(1)).or(client.cards.locator("visible=true")).first().waitFor();
+    if (await client.selectionBar.isVisible()) {
+      await client.button("edit.clearSelection").click();
+    }
+  }
+
+  /** A photo that is in a group, and is neither its cover nor the view's first, so that all actions apply. */
+  #pick() {
+    return eventually(async () => {
+      const id = await this.page.locator("ic-collection").evaluate(({ collection }, shown) =>
+        (shown.length > 0 ? shown.slice(1) : [...collection.imageIds])
+          .find((one) => ![undefined, one].includes(collection.cluster(collection.clusterOf(one))?.cover)),
+      await this.photos.evaluateAll((cells) => cells.map(({ dataset }) => dataset.key)));
+      assert.ok(id, "no photo to act on");
+      return id;
+    });
+  }
+
+  /** Returns the element with the buttons, and the photos that they act on. */
+  async enter(place, needsTwo = false) {
+    const { page, client } = this;
+    await this.reset();
+    if (place === "view") {
+      return { root: page.locator(".toolbar, .view-head, .find-status") };
+    }
+    const id = await this.#pick();
+    const cell = this.photos.and(page.locator(`[data-key="${id}"]`));
+    if (place === "viewer") {
+      await cell.dispatchEvent("click");
+      return { root: page.locator(".lightbox[open]"), ids: [id] };
+    }
+    if (needsTwo) {
+      await page.keyboard.press("Control+a");
+    } else if (this.view.name === "map") { // Its photos are painted, so a click cannot aim at one.
+      await page.locator("ic-map").evaluate(({ selection }, key) => selection.toggle("image", key), id);
+    } else {
+      await cell.dispatchEvent("click", { ctrlKey: true });
+    }
+    await client.selectionBar.waitFor();
+    return { root: client.selectionBar, ids: needsTwo ? undefined : [id] };
+  }
+
+  async assertOffers(root, wanted) {
+    await root.locator(".action-more").click();
+    await eventually(async () => assert.deepEqual(
+      (await root.locator("[data-action]").evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.action))).sort(), [...wanted].sort()));
+    await assertFits(this.page, this.view.name);
+    await this.page.keyboard.press("Escape");
+  }
+
+  run(id, { root, ids }) {
+    const start = async () => {
+      await root.locator(".action-more").waitFor();
+      const inRow = root.locator(`.action-buttons > [data-action="${id}"]`);
+      if (await inRow.count() === 0) {
+        await root.locator(".action-more").click();
+      }
+      await root.locator(`[data-action="${id}"]`).click();
+    };
+    return EFFECTS[id]({ page: this.page, client: this.client, ids, start })
+      .catch((error) => { throw Object.assign(error, { message: `${id}: ${error.message}` }); });
+  }
+}
+
+/** The actions that a view must offer in each place. */
+const offersOf = ({ name, own = [], reorders, whole }) => ({
+  selection: [...OF_PHOTOS, ...own, "export", "download", "select-all", ...(reorders ? ["earlier", "later", "last"] : [])],
+  ...(name !== "map" && { viewer: [...OF_PHOTOS, ...own, "original"] }),
+  ...(whole && { view: whole }),
+});
+
+// A phone has the same actions, so only the laptop tries what they do.
+for (const screen of SCREENS) {
+  pageTest("every view offers every action", () => family.url(), screen, async (page, width, context) => {
+    await page.evaluate(() => delete window.showSaveFilePicker);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    const tables = await page.evaluate(async () => ({
+      actions: (await import("/js/ui/action-table.js")).ACTIONS.map(({ id }) => id),
+      views: Object.keys((await import("/js/ui/collection/collection-page.js")).VIEWS) }));
+    assert.deepEqual(tables.actions.sort(), Object.keys(EFFECTS).sort());
+    assert.deepEqual(tables.views.sort(), [...new Set([...VIEWS.map(({ module }) => module), ...WITHOUT_SELECTION])].sort());
+
+    for (const view of VIEWS) {
+      await context.test(view.name, { skip: view.skip }, async () => {
+        const visit = new Visit(page, view);
+        for (const [place, ids] of Object.entries(offersOf(view))) {
+          await visit.assertOffers((await visit.enter(place)).root, ids);
+          for (const id of width > 600 ? ids : []) {
+            await visit.run(id, await visit.enter(place));
+          }
+        }
+        await visit.run("slideshow", await visit.enter("selection", true));
+      });
+    }
+
+    await context.test("selected groups", async () => {
+      const visit = new Visit(page, VIEWS[1]);
+      const { client } = visit;
+      await visit.reset("/events");
+      const [first, second] = (await client.groups()).filter(({ count }) => count > 1);
+      await client.select(first.key);
+      await visit.assertOffers(client.selectionBar, [...OF_GROUP.filter((id) => id !== "theme"), "export", "download"]);
+      await client.select(second.key);
+      await client.selectionBar.getByText(plural("edit.groupsSelected", 2)).waitFor();
+      await visit.run("merge", { root: client.selectionBar });
+    });
+  });
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// From a trip to an album that is sent, and the care of an album.
+
+import assert from "node:assert/strict";
+import { dirname, join } from "node:path";
+import { after, before } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { Client, plural, t } from "./support/client.mjs";
+import { Family, HAS_CLIPS, SCREENS, SCREENSHOT } from "./support/family.mjs";
+import { samples } from "./support/images.mjs";
+
+const family = new Family();
+
+before(() => family.start());
+after(() => family.stop());
+
+const idsIn = (grid) => grid.locator(".photo").evaluateAll((cells) => cells.map(({ dataset }) => Number(dataset.key)));
+const albumNamed = (name) => eventually(async () => {
+  const { id } = (await family.ask("albums")).albums.find((one) => one.name === name);
+  return family.ask(`albums/${id}`);
+});
+
+for (const screen of SCREENS) {
+  pageTest("a trip and a search become an album that opens without the server", () => family.url(), screen, async (page, width) => {
+    const client = new Client(page);
+    const name = `Best <b>of</b> ${width}`;
+    const search = async (words) => {
+      await client.searchField.fill(words);
+      await client.searchField.press("Enter");
+    };
+
+    await client.openView("byEvent.title");
+    const trip = client.cards.filter({ hasText: "Rome" });
+    await trip.getByRole("link").click();
+    await client.waitForPhotos(9);
+    assert.equal(await client.view.getByText(t("kept.broad")).count(), 0);
+    await client.useInGroup("albums.add");
+    await client.moveDialog.getByRole("searchbox").fill(name);
+    await page.keyboard.press("Enter");
+    await client.dock.getByText(t("albums.did.new", { title: name })).waitFor();
+    const ofTrip = await idsIn(client.photos);
+    assert.equal(ofTrip.length, 9, "the trip keeps its photos");
+    assert.deepEqual((await albumNamed(name)).images, ofTrip);
+
+    await search("Sintra");
+    await page.locator(".found").getByText(/^7 /).waitFor();
+    await page.keyboard.press("Control+a");
+    await client.selectionBar.getByText(plural("edit.imagesSelected", 7)).waitFor();
+    await assertFits(page, "the selection bar");
+    await client.act("albums.add");
+    await client.moveDialog.getByRole("button", { name }).click();
+    await client.dock.getByText(plural("albums.did.add", 7, { title: name })).waitFor();
+
+    await search("screenshot");
+    const screenshot = page.getByRole("link", { name: SCREENSHOT });
+    await screenshot.click({ force: true });
+    await client.act("albums.add", client.lightbox);
+    await client.moveDialog.getByRole("button", { name }).click();
+    await client.lightbox.getByText(plural("albums.did.add", 1, { title: name })).waitFor();
+    await client.act("kept.hide", client.lightbox);
+    await screenshot.waitFor({ state: "detached" });
+    await page.goto(family.url("/timeline"));
+
+    await client.openView("albums.title");
+    await page.getByRole("link", { name }).waitFor();
+    await assertFits(page, "the albums");
+    await assertAccessible(page, "the albums");
+    await page.getByRole("link", { name }).click();
+    const album = page.locator("ic-album");
+    await album.locator(".photo[aria-setsize='16']").first().waitFor();
+    await album.getByText(t("albums.suggested")).waitFor();
+    await assertFits(page, "an album");
+    await assertAccessible(page, "an album");
+    await page.evaluate(() => delete window.showSaveFilePicker);
+    await client.act("edit.export", album.locator(".view-head"));
+    const [download] = await Promise.all([page.waitForEvent("download"), client.confirmExport()]);
+    const file = join(dirname(await download.path()), "album.html");
+    await download.saveAs(file);
+
+    page.allow("null"); // the origin of files
+    await page.goto("about:blank");
+    await family.server.stop();
+    try {
+      await page.goto(pathToFileURL(file).href);
+      await page.getByRole("heading", { name }).waitFor();
+      await eventually(async () => assert.equal(await page.locator("main img").count(), 16));
+      await page.locator("main img").first().evaluate((img) => img.decode());
+    } finally {
+      await family.server.start();
+    }
+    await family.ask("undo", "POST"); // The next width hides the screenshot again.
+  });
+}
+
+pageTest("an album is arranged, renamed and deleted", () => family.url("/albums"), SCREENS[0], async (page) => {
+  const client = new Client(page);
+  const album = page.locator("ic-album");
+  const head = album.locator(".view-head");
+  const photo = (id) => album.locator(`.photo[data-key="${id}"]`);
+  const assertOrder = (ids) => eventually(async () => assert.deepEqual(await idsIn(album), ids));
+  const { periods } = await family.ask("timeline?members=1");
+  const [a, b, c, d] = periods.slice(-5, -1).map(({ members }) => members[0]); // newest first
+
+  await client.button("albums.new").click();
+  await client.giveName("Calendar");
+  await page.getByRole("link", { name: "Calendar" }).click();
+  await album.getByText(t("albums.empty")).waitFor();
+  const { id } = await albumNamed("Calendar");
+  await family.ask("decisions", "POST", { kind: "album-add", album: id, images: [a, b, c, d] });
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await assertOrder([a, b, c, d]);
+
+  await photo(a).dragTo(photo(c));
+  await assertOrder([b, c, a, d]);
+  await photo(d).dragTo(photo(b));
+  await assertOrder([d, b, c, a]);
+  await photo(b).press("]");
+  await assertOrder([d, c, b, a]);
+  await page.keyboard.press("[");
+  await assertOrder([d, b, c, a]);
+  await client.act("albums.newest", head);
+  await assertOrder([a, b, c, d]);
+  await client.act("albums.oldest", head);
+  await assertOrder([d, c, b, a]);
+  await photo(c).press("Delete");
+  await assertOrder([d, b, a]);
+  await album.locator(".suggested .tick").first().click();
+  await eventually(async () => assert.equal((await idsIn(album)).length, 4));
+
+  await client.act("edit.rename", head);
+  await page.locator("input.rename").fill("Gift");
+  await page.keyboard.press("Enter");
+  await head.getByText("Gift").waitFor();
+  await client.act("albums.delete", head);
+  await page.locator("ic-albums").getByText(t("albums.did.delete", { title: "Gift" })).waitFor();
+  assert.equal(await page.getByRole("link", { name: "Gift" }).count(), 0);
+  await client.button("edit.undo").click();
+  await page.getByRole("link", { name: "Gift" }).waitFor();
+});
+
+pageTest("videos are counted and listed", () => family.url("/albums"), SCREENS.at(-1), async (page, _, context) => {
+  if (!HAS_CLIPS) {
+    context.skip("there is no ffmpeg");
+    return;
+  }
+  await page.getByRole("link", { name: t("albums.videos") }).click();
+  await page.locator("ic-album").getByText(plural("wall.videos", 3), { exact: true }).waitFor();
+  await page.goto(family.url("/search"));
+  await new Client(page).button("find.filters").click();
+  await page.getByLabel(t("albums.videos"), { exact: true }).check();
+  await eventually(async () => assert.equal((await idsIn(page.locator("ic-search"))).length, 3));
+});
+
+pageTest("a result is saved before it gets an album", () => family.server.url, SCREENS[0], async (page) => {
+  const client = new Client(page);
+  await client.cluster(samples(3));
+  const { title, count } = await client.openGroup(0);
+  await client.useInGroup("albums.add");
+  await page.getByRole("dialog").getByRole("button", { name: t("kept.keep"), exact: true }).click();
+  await client.button("albums.newNamed", { title }).click();
+  await page.locator("ic-albums .card", { hasText: title }).getByText(plural("albums.size", count)).waitFor();
+});
