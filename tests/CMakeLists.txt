@@ -327,7 +327,7 @@ endforeach()
 # become free one at a time, and it would wait until they are all done.
 set(slow_tests integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
-  browser/progress integration/videos integration/collection_faults style/c unit/clustering fuzz/decoder)
+  browser/actions browser/progress integration/videos integration/collection_faults style/c unit/clustering fuzz/decoder)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)

@@ -15,10 +15,13 @@ const OF_LISTS = ["album", "export", "download", "slideshow", "correct", "select
 const OF_GROUP = ["album", "rename", "merge-with", "theme", "pin-groups", "hide-groups", "slideshow", "similar", "correct"];
 const WITHOUT_SELECTION = ["albums", "clean-up", "outliers", "labels", "compare"];
 
-/** `module` is the view's key in the page's table, `own` its further actions, and `whole` those in its head. */
+/**
+ * `module` is the view's key in the page's table, `own` its further actions, and `whole` those in its head.
+ * With `sharesViewer`, the view before it has tried the same viewer.
+ */
 const VIEWS = [
   { name: "group", module: "", address: () => `?group=${known.group}`, whole: [...OF_GROUP, "select-all"] },
-  { name: "event", module: "", address: () => `/events?group=${known.event}`,
+  { name: "event", module: "", address: () => `/events?group=${known.event}`, sharesViewer: true,
     whole: [...OF_GROUP.filter((id) => id !== "theme"), "select-all"] },
   { name: "timeline", module: "timeline", address: () => "/timeline" },
   { name: "search", module: "search", address: () => "/search?words=Sintra", whole: OF_LISTS },
@@ -26,21 +29,28 @@ const VIEWS = [
   { name: "person", module: "people", address: () => `/people?person=${known.person}`, own: ["not-person"], whole: OF_LISTS,
     skip: !HAS_FACES && "no face models at ICA_TEST_FACES" },
   { name: "album", module: "albums/", address: () => `/albums/${known.album}`, own: ["remove"], reorders: true, whole: OF_LISTS.slice(1) },
-  { name: "favourites", module: "albums/", address: () => "/albums/favourites", whole: OF_LISTS },
-  { name: "videos", module: "albums/", address: () => "/albums/videos", whole: OF_LISTS, skip: !HAS_CLIPS && "there is no ffmpeg" },
+  { name: "favourites", module: "albums/", address: () => "/albums/favourites", whole: OF_LISTS, sharesViewer: true },
+  { name: "videos", module: "albums/", address: () => "/albums/videos", whole: OF_LISTS, sharesViewer: true,
+    skip: !HAS_CLIPS && "there is no ffmpeg" },
 ];
 const known = {};
 
 before(async () => {
   await family.start({ faces: HAS_FACES });
-  const largest = async (grouping) => (await family.ask(`groups?grouping=${grouping}&members=9`)).groups
+  const largest = async (query) => (await family.ask(`groups?members=9${query}`)).groups
     .sort((a, b) => b.images - a.images)[0];
-  const [subjects, events] = (await family.ask("groupings")).groupings;
-  const [group, event] = [await largest(subjects.id), await largest(events.id)];
+  const [group, event] = [await largest(""), await largest(`&grouping=${family.events}`)];
   const images = event.members.slice(1, 5);
-  await family.ask("decisions", "POST", { kind: "theme", group: group.id, text: "Things" });
   await family.ask("decisions", "POST", { kind: "favourite", images, on: true });
-  Object.assign(known, { group: group.id, event: event.id, person: HAS_FACES && (await family.ask("people")).people[0].id,
+  if (HAS_FACES) { // Ungrouped photos cannot be ungrouped.
+    const { people: [person] } = await family.ask("people");
+    const { images: portraits } = await family.ask(`images?person=${person.id}`);
+    for (const grouping of [undefined, family.events]) {
+      await family.ask("decisions", "POST", { kind: "gather", into: "new", grouping, images: portraits.map(({ id }) => id) });
+    }
+    known.person = person.id;
+  }
+  Object.assign(known, { group: group.id, event: event.id,
     album: (await family.ask("decisions", "POST", { kind: "album-add", text: "Best of", images })).album });
 });
 after(() => family.stop());
@@ -58,11 +68,11 @@ const decides = (kind, answer) => async ({ page, client, ids, start }) => {
     assert.deepEqual(sent.images.map(String).sort(), [...ids].sort());
   }
   const bar = page.locator("ic-undo-bar");
-  await bar.getByRole("button", { name: t("edit.undo") }).click();
+  await bar.getByRole("button", { name: t("edit.undo") }).dispatchEvent("click");
   await bar.getByRole("button", { name: t("edit.redo") }).waitFor();
 };
 
-const chooseLast = ({ moveDialog }) => moveDialog.locator(".move-row:not(:has(.sign))").first().click();
+const chooseLast = ({ moveDialog }) => moveDialog.locator(".move-row:not(:has(.sign))").first().dispatchEvent("click");
 const type = (selector, text) => async ({ page }) => {
   await page.locator(selector).fill(text);
   await page.keyboard.press("Enter");
@@ -108,10 +118,12 @@ const EFFECTS = {
     await page.keyboard.press("Escape");
     await page.locator("dialog[open]").waitFor({ state: "detached" });
   },
-  async similar({ page, ids, start }) {
+  async similar({ page, ids, start, url }) {
     await start();
     await page.locator(".likeness img").waitFor();
     assert.match(page.url(), new RegExp(`search\\?like=${ids?.[0] ?? ""}`));
+    await page.goto(url);
+    await page.locator(".likeness").waitFor({ state: "hidden" });
   },
   async "select-all"({ client, start }) {
     await start();
@@ -126,19 +138,23 @@ class Visit {
     this.photos = page.locator(".kept-body ic-virtual-grid:visible > .photo");
   }
 
-  /** Go to the view, or return to it, with nothing open or selected. */
-  async reset(address = this.view.address()) {
+  async open(address = this.view.address()) {
+    await this.page.goto(family.url(address));
+    await this.page.reload(); // Otherwise the last view's photos could be taken for this one's.
+    await this.page.evaluate(() => delete window.showSaveFilePicker);
+    await this.#reset();
+  }
+
+  /** Close the viewer, and clear the selection. */
+  async #reset() {
     const { page, client } = this;
     if (await page.locator(".lightbox[open]").count() > 0) {
       await page.keyboard.press("Escape");
       await page.locator(".lightbox[open]").waitFor({ state: "detached" });
     }
-    if (page.url() !== family.url(address)) {
-      await page.goto(family.url(address));
-    }
     await page.locator("canvas.map").or(this.photos.nth(1)).or(client.cards.locator("visible=true")).first().waitFor();
     if (await client.selectionBar.isVisible()) {
-      await client.button("edit.clearSelection").click();
+      await client.button("edit.clearSelection").dispatchEvent("click");
     }
   }
 
@@ -146,8 +162,8 @@ class Visit {
   #pick() {
     return eventually(async () => {
       const id = await this.page.locator("ic-collection").evaluate(({ collection }, shown) =>
-        (shown.length > 0 ? shown.slice(1) : [...collection.imageIds])
-          .find((one) => ![undefined, one].includes(collection.cluster(collection.clusterOf(one))?.cover)),
+        (shown.length > 0 ? shown.slice(1) : [...collection.imageIds]).find((one) => location.hash.includes("person=")
+          || ![undefined, one].includes(collection.cluster(collection.clusterOf(one))?.cover)),
       await this.photos.evaluateAll((cells) => cells.map(({ dataset }) => dataset.key)));
       assert.ok(id, "no photo to act on");
       return id;
@@ -157,7 +173,7 @@ class Visit {
   /** Returns the element with the buttons, and the photos that they act on. */
   async enter(place, needsTwo = false) {
     const { page, client } = this;
-    await this.reset();
+    await this.#reset();
     if (place === "view") {
       return { root: page.locator(".toolbar, .view-head, .find-status") };
     }
@@ -187,15 +203,14 @@ class Visit {
   }
 
   run(id, { root, ids }) {
-    const start = async () => {
-      await root.locator(".action-more").waitFor();
-      const inRow = root.locator(`.action-buttons > [data-action="${id}"]`);
-      if (await inRow.count() === 0) {
-        await root.locator(".action-more").click();
+    // A pointer's click waits for several frames, which hundreds of clicks cannot afford.
+    const start = () => root.locator(".action-more").evaluate((more, selector) => {
+      if (!more.parentNode.querySelector(`:scope > ${selector}`)) {
+        more.click();
       }
-      await root.locator(`[data-action="${id}"]`).click();
-    };
-    return EFFECTS[id]({ page: this.page, client: this.client, ids, start })
+      more.parentNode.querySelector(selector).click();
+    }, `[data-action="${id}"]`);
+    return EFFECTS[id]({ page: this.page, client: this.client, ids, start, url: family.url(this.view.address()) })
       .catch((error) => { throw Object.assign(error, { message: `${id}: ${error.message}` }); });
   }
 }
@@ -208,9 +223,12 @@ const offersOf = ({ name, own = [], reorders, whole }) => ({
 });
 
 // A phone has the same actions, so only the laptop tries what they do.
-for (const screen of SCREENS) {
-  pageTest("every view offers every action", () => family.url(), screen, async (page, width, context) => {
-    await page.evaluate(() => delete window.showSaveFilePicker);
+for (const { widths, viewport } of SCREENS) {
+  // A low window has less to paint. An undo may have to wait for the job that its edit started.
+  const options = { widths, viewport: { ...viewport, height: 600 }, tolerate: /status of 412 .*undo$/ };
+  pageTest("every view offers every action", () => family.url(), options, async (page, width, context) => {
+    // The jobs that edits start change the revision faster than the page polls it; collections.test.mjs has conflicts.
+    await page.route(/\/decisions$/, (route) => route.continue({ headers: { ...route.request().headers(), "if-match": "*" } }));
     await page.emulateMedia({ reducedMotion: "reduce" });
     const tables = await page.evaluate(async () => ({
       actions: (await import("/js/ui/action-table.js")).ACTIONS.map(({ id }) => id),
@@ -221,9 +239,10 @@ for (const screen of SCREENS) {
     for (const view of VIEWS) {
       await context.test(view.name, { skip: view.skip }, async () => {
         const visit = new Visit(page, view);
+        await visit.open();
         for (const [place, ids] of Object.entries(offersOf(view))) {
           await visit.assertOffers((await visit.enter(place)).root, ids);
-          for (const id of width > 600 ? ids : []) {
+          for (const id of width > 600 && !(place === "viewer" && view.sharesViewer) ? ids : []) {
             await visit.run(id, await visit.enter(place));
           }
         }
@@ -234,7 +253,7 @@ for (const screen of SCREENS) {
     await context.test("selected groups", async () => {
       const visit = new Visit(page, VIEWS[1]);
       const { client } = visit;
-      await visit.reset("/events");
+      await visit.open("/events");
       const [first, second] = (await client.groups()).filter(({ count }) => count > 1);
       await client.select(first.key);
       await visit.assertOffers(client.selectionBar, [...OF_GROUP.filter((id) => id !== "theme"), "export", "download"]);

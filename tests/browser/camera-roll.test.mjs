@@ -117,7 +117,7 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
 
     await context.test("a search result can be moved to an event", async () => {
       await page.locator(".find-cell").first().click({ modifiers: ["Control"] });
-      await client.dock.getByRole("button", { name: t("edit.moveTo"), exact: true }).click();
+      await client.act("edit.moveTo");
       await client.moveDialog.getByText(/Rome, 20.22 September 2024$/).click();
       const undone = page.waitForResponse(/\/undo\b/); // The message closes before the request is sent.
       await page.locator(".told", { hasText: "Rome" }).getByRole("button", { name: t("edit.undo") }).click();

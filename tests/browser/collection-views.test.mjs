@@ -203,7 +203,8 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await view.locator(".find-cell .tick").nth(0).click({ force: true });
     await view.locator(".find-cell .tick").nth(1).click({ force: true });
     await assertGood(page, "found images, two selected");
-    await button(page, "edit.newGroup").click();
+    await new Client(page).act("edit.newGroup");
+    await new Client(page).giveName();
     await view.getByText(plural("edit.movedToNew", 2)).waitFor();
     await eventually(async () => {
       const { groups } = await ask(`collections/${collection.id}/groups`);
@@ -248,10 +249,10 @@ pageTest("images are selected on the map and leave their groups", at("map"), {},
   }
   await page.mouse.up();
   await view.getByText(plural("edit.imagesSelected", count)).waitFor();
-  await button(page, "edit.putAlone").click();
+  await new Client(page).act("edit.putAlone");
   await view.getByText(plural("edit.movedAway", count)).waitFor();
   await undo(page);
-  await view.getByText(plural("edit.movedAway", count)).waitFor({ state: "hidden" });
+  await button(page, "edit.redo").waitFor();
   await eventually(async () => {
     const { total } = await ask(`collections/${collection.id}/groups`);
     assert.ok(total > 1, `${total} groups after undo`);

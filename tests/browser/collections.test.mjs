@@ -88,10 +88,11 @@ test("groups are moved, hidden, cut anew and undone on the server", async () => 
 
   const group = await client.openGroup(0);
   await client.photos.locator("[data-key] .tick").first().click({ force: true });
-  await client.dock.getByRole("button", { name: t("edit.newGroup"), exact: true }).click();
+  await client.act("edit.newGroup");
+  await client.giveName();
   await client.waitForPhotos(group.count - 1);
   await client.useInGroup("kept.hide");
-  await client.view.getByText(t("kept.unhide"), { exact: true }).waitFor({ state: "attached" });
+  await client.dock.getByText(t("kept.did.hide", { title: "" }).slice(0, -1)).waitFor();
   await client.backToWall();
   await client.waitForCards(KINDS); // one more, one less
   await client.adjust();

@@ -104,7 +104,7 @@ editTest("a finger selects photos and moves them", async (client, page, [first, 
   for (const index of [0, 1]) {
     await client.photos.locator("[data-key]").nth(index).locator(".tick").click();
   }
-  await client.dock.getByRole("button", { name: t("edit.moveTo") }).click();
+  await client.act("edit.moveTo");
   await client.moveDialog.waitFor();
   await client.moveDialog.getByText(second.title, { exact: true }).click();
   await client.moveDialog.waitFor({ state: "hidden" });
@@ -123,7 +123,8 @@ editTest("photos make a new group, and are put on their own", async (client, pag
   await page.keyboard.press("Space");
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Space");
-  await client.button("edit.newGroup").click();
+  await client.act("edit.newGroup");
+  await client.giveName();
   await client.waitForPhotos(groups[0].count - 2);
   await client.photos.locator("[data-key]").first().focus();
   await page.keyboard.press("Delete");

@@ -32,8 +32,9 @@ for (const screen of SCREENS) {
     };
 
     await client.openView("byEvent.title");
-    const trip = client.cards.filter({ hasText: "Rome" });
-    await trip.getByRole("link").click();
+    await client.waitForGrouping(t("groupBy.event"));
+    await client.searchField.fill("Rome");
+    await page.getByRole("option", { name: /Rome, .*2024/ }).click();
     await client.waitForPhotos(9);
     assert.equal(await client.view.getByText(t("kept.broad")).count(), 0);
     await client.useInGroup("albums.add");

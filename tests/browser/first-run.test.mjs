@@ -54,10 +54,10 @@ for (const width of WIDTHS) {
 
     await page.locator(".find-cell .picture").first().click();
     await client.button("lightbox.next").click();
-    const [download] = await Promise.all([page.waitForEvent("download"), page.getByLabel(t("lightbox.download")).click()]);
+    const [download] = await Promise.all([page.waitForEvent("download"), client.act("lightbox.download", client.lightbox)]);
     assert.match(download.suggestedFilename(), /^mug/);
     assert.deepEqual(readFileSync(await download.path()), readFileSync(join(pictures, "Things", download.suggestedFilename())));
-    await client.lightbox.getByLabel(t("find.moreLikeThis")).click();
+    await client.act("find.moreLikeThis", client.lightbox);
     await page.locator(".likeness", { hasText: download.suggestedFilename() }).waitFor();
 
     await page.goto("about:blank");

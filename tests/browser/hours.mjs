@@ -81,7 +81,7 @@ class Visitor extends Client {
     await this.waitForCards(groups.length - 1);
     const { count } = await this.openGroup(1);
     await this.photos.locator("[data-key]").nth(5).click({ modifiers: ["Control"] });
-    await this.dock.getByRole("button", { name: t("edit.putAlone") }).click();
+    await this.act("edit.putAlone");
     await this.waitForPhotos(count - 1);
     await this.backToWall();
   }
@@ -132,7 +132,7 @@ pageTest("a shop's hour", () => server.url, HOW, async (page) => {
   });
   await shop.step("shop: one group", () => shop.openGroup(0));
   await shop.step("shop: more like it", async () => {
-    await page.getByRole("link", { name: t("find.moreLikeThis") }).click();
+    await shop.useInGroup("find.moreLikeThis");
     await page.locator(".likeness").waitFor();
   });
   await shop.step("shop: shoes found and downloaded", async () => {

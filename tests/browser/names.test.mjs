@@ -116,6 +116,7 @@ pageTest("merged and split groups are described again", () => server.url, { widt
   await client.openGroup(first.findIndex((group) => group.key === lights));
   await client.photos.locator("[data-key]").first().focus();
   await page.keyboard.press("n");
+  await client.giveName();
   await client.backToWall();
   await titled(client, "u0", /traffic/i);
   await eventually(async () => {

@@ -10,7 +10,7 @@ import { after, before } from "node:test";
 import { Client } from "../../clients/javascript/image-cluster-ai.js";
 import { readArchive } from "./support/archive.mjs";
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
-import { plural, t } from "./support/client.mjs";
+import { Client as Page, plural, t } from "./support/client.mjs";
 import { Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
@@ -65,7 +65,7 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
 
   await page.getByRole("link", { name: "Eileen" }).click();
   await page.evaluate(() => delete window.showSaveFilePicker);
-  const [download] = await Promise.all([page.waitForEvent("download"), press(plural("export.part", 2, { title: "Eileen" }))]);
+  const [download] = await Promise.all([page.waitForEvent("download"), new Page(page).act("edit.download", page.locator(".view-head"))]);
   assert.deepEqual([...new Set(JSON.stringify(readArchive(await download.path())).match(/[\w-]+\.jpg/g))].sort(), ["pair.jpg", "tight.jpg"]);
   await check("a person");
   await page.getByRole("option", { name: "pair.jpg" }).click();
@@ -73,7 +73,7 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
   await page.keyboard.press("Escape");
   await page.getByRole("option", { name: "pair.jpg" }).click({ modifiers: ["Control"] });
   await press(t("people.remove"));
-  await page.getByRole("button", { name: plural("export.part", 1, { title: "Eileen" }) }).waitFor();
+  await page.locator(".person-head").getByText(plural("wall.images", 1)).waitFor();
 
   await openPeople();
   await press(t("people.options"));

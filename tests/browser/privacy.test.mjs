@@ -84,8 +84,8 @@ pageTest("exports and covers give nothing away", () => server.url, { widths: [14
 
   await context.test("a hidden group is in no other grouping, until the user asks for it", async () => {
     await page.locator(".card-open").last().click();
-    await client.button("kept.hide").click();
-    await client.button("kept.unhide").waitFor();
+    await client.useInGroup("kept.hide");
+    await page.locator("ic-undo-bar").waitFor();
     await client.backToWall();
     await client.groupBy(t("groupBy.aspect.colour"));
     assert.deepEqual(await kindsIn("gallery"), ["clock", "mug"]);

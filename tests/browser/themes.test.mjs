@@ -203,7 +203,7 @@ pageTest("themes are edited in a result, exported, saved, and edited in the coll
     await client.adjust();
     await client.button("themes.showGroups").click();
     await client.cards.first().getByRole("link").press("Control+a");
-    await client.dock.getByRole("button", { name: t("themes.moveTo") }).click();
+    await client.act("themes.moveTo");
     await client.type("Everything");
     await client.button("themes.show").click();
     await client.waitForThemes(1);
@@ -222,38 +222,37 @@ pageTest("themes are edited in a result, exported, saved, and edited in the coll
     await client.waitForTheme("Everything");
   });
 
-pageTest("a name typed in Move to becomes an album, in a result, a collection and its search", () => server.url,
+pageTest("a name typed in Move to becomes a group, in a result, a collection and its search", () => server.url,
   { widths: [1440] }, async (page) => {
     const client = new ThemeClient(page);
-    const albums = client.themeCards.filter({ hasText: t("themes.albums") });
     const moveTo = async (tile, name) => {
       await tile.click({ modifiers: ["Control"] });
-      await page.getByRole("button", { name: t("edit.moveTo"), exact: true }).filter({ visible: true }).click();
+      await client.act("edit.moveTo");
       await page.getByLabel(t("edit.search")).fill(name);
       await page.getByRole("button", { name: t("edit.create", { title: name }) }).click();
     };
-    const makeAlbum = async (name) => {
+    const makeGroup = async (name) => {
       await client.themeCards.first().getByRole("link").click();
       await client.openGroup(0);
       await moveTo(client.view.locator(".photo").first(), name);
       await client.view.locator(".photo").first().waitFor();
       await client.results.locator(".toolbar .back").click();
+      await client.cards.filter({ hasText: name }).waitFor();
       await client.tool("themes.title").click();
-      await albums.filter({ hasText: name }).waitFor();
     };
     await client.clusterWithThemes();
-    await makeAlbum(NAME);
+    await makeGroup(NAME);
     await client.button("kept.keepThis").click();
     await client.button("kept.keep").click();
     await page.locator("ic-collection").waitFor();
-    await makeAlbum("Pets");
+    await makeGroup("Pets");
     await client.undo();
-    await albums.filter({ hasText: NAME, hasNotText: "Pets" }).waitFor();
+    await client.dock.getByRole("button", { name: t("edit.redo") }).waitFor();
 
     await client.searchField.fill("clock");
     await client.searchField.press("Enter");
     await moveTo(page.locator(".find-cell").first(), "Time");
     const groups = `${server.api}/v1/collections/${/#\/c\/(\w+)/.exec(page.url())[1]}/groups`;
     await eventually(async () => assert.deepEqual((await (await fetch(groups)).json()).groups
-      .filter(({ theme }) => theme === t("themes.albums")).map(({ name }) => name).sort(), [NAME, "Time"]));
+      .filter((group) => group.named_by_user).map(({ name }) => name).sort(), [NAME, "Time"]));
   });

@@ -122,7 +122,7 @@ pageTest("the viewer plays a slideshow and keeps favourites", at("timeline"), { 
 
   await client.searchField.click();
   await page.getByRole("option", { name: t("find.favourites") }).click();
-  await eventually(async () => assert.deepEqual(await page.locator("ic-search .caption").allTextContents(), [first]));
+  await page.locator(`ic-album .photo[aria-setsize="1"][aria-label="${first}"]`).waitFor();
 });
 
 pageTest("covers are as sharp as a dense screen", at(""), { widths: [360], deviceScaleFactor: 3 }, async (page) => {
@@ -165,7 +165,7 @@ pageTest("the date and the place of a day's photos are corrected", at("timeline"
     await page.locator("#correct-value").fill(text);
     await page.getByRole("button", { name: t("correct.apply") }).click();
   };
-  const open = () => page.getByRole("button", { name: t("correct.open") }).click();
+  const open = () => new Client(page).act("correct.open");
   const undo = () => page.locator("ic-undo-bar").getByRole("button", { name: t("edit.undo") }).click();
   await christmas.click();
   await open();

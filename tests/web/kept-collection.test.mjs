@@ -37,6 +37,11 @@ class SmallServer {
     return { revision: this.revision, group };
   }
 
+  undo() {
+    this.decisions.findLast(({ undone }) => !undone).undone = true;
+    return { revision: ++this.revision };
+  }
+
   read(path) {
     if (path.includes("/groups")) {
       return { total: this.groups.length, next: null, ungrouped: [6],
@@ -58,9 +63,9 @@ class SmallServer {
 
   async fetch(path, { method, headers, body }) {
     this.asked.push(`${method} ${path}`);
-    const isStale = headers["if-match"] && headers["if-match"] !== this.etag;
+    const isStale = ![undefined, "*", this.etag].includes(headers["if-match"]);
     const json = isStale ? { status: 412, detail: "Changed." }
-      : method === "POST" ? this.decide(JSON.parse(body)) : this.read(path);
+      : path.endsWith("/undo") ? this.undo() : method === "POST" ? this.decide(JSON.parse(body)) : this.read(path);
     return new Response(JSON.stringify(json), { status: isStale ? 412 : 200,
       headers: { etag: this.etag } });
   }
@@ -114,6 +119,18 @@ test("several groups are marked by one decision each, and read once", async () =
   assert.deepEqual(server.decisions.map(({ kind, group }) => [kind, group]), [["pin", 0], ["pin", 4]]);
   assert.equal(server.asked.filter((one) => one.includes("/groups")).length, 1);
   assert.deepEqual(heard, ["pin"]);
+});
+
+test("an undo passes a job's change, but not another user's edit", async () => {
+  const { collection, heard } = await open();
+  await collection.hide(["1"], true);
+  await collection.hide(["2"], true);
+  server.revision++;
+  await collection.undo();
+  server.decide({ kind: "name", group: 4, text: "Wolves" });
+  await collection.undo();
+  assert.deepEqual(server.decisions.map(({ undone }) => undone), [false, true, false]);
+  assert.deepEqual(heard, ["hide", "hide", "undo", "elsewhere", "changed"]);
 });
 
 test("who comes late hears of it, sees the newest groups, and can decide anew", async () => {

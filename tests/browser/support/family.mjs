@@ -42,8 +42,8 @@ export class Family {
       }
     }
     this.server = await Server.start("--models-dir", models);
-    this.id = (await this.#ask("collections", "POST", { name: "Family", folder })).id;
-    await this.ask("groupings", "POST", { settings: { strategy: "events" } });
+    this.id = (await this.#ask("collections", "POST", { name: "Family", folder, settings: { themes: "on" } })).id;
+    this.events = (await this.ask("groupings", "POST", { settings: { strategy: "events" } })).id;
     await (faces && this.ask("people", "PATCH", { enabled: true }));
     await eventually(async () => assert.ok((await this.#ask(`jobs?collection=${this.id}`)).jobs.every(({ state }) => state === "done")));
     await (faces && eventually(async () => assert.equal((await this.ask("people")).working, false)));

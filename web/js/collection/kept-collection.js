@@ -143,7 +143,7 @@ export class KeptCollection extends KeptContents {
    * @param {string[]} ids @param {"date"|"place"} kind @param {string} text
    */
   correct(ids, kind, text) {
-    return this.#change(kind, (revision) => api.decide(this.id, revision, { kind, text, images: ids.map(Number) }));
+    return this.#decideAnyway(kind, () => ({ kind, text, images: ids.map(Number) }));
   }
 
   /** @param {string} id */
@@ -238,9 +238,26 @@ export class KeptCollection extends KeptContents {
         .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
       let revision = first;
       for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
-        ({ revision } = await api[direction](this.id, revision));
+        ({ revision } = await this.#step(direction, revision, findNext));
       }
     });
+  }
+
+  /**
+   * A job that an edit starts raises the revision too, which must not stop its undo. Another user's edit must.
+   * @param {"undo"|"redo"} direction @param {api.Revision} revision @param {typeof lastDone} findNext
+   * @returns {Promise<api.Decided>}
+   */
+  async #step(direction, revision, findNext) {
+    try {
+      return await api[direction](this.id, revision);
+    } catch (error) {
+      const now = error instanceof ApiError && error.code === "changed" ? (await api.collection(this.id)).revision : revision;
+      if (now === revision || findNext(await api.decisions(this.id))?.id !== findNext(this.state.decisions)?.id) {
+        throw error;
+      }
+      return this.#step(direction, now, findNext);
+    }
   }
 
   /**

@@ -14,11 +14,14 @@ import { LISTS } from "./lists.js";
 
 const TEXT_PX = 64; // below a cover, with two lines for the name
 
-/** "Nov 2019", or "Dec 2023 – Jan 2024". @param {import("../../api/collections.js").Album} album */
+/** "Nov 2019", "2019" or "2019–2021". @param {import("../../api/collections.js").Album} album */
 function periodOf({ first_taken_at: first, last_taken_at: last }) {
-  const month = (/** @type {string} */ date) => new Date(`${date.slice(0, "2025-07".length)}-01T00:00Z`);
-  return first && last && new Intl.DateTimeFormat(dateLocale(), { month: "short", year: "numeric", timeZone: "UTC" })
-    .formatRange(month(first), month(last));
+  if (!first || !last) {
+    return "";
+  }
+  const [from, to] = [first, last].map((date) => new Date(`${date.slice(0, "2025-07".length)}-01T00:00Z`));
+  const month = from.getTime() === to.getTime() ? "short" : undefined;
+  return new Intl.DateTimeFormat(dateLocale(), { month, year: "numeric", timeZone: "UTC" }).formatRange(from, to);
 }
 
 export class AlbumsView extends CollectionView {
