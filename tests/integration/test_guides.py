@@ -77,6 +77,7 @@ class Guides(unittest.TestCase):
         truth = camera_roll.fill(roll)
         originals = files_in(pictures)
 
+        self.serve()
         self.assertIn("Lisbon, 12-16 July 2025", self.step("collections add"))
         before = self.groups("family")
         self.step("rename")
@@ -87,7 +88,6 @@ class Guides(unittest.TestCase):
         self.assertEqual(roll.photos[found[0]]["kind"], "candle")
         self.assertEqual(roll.photos[found[-1]]["kind"], "balloon")
         self.assertIn(roll.photos[found[-1]]["event"], ("lisbon", "sintra"))
-        self.serve()
         self.assertEqual([one["name"] for one in self.server.get("/v1/collections")["collections"]], ["family"])
 
         self.step("--move-to")
