@@ -139,6 +139,29 @@ export class Collection {
      */
     suggestions(group: number, query?: api.SuggestionsQuery, call?: Call): Promise<string[]>;
     /**
+     * The albums, newest first. `decide` makes and changes them.
+     * @param {Call} [call]
+     * @returns {Promise<api.Album[]>}
+     */
+    albums(call?: Call): Promise<api.Album[]>;
+    /**
+     * An album with its images, in order.
+     * @param {number} album
+     * @param {Call} [call]
+     * @returns {Promise<api.Album>}
+     */
+    album(album: number, call?: Call): Promise<api.Album>;
+    /**
+     * Similar images that are not in an album, the best first.
+     * @param {number} album
+     * @param {api.AlbumSuggestionsQuery} [query]
+     * @param {Call} [call]
+     * @returns {Promise<(api.CollectionImage & {score: number})[]>}
+     */
+    albumSuggestions(album: number, query?: api.AlbumSuggestionsQuery, call?: Call): Promise<(api.CollectionImage & {
+        score: number;
+    })[]>;
+    /**
      * The themes with the numbers of their groups, the largest first. Empty if the grouping has none.
      * @param {api.ThemesQuery} [query]
      * @param {Call} [call]

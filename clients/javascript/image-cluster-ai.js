@@ -393,6 +393,36 @@ export class Collection {
   }
 
   /**
+   * The albums, newest first. `decide` makes and changes them.
+   * @param {Call} [call]
+   * @returns {Promise<api.Album[]>}
+   */
+  async albums(call) {
+    return (await this.#read("/albums", call)).albums;
+  }
+
+  /**
+   * An album with its images, in order.
+   * @param {number} album
+   * @param {Call} [call]
+   * @returns {Promise<api.Album>}
+   */
+  album(album, call) {
+    return this.#read(`/albums/${album}`, call);
+  }
+
+  /**
+   * Similar images that are not in an album, the best first.
+   * @param {number} album
+   * @param {api.AlbumSuggestionsQuery} [query]
+   * @param {Call} [call]
+   * @returns {Promise<(api.CollectionImage & {score: number})[]>}
+   */
+  async albumSuggestions(album, query, call) {
+    return (await this.#read(`/albums/${album}/suggestions`, { ...call, query })).images;
+  }
+
+  /**
    * The themes with the numbers of their groups, the largest first. Empty if the grouping has none.
    * @param {api.ThemesQuery} [query]
    * @param {Call} [call]

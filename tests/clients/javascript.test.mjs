@@ -115,6 +115,11 @@ test("a collection is made, filled, decided about and searched", async () => {
   assert.deepEqual(await shop.bursts(), []); // copies are not a burst
   assert.ok((await shop.timeline({ by: "year", members: 100 })).some(({ members }) => members.includes(png.id)));
 
+  const { album } = await shop.decide({ kind: "album-add", text: "Best", images: [png.id] });
+  assert.deepEqual((await shop.albums()).map(({ id, name }) => [id, name]), [[album, "Best"]]);
+  assert.deepEqual((await shop.album(album)).images, [png.id]);
+  assert.equal((await shop.albumSuggestions(album, { limit: 2 })).filter(({ id }) => id !== png.id).length, 2);
+
   await shop.remove();
   assert.deepEqual(await client.collections(), []);
 });
