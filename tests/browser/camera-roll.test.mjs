@@ -119,9 +119,8 @@ pageTest("a camera roll becomes events, is searched, cleaned up and exported", (
       await page.locator(".find-cell").first().click({ modifiers: ["Control"] });
       await client.act("edit.moveTo");
       await client.moveDialog.getByText(/Rome, 20.22 September 2024$/).click();
-      const undone = page.waitForResponse(/\/undo\b/); // The message closes before the request is sent.
-      await page.locator(".told", { hasText: "Rome" }).getByRole("button", { name: t("edit.undo") }).click();
-      await page.locator(".told").waitFor({ state: "hidden" });
+      const undone = page.waitForResponse(/\/undo\b/);
+      await page.locator("ic-undo-bar", { hasText: "Rome" }).getByRole("button", { name: t("edit.undo") }).click();
       assert.ok((await undone).ok());
     });
 

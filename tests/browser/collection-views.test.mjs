@@ -211,7 +211,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
       assert.ok(groups.some(({ images }) => images === 2));
     });
     await undo(page);
-    await view.getByText(plural("edit.movedToNew", 2)).waitFor({ state: "hidden" });
+    await button(page, "edit.redo").waitFor();
   });
 
 pageTest("a click opens a search result, and a changed address searches again", at("search?words=heavier"), {},

@@ -2,10 +2,12 @@
 // From a trip to an album that is sent, and the care of an album.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, before } from "node:test";
 import { pathToFileURL } from "node:url";
 
+import { readArchive } from "./support/archive.mjs";
 import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { Family, HAS_CLIPS, SCREENS, SCREENSHOT } from "./support/family.mjs";
@@ -130,6 +132,11 @@ pageTest("an album is arranged, renamed and deleted", () => family.url("/albums"
   await album.locator(".suggested .tick").first().click();
   await eventually(async () => assert.equal((await idsIn(album)).length, 4));
 
+  await photo(a).click({ modifiers: ["Control"] });
+  await client.act("albums.add");
+  await client.moveDialog.getByRole("button", { name: "Calendar" }).click();
+  await client.dock.getByText(plural("albums.did.add", 0, { title: "Calendar" })).waitFor();
+
   await client.act("edit.rename", head);
   await page.locator("input.rename").fill("Gift");
   await page.keyboard.press("Enter");
@@ -139,6 +146,28 @@ pageTest("an album is arranged, renamed and deleted", () => family.url("/albums"
   assert.equal(await page.getByRole("link", { name: "Gift" }).count(), 0);
   await client.button("edit.undo").click();
   await page.getByRole("link", { name: "Gift" }).waitFor();
+});
+
+pageTest("Export offers the selection, and years share a row", () => family.url("/events"), SCREENS[0], async (page) => {
+  const client = new Client(page);
+  await client.waitForGrouping(t("groupBy.event"));
+  await client.openGroup((await client.groups()).findIndex(({ title }) => title.includes("Rome")));
+  await client.photos.locator(".photo").nth(1).click({ modifiers: ["Control"] });
+  await client.photos.locator(".photo").nth(3).click({ modifiers: ["Shift"] });
+  const table = readFileSync(await client.exportTo("csv"), "utf8");
+  assert.equal(table.match(/\.jpg/g).length, 3);
+  assert.equal(readArchive(await client.exportTo("zip")).filter(({ name }) => name.endsWith(".jpg")).length, 3);
+
+  for (const [index, year] of ["1991", "1992"].entries()) {
+    await family.ask("decisions", "POST", { kind: "date", text: `${year}-06-15`, images: [(await idsIn(client.photos))[index]] });
+  }
+  await client.backToWall();
+  await eventually(async () => {
+    await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")) && scrollTo(0, 1e6));
+    const [first, second] = await Promise.all(["1992", "1991"].map((year) =>
+      page.locator(".grid-heading", { hasText: year }).evaluateAll((nodes) => nodes[0].getBoundingClientRect().top)));
+    assert.equal(first, second);
+  });
 });
 
 pageTest("videos are counted and listed", () => family.url("/albums"), SCREENS.at(-1), async (page, _, context) => {

@@ -73,7 +73,17 @@ pageTest("the role decides what the page offers", () => server.url, { tolerate: 
 
     assert.equal(await shown.locator("a[href$='/clean-up']").count(), 0);
 
-    await page.goto(`${page.url()}/compare`);
+    const home = page.url();
+    await page.goto(`${home}/timeline`);
+    await shown.locator(".photo").first().click({ modifiers: ["Control"] });
+    await shown.locator("ic-selection-bar [data-action]").first().waitFor();
+    assert.deepEqual(await shown.locator("ic-selection-bar [data-action]").evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.action)),
+      ["export", "download", "similar", "select-all"]);
+    await page.goto(`${home}/albums`);
+    await shown.getByRole("link", { name: t("find.favourites") }).waitFor();
+    assert.equal(await shown.getByRole("button", { name: t("albums.new") }).count(), 0);
+
+    await page.goto(`${home}/compare`);
     await shown.getByText(t("compare.none")).waitFor();
     assert.equal(await shown.locator(".kept-body button:visible").count(), 0);
     assert.equal(await shown.getByRole("link", { name: t("byEvent.title") }).count(), 0, "it would add a grouping");

@@ -254,5 +254,5 @@ pageTest("a name typed in Move to becomes a group, in a result, a collection and
     await moveTo(page.locator(".find-cell").first(), "Time");
     const groups = `${server.api}/v1/collections/${/#\/c\/(\w+)/.exec(page.url())[1]}/groups`;
     await eventually(async () => assert.deepEqual((await (await fetch(groups)).json()).groups
-      .filter((group) => group.named_by_user).map(({ name }) => name).sort(), [NAME, "Time"]));
+      .map(({ name }) => name).filter((name) => [NAME, "Pets", "Time"].includes(name)).sort(), [NAME, "Time"]));
   });

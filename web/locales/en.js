@@ -856,6 +856,7 @@ export default {
     emptyFiltered: "No results for “{words}” with these filters.",
     results: "Search results",
     count: { one: "{count} of {total} images", other: "{count} of {total} images" },
+    countItems: { one: "{count} of {total} photos and videos", other: "{count} of {total} photos and videos" },
     alike: { one: "{count} result", other: "{count} results, best match first" },
     like: "Similar to {name}",
     noLike: "Search without this image",

@@ -869,6 +869,7 @@ export default {
     emptyFiltered: "Sin resultados para «{words}» con estos filtros.",
     results: "Resultados de la búsqueda",
     count: { one: "{count} de {total} imágenes", other: "{count} de {total} imágenes" },
+    countItems: { one: "{count} de {total} fotos y vídeos", other: "{count} de {total} fotos y vídeos" },
     alike: { one: "{count} resultado", other: "{count} resultados, por relevancia" },
     like: "Similares a {name}",
     noLike: "Buscar sin esta imagen",

@@ -869,6 +869,7 @@ export default {
     emptyFiltered: "Nenhum resultado para “{words}” com estes filtros.",
     results: "Resultados da busca",
     count: { one: "{count} de {total} imagens", other: "{count} de {total} imagens" },
+    countItems: { one: "{count} de {total} fotos e vídeos", other: "{count} de {total} fotos e vídeos" },
     alike: { one: "{count} resultado", other: "{count} resultados, por relevância" },
     like: "Semelhantes a {name}",
     noLike: "Buscar sem esta imagem",

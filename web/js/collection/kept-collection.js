@@ -176,7 +176,13 @@ export class KeptCollection extends KeptContents {
 
   /** @param {number|string} album an id, or a new album's name @param {string[]} ids */
   addToAlbum(album, ids) {
-    return this.#editAlbum("album-add", { ...(typeof album === "string" ? { text: album } : { album }), images: ids.map(Number) });
+    if (typeof album === "string") {
+      return this.#editAlbum("album-add", { text: album, images: ids.map(Number) });
+    }
+    return this.#decideAnyway("album-add", async () => { // The message counts only those that are new to it.
+      const members = new Set((await api.album(this.id, album)).images);
+      return { kind: "album-add", album, images: ids.map(Number).filter((image) => !members.has(image)) };
+    });
   }
 
   /** @param {number} album @param {string[]} ids @param {string} [before] without it, they go to the end */
@@ -206,10 +212,10 @@ export class KeptCollection extends KeptContents {
 
   /**
    * Send a decision that names no group, so it holds whatever has changed since the page last looked.
-   * @param {string} kind @param {() => api.Decision} make called when it is the decision's turn
+   * @param {string} kind @param {() => api.Decision|Promise<api.Decision>} make called when it is the decision's turn
    */
   #decideAnyway(kind, make) {
-    return this.#change(kind, () => api.decide(this.id, api.ANY_REVISION, make()));
+    return this.#change(kind, async () => api.decide(this.id, api.ANY_REVISION, await make()));
   }
 
   toggleHidden() {

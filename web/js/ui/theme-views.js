@@ -23,8 +23,10 @@ const NAMES_PX = 20;
 export const countAlone = (theme, { collection }) => (isOtherTheme(theme) ? collection.unclustered.length : 0);
 
 /** @param {Theme} theme @param {Actions} actions */
-const factsOf = (theme, actions) =>
-  `${plural("wall.images", theme.size + countAlone(theme, actions))} · ${plural("wall.groupCount", theme.groups.length)}`;
+function factsOf(theme, actions) {
+  const ids = [...theme.groups.flatMap((group) => group.ids), ...(isOtherTheme(theme) ? actions.collection.unclustered : [])];
+  return `${actions.countOf(ids)} · ${plural("wall.groupCount", theme.groups.length)}`;
+}
 
 /** Everything that a card shows. @param {Theme} theme @param {Actions} actions */
 function faceOf(theme, actions) {

@@ -23,6 +23,8 @@ export class AlbumView extends CollectionView {
   #list = Object.hasOwn(LISTS, this.#key) ? LISTS[this.#key] : undefined;
   /** @type {string[]} */
   #ids = [];
+  /** @type {string[]} */
+  #suggested = [];
   #loads = 0;
   #title = element("h2", { className: "cluster-title", tabIndex: -1, ondblclick: () => this.#rename() });
   #facts = element("p", { className: "hint" });
@@ -89,7 +91,8 @@ export class AlbumView extends CollectionView {
       ? (await this.client.albumSuggestions(id, album.id, SUGGESTIONS, how)).images.map((image) => String(image.id)) : [];
     await this.whole.loadImages(suggested);
     if (turn === this.#loads) {
-      this.#drawSuggestions(suggested);
+      this.#suggested = suggested;
+      this.#drawSuggestions();
     }
   }
 
@@ -98,7 +101,8 @@ export class AlbumView extends CollectionView {
     this.#grid = photoGrid(actions, { open: (id) => showPicture(actions, id, this.#ids) });
     dropOn(this.#grid, {
       find: (target) => target.closest(".photo"),
-      accepts: ({ dataset: { key = "" } }, { kind, keys }) => kind === "image" && Boolean(this.#album) && !keys.includes(key),
+      accepts: ({ dataset: { key = "" } }, { kind, keys }) => kind === "image" && Boolean(this.#album) && actions.canEdit
+        && !keys.includes(key),
       drop: ({ dataset: { key = "" } }, { keys }) => this.#dropOn(key, keys),
     });
     this.fill(element("div", { className: "view-head album-head" },
@@ -107,6 +111,7 @@ export class AlbumView extends CollectionView {
       this.viewButtons({ room: [1, 3], moreItems: () => this.#menuItems() })),
     this.#empty, this.#grid, this.#suggestions);
     this.#write();
+    this.#drawSuggestions();
   }
 
   #write() {
@@ -122,8 +127,8 @@ export class AlbumView extends CollectionView {
     this.actions.noteShown();
   }
 
-  /** @param {string[]} ids */
-  #drawSuggestions(ids) {
+  #drawSuggestions() {
+    const ids = this.#suggested;
     const add = (/** @type {string[]} */ some) => this.#album && this.whole.addToAlbum(this.#album.id, some);
     const buttons = () => [...this.#suggestions.querySelectorAll("button")];
     const focused = buttons().findIndex((node) => node === document.activeElement);

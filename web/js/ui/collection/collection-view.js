@@ -94,6 +94,9 @@ export class CollectionView extends HTMLElement {
     if (!this.#made) {
       const { whole, selection } = this;
       const life = new AbortController();
+      if (this.life.aborted) { // A late response must leave no listeners behind.
+        life.abort();
+      }
       // The address holds the view's own query, so the only place to go to is a group of the wall.
       const route = { place: { theme: null, group: null, image: null },
         go: (/** @type {{group: string}} */ place) => location.assign(`#${whole.groupsAddress}?${new URLSearchParams(place)}`) };

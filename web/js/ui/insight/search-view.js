@@ -10,6 +10,7 @@ import { isRunning, isSameOrder, Refinement } from "../../insight/refinement.js"
 import { filtersOf } from "../../insight/words.js";
 import { CollectionView, viewOf } from "../collection/collection-view.js";
 import { WorkBar } from "../collection/work-bar.js";
+import { countText } from "../count-text.js";
 import { button, element } from "../element.js";
 import { icon } from "../icons.js";
 import { say } from "../live.js";
@@ -498,9 +499,10 @@ export class SearchView extends CollectionView {
     this.#note.hidden = !this.#words || this.#hasTextModel;
     this.#note.replaceChildren(t("find.noWords"), " ", element("code", {}, "image-cluster-ai models"),
       ...(this.#offersTextModel ? [" ", button("button small", t("models.get"), () => this.#chooseTextModel())] : []));
+    const videos = this.whole.videoIds.size || null;
     const count = found === 0 ? t("find.none")
       : isByLikeness ? plural("find.alike", found)
-        : found === total ? plural("wall.images", found) : plural("find.count", found, { total });
+        : found === total ? countText(total, videos) : plural(videos ? "find.countItems" : "find.count", found, { total });
     this.#count.textContent = this.#filters.values.favourite ? `${t("find.favourites")}: ${count}` : count;
     this.#writeStatus();
     this.#grid.items = images;
