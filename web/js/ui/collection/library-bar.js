@@ -12,7 +12,7 @@ const TABS = /** @type {const} */ ([["", "themes.title", "alike"], ["events", "b
   ["albums", "albums.title", "album"], ["people", "people.title", "person"], ["timeline", "timeline.title", "image"],
   ["clean-up", "cleanUp.title", "bin"]]);
 const DATASET_VIEWS = ["labels", "outliers", "compare", "map"];
-const WIDE_ONLY = "clean-up"; // A phone has this tab in the last one's menu, which is then called "More".
+const WIDE_ONLY = "clean-up"; // A phone has this tab in the last one's menu, which is then called "Tools".
 
 export class LibraryBar {
   title = element("h1", { className: "kept-name", tabIndex: -1 });
@@ -43,8 +43,8 @@ export class LibraryBar {
       return typeof target === "string" ? element("a", { href: target, ...properties }, ...content)
         : target ? button("", content, target, properties) : [];
     });
-    const dataset = /** @type {HTMLButtonElement} */ (button("", [icon("more"), element("span", { className: "wide-only" }, t("kept.dataset")),
-      element("span", { className: "narrow-only" }, t("kept.more"))], null,
+    const dataset = /** @type {HTMLButtonElement} */ (button("", [icon("options"), element("span", { className: "wide-only" }, t("kept.dataset")),
+      element("span", { className: "narrow-only" }, t("edit.tools"))], null,
       { hidden: !targetOf("map"), ...mark(DATASET_VIEWS.includes(current ?? "")) }));
     const isFolded = () => this.#tabs.querySelector(":scope > .wide-only")?.checkVisibility() === false;
     const items = () => [...(isFolded() ? [WIDE_ONLY] : []), ...DATASET_VIEWS].map((view) => menuItem(
