@@ -92,6 +92,21 @@ static void test_keys_are_kept_without_their_secrets(void **state)
     ica_access_keys_clear(&keys);
 }
 
+static void test_the_stored_example_of_format_1_opens(void **state)
+{
+    struct ica_access_keys keys = {0};
+    (void)state;
+    struct ica_key_store *store = test_key_store_open(ICA_TEST_DATA "/keys-1.json");
+    assert_int_equal(store->ops->load(store, &keys, NULL), ICA_OK);
+    const struct ica_access_key *key =
+        ica_access_keys_find(&keys, "ica_5b112beeb9ca9fb02068207e05b497af");
+    assert_non_null(key);
+    assert_string_equal(key->name, "example");
+    assert_int_equal(key->rights, ICA_RIGHTS_READ);
+    ica_access_keys_clear(&keys);
+    ica_key_store_destroy(store);
+}
+
 static void test_names_are_checked(void **state)
 {
     struct fixture *fixture = *state;
@@ -137,6 +152,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_names_are_checked, set_up, tear_down),
     };
     const struct CMUnitTest file_tests[] = {
+        cmocka_unit_test(test_the_stored_example_of_format_1_opens),
         cmocka_unit_test_setup_teardown(test_damage_is_told, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) +

@@ -446,6 +446,12 @@ class CliTest(unittest.TestCase):
             run("concepts", "add", "Balloons of mine", balloons, "--own-concepts", taught)
         self.assertIn("own concepts 2", taught.read_text(encoding="utf-8"))
 
+    def test_own_concepts_of_format_2(self):
+        photos = [ROOT / "samples" / f"{kind}-{i}.jpg" for kind in ("mug", "balloon") for i in (4, 5)]
+        told = json.loads(run("cluster", *photos, "--strategy", "agglomerative", "--clusters", "2", "--format", "json",
+                              "--quiet", "--own-concepts", ROOT / "tests/data/own-concepts-2.json").stdout)
+        self.assertEqual({group["description"] for group in told["clusters"]}, {"Grandma's cups", "Balloons of mine"})
+
     def test_own_concepts_that_cannot_be_learnt(self):
         self.photos(count=2)
         self.assert_fails(INVALID, "at least 3", "concepts", "add", "few", "photos")
