@@ -44,7 +44,7 @@ main() {
             shift
             ;;
         all)
-            presets=("${all_presets[@]}")
+            presets=("${all_presets[@]}") filter=(--label-exclude '^repeated$') # ASan runs those
             shift
             ;;
         *)

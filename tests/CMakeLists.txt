@@ -213,25 +213,28 @@ function(ica_integration_test name script)
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endfunction()
 
-# The debug preset runs every script. A sanitizer runs only those listed for it: the C tests cover the
-# rest of the code under the sanitizers in a tenth of the time.
+# The debug preset has every script. ASan has all but those listed here, so the tier `all` skips the others
+# in debug, by their label `repeated`.
+file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
+list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
+set(not_sanitized
+  deploy install layers manifests photo_sets shells # about scripts and packages
+  captioners default_onnx embed guides openai_llama search words # C tests cover the same code, far sooner
+  failover main_job)
 if(ICA_SANITIZE MATCHES thread)
   set(integration
     http v1 v1_models load # requests side by side
     library collections collection_names background_pass derived_results # background threads beside requests
     workers shared_state shared_database) # heartbeats, the relay of events, the pool of connections
 elseif(ICA_SANITIZE)
-  set(integration
-    http v1 load urls access # requests and uploads
-    outside_facts sidecars collection_lists checkpoints backup openai # files and answers from outside
-    cli collections collection_walk clean_up event_groupings search_filters # one for each other subsystem
-    smolvlm workers postgres labels people videos main_job albums)
-else()
-  file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
-  list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
+  list(REMOVE_ITEM integration ${not_sanitized})
+  ica_integration_test(main_job test_main_job.py -k any_effort -k long_theme_is_divided)
 endif()
 foreach(name IN LISTS integration)
   ica_integration_test(${name} ${CMAKE_CURRENT_SOURCE_DIR}/integration/test_${name}.py)
+  if(NOT ICA_SANITIZE AND NOT name IN_LIST not_sanitized)
+    set_property(TEST integration/${name} APPEND PROPERTY LABELS repeated)
+  endif()
 endforeach()
 set_property(TEST integration/load APPEND PROPERTY LABELS extended)
 # Classes that their scripts run only when named, because they install large tools.
@@ -243,21 +246,20 @@ if(NOT ICA_SANITIZE)
   ica_integration_test(model_data_vectors test_model_data.py Vectors)
   set_property(TEST integration/model_data_vectors APPEND PROPERTY LABELS extended)
 endif()
-# Collection tests again, with two servers and a worker on one store (collection_server.py). The random
-# walk mixes the operations that the other scripts try one by one.
+# Collection tests again: with two servers and a worker on one store (collection_server.py), and with
+# PostgreSQL and S3 as the store (remote_store.py). The stores' contracts run on both databases, and the
+# random walk mixes the operations that the other scripts try one by one.
 if(NOT ICA_SANITIZE)
-  foreach(name collections collection_files collection_walk)
-    ica_integration_test(two_servers/${name} test_${name}.py)
-    set_property(TEST integration/two_servers/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_TWO_SERVERS=1)
-  endforeach()
-endif()
-# And with PostgreSQL and S3 as the store (remote_store.py).
-if(NOT ICA_SANITIZE)
-  foreach(name collections collection_commands collection_files collection_identity collection_images collection_lists
-          collection_walk clean_up duplicates sharing timeline dates privacy people image_text albums)
-    ica_integration_test(remote_store/${name} test_${name}.py)
-    set_property(TEST integration/remote_store/${name} APPEND PROPERTY ENVIRONMENT ICA_TEST_REMOTE_STORE=1)
-    set_property(TEST integration/remote_store/${name} APPEND PROPERTY LABELS extended)
+  set(two_servers collection_files collection_walk)
+  set(remote_store collections collection_files collection_walk
+    albums dates image_text people) # their SQL is in no contract
+  foreach(variant two_servers remote_store)
+    string(TOUPPER ICA_TEST_${variant}=1 setting)
+    foreach(name IN LISTS ${variant})
+      ica_integration_test(${variant}/${name} test_${name}.py)
+      set_property(TEST integration/${variant}/${name} APPEND PROPERTY ENVIRONMENT ${setting})
+      set_property(TEST integration/${variant}/${name} APPEND PROPERTY LABELS extended)
+    endforeach()
   endforeach()
   set_property(TEST integration/failover integration/manifests APPEND PROPERTY LABELS extended)
   set_tests_properties(integration/failover PROPERTIES PROCESSORS 2)

@@ -48,9 +48,10 @@ class SmolVLMTest(unittest.TestCase):
             self.assertEqual(tokens, [caption["tokens"] for caption in wanted], f"{n_beams} beams")
 
     def test_command_line(self):
-        output = subprocess.check_output([support.PROGRAM, "cluster", ROOT / "samples", "--describer", "smolvlm",
+        images = sorted(ROOT.glob("samples/*.jpg"))[10:]  # test_http has the other kinds
+        output = subprocess.check_output([support.PROGRAM, "cluster", *images, "--describer", "smolvlm", "--clusters", "4",
                                           "--format", "json", "--quiet", *self.flags])
-        self.assert_described(json.loads(output), len(EXPECTED))
+        self.assert_described(json.loads(output), len(EXPECTED) - 2)
 
     def test_http(self):
         with support.Server(*self.flags) as server:
