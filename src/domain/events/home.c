@@ -6,269 +6,136 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "base/scratch.h"
+#include "base/order.h"
 #include "domain/events/calendar.h"
 
 /* ---- Homes ----
- * Days are counted, not photos: a holiday has more photos than a year at home. Each place is judged
- * in windows that begin or end with one of its days, so a move shows within weeks. */
+ * Weeks are counted, not photos: a holiday has more photos than a year at home. Each place is
+ * judged in the year after a visit and in the year before it, so a move shows within weeks. */
 
 /* These limits are heuristics, checked on simulated camera rolls (bench/quality.md). */
-#define CELL_DEGREES    0.05
-#define MAX_PLACES      256 /* the most visited ones; a home is among them */
 #define PLACE_RADIUS_KM 25.0
+#define WINDOW_DAYS     365
 #define WEEK_DAYS       7
 #define MIN_WEEK_SHARE  0.4 /* share of a window's geotagged weeks that a home must have */
 #define MIN_STAYS       3
 #define LONG_STAY_DAYS  45 /* longer than a holiday */
 #define SHORT_STAY_DAYS 21 /* enough in a roll of a few weeks */
 #define MOVE_DAYS       30 /* overlap in which the old home and the new one both count */
+#define MAX_WEEK_VISITS 8  /* bounds the work */
 
-static const int64_t window_days[] = {90, 365}; /* the long one is for those who rarely shoot */
-
-/* A day with photos in a cell of the grid. */
+/* The first photo of a week at a place. */
 struct visit {
-    int64_t cell;
     int64_t day;
-    size_t place;
+    int64_t week;
     struct ica_position position;
 };
 
-struct cell {
-    size_t first; /* index of the cell's first visit */
-    size_t n_days;
-};
-
-struct search {
-    struct visit *visits;
-    size_t n_visits;
-    struct ica_position places[MAX_PLACES];
-    size_t n_places;
-    int64_t *weeks; /* weeks with any geotagged photo, ascending */
-    size_t n_weeks;
-    int64_t min_days;  /* shortest stay that makes a home */
-    int64_t *days;     /* days at the current place, ascending */
-    size_t *home_ends; /* per such day: one past the last day of a home period that begins there */
-    size_t capacity;   /* capacity of the result's array */
-};
-
-static int order_of(int64_t a, int64_t b)
-{
-    return (a > b) - (a < b);
-}
-
-static int compare_numbers(const void *a, const void *b)
-{
-    return order_of(*(const int64_t *)a, *(const int64_t *)b);
-}
-
-static int compare_by_cell(const void *left, const void *right)
+static int compare_visits(const void *left, const void *right)
 {
     const struct visit *a = left;
     const struct visit *b = right;
-    return a->cell != b->cell ? order_of(a->cell, b->cell) : order_of(a->day, b->day);
+    int order = ICA_ORDER(a->day, b->day);
+    order = order ? order : ICA_ORDER(a->position.latitude, b->position.latitude);
+    return order ? order : ICA_ORDER(a->position.longitude, b->position.longitude);
 }
 
-static int compare_by_place(const void *left, const void *right)
+/* Above 0 if the positions are one place; 1 if they are equal. */
+static double closeness(struct ica_position a, struct ica_position b)
 {
-    const struct visit *a = left;
-    const struct visit *b = right;
-    return a->place != b->place ? (a->place < b->place ? -1 : 1) : order_of(a->day, b->day);
+    return 1 - ica_position_distance_km(a, b) / PLACE_RADIUS_KM;
 }
 
-static int compare_most_visited(const void *left, const void *right)
+/* Returns the number of visits, which are sorted by day. */
+static size_t collect_visits(const struct ica_capture captures[], size_t n, struct visit visits[])
 {
-    const struct cell *a = left;
-    const struct cell *b = right;
-    return a->n_days != b->n_days ? (a->n_days > b->n_days ? -1 : 1)
-                                  : (a->first > b->first) - (a->first < b->first);
-}
-
-static int64_t week_of(int64_t day)
-{
-    return (day - ica_weekday(day)) / WEEK_DAYS;
-}
-
-static void collect_visits(struct search *search, const struct ica_capture captures[], size_t n)
-{
-    size_t n_all = 0;
+    size_t n_located = 0;
     for (size_t i = 0; i < n; i++) {
         if (captures[i].has_date && captures[i].has_position) {
-            double north = round(captures[i].position.latitude / CELL_DEGREES);
-            double east = round(captures[i].position.longitude / CELL_DEGREES);
-            search->visits[n_all++] = (struct visit){
-                .cell = (int64_t)(north * (2 * 360 / CELL_DEGREES) + east),
-                .day = ica_day_of_time(captures[i].clock_s),
-                .position = {north * CELL_DEGREES, east * CELL_DEGREES},
-            };
+            int64_t day = ica_day_of_time(captures[i].clock_s);
+            visits[n_located++] =
+                (struct visit){day, (day - ica_weekday(day)) / WEEK_DAYS, captures[i].position};
         }
     }
-    qsort(search->visits, n_all, sizeof *search->visits, compare_by_cell);
-    for (size_t i = 0; i < n_all; i++) {
-        if (i == 0 || compare_by_cell(&search->visits[search->n_visits - 1], &search->visits[i])) {
-            search->visits[search->n_visits++] = search->visits[i];
+    qsort(visits, n_located, sizeof *visits, compare_visits);
+    size_t n_visits = 0;
+    for (size_t i = 0, first = 0; i < n_located; i++) {
+        first = visits[i].week == visits[first].week ? first : n_visits;
+        size_t at = first;
+        while (at < n_visits && closeness(visits[at].position, visits[i].position) <= 0) {
+            at++;
+        }
+        if (at == n_visits && at - first < MAX_WEEK_VISITS) {
+            visits[n_visits++] = visits[i];
         }
     }
+    return n_visits;
 }
 
-static void collect_weeks(struct search *search)
+/* How close the visits in the window from visits[at] come to it in all, or 0 if they do not show
+ * that someone lives there. `step` is 1 for the window after it, and -1 for the one before. */
+static double weigh_window(const struct visit visits[], ptrdiff_t n, ptrdiff_t at, int step)
 {
-    int64_t *days = search->days;
-    for (size_t i = 0; i < search->n_visits; i++) {
-        days[i] = search->visits[i].day;
-    }
-    qsort(days, search->n_visits, sizeof *days, compare_numbers);
-    for (size_t i = 0; i < search->n_visits; i++) {
-        if (i == 0 || week_of(days[i]) != week_of(days[i - 1])) {
-            search->weeks[search->n_weeks++] = week_of(days[i]);
+    const struct visit *start = &visits[at];
+    const struct visit *last = start; /* the latest one at the place */
+    double weight = 0;
+    int n_all_weeks = 1;
+    int n_weeks = 1;
+    int n_stays = 1;
+    for (ptrdiff_t i = at + step;
+         i >= 0 && i < n && llabs(visits[i].day - start->day) <= WINDOW_DAYS; i += step) {
+        double close = closeness(visits[i].position, start->position);
+        n_all_weeks += visits[i].week != visits[i - step].week;
+        if (close > 0) {
+            weight += close;
+            n_weeks += visits[i].week != last->week;
+            n_stays += llabs(visits[i].week - last->week) > 1;
+            last = &visits[i];
         }
     }
-    double half_of_roll = (double)(days[search->n_visits - 1] - days[0]) / 2;
-    search->min_days = (int64_t)fmin(fmax(half_of_roll, SHORT_STAY_DAYS), LONG_STAY_DAYS);
+    double half_of_roll = (double)(visits[n - 1].day - visits[0].day) / 2;
+    double min_days = fmin(fmax(half_of_roll, SHORT_STAY_DAYS), LONG_STAY_DAYS);
+    bool is_home = (double)llabs(last->day - start->day) >= min_days &&
+                   (n_stays >= MIN_STAYS || n_weeks * WEEK_DAYS >= min_days) &&
+                   n_weeks >= MIN_WEEK_SHARE * n_all_weeks;
+    return is_home ? weight : 0;
 }
 
-/* The most visited cells become places and take in the cells around them. */
-static void find_places(struct search *search, struct cell cells[])
+/* Extend the home at that place, or begin one. A home lies at its most central visit. */
+static void add_visit(struct ica_homes *homes, const struct visit *visit, double weight)
 {
-    size_t n_cells = 0;
-    for (size_t i = 0; i < search->n_visits; i++) {
-        if (i == 0 || search->visits[i].cell != search->visits[i - 1].cell) {
-            cells[n_cells++].first = i;
-        }
-        cells[n_cells - 1].n_days++;
+    struct ica_home *home = homes->items;
+    while (home < homes->items + homes->n && (visit->day - home->last_day > WINDOW_DAYS ||
+                                              closeness(home->position, visit->position) <= 0)) {
+        home++;
     }
-    qsort(cells, n_cells, sizeof *cells, compare_most_visited);
-    for (size_t c = 0; c < n_cells; c++) {
-        struct visit *visits = search->visits + cells[c].first;
-        size_t place = 0;
-        while (place < search->n_places &&
-               ica_position_distance_km(search->places[place], visits->position) >
-                   PLACE_RADIUS_KM) {
-            place++;
-        }
-        if (place == search->n_places && place < MAX_PLACES) {
-            search->places[search->n_places++] = visits->position;
-        }
-        for (size_t i = 0; i < cells[c].n_days; i++) {
-            visits[i].place = place;
-        }
+    if (home == homes->items + homes->n) {
+        homes->n++;
+        home->first_day = visit->day;
     }
-    qsort(search->visits, search->n_visits, sizeof *search->visits, compare_by_place);
-}
-
-/* How many of the ascending `numbers` are below `limit`. */
-static size_t count_below(const int64_t numbers[], size_t n, int64_t limit)
-{
-    size_t low = 0;
-    while (low < n) {
-        size_t middle = low + (n - low) / 2;
-        if (numbers[middle] < limit) {
-            low = middle + 1;
-        } else {
-            n = middle;
-        }
+    home->last_day = visit->day;
+    if (weight > home->weight) {
+        home->weight = weight;
+        home->position = visit->position;
     }
-    return low;
-}
-
-/* Mark the place's days from `from` to `to` if they show that someone lives there. */
-static void test_window(struct search *search, size_t n_days, int64_t from, int64_t to)
-{
-    const int64_t *days = search->days;
-    size_t begin = count_below(days, n_days, from);
-    size_t end = count_below(days, n_days, to + 1);
-    size_t n_weeks = 1;
-    size_t n_stays = 1;
-    int64_t days_stayed = 1;
-    if (end <= search->home_ends[begin] || days[end - 1] - days[begin] < search->min_days) {
-        return;
-    }
-    for (size_t i = begin + 1; i < end; i++) {
-        int64_t gap = days[i] - days[i - 1];
-        n_weeks += week_of(days[i]) != week_of(days[i - 1]);
-        n_stays += gap >= WEEK_DAYS;
-        days_stayed += gap < WEEK_DAYS ? gap : 1;
-    }
-    size_t all_weeks = count_below(search->weeks, search->n_weeks, week_of(to) + 1) -
-                       count_below(search->weeks, search->n_weeks, week_of(from));
-    if ((n_stays >= MIN_STAYS || days_stayed >= search->min_days) &&
-        (double)n_weeks >= MIN_WEEK_SHARE * (double)all_weeks) {
-        search->home_ends[begin] = end;
-    }
-}
-
-/* Add the periods in which the place with these `n_days` is a home. */
-static bool add_homes(struct ica_homes *out, struct search *search, size_t place, size_t n_days)
-{
-    const int64_t *days = search->days;
-    for (size_t i = 0; i < n_days; i++) {
-        for (size_t w = 0; w < ICA_ARRAY_LEN(window_days); w++) {
-            test_window(search, n_days, days[i], days[i] + window_days[w]);
-            test_window(search, n_days, days[i] - window_days[w], days[i]);
-        }
-    }
-    size_t end = 0;
-    for (size_t i = 0; i < n_days; i++) {
-        if (search->home_ends[i] <= end) {
-            continue;
-        }
-        if (i >= end) {
-            if (!ica_array_reserve((void **)&out->items, &search->capacity, out->n + 1, SIZE_MAX,
-                                   sizeof *out->items)) {
-                return false;
-            }
-            out->items[out->n++] = (struct ica_home){search->places[place], days[i], days[i]};
-        }
-        end = search->home_ends[i];
-        out->items[out->n - 1].last_day = days[end - 1];
-    }
-    return true;
-}
-
-static bool test_places(struct ica_homes *out, struct search *search)
-{
-    size_t next = 0;
-    bool has_memory = true;
-    for (size_t place = 0; place < search->n_places && has_memory; place++) {
-        size_t n_days = 0;
-        for (; next < search->n_visits && search->visits[next].place == place; next++) {
-            if (n_days == 0 || search->days[n_days - 1] != search->visits[next].day) {
-                search->home_ends[n_days] = 0;
-                search->days[n_days++] = search->visits[next].day;
-            }
-        }
-        has_memory = add_homes(out, search, place, n_days);
-    }
-    return has_memory;
 }
 
 enum ica_status ica_homes_find(struct ica_homes *out, const struct ica_capture captures[], size_t n,
                                struct ica_error *err)
 {
-    struct ica_scratch scratch = {0};
-    struct search search = {
-        .visits = ica_scratch_array(&scratch, n, sizeof *search.visits),
-        .weeks = ica_scratch_array(&scratch, n, sizeof *search.weeks),
-        .days = ica_scratch_array(&scratch, n, sizeof *search.days),
-        .home_ends = ica_scratch_array(&scratch, n, sizeof *search.home_ends),
-    };
-    struct cell *cells = ica_scratch_array(&scratch, n, sizeof *cells);
-    bool has_memory = !scratch.failed;
-    *out = (struct ica_homes){0};
-    if (has_memory) {
-        collect_visits(&search, captures, n);
+    struct visit *visits = ica_array_new(n, sizeof *visits);
+    ptrdiff_t n_visits = visits ? (ptrdiff_t)collect_visits(captures, n, visits) : 0;
+    *out = (struct ica_homes){.items = ica_array_new((size_t)n_visits, sizeof *out->items)};
+    for (ptrdiff_t i = 0; i < n_visits && out->items; i++) {
+        double weight =
+            weigh_window(visits, n_visits, i, 1) + weigh_window(visits, n_visits, i, -1);
+        if (weight > 0) {
+            add_visit(out, &visits[i], weight);
+        }
     }
-    if (search.n_visits > 0) {
-        collect_weeks(&search);
-        find_places(&search, cells);
-        has_memory = test_places(out, &search);
-    }
-    ica_scratch_clear(&scratch);
-    if (!has_memory) {
-        ica_homes_clear(out);
-        return ica_error_nomem(err, "finding home");
-    }
-    return ICA_OK;
+    enum ica_status status = visits && out->items ? ICA_OK : ica_error_nomem(err, "finding home");
+    free(visits);
+    return status;
 }
 
 static int64_t days_outside(const struct ica_home *home, int64_t day)

@@ -17,8 +17,9 @@
 
 struct ica_home {
     struct ica_position position;
-    int64_t first_day; /* day numbers (calendar.h) of the first and last photo there */
+    int64_t first_day; /* day numbers (calendar.h) of the first and last visit there */
     int64_t last_day;
+    double weight; /* how many visits of its time are close to the position */
 };
 
 /* Starts all zero. */
@@ -27,7 +28,8 @@ struct ica_homes {
     struct ica_home *items; /* owned */
 };
 
-/* Find the homes in `n` captures; their order does not matter. O(n log n). ICA_ENOMEM. */
+/* Find the homes in `n` captures; their order does not matter. O(n log n). Fails with ICA_ENOMEM;
+ * clear `*out` even then. */
 enum ica_status ica_homes_find(struct ica_homes *out, const struct ica_capture captures[], size_t n,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -3,25 +3,18 @@
  * firsthand shot has its time from a camera, unlike a screenshot or a received picture. */
 #include "domain/events/roll.h"
 
-#include <math.h>
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/events/calendar.h"
 
-#define DAY_START_S       (4 * ICA_HOUR_S)
-#define MAX_ZONE_ERROR_S  (4 * ICA_HOUR_S) /* largest gap to solar time; western China has 3 h */
-#define SAME_ZONE_DEGREES 7.5
-#define SAME_ZONE_S       (48 * ICA_HOUR_S)
+#define DAY_START_S      (4 * ICA_HOUR_S)
+#define MAX_ZONE_ERROR_S (4 * ICA_HOUR_S) /* largest gap to solar time; western China has 3 h */
 /* The longest pause within, and length of, a run of dates from a reset clock. */
 #define RESET_RUN_S       ((int64_t)ICA_RESET_DAYS * ICA_DAY_S)
 #define RESET_ISOLATION_S (INT64_C(400) * ICA_DAY_S) /* gap from such a run to real dates */
 #define N_DISTANCE_PAIRS  501
-
-static int order_of(int64_t a, int64_t b)
-{
-    return (a > b) - (a < b);
-}
 
 static int compare_times(const void *left, const void *right)
 {
@@ -30,15 +23,15 @@ static int compare_times(const void *left, const void *right)
     if (a->is_dated != b->is_dated) {
         return a->is_dated ? -1 : 1;
     }
-    return a->is_dated && a->utc_s != b->utc_s ? order_of(a->utc_s, b->utc_s)
-                                               : (a->row > b->row) - (a->row < b->row);
+    return a->is_dated && a->utc_s != b->utc_s ? ICA_ORDER(a->utc_s, b->utc_s)
+                                               : ICA_ORDER(a->row, b->row);
 }
 
 static int compare_cameras(const void *left, const void *right)
 {
     uint64_t a = ((const struct ica_shot *)left)->capture->camera;
     uint64_t b = ((const struct ica_shot *)right)->capture->camera;
-    return a != b ? (a > b) - (a < b) : compare_times(left, right);
+    return a != b ? ICA_ORDER(a, b) : compare_times(left, right);
 }
 
 void ica_roll_sort(struct ica_roll *roll)
@@ -121,66 +114,42 @@ static void apply_offset(struct ica_shot *shot)
     }
 }
 
-/* Give `shot` the zone of the closer of two shots that have one; either may be NULL. */
-static bool inherit_zone(struct ica_shot *shot, const struct ica_shot *before,
-                         const struct ica_shot *after, int64_t max_gap_s)
+struct zone {
+    int64_t offset_s;
+    bool is_recorded;
+};
+
+/* A shot keeps the zone of its neighbour unless it tells its own. A recorded offset holds where it
+ * can, since solar time can be hours off the legal time. */
+static void update_zone(struct zone *zone, const struct ica_shot *shot)
 {
-    const struct ica_shot *const neighbours[] = {before, after};
     const struct ica_capture *capture = shot->capture;
-    bool has_zone = false;
-    for (size_t i = 0; i < 2; i++) {
-        const struct ica_capture *other = neighbours[i] ? neighbours[i]->capture : NULL;
-        if (other && llabs(other->clock_s - capture->clock_s) <= max_gap_s &&
-            (!capture->has_position || !other->has_position ||
-             fabs(other->position.longitude - capture->position.longitude) <= SAME_ZONE_DEGREES)) {
-            max_gap_s = llabs(other->clock_s - capture->clock_s);
-            shot->utc_s = shot->local_s - (neighbours[i]->local_s - neighbours[i]->utc_s);
-            has_zone = true;
-        }
+    int64_t solar_s = ica_capture_solar_offset_s(capture);
+    if (capture->has_offset && !capture->is_secondhand) {
+        *zone = (struct zone){shot->local_s - shot->utc_s, true};
+    } else if (capture->has_position &&
+               (!zone->is_recorded || llabs(zone->offset_s - solar_s) > MAX_ZONE_ERROR_S)) {
+        *zone = (struct zone){solar_s, false};
     }
-    return has_zone;
 }
 
-/* Offsets come first, since solar time can be hours off the legal time. */
-static bool has_reliable_offset(const struct ica_capture *capture)
+/* The backward pass gives the earliest shots the first zone that is known. */
+static void apply_zones(struct ica_roll *roll)
 {
-    return capture->has_offset && !capture->is_secondhand;
-}
-
-static bool has_known_zone(const struct ica_capture *capture)
-{
-    return has_reliable_offset(capture) || capture->has_position;
-}
-
-/* The first pass is for shots with a position, the second for those without. */
-static void estimate_zones(struct ica_roll *roll, bool with_position)
-{
-    bool (*knows_zone)(const struct ica_capture *) =
-        with_position ? has_reliable_offset : has_known_zone;
-    const struct ica_shot *before = NULL;
-    size_t next = 0;
-    for (size_t i = 0; i < roll->n_dated; i++) {
-        struct ica_shot *shot = &roll->shots[i];
-        while (next < roll->n_dated && (next <= i || !knows_zone(roll->shots[next].capture))) {
-            next++;
+    struct zone zone = {0};
+    for (size_t i = roll->n_dated; i-- > 0;) {
+        if (roll->shots[i].capture->has_offset) {
+            apply_offset(&roll->shots[i]);
         }
-        const struct ica_shot *after = next < roll->n_dated ? &roll->shots[next] : NULL;
-        if (knows_zone(shot->capture)) {
-            before = shot;
-        } else if (!shot->capture->has_offset && shot->capture->has_position == with_position &&
-                   !inherit_zone(shot, before, after, with_position ? SAME_ZONE_S : INT64_MAX) &&
-                   with_position) {
-            shot->utc_s = shot->local_s - ica_capture_solar_offset_s(shot->capture);
-        }
+        update_zone(&zone, &roll->shots[i]);
+    }
+    for (struct ica_shot *shot = roll->shots; shot < roll->shots + roll->n_dated; shot++) {
+        update_zone(&zone, shot);
+        shot->utc_s -= shot->capture->has_offset ? 0 : zone.offset_s;
     }
 }
 
 /* ---- The roll -------------------------------------------------------------------------------- */
-
-static int compare_distances(const void *a, const void *b)
-{
-    return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
-}
 
 static double typical_distance(const struct ica_cosine_distance *rows)
 {
@@ -193,8 +162,7 @@ static double typical_distance(const struct ica_cosine_distance *rows)
         size_t step = n > 1 ? 1 + (size_t)(state >> 33) % (n - 1) : 0;
         distances[i] = ica_cosine_distance_pair(rows, a, (a + step) % n);
     }
-    qsort(distances, N_DISTANCE_PAIRS, sizeof *distances, compare_distances);
-    return distances[N_DISTANCE_PAIRS / 2];
+    return ica_quantile(distances, N_DISTANCE_PAIRS, 0.5);
 }
 
 enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture captures[],
@@ -218,13 +186,7 @@ enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture ca
     }
     number_cameras(roll);
     ica_roll_sort(roll); /* still by the cameras' clocks */
-    for (size_t i = 0; i < roll->n_dated; i++) {
-        if (roll->shots[i].capture->has_offset) {
-            apply_offset(&roll->shots[i]);
-        }
-    }
-    estimate_zones(roll, true);
-    estimate_zones(roll, false);
+    apply_zones(roll);
     ica_roll_sort(roll);
     roll->typical_distance = typical_distance(rows);
     return ICA_OK;

@@ -42,6 +42,7 @@ static enum ica_status find_events(struct ica_roll *roll, bool firsthand,
     enum ica_status status = ica_sessions_find(&sessions, roll, shots, n, homes, err);
     for (size_t s = 0; s < sessions.n && !firsthand; s++) {
         sessions.items[s].is_busy &= sessions.items[s].n >= MIN_RECEIVED_SHOTS;
+        sessions.items[s].is_in_spell &= sessions.items[s].n >= MIN_RECEIVED_SHOTS;
     }
     status = status ? status : ica_sessions_join(&sessions, err);
     for (size_t s = 0; s < sessions.n && !status; s++) {
@@ -50,7 +51,7 @@ static enum ica_status find_events(struct ica_roll *roll, bool firsthand,
             session->shots[i]->event = index_of(roll, sessions.items[session->event].first);
         }
     }
-    ica_sessions_clear(&sessions);
+    ica_scratch_clear(&sessions.memory);
     return status;
 }
 

@@ -9,25 +9,23 @@
 
 /* ---- sessions.c ---- */
 
-#define ICA_SAME_SPOT_KM 1.0
-
 /* Without a home, every position is away. */
 enum ica_whereabouts { ICA_WHEREVER, ICA_AT_HOME, ICA_AWAY };
 
 struct ica_session {
-    struct ica_shot **shots; /* sorted by time */
-    size_t n;                /* > 0 */
+    struct ica_shot *const *shots; /* sorted by time */
+    size_t n;                      /* > 0 */
     const struct ica_shot *first;
     const struct ica_shot *last;
     const struct ica_position *from; /* first position; NULL if none */
     const struct ica_position *to;   /* last position */
     enum ica_whereabouts whereabouts;
-    double home_km; /* distance from home to the farther of the two; infinity without a home */
-    double weight;  /* number of shots, discounting repeats within a minute */
-    bool is_busy;   /* it has clearly more shots than this photographer's everyday sessions */
-    bool
-        is_sparse; /* the library has no everyday photos then, so any session is part of an event */
-    size_t event;  /* ICA_NO_EVENT at first */
+    double home_km;   /* distance from home to the farther of the two; infinity without a home */
+    size_t n_minutes; /* minutes with a shot, so that a burst counts once */
+    bool is_busy;     /* it has clearly more of them than this photographer's everyday sessions */
+    bool is_in_spell; /* it has no position, but the days around it look like a trip */
+    bool is_sparse;   /* the library has no everyday photos then, so any session is an event */
+    size_t event;     /* ICA_NO_EVENT at first */
 };
 
 /* Starts all zero. */
@@ -38,14 +36,12 @@ struct ica_sessions {
     struct ica_scratch memory;
 };
 
-/* Divide `n` dated shots of the roll, sorted by time. Sessions overlap in time where cameras are in
- * different places. Fails with ICA_ENOMEM; clear `*out` even then. */
+/* Divide `n` dated shots of the roll, which are sorted by time and are borrowed. Fails with
+ * ICA_ENOMEM; clear `out->memory` even then. */
 enum ica_status ica_sessions_find(struct ica_sessions *out, const struct ica_roll *roll,
                                   struct ica_shot *const shots[], size_t n,
                                   const struct ica_homes *homes,
                                   struct ica_error *err) ICA_MUST_CHECK;
-
-void ica_sessions_clear(struct ica_sessions *sessions);
 
 /* ---- Joining sessions into events that may last for days (trips.c) ---- */
 

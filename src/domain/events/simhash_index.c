@@ -172,18 +172,6 @@ size_t ica_simhash_find(const struct ica_simhash_index *index, size_t row, const
     return rank_exactly(index, row, &rough, out);
 }
 
-size_t ica_simhash_find_among(const struct ica_simhash_index *index, size_t row,
-                              const size_t rows[], size_t n,
-                              struct ica_simhash_match out[ICA_MAX_SIMHASH_MATCHES])
-{
-    struct ica_simhash_match items[ICA_MAX_SIMHASH_MATCHES];
-    struct shortlist rough = {.items = items};
-    for (size_t i = 0; i < n; i++) {
-        offer_signature(&rough, index, row, rows[i]);
-    }
-    return rank_exactly(index, row, &rough, out);
-}
-
 void ica_simhash_clear(struct ica_simhash_index *index)
 {
     ica_scratch_clear(&index->memory);

@@ -39,11 +39,6 @@ enum ica_status ica_simhash_prepare(struct ica_simhash_index *index,
 size_t ica_simhash_find(const struct ica_simhash_index *index, size_t row, const bool is_wanted[],
                         size_t effort, struct ica_simhash_match out[ICA_MAX_SIMHASH_MATCHES]);
 
-/* Like ica_simhash_find(), among `n` given rows. */
-size_t ica_simhash_find_among(const struct ica_simhash_index *index, size_t row,
-                              const size_t rows[], size_t n,
-                              struct ica_simhash_match out[ICA_MAX_SIMHASH_MATCHES]);
-
 void ica_simhash_clear(struct ica_simhash_index *index);
 
 #endif

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins sessions (runs of shots without a long pause) into trips. A trip goes on until the
  * photographer is back home, or has taken no photo for longer than is plausible that far from home.
- * Where there are no positions, a run of busy days is a trip. In a sparse library any run of days
- * is, even at home, since a place that is often visited can pass for a home there. */
+ * Where there are no positions, a spell of lively days is a trip. In a sparse library any run of
+ * days is, even at home, since a place that is often visited can pass for a home there. */
 #include "domain/events/sessions.h"
 
 #include <math.h>
@@ -12,6 +12,7 @@
 
 /* These limits are heuristics about travel, checked on simulated camera rolls
  * (bench/quality.md). */
+#define SAME_SPOT_KM         1.0
 #define NEARBY_KM            150.0 /* one may sleep at home in between */
 #define FAR_KM               300.0 /* one does not go home and come back in a day */
 #define OVERSEAS_KM          1500.0
@@ -20,7 +21,6 @@
 #define ABROAD_DAYS          4
 #define OVERSEAS_DAYS        7
 #define MIN_TRIP_SHOTS       3
-#define MAX_LOOK_AHEAD       16 /* sessions */
 #define MAX_CELEBRATION_DAYS 3
 /* camera alternations that imply two travellers; two may be one who switched cameras at a stop */
 #define MIN_TURNS 3
@@ -57,6 +57,13 @@ static bool lasts_days(const struct trip *trip)
     return ica_shot_day(items[trip->last].first) > ica_shot_day(items[trip->first].first);
 }
 
+/* Whether the session is more than everyday snapshots. */
+static bool is_notable(const struct ica_session *session)
+{
+    return session->whereabouts == ICA_AWAY || session->is_sparse || session->is_busy ||
+           session->is_in_spell;
+}
+
 static bool continues_by_place(const struct trip *trip, const struct ica_session *next)
 {
     int64_t days = days_between(&trip->sessions->items[trip->last], next);
@@ -65,31 +72,9 @@ static bool continues_by_place(const struct trip *trip, const struct ica_session
     if (!isfinite(nearer_km)) { /* no home is known, so the dates decide all else */
         return days <= NEARBY_DAYS && km < SAME_REGION_KM;
     }
-    /* The photos from home are then those of someone else with the same model of phone. */
-    if (days <= 1 && km < SAME_REGION_KM && nearer_km > FAR_KM) {
-        return true;
-    }
     return !trip->is_back && days <= (nearer_km < NEARBY_KM     ? NEARBY_DAYS
                                       : nearer_km < OVERSEAS_KM ? ABROAD_DAYS
                                                                 : OVERSEAS_DAYS);
-}
-
-/* Whether a third busy day follows soon: two may be a weekend of parties, three are a trip. */
-static bool has_sequel(const struct ica_sessions *sessions, const struct ica_session *session)
-{
-    const struct ica_session *end = sessions->items + sessions->n;
-    for (const struct ica_session *next = session + 1;
-         next < end && next - session <= MAX_LOOK_AHEAD &&
-         days_between(session, next) <= NEARBY_DAYS;
-         next++) {
-        if (next->whereabouts == ICA_AT_HOME) {
-            return false;
-        }
-        if (next->is_busy && days_between(session, next) > 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Whether the trip and `next` lie within a short period between silent weeks. */
@@ -122,17 +107,16 @@ static bool continues_sparsely(const struct trip *trip, const struct ica_session
                               (gap_days <= MAX_PAUSE_DAYS && is_isolated(trip, next)));
 }
 
-/* Used when the trip or `next` has no position. */
+/* Used when the trip or `next` has no position. Only a spell shows that one is still away, or else
+ * a busy day right after one far from home. */
 static bool continues_by_pace(const struct trip *trip, const struct ica_session *next)
 {
     const struct ica_session *last = &trip->sessions->items[trip->last];
     const struct ica_session *placed = trip->away ? trip->away : next;
-    int64_t days = days_between(last, next);
     bool is_far = placed->whereabouts == ICA_AWAY && placed->home_km > NEARBY_KM;
-    bool is_under_way = is_far || lasts_days(trip);
-    /* Each day from one session to the next requires one more sign of a trip. */
-    return !trip->is_back && (next->is_busy || next->whereabouts == ICA_AWAY) &&
-           (days > 0 || is_under_way) && days <= is_under_way + has_sequel(trip->sessions, next);
+    bool is_under_way = is_far || last->is_in_spell || next->is_in_spell;
+    return !trip->is_back && is_under_way && is_notable(next) &&
+           days_between(last, next) <= 1 + (next->is_in_spell || is_far);
 }
 
 static bool has_camera(const struct ica_session *session, size_t camera)
@@ -227,7 +211,7 @@ static bool is_second_occasion(const struct trip *trip, const struct ica_session
     const struct ica_session *last = &trip->sessions->items[trip->last];
     return last->whereabouts == ICA_AT_HOME && next->whereabouts == ICA_AT_HOME &&
            !lasts_days(trip) && days_between(last, next) == 0 &&
-           ica_position_distance_km(*last->to, *next->from) >= ICA_SAME_SPOT_KM;
+           ica_position_distance_km(*last->to, *next->from) >= SAME_SPOT_KM;
 }
 
 static bool continues(const struct trip *trip, const struct ica_session *next)
@@ -264,7 +248,7 @@ static void visit(struct trip *trip, size_t s)
     }
     if (trip->is_open && continues(trip, session)) {
         extend(trip, s);
-    } else if (session->whereabouts == ICA_AWAY || session->is_sparse || session->is_busy) {
+    } else if (is_notable(session)) {
         close_trip(trip);
         *trip = (struct trip){.sessions = trip->sessions,
                               .is_open = true,
@@ -281,7 +265,7 @@ static bool continues_celebration(const struct ica_sessions *sessions,
     const struct ica_session *first = &sessions->items[last->event];
     return days_between(last, next) <= 1 &&
            ica_shot_day(next->first) - ica_shot_day(first->first) < MAX_CELEBRATION_DAYS &&
-           ica_position_distance_km(*last->to, *next->from) < ICA_SAME_SPOT_KM;
+           ica_position_distance_km(*last->to, *next->from) < SAME_SPOT_KM;
 }
 
 static void join_at_home(struct ica_sessions *sessions)
