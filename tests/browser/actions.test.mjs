@@ -85,7 +85,14 @@ const EFFECTS = {
   favourite: decides(/^favourite$/),
   hide: decides(/^hide$/),
   move: decides(/^gather$/, chooseLast),
-  correct: decides(/^date$/, type("#correct-value", "1999")),
+  async correct(run) {
+    await decides(/^date$/, type("#correct-value", "1999"))(run);
+    await family.waitForJobs(); // They regroup the events, which changes what the next action applies to.
+    await eventually(async () => assert.ok(await run.page.locator("ic-collection").evaluate(async ({ collection }) => {
+      await collection.check();
+      return !collection.isBusy;
+    })));
+  },
   cover: decides(/cover$|^album-move$/),
   "new-group": decides(/^gather$/, (client) => client.giveName("Mine")),
   ungroup: decides(/^gather$/),
@@ -211,7 +218,7 @@ class Visit {
       more.parentNode.querySelector(selector).click();
     }, `[data-action="${id}"]`);
     return EFFECTS[id]({ page: this.page, client: this.client, ids, start, url: family.url(this.view.address()) })
-      .catch((error) => { throw Object.assign(error, { message: `${id}: ${error.message}` }); });
+      .catch((cause) => { throw new Error(`the action "${id}" failed`, { cause }); });
   }
 }
 

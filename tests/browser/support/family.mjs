@@ -45,8 +45,12 @@ export class Family {
     this.id = (await this.#ask("collections", "POST", { name: "Family", folder, settings: { themes: "on" } })).id;
     this.events = (await this.ask("groupings", "POST", { settings: { strategy: "events" } })).id;
     await (faces && this.ask("people", "PATCH", { enabled: true }));
-    await eventually(async () => assert.ok((await this.#ask(`jobs?collection=${this.id}`)).jobs.every(({ state }) => state === "done")));
+    await this.waitForJobs();
     await (faces && eventually(async () => assert.equal((await this.ask("people")).working, false)));
+  }
+
+  waitForJobs() {
+    return eventually(async () => assert.ok((await this.#ask(`jobs?collection=${this.id}`)).jobs.every(({ state }) => state === "done")));
   }
 
   async #ask(path, method, body) {
