@@ -41,7 +41,7 @@ ica_adapter(stores/s3 ica_support_curl ica_pkg_curl ica_pkg_expat ica_pkg_jansso
 ica_adapter(decoding/lcms ica_pkg_lcms)
 ica_adapter(decoding/local_decoder ica_support_xmp)
 ica_adapter(decoding/sandboxed_decoder Threads::Threads)
-ica_adapter(decoding/ffmpeg ica_pkg_jansson)
+ica_adapter(decoding/ffmpeg ica_pkg_jansson ica_support_files)
 ica_adapter(metadata/xmp ica_support_xmp)
 ica_adapter(metadata/takeout ica_pkg_jansson)
 ica_adapter(inference/openvino ica_pkg_openvino)

@@ -168,6 +168,9 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     enum ica_status status = ICA_OK;
     if (found->failure) {
         failure = *found->failure;
+    } else if (found->is_ignored) {
+        feed->n_others++;
+        return ICA_OK;
     } else if (feed->settings->videos && !is_video && ica_is_video_name(found->path)) {
         return ICA_OK; /* a Live Photo's video goes wherever its photo goes */
     } else if (!is_video && !ica_is_image_name(found->path)) {

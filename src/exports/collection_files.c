@@ -58,7 +58,7 @@ static enum ica_status find_videos(struct ica_found_list *out,
     enum ica_status status = config->open_folder(config->context, path, &folder, err);
     status = status ? status : ica_image_folder_list(folder, monitor, &files, err);
     for (size_t i = 0; i < files.n_items && !status; i++) {
-        if (ica_is_video_name(files.items[i].path)) {
+        if (!files.items[i].is_ignored && ica_is_video_name(files.items[i].path)) {
             status = add_found(out, path, files.items[i].path, err);
         }
     }

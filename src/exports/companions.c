@@ -39,9 +39,9 @@ static size_t stem_of(const char *path)
 
 bool ica_suffix_is_of_sidecar(const char *suffix)
 {
-    static const char *const known[] = {".xmp", ".aae", ".json", ".pp3",  ".dop",
-                                        ".on1", ".acr", ".arp",  ".thm",  ".wav",
-                                        ".cos", ".dr4", ".vrd",  ".nksc", ".rrdata"};
+    static const char *const known[] = {".xmp", ".aae",  ".json",   ".pp3", ".dop", ".on1",
+                                        ".acr", ".arp",  ".thm",    ".wav", ".cos", ".dr4",
+                                        ".vrd", ".nksc", ".rrdata", ".moi"};
     for (size_t i = 0; i < ICA_ARRAY_LEN(known); i++) {
         if (strcasecmp(suffix, known[i]) == 0) {
             return true;

@@ -11,6 +11,7 @@
 #include "application/collections/collection_images.h"
 #include "base/locked_files.h"
 #include "domain/image/format.h"
+#include "support/files/video_facts.h"
 
 #define FOLDER_FLAGS  (O_RDONLY | O_CLOEXEC | O_DIRECTORY)
 #define MAX_WITNESSES 64 /* indexed images that are looked for behind a link */
@@ -171,13 +172,6 @@ static int open_regular(int folder, const char *name, struct stat *facts)
     return fd;
 }
 
-static bool has_video_content(int fd)
-{
-    uint8_t head[ICA_VIDEO_SNIFF_BYTES];
-    ssize_t size = pread(fd, head, sizeof head, 0);
-    return size > 0 && ica_is_video_content(head, (size_t)size);
-}
-
 /* Backups are full of hard links, but there a related file is no more private than its photo. */
 static bool is_foreign_hard_link(const struct stat *file, const struct stat *photo)
 {
@@ -209,7 +203,7 @@ enum ica_status ica_gate_open(const struct ica_file_gate *gate, const char *owne
     struct stat owner_facts = {0};
     bool has_owner = !status && fstatat(folder, basename(owner), &owner_facts, 0) == 0;
     *fd = has_owner ? open_regular(folder, basename(path), facts) : -1;
-    if (*fd >= 0 && (strcmp(owner, path) == 0 ? !has_video_content(*fd)
+    if (*fd >= 0 && (strcmp(owner, path) == 0 ? !ica_video_has_content(*fd)
                                               : is_foreign_hard_link(facts, &owner_facts))) {
         (void)close(*fd);
         *fd = -1;

@@ -7,7 +7,9 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/events/calendar.h"
@@ -63,7 +65,7 @@ enum ica_status ica_video_files_find(struct ica_video_files *videos,
         return ica_error_nomem(err, "the list of videos");
     }
     for (size_t i = 0; i < found->n_items; i++) {
-        if (ica_is_video_name(found->items[i].path)) {
+        if (!found->items[i].is_ignored && ica_is_video_name(found->items[i].path)) {
             videos->items[videos->n++] =
                 (struct ica_video_file){found->items[i].path, ICA_NO_EVENT};
         }
@@ -75,13 +77,16 @@ enum ica_status ica_video_files_find(struct ica_video_files *videos,
 static void read_date(const char *path, struct ica_image_info *info)
 {
     struct stat file_stat;
-    struct ica_mp4_facts facts = {.info = *info};
-    if (!ica_video_facts_read(path, &facts)) {
-        return; /* copying it will report why */
+    int fd = -1;
+    uint64_t size;
+    if (!ica_file_open(path, &fd, &size, NULL)) { /* else copying it will report why */
+        ica_video_read_date(fd, info);
+        if (!*info->taken_at && fstat(fd, &file_stat) == 0) {
+            ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
+        }
     }
-    *info = facts.info;
-    if (!*info->taken_at && stat(path, &file_stat) == 0) {
-        ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
+    if (fd >= 0) {
+        (void)close(fd);
     }
 }
 

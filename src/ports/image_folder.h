@@ -20,6 +20,7 @@ struct ica_folder_file {
     int64_t ctime_ns;          /* since the epoch; also changes on a rename */
     bool named;                /* has an image extension, so failures are reported */
     bool is_video;             /* to be read as a video, which is not part of a photo */
+    bool is_ignored;           /* counts as no image and no video, whatever it holds */
     struct ica_error *failure; /* owned; why this file or folder is unreadable, or NULL */
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Fuzz target: the metadata of a video, and of its photo. Nothing outside the file is read, and a
- * date is whole or absent. */
+/* Fuzz target: the metadata of a video, of its sidecar and of its photo. Nothing outside the file
+ * is read, and a date is whole or absent. */
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +8,7 @@
 #include "domain/image/live_photo.h"
 #include "domain/image/local_time.h"
 #include "domain/image/mp4_date.h"
+#include "domain/video/camcorder_date.h"
 
 struct bytes {
     const uint8_t *data;
@@ -32,6 +33,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct ica_mp4_facts video = {0};
     int64_t clock_s;
     ica_mp4_read(&(struct ica_mp4_file){size, &bytes, read_bytes}, &video);
+    ica_camcorder_read_sidecar(data, size, &video.info);
+    uint8_t *head = malloc(size ? size : 1);
+    if (head) {
+        ica_camcorder_read_head(memcpy(head, data, size), size, &video.info);
+    }
+    free(head);
     if (ica_photo_clock_s(&video.info, &clock_s) != (video.info.facts.date_kind != ICA_DATE_NONE)) {
         abort();
     }

@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import shutil
+import struct
 import subprocess
 import time
 from unittest import mock
@@ -37,6 +38,22 @@ def film(path, scenes, *options, seconds=2, size="320:240"):
     filters += "".join(f"[v{i}]" for i in range(len(scenes))) + f"concat=n={len(scenes)}"
     ffmpeg(*inputs, "-filter_complex", filters, "-g", 5, *options, path)
     return path
+
+
+def box(kind, content):
+    return struct.pack(">I4s", 8 + len(content), kind) + content
+
+
+def avchd(path, packs, padding=0):
+    """A transport stream whose first picture has these packs of AVCHD's user data, after `padding` bytes."""
+    plain = film(path.with_suffix(".h264"), ["mug-1"], "-bf", 0, "-bsf:v", "filter_units=remove_types=6", seconds=1)
+    stream = plain.read_bytes()
+    data = bytes.fromhex("17ee8c60f84d11d98cd60800200c9a66") + b"MDPM\2" + bytes.fromhex(packs)
+    messages = b"".join(b"\5" + bytes([len(part)]) + part for part in (b"x" * (16 + padding), data))
+    at = stream.index(b"\0\0\1\x65")
+    plain.write_bytes(stream[:at] + b"\0\0\1\6" + messages.replace(b"\0\0\1", b"\0\0\3\1") + b"\x80" + stream[at:])
+    ffmpeg("-r", 5, "-i", plain, "-c", "copy", "-bsf:v", "setts=ts=N/5/TB", "-f", "mpegts", "-mpegts_m2ts_mode", 1, path)
+    plain.unlink()
 
 
 def mean_colour(jpeg, part="null"):
@@ -106,6 +123,66 @@ class Videos(CollectionTest):
                          {"apple.mov": "2024-05-01T11:20:30", "android.mp4": "2024-05-01T19:20:30",
                           "VID_20240501_072011.mp4": "2024-05-01T07:20:11", **dict.fromkeys(others)})
         self.assertEqual([images[name]["place"]["country_code"] for name in ("apple.mov", "android.mp4")], ["PT", "AR"])
+
+    def test_camcorder_files_are_read_and_their_namesakes_ignored(self):
+        kinds = {"a.MOD": ("-f", "vob"), "b.TOD": ("-f", "mpegts", "-mpegts_m2ts_mode", 1), "c.dv": ("-s", "720x576"),
+                 "d.mpe": ("-f", "mpeg"), "e.3gpp": ("-f", "3gp", "-c:v", "mpeg4")}
+        for name, options in kinds.items():
+            film(self.photos / name, ["mug-1"], "-r", 25, *options, seconds=0.4)
+        self.write([("song.MOD", b"song".ljust(1080, b"\0") + b"M.K."), ("go.mod", b"module a\n"),
+                    ("types.mts", b"export {};\n"), ("a.THM", (SAMPLES / "mug-1.jpg").read_bytes())])
+        self.assertEqual({name: image["problem"] for name, image in self.open().items()}, dict.fromkeys(kinds))
+        self.write([("photo.jpg", (SAMPLES / "mug-2.jpg").read_bytes())])
+        result = json.loads(self.cluster().stdout)
+        self.assertEqual(([os.path.basename(image["id"]) for image in result["images"]],
+                          len(result["skipped"]), result["errors"]), (["photo.jpg"], len(kinds), []))
+
+    def test_camcorder_dates(self):
+        local, utc = "2011-07-16T14:30:15", ("-metadata", "creation_time=2011-07-16T05:30:15Z")
+        converted = ("-metadata", "creation_time=2024-01-05T09:00:00Z")
+
+        def clip(name, *options):
+            return film(self.photos / name, ["clock-1"], "-r", 25, *options, seconds=0.4)
+        avchd(self.photos / "split.MTS", "1802201107 1916143015", padding=60)
+        avchd(self.photos / "midnight.MTS", "1802201107 1916000001")
+        dv = clip("tape.dv", "-s", "720x576", "-metadata", f"creation_time={local}Z")
+        ffmpeg("-i", dv, "-c", "copy", self.photos / "tape.avi")
+        clip("header.wmv", *utc)
+        clip("header.avi", "-metadata", "date=2011-07-16 14:30:15")
+        clip("cine.mp4", "-metadata", "creation_time=1987-07-16T05:30:15Z")
+        clip("unset.mp4", "-metadata", "creation_time=1980-01-06T00:10:00Z")
+        xmp = box(b"uuid", bytes.fromhex("be7acfcb97a942e89c71999491e3afac") +
+                  f"<exif:DateTimeOriginal>{local}</exif:DateTimeOriginal>".encode())
+        movie = clip("xmp.mp4", *converted).read_bytes()
+        at = movie.rindex(b"moov")
+        self.write([("xmp.mp4", movie + xmp),
+                    ("user-data.mp4", movie[:at - 4] + box(b"moov", movie[at + 4:movie.rindex(b"udta") - 4] +
+                                                           box(b"udta", box(b"date", local.encode()))))])
+        clip("thm.MPG")
+        clip("moi.MOD", "-f", "vob")
+        self.write([("moi.MOI", struct.pack(">2sIH4BH", b"V6", 14, 2011, 7, 16, 14, 30, 15000)),
+                    ("other.THM", with_exif((SAMPLES / "clock-1.jpg").read_bytes(),
+                                            datetime.datetime.fromisoformat(local + "+09:00"), PHONE))])
+        shutil.copy(self.photos / "other.THM", self.photos / "late.THM")
+        expected = {path.name: local for path in self.photos.iterdir() if path.suffix != ".MOI"}
+        expected |= {"cine.mp4": "1987-07-16T14:30:15", "midnight.MTS": "2011-07-16T00:00:01", "unset.mp4": None}
+        with mock.patch.dict(os.environ, TZ="JST-9"):
+            images = self.open()
+        self.assertEqual({name: image["taken_at"] for name, image in images.items()}, expected | {"thm.MPG": None})
+        (self.photos / "other.THM").rename(self.photos / "thm.THM")
+        clip("late.MPG", "-q", 9)
+        del expected["other.THM"]
+        expected["late.MPG"] = expected.pop("late.THM")
+        self.assertEqual({name: image["taken_at"] for name, image in self.update().items()}, expected)
+
+    def test_a_video_with_one_key_frame_is_seen_to_its_end(self):
+        for name, options in ("one.mp4", ONE_KEY_FRAME), ("many.mp4", ()):
+            film(self.photos / name, ["clock-1", "mug-1", "candle-1", "mushroom-1"], "-preset", "ultrafast", *options,
+                 size="1280:720")
+        frames = {name: self.fetch(image, "frames").body for name, image in self.open().items()}
+        for i in range(4):
+            one, many = (mean_colour(frames[name], f"crop=iw:ih/4:0:{i}*ih/4") for name in ("one.mp4", "many.mp4"))
+            self.assertLess(max(abs(a - b) for a, b in zip(one, many)), 4, i)
 
     def test_the_cover_is_upright_in_colour_and_not_the_black_opening(self):
         plain = film(self.photos / "plain.mp4", ["balloon-1"])

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads a photo's metadata (facts) from outside its file: its name, Google Takeout's JSON and XMP
- * sidecars. A stamp is a hash that changes when these sources do. */
+/* Reads a photo's metadata (facts) from outside its file: its name, Google Takeout's JSON, XMP
+ * and a camcorder's sidecars. A stamp is a hash that changes when these sources do. */
 #include "application/folders/outside_facts.h"
 
 #include <limits.h>
@@ -11,9 +11,11 @@
 
 #include "base/memory.h"
 #include "base/sha256.h"
+#include "domain/image/format.h"
 #include "domain/image/local_time.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/takeout_name.h"
+#include "domain/video/camcorder_date.h"
 
 /* ---- Finding the files ---- */
 
@@ -39,8 +41,10 @@ enum ica_status ica_fact_files_index(struct ica_fact_files *index,
         return ica_error_nomem(err, "the list of sidecars");
     }
     for (size_t i = 0; i < files->n_items; i++) {
-        bool is_json = has_suffix(files->items[i].path, ".json");
-        if (is_json || has_suffix(files->items[i].path, ".xmp")) {
+        const char *path = files->items[i].path;
+        bool is_json = has_suffix(path, ".json");
+        if (is_json || has_suffix(path, ".xmp") || has_suffix(path, ".thm") ||
+            has_suffix(path, ".moi")) {
             index->items[index->n++] = &files->items[i];
             index->has_json |= is_json;
         }
@@ -69,6 +73,15 @@ static const void *find(const void *files, const char *path, size_t exact)
     return NULL;
 }
 
+/* The file that has `suffix` after the first `kept` bytes of `path`. */
+static const void *find_with(const struct ica_fact_files *index, const char *path, size_t stem,
+                             size_t kept, const char *suffix)
+{
+    char wanted[PATH_MAX + sizeof ".xmp"];
+    (void)snprintf(wanted, sizeof wanted, "%.*s%s", (int)kept, path, suffix);
+    return find(index, wanted, stem);
+}
+
 struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *path)
 {
     struct ica_photo_files found = {0};
@@ -78,11 +91,12 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
     }
     const char *name = ica_photo_name(path);
     const char *dot = strrchr(name, '.');
-    const size_t kept[] = {dot && dot != name ? (size_t)(dot - path) : length, length};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(kept); i++) {
-        char xmp[PATH_MAX + sizeof ".xmp"];
-        (void)snprintf(xmp, sizeof xmp, "%.*s.xmp", (int)kept[i], path);
-        found.xmp[i] = find(index, xmp, kept[0]);
+    size_t stem = dot && dot != name ? (size_t)(dot - path) : length;
+    found.xmp[0] = find_with(index, path, stem, stem, ".xmp");
+    found.xmp[1] = find_with(index, path, stem, length, ".xmp");
+    if (ica_is_video_name(path)) {
+        const struct ica_folder_file *moi = find_with(index, path, stem, stem, ".moi");
+        found.camcorder = moi ? moi : find_with(index, path, stem, stem, ".thm");
     }
     if (index->has_json) {
         const struct ica_takeout_match json =
@@ -140,6 +154,10 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
 {
     struct ica_buffer content;
     struct ica_takeout_facts facts;
+    if (read_file(folder, files->camcorder, ICA_MAX_SIDECAR_BYTES, &content)) {
+        ica_camcorder_read_sidecar(content.data, content.size, info);
+    }
+    ica_buffer_clear(&content);
     ica_photo_take_name_date(info, path);
     if (read_file(folder, files->json, ICA_MAX_TAKEOUT_BYTES, &content) && readers->takeout &&
         readers->takeout(content.data, content.size, &facts) &&
@@ -158,12 +176,13 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
 int64_t ica_outside_facts_stamp(const char *path, const struct ica_photo_files *files,
                                 const char *more)
 {
-    const struct ica_folder_file *const all[] = {files->json, files->xmp[0], files->xmp[1]};
+    const struct ica_folder_file *const all[] = {files->json, files->xmp[0], files->xmp[1],
+                                                 files->camcorder};
     struct ica_image_info named = {0};
     struct ica_sha256 hash;
     char text[ICA_SHA256_TEXT_SIZE];
     ica_photo_take_name_date(&named, path);
-    if (!*named.taken_at && !*more && !all[0] && !all[1] && !all[2]) {
+    if (!*named.taken_at && !*more && !all[0] && !all[1] && !all[2] && !all[3]) {
         return 0;
     }
     ica_sha256_init(&hash);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Facts about a photo from outside its file: its name, Takeout's JSON and XMP sidecars. `cluster`
+/* Facts about a photo from outside its file: its name and its sidecars. `cluster`
  * and collections both use this. Unreadable files are ignored. */
 #ifndef ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
 #define ICA_APPLICATION_FOLDERS_OUTSIDE_FACTS_H
@@ -12,9 +12,10 @@
 #include "ports/sidecar.h"
 
 /* ---- Finding the files ----
- * Finds the files beside a photo that hold facts about it: XMP sidecars and Takeout's JSON. */
+ * Finds the files beside a photo that hold facts about it: XMP sidecars, Takeout's JSON, and a
+ * camcorder's THM and MOI files. */
 
-/* The XMP and JSON files of a listing, from which it borrows. Starts all zero. */
+/* Those files of a listing, from which it borrows. Starts all zero. */
 struct ica_fact_files {
     const struct ica_folder_file **items; /* owned; by path, ignoring case */
     size_t n;
@@ -24,8 +25,9 @@ struct ica_fact_files {
 /* The sidecars of one photo; NULL where there is none. */
 struct ica_photo_files {
     const struct ica_folder_file *json;
-    const struct ica_folder_file *xmp[2]; /* IMG.xmp, then IMG.JPG.xmp, which takes precedence */
-    size_t title_bytes;                   /* for ica_takeout_title_fits() */
+    const struct ica_folder_file *xmp[2];    /* IMG.xmp, then IMG.JPG.xmp, which takes precedence */
+    const struct ica_folder_file *camcorder; /* a video's THM or MOI file */
+    size_t title_bytes;                      /* for ica_takeout_title_fits() */
 };
 
 /* ICA_ENOMEM. To be cleared whatever is returned. */
@@ -47,7 +49,7 @@ struct ica_fact_readers {
 };
 
 /* Add to the facts and the notes (owned, NULL for none) of the photo at `path` what its name and
- * its `files` in `folder` say. Name and JSON fill gaps; XMP overrides. */
+ * its `files` in `folder` say. XMP overrides; the others fill gaps. */
 void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_image_folder *folder,
                             const char *path, const struct ica_photo_files *files,
                             struct ica_image_info *info, char **notes);

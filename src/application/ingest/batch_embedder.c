@@ -23,6 +23,9 @@ struct embedding {
 bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_folder *folder,
                           const struct ica_folder_file *file, const struct ica_format **format)
 {
+    if (file->is_ignored) {
+        return true;
+    }
     struct ica_buffer head;
     ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
     bool is_read = !file->named && !file->failure &&

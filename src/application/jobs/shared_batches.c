@@ -75,6 +75,7 @@ static void put_file(struct writer *writer, const struct ica_folder_file *file)
         put_number(writer, file->ctime_ns);
         put_number(writer, file->named);
         put_number(writer, file->is_video);
+        put_number(writer, file->is_ignored);
     }
 }
 
@@ -152,6 +153,7 @@ static const struct ica_folder_file *get_file(struct reader *reader, struct ica_
     file->ctime_ns = get_number(reader);
     file->named = get_number(reader) != 0;
     file->is_video = get_number(reader) != 0;
+    file->is_ignored = get_number(reader) != 0;
     return file;
 }
 

@@ -13,9 +13,12 @@
 #include "domain/image/multi_crop.h"
 
 /* Pixels decoded beyond a key frame: 22 frames of 360p, too few of HD to be worth it. Cameras write
- * a key frame every second or so, but an edited video may have only one, and that one black. */
-#define USUAL_PIXELS    5000000
-#define FALLBACK_PIXELS 200000000
+ * a key frame every second or two, but an edited video may have only one. Then up to 16 seconds of
+ * 1080p are decoded. */
+#define USUAL_PIXELS     5000000
+#define FALLBACK_PIXELS  1000000000
+#define USUAL_KEY_GAP_MS 2000
+#define SAME_FRAME_MS    1 /* times are rounded */
 
 _Static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
 
@@ -58,38 +61,60 @@ static enum ica_status probe(const struct ica_video_reader *reader, const struct
                : ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
 }
 
-/* Whether to go on. A missing frame is no reason to stop: the readable part of a truncated video is
- * used. */
-static bool add_frame(const struct ica_video_reader *reader, int file,
-                      const struct ica_video_facts *facts, struct ica_frame_request request,
-                      struct ica_storyboard *out, struct ica_error *failure)
+struct sampling {
+    const struct ica_video_reader *reader;
+    int file;
+    const struct ica_video_facts *facts;
+    uint32_t side;
+    struct ica_storyboard *board;
+    struct ica_error failure; /* the latest */
+};
+
+/* A missing frame is no reason to stop: the readable part of a truncated video is used. */
+static bool goes_on(const struct sampling *sampling)
 {
-    struct ica_video_frame frame = {0};
-    enum ica_status status = reader->frame(file, facts, request, &frame, failure);
-    if (!status) {
-        ica_storyboard_add(out, &frame);
-    }
+    enum ica_status status = sampling->failure.status;
     return !status || status == ICA_ECORRUPT || status == ICA_EUNAVAILABLE;
+}
+
+/* Returns the time of the frame that was found, or -1. */
+static int64_t add_frame(struct sampling *sampling, int64_t time_ms, uint64_t max_pixels)
+{
+    const struct ica_frame_request request = {time_ms, max_pixels, sampling->side};
+    struct ica_video_frame frame = {0};
+    if (!goes_on(sampling) || sampling->reader->frame(sampling->file, sampling->facts, request,
+                                                      &frame, &sampling->failure)) {
+        return -1;
+    }
+    int64_t found_ms = frame.time_ms;
+    ica_storyboard_add(sampling->board, &frame);
+    return found_ms;
 }
 
 static enum ica_status take_frames(const struct ica_video_reader *reader, int file,
                                    const struct ica_video_facts *facts, uint32_t side,
                                    struct ica_storyboard *out, struct ica_error *err)
 {
+    struct sampling sampling = {reader, file, facts, side, out, {0}};
     int64_t times_ms[ICA_MAX_VIDEO_FRAMES];
     size_t n = ica_storyboard_plan(facts->info.duration_ms, times_ms);
-    struct ica_error failure = {0};
-    bool goes_on = true;
-    for (size_t i = 0; i < n && goes_on; i++) {
-        const struct ica_frame_request request = {times_ms[i], USUAL_PIXELS, side};
-        goes_on = add_frame(reader, file, facts, request, out, &failure);
+    int64_t last_ms = -1;
+    bool reaches = true; /* decoding further has not yet fallen short of the time asked for */
+    for (size_t i = 0; i < n; i++) {
+        int64_t found_ms = add_frame(&sampling, times_ms[i], USUAL_PIXELS);
+        bool is_stuck = found_ms >= 0 && found_ms <= last_ms + SAME_FRAME_MS && last_ms >= 0 &&
+                        times_ms[i] - found_ms > USUAL_KEY_GAP_MS;
+        if (is_stuck && reaches) {
+            reaches = add_frame(&sampling, times_ms[i], FALLBACK_PIXELS) >= times_ms[i];
+        }
+        last_ms = found_ms;
     }
-    if (goes_on && (out->n == 0 || ica_frame_is_blank(&out->frames[0].pixels))) {
-        const struct ica_frame_request request = {out->n ? facts->info.duration_ms / 2 : 0,
-                                                  FALLBACK_PIXELS, side};
-        goes_on = add_frame(reader, file, facts, request, out, &failure);
+    if (out->n == 0 || (reaches && ica_frame_is_blank(&out->frames[0].pixels))) {
+        (void)add_frame(&sampling, out->n ? facts->info.duration_ms / 2 : 0, FALLBACK_PIXELS);
     }
-    return goes_on && out->n > 0 ? ICA_OK : ica_error_set(err, failure.status, "%s", failure.text);
+    return goes_on(&sampling) && out->n > 0
+               ? ICA_OK
+               : ica_error_set(err, sampling.failure.status, "%s", sampling.failure.text);
 }
 
 enum ica_status ica_video_storyboard(const struct ica_video_reader *reader,
@@ -142,7 +167,7 @@ static void localise_date(struct ica_image_info *info, const char *path)
     struct tm here;
     int64_t moment_s;
     int64_t named_s;
-    if (info->facts.date_kind != ICA_DATE_DIGITIZED || !ica_photo_clock_s(info, &moment_s)) {
+    if (info->facts.date_kind == ICA_DATE_TAKEN || !ica_photo_clock_s(info, &moment_s)) {
         return;
     }
     ica_photo_take_name_date(&named, path);
@@ -150,7 +175,8 @@ static void localise_date(struct ica_image_info *info, const char *path)
         named_s % ICA_DAY_S != 0) {
         info->taken_at[0] = info->facts.utc_offset[0] = '\0';
         info->facts.date_kind = ICA_DATE_NONE;
-    } else if (localtime_r(&(time_t){(time_t)moment_s}, &here)) {
+    } else if (info->facts.date_kind == ICA_DATE_DIGITIZED &&
+               localtime_r(&(time_t){(time_t)moment_s}, &here)) {
         (void)ica_photo_set_local_time(info, moment_s, here.tm_gmtoff);
         info->facts.date_kind = ICA_DATE_CHANGED; /* an export resets it, so Takeout's date wins */
     }

@@ -334,7 +334,7 @@ static void report_skipped(const struct ica_collection_command *command, char *f
     if (!ica_walk(&options, &folder, 1, &found, NULL)) {
         for (size_t i = 0; i < found.n_items; i++) {
             const struct ica_format *format = ica_format_by_suffix(found.items[i].path);
-            bool is_read = ica_is_image_name(found.items[i].path) ||
+            bool is_read = found.items[i].is_ignored || ica_is_image_name(found.items[i].path) ||
                            (reads_videos && ica_is_video_name(found.items[i].path));
             ica_format_count(&counts, is_read ? NULL : format);
         }

@@ -57,12 +57,13 @@ const struct ica_format ica_formats[] = {
     /* Videos come last, from "mov" on. */
     {"mov", "MOV", "mov qt", ICA_FORMAT_UNREAD, true},
     {"mp4", "MP4", "mp4 m4v", ICA_FORMAT_UNREAD, true},
-    {"3gp", "3GP", "3gp 3g2", ICA_FORMAT_UNREAD, true},
+    {"3gp", "3GP", "3gp 3g2 3gpp 3gp2 3gpp2", ICA_FORMAT_UNREAD, true},
     {"avi", "AVI", "avi", ICA_FORMAT_UNREAD, true},
     {"mkv", "MKV", "mkv", ICA_FORMAT_UNREAD, true},
     {"webm", "WebM", "webm", ICA_FORMAT_UNREAD, true},
-    {"mpeg", "MPEG", "mpg mpeg m2v vob", ICA_FORMAT_UNREAD, true},
-    {"mts", "AVCHD", "mts m2ts", ICA_FORMAT_UNREAD, true},
+    {"mpeg", "MPEG", "mpg mpeg mpe m2v vob mod", ICA_FORMAT_UNREAD, true},
+    {"mts", "AVCHD", "mts m2ts m2t tod", ICA_FORMAT_UNREAD, true},
+    {"dv", "DV", "dv dif", ICA_FORMAT_UNREAD, true},
     {"wmv", "WMV", "wmv asf", ICA_FORMAT_UNREAD, true},
     {"flv", "FLV", "flv", ICA_FORMAT_UNREAD, true},
     {"ogv", "Ogg video", "ogv", ICA_FORMAT_UNREAD, true},
@@ -118,6 +119,7 @@ static const struct signature {
     MAGIC("mkv", 0, "\x1a\x45\xdf\xa3"),
     MAGIC("mpeg", 0, "\0\0\x01\xba"),
     MAGIC("mpeg", 0, "\0\0\x01\xb3"),
+    MAGIC("dv", 0, "\x1f\x07\0"),
     MAGIC("wmv", 0, "\x30\x26\xb2\x75\x8e\x66\xcf\x11"),
     MAGIC("flv", 0, "FLV\x01"),
     MAGIC("ogv", 28, "\x80theora"),
@@ -176,6 +178,13 @@ bool ica_is_video_name(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
     return format && format >= ica_format_find("mov");
+}
+
+bool ica_is_ambiguous_video_name(const char *path)
+{
+    /* These also name tracker music, Go and Fortran modules, TypeScript and spreadsheets. */
+    const char *dot = strrchr(path, '.');
+    return dot && has_suffix("mod tod mts dv dif", dot + 1);
 }
 
 static const struct ica_format *by_content(const uint8_t *head, size_t size)

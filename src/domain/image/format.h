@@ -48,6 +48,9 @@ bool ica_is_image_name(const char *path);
 /* Whether the file extension is that of a video. */
 bool ica_is_video_name(const char *path);
 
+/* Whether other kinds of files have that extension too, so that only the content tells. */
+bool ica_is_ambiguous_video_name(const char *path);
+
 /* Identify a file that no codec recognises: by its extension or, if that names a readable format,
  * by its first `size` bytes at `head`. NULL if it is neither image nor video. */
 const struct ica_format *ica_format_unread(const char *path, const uint8_t *head, size_t size);

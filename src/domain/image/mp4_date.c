@@ -2,20 +2,23 @@
 /* Reads the creation date, duration and identifier of an MP4 or QuickTime video.
  *
  * A file is a tree of boxes (ISO/IEC 14496-12). The facts are in moov/mvhd and, as the items of
- * keys, in moov/meta (Apple) or moov/udta/meta (FFmpeg). */
+ * keys, in moov/meta (Apple) or moov/udta/meta (FFmpeg). ExifTool writes a DateTimeOriginal to
+ * moov/udta or to XMP. */
 #include "domain/image/mp4_date.h"
 
 #include <string.h>
 
 #include "domain/image/local_time.h"
+#include "domain/video/camcorder_date.h"
 
 #define HEADER_BYTES  8
 #define MAX_BOXES     4096
 #define EPOCH_1904_S  INT64_C(2082844800)
-#define YEAR_1990_S   INT64_C(631152000) /* an earlier time comes from a clock that was never set */
 #define CREATION_DATE "com.apple.quicktime.creationdate"
 #define IDENTIFIER    "com.apple.quicktime.content.identifier"
+#define XMP_DATE      "exif:DateTimeOriginal"
 #define TEXT_SIZE     64
+#define MAX_XMP_BYTES 16384 /* searched for the date */
 
 struct reader {
     const struct ica_mp4_file *file;
@@ -95,9 +98,9 @@ static void read_movie_header(struct reader *reader, struct range movie,
     size_t time_size = bytes[0] == 1 ? 8 : 4;
     uint64_t time_s = big_endian(bytes + 4, time_size);
     uint64_t ticks_per_s = big_endian(bytes + 4 + 2 * time_size, 4);
-    if (time_s >= EPOCH_1904_S + YEAR_1990_S && time_s <= INT64_MAX) {
-        ica_photo_set_moment(&facts->info, ICA_DATE_DIGITIZED, (int64_t)time_s - EPOCH_1904_S);
-    }
+    struct ica_image_info clock = {0};
+    ica_photo_set_moment(&clock, ICA_DATE_DIGITIZED, (int64_t)(time_s & INT64_MAX) - EPOCH_1904_S);
+    ica_camcorder_take_clock(&facts->info, &clock);
     /* The header of a fragmented file counts only the first fragment. */
     if (ticks_per_s > 0 && !find_box(reader, movie, "mvex", &header)) {
         facts->duration_s =
@@ -166,6 +169,31 @@ static void read_items(struct reader *reader, struct range parent, struct ica_mp
     }
 }
 
+/* Read the date that follows `mark` in each box of that type. */
+static void read_original_date(struct reader *reader, struct range parent, const char *wanted,
+                               const char *mark, struct ica_image_info *info)
+{
+    uint8_t type[4];
+    struct range box;
+    while (next_box(reader, &parent, type, &box)) {
+        char text[MAX_XMP_BYTES + 1];
+        size_t size = box.end - box.at < MAX_XMP_BYTES ? (size_t)(box.end - box.at) : MAX_XMP_BYTES;
+        const char *date =
+            memcmp(type, wanted, sizeof type) == 0 && read_bytes(reader, &box, text, size)
+                ? memmem(text, size, mark, strlen(mark))
+                : NULL;
+        if (date) {
+            text[size] = '\0';
+            date += strlen(mark);
+            date += strspn(date, ">='\"");
+            size = strcspn(date, "<'\"");
+            bool is_utc = size > 0 && date[size - 1] == 'Z';
+            ica_photo_take_date(info, is_utc ? ICA_DATE_DIGITIZED : ICA_DATE_TAKEN, date, size,
+                                NULL, 0);
+        }
+    }
+}
+
 void ica_mp4_read(const struct ica_mp4_file *file, struct ica_mp4_facts *facts)
 {
     struct reader reader = {.file = file};
@@ -174,9 +202,13 @@ void ica_mp4_read(const struct ica_mp4_file *file, struct ica_mp4_facts *facts)
     if (!find_box(&reader, (struct range){0, file->size}, "moov", &movie)) {
         return;
     }
-    read_movie_header(&reader, movie, facts);
     read_items(&reader, movie, facts);
     if (find_box(&reader, movie, "udta", &user_data)) {
         read_items(&reader, user_data, facts);
+        read_original_date(&reader, user_data, "date", "", &facts->info);
+        read_original_date(&reader, user_data, "XMP_", XMP_DATE, &facts->info);
     }
+    read_original_date(&reader, (struct range){0, file->size}, "uuid", XMP_DATE, &facts->info);
+    reader.n_boxes = 0; /* a fragmented file has thousands at its top */
+    read_movie_header(&reader, movie, facts);
 }

@@ -18,7 +18,7 @@ struct ica_mp4_file {
 };
 
 struct ica_mp4_facts {
-    /* Only its date is set: Apple's `creationdate`, which has an offset from UTC, as
+    /* Only its date is set: Apple's `creationdate`, or a DateTimeOriginal, as
      * ICA_DATE_TAKEN; else the movie header's creation time, in UTC, as ICA_DATE_DIGITIZED. */
     struct ica_image_info info;
     double duration_s;

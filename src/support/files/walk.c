@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -344,29 +345,54 @@ static bool belongs_to_any(const char *video, const char *const photos[], size_t
     return false;
 }
 
+/* An unreadable file counts as a video, so that it is reported. */
+static bool has_other_content(const char *path)
+{
+    int fd = -1;
+    uint64_t size;
+    bool is_other = !ica_file_open(path, &fd, &size, NULL) && !ica_video_has_content(fd);
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    return is_other;
+}
+
+static bool is_thumbnail_of_any(const char *path, const char *const videos[], size_t n)
+{
+    return strcasecmp(path + ica_photo_stem_length(path), ".thm") == 0 &&
+           bsearch(&path, videos, n, sizeof *videos, by_stem);
+}
+
 static enum ica_status mark_videos(struct ica_found_list *list, const struct ica_monitor *monitor,
                                    struct ica_error *err)
 {
-    const char **photos = ica_array_new(list->n_items, sizeof *photos);
-    size_t n = 0;
-    bool has_videos = false;
+    const char **photos = ica_array_new(2 * list->n_items, sizeof *photos);
     if (!photos) {
         return ica_error_nomem(err, "the list of files");
     }
+    const char **videos = photos + list->n_items;
+    size_t n_photos = 0;
+    size_t n_videos = 0;
     for (size_t i = 0; i < list->n_items; i++) {
         struct ica_found *item = &list->items[i];
-        bool is_photo = ica_is_image_name(item->path);
-        photos[n] = item->path;
-        n += is_photo;
-        item->is_video = !is_photo && ica_is_video_name(item->path);
-        has_videos |= item->is_video;
+        if (ica_is_image_name(item->path)) {
+            photos[n_photos++] = item->path;
+        } else if (!item->named && ica_is_ambiguous_video_name(item->path) &&
+                   has_other_content(item->path)) {
+            item->is_ignored = true;
+        } else if (ica_is_video_name(item->path)) {
+            item->is_video = true;
+            videos[n_videos++] = item->path;
+        }
     }
-    qsort(photos, has_videos ? n : 0, sizeof *photos, by_stem);
+    qsort(photos, n_videos ? n_photos : 0, sizeof *photos, by_stem);
+    qsort(videos, n_videos, sizeof *videos, by_stem);
     bool goes_on = true;
     for (size_t i = 0; i < list->n_items && goes_on; i++) {
         struct ica_found *item = &list->items[i];
+        item->is_ignored |= !item->named && is_thumbnail_of_any(item->path, videos, n_videos);
         if (item->is_video && ica_is_motion_name(item->path)) {
-            item->is_video = !belongs_to_any(item->path, photos, n);
+            item->is_video = !belongs_to_any(item->path, photos, n_photos);
             goes_on = ica_monitor_step(monitor, ICA_STAGE_FINDING, list->n_items, 0);
         }
     }

@@ -12,9 +12,10 @@
 #include "base/path_pattern.h"
 
 struct ica_found {
-    char *path;    /* owned; as given, or the given folder plus the relative path */
-    bool named;    /* given explicitly or named like an image, so failures are reported */
-    bool is_video; /* named like a video, and not the moving part of a photo in the list */
+    char *path;      /* owned; as given, or the given folder plus the relative path */
+    bool named;      /* given explicitly or named like an image, so failures are reported */
+    bool is_video;   /* named like a video, and not the moving part of a photo in the list */
+    bool is_ignored; /* a video's THM file, or a file that only shares a suffix with videos */
     struct ica_error *failure; /* owned; why it cannot be read, or NULL */
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; out-of-range times are clamped */

@@ -12,6 +12,8 @@
 #include <jansson.h>
 
 #include "base/helper.h"
+#include "domain/video/camcorder_date.h"
+#include "support/files/video_facts.h"
 
 #define MAX_SECONDS     30 /* per process; a frame of a 4K video takes under one */
 #define CLIP_SIDE       1280
@@ -28,7 +30,7 @@
  * among the allowed ones. */
 #define INPUT                                                                                      \
     "-v", "error", "-threads", "1", "-protocol_whitelist", "file", "-format_whitelist",            \
-        "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,ogg", "-i", "/dev/stdin"
+        "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,ogg,dv", "-i", "/dev/stdin"
 
 /* Without this, HDR frames are washed out. */
 #define TONE_MAPPING                                                                               \
@@ -68,14 +70,27 @@ static const char *text_of(const json_t *object, const char *key, const char *ot
     return text ? text : "";
 }
 
+/* A time that is not marked as UTC is what the camera's clock showed. A year alone is more often
+ * that of a film's or a song's release. */
+static void read_date(const char *text, struct ica_image_info *info)
+{
+    struct ica_image_info clock = {0};
+    size_t size = strlen(text);
+    size_t day = strlen("2011-07-16");
+    enum ica_date_kind kind = size < day              ? ICA_DATE_NONE
+                              : size == day           ? ICA_DATE_CHANGED
+                              : text[size - 1] == 'Z' ? ICA_DATE_DIGITIZED
+                                                      : ICA_DATE_TAKEN;
+    ica_photo_take_date(&clock, kind, text, size, NULL, 0);
+    ica_camcorder_take_clock(info, &clock);
+}
+
 static void read_tags(const json_t *tags, struct ica_image_info *info)
 {
-    const char *created = text_of(tags, "creation_time", NULL);
     const char *taken = text_of(tags, "com.apple.quicktime.creationdate", NULL);
-    if (strcmp(created, "1990") > 0) { /* an earlier time comes from a clock that was never set */
-        ica_photo_take_date(info, ICA_DATE_DIGITIZED, created, strlen(created), NULL, 0);
-    }
     ica_photo_take_date(info, ICA_DATE_TAKEN, taken, strlen(taken), NULL, 0);
+    read_date(text_of(tags, "creation_time", NULL), info);
+    read_date(text_of(tags, "date", "DATE"), info);
 
     const char *make = text_of(tags, "com.apple.quicktime.make", "com.android.manufacturer");
     const char *model = text_of(tags, "com.apple.quicktime.model", "com.android.model");
@@ -143,6 +158,7 @@ static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_e
     ica_buffer_init(&output, MAX_PROBE_BYTES);
     enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
     json_t *json = status ? NULL : json_loadb(ica_buffer_text(&output), output.size, 0, NULL);
+    ica_video_read_date(file, &out->info);
     status = status ? status : read_facts(json, out, err);
     json_decref(json);
     ica_buffer_clear(&output);

@@ -32,6 +32,7 @@ static enum ica_status take_found(struct ica_folder_file *file, struct ica_found
         .ctime_ns = found->ctime_ns,
         .named = found->named,
         .is_video = found->is_video,
+        .is_ignored = found->is_ignored,
         .failure = found->failure,
     };
     found->failure = NULL;

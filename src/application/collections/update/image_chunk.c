@@ -289,7 +289,8 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     if (entry->image.problem || entry->image.facts_stamp == task->facts_stamp) {
         return ICA_OK;
     }
-    if (entry->image.facts_stamp != 0) { /* after a failure, the next update tries again */
+    if (entry->image.facts_stamp != 0 || entry->image.info.duration_ms) {
+        /* After a failure, the next update tries again. */
         return read_file_metadata(chunk, slot) ? add_external_metadata(chunk, entry, slot, err)
                                                : ICA_OK;
     }

@@ -169,7 +169,7 @@ static bool hash_file(const struct matching *matching, const struct ica_folder_f
 {
     struct ica_image_folder *folder = matching->intake->folder;
     size_t first = lower_bound(matching, file->size_bytes, "");
-    if (first == matching->n_by_content ||
+    if (file->is_ignored || first == matching->n_by_content ||
         matching->by_content[first]->size_bytes != file->size_bytes) {
         return false;
     }

@@ -15,6 +15,9 @@
  * photos. */
 #define OLD_HEIF_PROBLEM "The HEIC or AVIF data is damaged or truncated."
 
+/* Changing this text makes an update read the dates of all videos again. */
+#define VIDEO_DATES "2"
+
 bool ica_image_task_is_done(const struct ica_image_task *task)
 {
     if (!task->is_same || task->changes_kind) {
@@ -57,7 +60,8 @@ static bool changes_kind(const struct ica_collection_image *image,
                          const struct ica_folder_file *file)
 {
     bool was_skipped = image->problem && !*image->problem;
-    return file->is_video ? was_skipped : image->info.duration_ms > 0 && !was_skipped;
+    return file->is_video ? was_skipped
+                          : (image->info.duration_ms > 0 || file->is_ignored) && !was_skipped;
 }
 
 /* `image` is the one known at the file's path, or NULL. */
@@ -73,7 +77,8 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
         .changes_kind = image && !comparison->work->keeps_kinds && changes_kind(image, file),
         .beside = ica_fact_files_of(&comparison->fact_files, file->path),
     };
-    task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside, "");
+    task.facts_stamp =
+        ica_outside_facts_stamp(file->path, &task.beside, file->is_video ? VIDEO_DATES : "");
     comparison->work->n_there += image && ica_image_counts(image);
     /* An image keeps its stored data until its file is readable again. */
     if (!image || !file->failure || image->problem) {
