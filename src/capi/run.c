@@ -13,18 +13,12 @@
 
 /* File source callback, for stages that need an image's file again. */
 static enum ica_status reread_file(struct ica_file_source *self, size_t file,
-                                   struct ica_buffer *out, struct ica_error *err)
+                                   struct ica_media_file *out, struct ica_error *err)
 {
     struct icai_run *run = (struct icai_run *)self;
     return file < run->feed.n_names
                ? ica_file_source_read(&run->feed.files, file, out, err)
                : ica_error_set(err, ICA_ENOTFOUND, "Images passed as bytes are not stored.");
-}
-
-static bool find_video(struct ica_file_source *self, size_t file, char path[PATH_MAX])
-{
-    struct ica_feed *feed = &((struct icai_run *)self)->feed;
-    return file < feed->n_names && feed->files.find_video(&feed->files, file, path);
 }
 
 /* Use the model named in the run's settings, if any. */
@@ -74,7 +68,6 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
         run->settings.base.phrases = engine->settings.base.phrases;
         run->files = (struct ica_file_source){
             .read = reread_file,
-            .find_video = find_video,
             .max_file_bytes = (size_t)run->settings.base.max_file_size_bytes,
         };
         run->feed.every_name = only_embeds(purpose);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/ingest/image_content.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
@@ -20,18 +21,11 @@
 #define MAX_FOUND_FILES ((size_t)10 * ICA_MAX_IMAGES)
 
 /* The file source: the files are still where they were. */
-static enum ica_status read_again(struct ica_file_source *self, size_t file, struct ica_buffer *out,
-                                  struct ica_error *err)
+static enum ica_status read_again(struct ica_file_source *self, size_t file,
+                                  struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_feed *feed = (const struct ica_feed *)self;
-    return ica_file_read(feed->names[file], out, err);
-}
-
-static bool find_video(struct ica_file_source *self, size_t file, char path[PATH_MAX])
-{
-    const struct ica_feed *feed = (const struct ica_feed *)self;
-    return feed->settings->videos && ica_is_video_name(feed->names[file]) &&
-           snprintf(path, PATH_MAX, "%s", feed->names[file]) < PATH_MAX;
+    return ica_media_read(feed->names[file], out, err);
 }
 
 /* The message when the folders hold nothing to group. */
@@ -65,7 +59,6 @@ enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *
     feed->first_path = paths[0];
     feed->files = (struct ica_file_source){
         .read = read_again,
-        .find_video = find_video,
         .max_file_bytes = (size_t)settings->max_file_size_bytes,
     };
     enum ica_status status = ica_walk(&options, paths, n_paths, &feed->found, err);
@@ -161,7 +154,6 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
                                 struct ica_error *err)
 {
     struct ica_error failure = {0};
-    struct ica_buffer content;
     bool skipped = false;
     bool known = false;
     bool is_video = feed->settings->videos && found->is_video;
@@ -192,16 +184,13 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
         return status;
     }
     size_t size = strlen(found->path);
-    if (is_video && !failure.status) {
-        return with_limit(ica_run_add_video(run, found->path, size, found->path, err), err);
-    }
-    ica_buffer_init(&content, (size_t)feed->settings->max_file_size_bytes);
+    struct ica_media_file media = ica_media_empty((size_t)feed->settings->max_file_size_bytes);
     if (!failure.status) {
-        failure.status = ica_file_read(found->path, &content, &failure);
+        failure.status = ica_media_read(found->path, &media, &failure);
     }
     status = failure.status ? ica_run_reject(run, found->path, size, &failure, err)
-                            : ica_run_add(run, found->path, size, &content, err);
-    ica_buffer_clear(&content);
+                            : ica_run_add_media(run, found->path, size, &media, err);
+    ica_media_clear(&media);
     return with_limit(status, err);
 }
 

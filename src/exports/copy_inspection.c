@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "domain/image/format.h"
@@ -142,13 +142,6 @@ static bool is_link(const char *path)
     return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
 }
 
-static bool is_as_indexed(const char *path, const char *sha256)
-{
-    char found[ICA_SHA256_TEXT_SIZE];
-    bool is_video = ica_is_video_name(path) && !ica_video_fingerprint(path, found, NULL);
-    return (is_video || !ica_file_hash(path, found, NULL)) && strcmp(found, sha256) == 0;
-}
-
 void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_facts *out)
 {
     struct stat st = {0};
@@ -157,7 +150,8 @@ void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_fact
     out->device = st.st_dev;
     out->inode = st.st_ino;
     out->is_link = sha256 ? realpath(path, real) && strcmp(real, path) != 0 : is_link(path);
-    out->is_changed = sha256 && !out->is_untouched && (!is_there || !is_as_indexed(path, sha256));
+    out->is_changed =
+        sha256 && !out->is_untouched && (!is_there || !ica_media_file_has_hash(path, sha256));
 }
 
 static enum ica_status hash_companions(const struct ica_photo_set *set, struct ica_copy_facts *out,
@@ -235,7 +229,7 @@ enum ica_status ica_copies_inspect(struct ica_result *result, const char *const 
             image->copy.is_annotated =
                 annotation_time_ns(images[row]) || settings_time_ns(images[row]);
             image->copy.is_in_library = ica_path_check_outside_library(images[row], NULL) != ICA_OK;
-            if (!verifies && image->info.duration_ms) { /* equal fingerprints prove nothing */
+            if (!verifies && !ica_media_hash_is_whole(&image->info)) {
                 image->copy.is_changed = ica_file_hash(images[row], image->sha256, NULL) != ICA_OK;
             } else if (!verifies) { /* a collection has stored this */
                 image->copy.unseen = unseen_in(images[row]);

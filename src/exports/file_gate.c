@@ -45,26 +45,13 @@ enum ica_status ica_gate_admit(const struct ica_file_gate *gate,
 
 enum ica_status ica_gate_read_original(const struct ica_file_gate *gate,
                                        const struct ica_collection_image *image,
-                                       struct ica_buffer *out, struct ica_error *err)
+                                       struct ica_media_file *out, struct ica_error *err)
 {
     struct ica_original_files files = {0};
     enum ica_status status = ica_gate_admit(gate, image, err);
     status =
         status ? status : ica_original_files_open(&files, gate->collections, gate->collection, err);
     status = status ? status : ica_original_files_read_indexed(&files, image, out, err);
-    ica_original_files_close(&files);
-    return status;
-}
-
-enum ica_status ica_gate_open_video(const struct ica_file_gate *gate,
-                                    const struct ica_collection_image *image, struct ica_video *out,
-                                    struct ica_error *err)
-{
-    struct ica_original_files files = {0};
-    enum ica_status status = ica_gate_admit(gate, image, err);
-    status =
-        status ? status : ica_original_files_open(&files, gate->collections, gate->collection, err);
-    status = status ? status : ica_original_files_open_video(&files, image, out, err);
     ica_original_files_close(&files);
     return status;
 }

@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 
 #include "application/collections/collections.h"
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 
 struct ica_file_gate {
     struct ica_collections *collections;
@@ -22,16 +22,12 @@ enum ica_status ica_gate_admit(const struct ica_file_gate *gate,
                                const struct ica_collection_image *image,
                                struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill the empty `out` with the bytes that were indexed. Also fails like reading a file. */
+/* Fill the all-zero `out` with the file that was indexed. Also fails like reading a file. To be
+ * cleared whatever is returned. */
 enum ica_status ica_gate_read_original(const struct ica_file_gate *gate,
                                        const struct ica_collection_image *image,
-                                       struct ica_buffer *out,
+                                       struct ica_media_file *out,
                                        struct ica_error *err) ICA_MUST_CHECK;
-
-/* Open the video that was indexed into the all-zero `out`. To be closed whatever is returned. */
-enum ica_status ica_gate_open_video(const struct ica_file_gate *gate,
-                                    const struct ica_collection_image *image, struct ica_video *out,
-                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Open a file that is not indexed: a video, or a related file of the image or video `owner`. Both
  * paths are absolute, and equal for the video itself. The caller closes `*fd`. */

@@ -3,34 +3,31 @@
 #ifndef ICA_PORTS_PICTURES_H
 #define ICA_PORTS_PICTURES_H
 
-#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/buffer.h"
 #include "base/error.h"
 #include "domain/image/pixels.h"
 #include "domain/image/resize.h"
+#include "ports/media.h"
 
 /* ---- File source ----
  * Reads a run's files again, for steps that need pixels after all images are embedded.
  * Thread-safe. */
 
 struct ica_file_source {
-    /* Append the content of the run's file with the zero-based index `file` to the empty `out`.
+    /* Put the run's file with the zero-based index `file` into the empty `out`.
      * Fails with ICA_ENOTFOUND, ICA_EIO, ICA_ETOOLARGE, ICA_ENOMEM. */
-    enum ica_status (*read)(struct ica_file_source *self, size_t file, struct ica_buffer *out,
+    enum ica_status (*read)(struct ica_file_source *self, size_t file, struct ica_media_file *out,
                             struct ica_error *err);
-
-    /* If that file is a video, which `read` is not for, write its path. NULL: none is. */
-    bool (*find_video)(struct ica_file_source *self, size_t file, char path[PATH_MAX]);
 
     size_t max_file_bytes; /* no file is larger */
 };
 
 static inline enum ica_status ica_file_source_read(struct ica_file_source *self, size_t file,
-                                                   struct ica_buffer *out, struct ica_error *err)
+                                                   struct ica_media_file *out,
+                                                   struct ica_error *err)
 {
     return self->read(self, file, out, err);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Files that a request keeps on disk. */
+#include "application/media/media_file.h"
 #include "http/uploads/file_spool.h"
 
 #include <signal.h>
@@ -14,14 +15,13 @@
 
 static void assert_file(struct ica_file_source *files, size_t file, const void *bytes, size_t size)
 {
-    struct ica_buffer content;
-    ica_buffer_init(&content, files->max_file_bytes);
-    assert_int_equal(ica_file_source_read(files, file, &content, NULL), ICA_OK);
-    assert_int_equal(content.size, size);
+    struct ica_media_file media = ica_media_empty(files->max_file_bytes);
+    assert_int_equal(ica_file_source_read(files, file, &media, NULL), ICA_OK);
+    assert_int_equal(media.content.size, size);
     if (size > 0) {
-        assert_memory_equal(content.data, bytes, size);
+        assert_memory_equal(media.content.data, bytes, size);
     }
-    ica_buffer_clear(&content);
+    ica_media_clear(&media);
 }
 
 static void test_files_come_back(void **state)
@@ -41,13 +41,12 @@ static void test_files_come_back(void **state)
     assert_file(files, 2, large, sizeof large);
     assert_file(files, 0, "first", 5);
     assert_file(files, 1, "", 0);
-    struct ica_buffer content;
-    ica_buffer_init(&content, MAX_FILE_BYTES);
-    assert_int_equal(ica_file_source_read(files, 3, &content, NULL), ICA_ENOTFOUND);
-    ica_buffer_clear(&content);
-    ica_buffer_init(&content, 4);
-    assert_int_equal(ica_file_source_read(files, 0, &content, NULL), ICA_ETOOLARGE);
-    ica_buffer_clear(&content);
+    struct ica_media_file media = ica_media_empty(MAX_FILE_BYTES);
+    assert_int_equal(ica_file_source_read(files, 3, &media, NULL), ICA_ENOTFOUND);
+    ica_media_clear(&media);
+    media = ica_media_empty(4);
+    assert_int_equal(ica_file_source_read(files, 0, &media, NULL), ICA_ETOOLARGE);
+    ica_media_clear(&media);
     ica_file_spool_close(&spool);
 }
 
@@ -108,11 +107,10 @@ static void test_a_full_disk_keeps_what_it_has(void **state)
     assert_int_equal(status, ICA_EIO);
     assert_int_equal(ica_file_spool_add(&spool, "third", 5, NULL), ICA_OK);
     assert_file(ica_file_spool_files(&spool), 0, "first", 5);
-    struct ica_buffer content;
-    ica_buffer_init(&content, MAX_FILE_BYTES);
+    struct ica_media_file media = ica_media_empty(MAX_FILE_BYTES);
     for (size_t file = 1; file < 3; file++) {
         struct ica_error err = {0};
-        assert_int_equal(ica_file_source_read(&spool.base, file, &content, &err), ICA_ENOTFOUND);
+        assert_int_equal(ica_file_source_read(&spool.base, file, &media, &err), ICA_ENOTFOUND);
         assert_non_null(strstr(err.text, "File too large")); /* the system's reason */
     }
     ica_file_spool_close(&spool);

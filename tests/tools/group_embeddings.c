@@ -31,13 +31,13 @@ static const float *row_at(size_t row)
 }
 
 /* An image is a plain colour that encodes its row. */
-static enum ica_status read_image(struct ica_file_source *self, size_t row, struct ica_buffer *out,
-                                  struct ica_error *err)
+static enum ica_status read_image(struct ica_file_source *self, size_t row,
+                                  struct ica_media_file *out, struct ica_error *err)
 {
     char text[48];
     (void)self;
     (void)snprintf(text, sizeof text, "rgb %zu %zu %zu", row >> 16, row >> 8 & 255, row & 255);
-    return ica_buffer_append(out, text, strlen(text), err);
+    return ica_buffer_append(&out->content, text, strlen(text), err);
 }
 
 static enum ica_status look_up(struct ica_embedder *self, size_t n,

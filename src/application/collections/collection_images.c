@@ -14,38 +14,19 @@
 
 enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         const struct ica_collection_image *image,
-                                        struct ica_buffer *out, struct ica_error *err)
+                                        struct ica_media_file *out, struct ica_error *err)
 {
     struct ica_blob_store *blobs = files->config->blobs;
-    return files->folder ? ica_image_folder_read(files->folder, image->path, 0, out, err)
-                         : blobs->ops->read(blobs, image->sha256, out, err);
-}
-
-static bool find_video(const struct ica_original_files *files,
-                       const struct ica_collection_image *image, char path[PATH_MAX])
-{
-    return files->folder && image->info.duration_ms &&
-           snprintf(path, PATH_MAX, "%s/%s", files->folder->path, image->path) < PATH_MAX;
+    *out = ica_media_empty(files->config->max_file_bytes);
+    return files->folder ? ica_media_read_in(files->folder, image->path, out, err)
+                         : blobs->ops->read(blobs, image->sha256, &out->content, err);
 }
 
 static enum ica_status read_source(struct ica_file_source *self, size_t file,
-                                   struct ica_buffer *out, struct ica_error *err)
+                                   struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_original_files *files = (const struct ica_original_files *)self;
     return ica_original_files_read(files, files->images[file], out, err);
-}
-
-static bool find_source_video(struct ica_file_source *self, size_t file, char path[PATH_MAX])
-{
-    const struct ica_original_files *files = (const struct ica_original_files *)self;
-    return find_video(files, files->images[file], path);
-}
-
-static struct ica_file_source source_of(const struct ica_collections_config *config)
-{
-    return (struct ica_file_source){.read = read_source,
-                                    .find_video = find_source_video,
-                                    .max_file_bytes = config->max_file_bytes};
 }
 
 enum ica_status ica_original_files_decode(const struct ica_original_files *files,
@@ -54,80 +35,34 @@ enum ica_status ica_original_files_decode(const struct ica_original_files *files
                                           struct ica_decoded *out, struct ica_error *err)
 {
     const struct ica_engine *engine = files->config->engine;
-    struct ica_original_files one = {source_of(files->config), files->config, files->folder,
-                                     &image};
+    struct ica_media_file media;
     request.crop = engine->embedder->model.crop;
-    return ica_run_file_decode(engine, &one.base, 0, request, out, err);
-}
-
-static bool has_hash(const struct ica_buffer *content, const char *sha256)
-{
-    struct ica_sha256 hash;
-    char text[ICA_SHA256_TEXT_SIZE];
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, ica_buffer_text(content), content->size);
-    ica_sha256_text(&hash, text);
-    return strcmp(text, sha256) == 0;
+    enum ica_status status = ica_original_files_read(files, image, &media, err);
+    status = status ? status : ica_media_decode(engine, &media, request, out, err);
+    ica_media_clear(&media);
+    return status;
 }
 
 enum ica_status ica_original_files_read_indexed(const struct ica_original_files *files,
                                                 const struct ica_collection_image *image,
-                                                struct ica_buffer *out, struct ica_error *err)
+                                                struct ica_media_file *out, struct ica_error *err)
 {
     enum ica_status status = ica_original_files_read(files, image, out, err);
-    /* The messages of these two errors would describe the target of a link. */
-    bool is_other = status == ICA_ETOOLARGE || status == ICA_EINVALID;
-    return files->folder && (is_other || (!status && !has_hash(out, image->sha256)))
+    /* The messages of these errors would describe the target of a link. */
+    bool is_other = status == ICA_ETOOLARGE || status == ICA_EINVALID || status == ICA_ECORRUPT;
+    return files->folder && (is_other || (!status && !ica_media_has_hash(out, image->sha256)))
                ? ica_error_set(err, ICA_ENOTFOUND, HAS_CHANGED)
                : status;
-}
-
-static enum ica_status read_picture(const struct ica_original_files *files,
-                                    const struct ica_collection_image *image, uint32_t side,
-                                    struct ica_pixels *out, struct ica_error *err)
-{
-    struct ica_decoded decoded = {0};
-    struct ica_buffer file;
-    ica_buffer_init(&file, files->config->max_file_bytes);
-    enum ica_status status = ica_original_files_read_indexed(files, image, &file, err);
-    const struct ica_decode_request request = {
-        .bytes = file.data,
-        .size_bytes = file.size,
-        .crop = files->config->engine->embedder->model.crop,
-        .thumbnail_side = side < ICA_MAX_THUMBNAIL_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
-        .thumbnail_is_cut = side > ICA_MAX_THUMBNAIL_SIDE};
-    status = status ? status
-                    : ica_decoder_decode(files->config->engine->decoder, &request, &decoded, err);
-    *out = decoded.thumbnail;
-    decoded.thumbnail = (struct ica_pixels){0};
-    ica_decoded_clear(&decoded);
-    ica_buffer_clear(&file);
-    return status;
-}
-
-enum ica_status ica_original_files_open_video(const struct ica_original_files *files,
-                                              const struct ica_collection_image *image,
-                                              struct ica_video *out, struct ica_error *err)
-{
-    char path[PATH_MAX];
-    bool is_same = find_video(files, image, path) && !ica_video_open(out, path, NULL) &&
-                   strcmp(out->fingerprint, image->sha256) == 0;
-    out->path = out->path ? image->path : NULL;
-    return is_same ? ICA_OK : ica_error_set(err, ICA_ENOTFOUND, HAS_CHANGED);
 }
 
 enum ica_status ica_original_files_frames(const struct ica_original_files *files,
                                           const struct ica_collection_image *image, uint32_t side,
                                           struct ica_storyboard *out, struct ica_error *err)
 {
-    if (!image->info.duration_ms) {
-        return read_picture(files, image, side, &out->frames[out->n++].pixels, err);
-    }
-    struct ica_video video = {0};
-    enum ica_status status = ica_original_files_open_video(files, image, &video, err);
-    status = status ? status
-                    : ica_video_storyboard(files->config->engine->videos, &video, side, out, err);
-    ica_video_close(&video);
+    struct ica_media_file media;
+    enum ica_status status = ica_original_files_read_indexed(files, image, &media, err);
+    status = status ? status : ica_media_frames(files->config->engine, &media, side, out, err);
+    ica_media_clear(&media);
     return status;
 }
 
@@ -137,14 +72,15 @@ enum ica_status ica_original_files_open(struct ica_original_files *files,
                                         struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    *files = (struct ica_original_files){.base = source_of(config), .config = config};
+    *files = (struct ica_original_files){
+        .base = {.read = read_source, .max_file_bytes = config->max_file_bytes}, .config = config};
     return *collection->folder
                ? config->open_folder(config->context, collection->folder, &files->folder, err)
                : ICA_OK;
 }
 
 static enum ica_status read_indexed_source(struct ica_file_source *self, size_t file,
-                                           struct ica_buffer *out, struct ica_error *err)
+                                           struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_original_files *files = (const struct ica_original_files *)self;
     return ica_original_files_read_indexed(files, files->images[file], out, err);

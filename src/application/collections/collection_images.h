@@ -4,7 +4,7 @@
 #define ICA_APPLICATION_COLLECTIONS_COLLECTION_IMAGES_H
 
 #include "application/collections/collections.h"
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "ports/blob_store.h"
 #include "ports/pictures.h"
 
@@ -30,14 +30,14 @@ void ica_original_files_open_indexed(struct ica_original_files *files,
                                      const struct ica_collection *collection,
                                      const struct ica_collection_image *const images[]);
 
-/* Append the content of a photo's file to `out`. ICA_ENOTFOUND, ICA_EDENIED, ICA_EIO,
- * ICA_ETOOLARGE, ICA_ENOMEM. */
+/* Read an image's file into the all-zero `out`. Fails like ica_media_read(). To be cleared whatever
+ * is returned. */
 enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         const struct ica_collection_image *image,
-                                        struct ica_buffer *out,
+                                        struct ica_media_file *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read an image's file and decode it. The request gets its bytes and the model's crop. `out` starts
+/* Read an image's file and decode it. The request gets the model's crop. `out` starts
  * all zero, and is to be cleared whatever is returned. */
 enum ica_status ica_original_files_decode(const struct ica_original_files *files,
                                           const struct ica_collection_image *image,
@@ -45,23 +45,14 @@ enum ica_status ica_original_files_decode(const struct ica_original_files *files
                                           struct ica_decoded *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Like ica_original_files_read() into an empty buffer, but ICA_ENOTFOUND unless the file still has
+/* Like ica_original_files_read(), but ICA_ENOTFOUND unless the file still has
  * the bytes that were indexed. */
 enum ica_status ica_original_files_read_indexed(const struct ica_original_files *files,
                                                 const struct ica_collection_image *image,
-                                                struct ica_buffer *out,
+                                                struct ica_media_file *out,
                                                 struct ica_error *err) ICA_MUST_CHECK;
 
-/* Open a video's file into the all-zero `out`; ICA_ENOTFOUND unless it is the one that was indexed.
- * To be closed whatever is returned. */
-enum ica_status ica_original_files_open_video(const struct ica_original_files *files,
-                                              const struct ica_collection_image *image,
-                                              struct ica_video *out,
-                                              struct ica_error *err) ICA_MUST_CHECK;
-
-/* Fill the empty `out` with the frames of a video or the one picture of a photo, of up to `side`
- * pixels, if the file is as it was indexed. With a `side` beyond ICA_MAX_THUMBNAIL_SIDE, elongated
- * photos get ica_cut_thumbnail_side(). To be cleared whatever is returned. */
+/* Like ica_media_frames(), if the file is as it was indexed. */
 enum ica_status ica_original_files_frames(const struct ica_original_files *files,
                                           const struct ica_collection_image *image, uint32_t side,
                                           struct ica_storyboard *out,

@@ -135,7 +135,7 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
 }
 
 static enum ica_status read_no_file(struct ica_file_source *self, size_t source,
-                                    struct ica_buffer *out, struct ica_error *err)
+                                    struct ica_media_file *out, struct ica_error *err)
 {
     (void)self;
     (void)source;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "application/ingest/image_content.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "ports/codec.h"
 
@@ -61,16 +62,16 @@ static enum ica_status add_cached(const struct embedding *embedding,
 }
 
 static enum ica_status read_content(const struct ica_batch *batch,
-                                    const struct ica_batch_item *item, struct ica_buffer *content,
+                                    const struct ica_batch_item *item, struct ica_media_file *media,
                                     struct ica_error *err)
 {
     const struct ica_folder_file *file = item->file;
-    ica_buffer_init(content, file ? batch->folder->max_file_bytes : batch->max_upload_bytes);
+    *media = ica_media_empty(file ? batch->folder->max_file_bytes : batch->max_upload_bytes);
     if (!file) {
-        return batch->blobs->ops->read(batch->blobs, item->sha256, content, err);
+        return batch->blobs->ops->read(batch->blobs, item->sha256, &media->content, err);
     }
     return file->failure ? ica_error_set(err, file->failure->status, "%s", file->failure->text)
-                         : ica_image_folder_read(batch->folder, file->path, 0, content, err);
+                         : ica_media_read_in(batch->folder, file->path, media, err);
 }
 
 static void read_ahead(struct embedding *embedding, const struct ica_batch_item *item)
@@ -91,29 +92,19 @@ static enum ica_status add_content(struct embedding *embedding, struct ica_batch
     const struct ica_batch_item *item = result->item;
     const char *name = item->file ? item->file->path : item->name;
     struct ica_error failure = {0};
-    struct ica_buffer content;
+    struct ica_media_file media;
     read_ahead(embedding, item);
-    failure.status = read_content(embedding->batch, item, &content, &failure);
+    failure.status = read_content(embedding->batch, item, &media, &failure);
     if (failure.status == ICA_EBUSY && !item->file) { /* an outage, not this image's fault */
-        ica_buffer_clear(&content);
+        ica_media_clear(&media);
         return ica_error_set(err, failure.status, "%s", failure.text);
     }
-    result->outcome = failure.status ? ICA_BATCH_UNREADABLE : ICA_BATCH_FAILED;
-    enum ica_status status = failure.status
-                                 ? ica_run_reject(embedding->run, name, strlen(name), &failure, err)
-                                 : ica_run_add(embedding->run, name, strlen(name), &content, err);
-    ica_buffer_clear(&content);
-    return status;
-}
-
-static enum ica_status add_video(const struct embedding *embedding,
-                                 const struct ica_folder_file *file, struct ica_error *err)
-{
-    char *path = ica_file_path(embedding->batch->folder->path, file->path);
+    bool is_unreadable = failure.status && !(item->file && failure.status == ICA_ECORRUPT);
+    result->outcome = is_unreadable ? ICA_BATCH_UNREADABLE : ICA_BATCH_FAILED;
     enum ica_status status =
-        path ? ica_run_add_video(embedding->run, file->path, strlen(file->path), path, err)
-             : ica_error_nomem(err, "a path");
-    free(path);
+        failure.status ? ica_run_reject(embedding->run, name, strlen(name), &failure, err)
+                       : ica_run_add_media(embedding->run, name, strlen(name), &media, err);
+    ica_media_clear(&media);
     return status;
 }
 
@@ -123,8 +114,7 @@ static enum ica_status add_item(struct embedding *embedding, const struct ica_ba
     const struct ica_batch *batch = embedding->batch;
     const struct ica_folder_file *file = item->file;
     struct ica_batch_result other = {.item = item, .outcome = ICA_BATCH_NO_IMAGE};
-    bool is_video = batch->reads_videos && file && file->is_video && !file->failure;
-    if (file && !is_video &&
+    if (file && !(batch->reads_videos && file->is_video) &&
         ica_file_is_no_image(batch->engine, batch->folder, file, &other.format)) {
         return batch->sink(batch->context, &other, err);
     }
@@ -133,10 +123,7 @@ static enum ica_status add_item(struct embedding *embedding, const struct ica_ba
     result->item = item;
     enum ica_status status =
         file && !file->failure ? add_cached(embedding, file, &is_added, err) : ICA_OK;
-    if (status || is_added) {
-        return status;
-    }
-    return is_video ? add_video(embedding, file, err) : add_content(embedding, result, err);
+    return status || is_added ? status : add_content(embedding, result, err);
 }
 
 static enum ica_status forward_result(void *context, const struct ica_run_finding *finding,
@@ -151,13 +138,6 @@ static enum ica_status forward_result(void *context, const struct ica_run_findin
         result.siglip = finding->siglip;
     } else {
         result.failure = finding->failure;
-    }
-    if (!finding->features && result.item->file && result.item->file->is_video) {
-        /* A worker reads a video, so only the status tells whether the file could be opened. */
-        enum ica_status why = finding->failure->status;
-        bool is_opened = why == ICA_ECORRUPT || why == ICA_ETOOLARGE || why == ICA_EUNAVAILABLE;
-        result.outcome =
-            is_opened || ica_batch_failure_is_fatal(why) ? ICA_BATCH_FAILED : ICA_BATCH_UNREADABLE;
     }
     return embedding->batch->sink(embedding->batch->context, &result, err);
 }

@@ -159,7 +159,7 @@ static void forget_next(struct ica_run *run, bool frees)
 
 /* Append an item for `name`; its bytes, if any, move out of `file`. */
 static enum ica_status append(struct ica_run *run, const char *name, size_t name_size,
-                              struct ica_buffer *file, struct ica_run_item **out,
+                              struct ica_media_file *file, struct ica_run_item **out,
                               struct ica_error *err)
 {
     if (run->n_items >= run->options.max_images) {
@@ -211,7 +211,7 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err)
 static enum ica_status submit(struct ica_run *run, struct ica_run_item *item, struct ica_error *err)
 {
     if (run->options.max_waiting_bytes) {
-        item->task.cost = sizeof *item + item->file.capacity;
+        item->task.cost = sizeof *item + item->file.content.capacity;
     }
     item->task.is_background = run->options.is_background;
     bool queued = false;
@@ -224,33 +224,28 @@ static enum ica_status submit(struct ica_run *run, struct ica_run_item *item, st
     return ICA_OK;
 }
 
-enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
-                            struct ica_buffer *file, struct ica_error *err)
+enum ica_status ica_run_add_media(struct ica_run *run, const char *name, size_t name_size,
+                                  struct ica_media_file *media, struct ica_error *err)
 {
     struct ica_run_item *item = NULL;
-    enum ica_status status = append(run, name, name_size, file, &item, err);
+    enum ica_status status = append(run, name, name_size, media, &item, err);
     return status ? status : submit(run, item, err);
 }
 
-enum ica_status ica_run_add_video(struct ica_run *run, const char *name, size_t name_size,
-                                  const char *path, struct ica_error *err)
+enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
+                            struct ica_buffer *file, struct ica_error *err)
 {
-    struct ica_run_item *item = NULL;
-    enum ica_status status = append(run, name, name_size, &(struct ica_buffer){0}, &item, err);
-    if (status) {
-        return status;
-    }
-    item->video_path = ica_text_copy(path);
-    return item->video_path ? submit(run, item, err) : ica_error_nomem(err, "a path");
+    struct ica_media_file media = {.content = *file};
+    enum ica_status status = ica_run_add_media(run, name, name_size, &media, err);
+    *file = media.content;
+    return status;
 }
 
 /* Append an item that no worker needs to look at. */
 static enum ica_status append_done(struct ica_run *run, const char *name, size_t name_size,
                                    struct ica_run_item **out, struct ica_error *err)
 {
-    struct ica_buffer nothing;
-    ica_buffer_init(&nothing, 0);
-    enum ica_status status = append(run, name, name_size, &nothing, out, err);
+    enum ica_status status = append(run, name, name_size, &(struct ica_media_file){0}, out, err);
     if (!status) {
         atomic_fetch_add(&run->context.n_decoded, 1);
         atomic_fetch_add(&run->context.n_done, 1);

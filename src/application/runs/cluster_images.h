@@ -35,6 +35,7 @@
 #include "ports/embedder.h"
 #include "ports/executor.h"
 #include "ports/feature_cache.h"
+#include "ports/media.h"
 #include "ports/pictures.h"
 #include "ports/vector_cache.h"
 #include "ports/video_reader.h"
@@ -140,7 +141,7 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
                                           struct ica_describer **describer,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read a file of `files`, photo or video, and decode it like ica_decoder_decode(). */
+/* Read a file of `files`, and decode it like ica_media_decode(). */
 enum ica_status ica_run_file_decode(const struct ica_engine *engine, struct ica_file_source *files,
                                     size_t file, struct ica_decode_request request,
                                     struct ica_decoded *out, struct ica_error *err) ICA_MUST_CHECK;
@@ -183,9 +184,10 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err) I
 enum ica_status ica_run_add(struct ica_run *run, const char *name, size_t name_size,
                             struct ica_buffer *file, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Like ica_run_add(), for the video at `path`, which a worker opens. */
-enum ica_status ica_run_add_video(struct ica_run *run, const char *name, size_t name_size,
-                                  const char *path, struct ica_error *err) ICA_MUST_CHECK;
+/* Like ica_run_add(), for a file of any kind, which is moved out of `*media`. */
+enum ica_status ica_run_add_media(struct ica_run *run, const char *name, size_t name_size,
+                                  struct ica_media_file *media,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add a file from the feature cache; `*known` says whether it was there. On a miss, the next call
  * must be ica_run_add() with its content, which fills the cache. Fails like ica_run_add(). */

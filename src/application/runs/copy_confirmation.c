@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/media/media_file.h"
 #include "base/memory.h"
 #include "domain/best_copy.h"
 #include "domain/image/embedded_preview.h"
@@ -48,11 +49,10 @@ static void run_check(void *context, size_t i)
     struct check *check = &batch->checks[i];
     struct ica_decoded main_image = {0};
     struct ica_decoded usual = {0};
-    struct ica_buffer file;
-    ica_buffer_init(&file, batch->files->max_file_bytes);
+    struct ica_media_file file = ica_media_empty(batch->files->max_file_bytes);
     if (!ica_file_source_read(batch->files, check->image->source, &file, NULL) &&
-        decode(batch->engine, &file, false, &usual) &&
-        (!usual.is_from_preview || decode(batch->engine, &file, true, &main_image))) {
+        decode(batch->engine, &file.content, false, &usual) &&
+        (!usual.is_from_preview || decode(batch->engine, &file.content, true, &main_image))) {
         check->image->sharpness =
             ica_sharpness(usual.is_from_preview ? &main_image.model : &usual.model);
         check->is_confirmed =
@@ -60,7 +60,7 @@ static void run_check(void *context, size_t i)
     }
     ica_decoded_clear(&main_image);
     ica_decoded_clear(&usual);
-    ica_buffer_clear(&file);
+    ica_media_clear(&file);
 }
 
 /* Identical files need no check, and neither do the frames of a burst: none of them is removed, and

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/media/media_file.h"
 #include "application/models/embed_picture.h"
-#include "application/videos/video_file.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
@@ -117,17 +117,10 @@ static void choose_thumbnail(const struct ica_run_context *context,
 }
 
 /* A file can change and keep its size and time: cached features count only if the hash matches. */
-static void hash_file(struct ica_run_item *item, const struct ica_video *video)
+static enum ica_status hash_file(struct ica_run_item *item)
 {
-    char sha256[ICA_SHA256_TEXT_SIZE];
-    if (video->path) {
-        memcpy(sha256, video->fingerprint, sizeof sha256);
-    } else {
-        struct ica_sha256 hash;
-        ica_sha256_init(&hash);
-        ica_sha256_add(&hash, item->file.data, item->file.size);
-        ica_sha256_text(&hash, sha256);
-    }
+    char sha256[ICA_SHA256_TEXT_SIZE] = "";
+    enum ica_status status = ica_media_hash(&item->file, sha256, &item->error);
     if (item->features && strcmp(sha256, item->image.sha256) != 0) {
         free(item->features);
         free(item->image.notes);
@@ -137,15 +130,13 @@ static void hash_file(struct ica_run_item *item, const struct ica_video *video)
         ica_miniature_clear(&item->miniature);
     }
     memcpy(item->image.sha256, sha256, sizeof sha256);
+    return status;
 }
 
-static enum ica_status decode(struct ica_run_item *item, const struct ica_video *video,
-                              struct ica_decoded *decoded)
+static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *decoded)
 {
     const struct ica_engine *engine = &item->context->engine;
     struct ica_decode_request request = {
-        .bytes = item->file.data,
-        .size_bytes = item->file.size,
         .crop = engine->embedder->model.crop,
         .exact = item->context->exact_pixels,
         .miniature_pixels = item->features      ? 0
@@ -158,11 +149,9 @@ static enum ica_status decode(struct ica_run_item *item, const struct ica_video 
     if (item->keeps_picture || atomic_load(&item->context->feeds_siglip)) {
         request.second_crop = ica_second_embedder_model(engine->siglip)->crop;
     }
-    enum ica_status status =
-        video->path ? ica_video_decode(engine->videos, video, &request, decoded, &item->error)
-                    : ica_decoder_decode(engine->decoder, &request, decoded, &item->error);
-    item->image.file_bytes = video->path ? video->size_bytes : item->file.size;
-    ica_buffer_clear(&item->file);
+    enum ica_status status = ica_media_decode(engine, &item->file, request, decoded, &item->error);
+    item->image.file_bytes = ica_media_size(&item->file);
+    ica_media_clear(&item->file);
     if (!status && decoded->thumbnail.samples) {
         status = engine->encoder->encode(&decoded->thumbnail, &item->image.thumbnail, &item->error);
     }
@@ -190,14 +179,10 @@ static void remember(const struct ica_run_item *item, const struct ica_miniature
 static enum ica_status process(struct ica_run_item *item)
 {
     struct ica_decoded decoded = {0};
-    struct ica_video video = {0};
-    enum ica_status status =
-        item->video_path ? ica_video_open(&video, item->video_path, &item->error) : ICA_OK;
-    hash_file(item, &video);
+    enum ica_status status = hash_file(item);
     bool is_cached = item->features != NULL;
-    status = status ? status : decode(item, &video, &decoded);
+    status = status ? status : decode(item, &decoded);
     atomic_fetch_add(&item->context->n_decoded, 1);
-    ica_video_close(&video);
     if (!status && !is_cached) {
         item->image.info = decoded.info;
         item->image.quality = decoded.quality;
@@ -232,17 +217,15 @@ static enum ica_status assess_only(struct ica_run_item *item)
 {
     const struct ica_engine *engine = &item->context->engine;
     const struct ica_decode_request request = {
-        .bytes = item->file.data,
-        .size_bytes = item->file.size,
         .crop = {.short_side = ica_crop_decoded_side(engine->embedder->model.crop), .size = 1},
         .assesses_quality = true,
     };
     struct ica_decoded decoded = {0};
-    enum ica_status status = ica_decoder_decode(engine->decoder, &request, &decoded, &item->error);
+    enum ica_status status = ica_media_decode(engine, &item->file, request, &decoded, &item->error);
     item->image.info = decoded.info;
     item->image.quality = decoded.quality;
     ica_decoded_clear(&decoded);
-    ica_buffer_clear(&item->file);
+    ica_media_clear(&item->file);
     atomic_fetch_add(&item->context->n_decoded, 1);
     return status;
 }
@@ -254,13 +237,13 @@ static void run(void *argument)
     item->error.status = atomic_load(&item->context->cancelled) ? ICA_ECANCELLED
                          : item->context->skips_embedding       ? assess_only(item)
                                                                 : process(item);
-    count_bytes(item, bytes_kept(item) + item->file.capacity);
+    count_bytes(item, bytes_kept(item) + item->file.content.capacity);
     atomic_fetch_add(&item->context->n_done, 1);
     atomic_store(&item->is_done, true); /* it may be freed from here on */
 }
 
 struct ica_run_item *ica_run_item_new(struct ica_run_context *context, char *id,
-                                      struct ica_buffer *file)
+                                      struct ica_media_file *file)
 {
     struct ica_run_item *item = calloc(1, sizeof *item);
     if (!item) {
@@ -270,8 +253,9 @@ struct ica_run_item *ica_run_item_new(struct ica_run_context *context, char *id,
     item->task = (struct ica_task){.run = run, .argument = item, .cost = 1};
     item->image.id = id;
     ica_buffer_init(&item->image.thumbnail, MAX_THUMBNAIL_BYTES);
-    ica_buffer_move(&item->file, file);
-    count_bytes(item, bytes_kept(item) + item->file.capacity);
+    item->file = *file;
+    *file = ica_media_empty(file->content.max_bytes);
+    count_bytes(item, bytes_kept(item) + item->file.content.capacity);
     return item;
 }
 
@@ -297,9 +281,8 @@ void ica_run_item_free(struct ica_run_item *item)
 {
     if (item) {
         count_bytes(item, 0);
-        ica_buffer_clear(&item->file);
+        ica_media_clear(&item->file);
         ica_buffer_clear(&item->image.thumbnail);
-        free(item->video_path);
         free(item->image.id);
         free(item->image.path_bytes);
         free(item->image.notes);

@@ -39,10 +39,9 @@ struct ica_kept_picture {
 /* Made by the run's thread; between queueing and the end of its task it belongs to one worker. */
 struct ica_run_item {
     struct ica_run_context *context;
-    struct ica_task task;   /* decode and embed */
-    struct ica_buffer file; /* empty once decoded */
-    char *video_path;       /* owned; NULL for a photo. A video is not in `file`. */
-    size_t n_bytes;         /* this item's share of the context's `n_bytes` */
+    struct ica_task task;       /* decode and embed */
+    struct ica_media_file file; /* empty once decoded */
+    size_t n_bytes;             /* this item's share of the context's `n_bytes` */
     bool keeps_picture;
     /* Result */
     struct ica_kept_picture picture;
@@ -64,7 +63,7 @@ bool ica_wants_thumbnails(const struct ica_run_context *context);
 /* Create an item that takes ownership of `id` and the content of `file`. If out of memory, returns
  * NULL and takes nothing. */
 struct ica_run_item *ica_run_item_new(struct ica_run_context *context, char *id,
-                                      struct ica_buffer *file);
+                                      struct ica_media_file *file);
 
 /* Put what is known of a processed item into `*out`, borrowed; false if it could not be read. */
 bool ica_run_item_features(const struct ica_run_item *item, struct ica_image_features *out);

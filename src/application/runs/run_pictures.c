@@ -2,7 +2,7 @@
 /* The pictures port over the files of a run. */
 #include "application/runs/run_steps.h"
 
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "base/buffer.h"
 
 /* A decoder always makes the picture for a model; where only the other one is wanted, this. */
@@ -12,21 +12,10 @@ enum ica_status ica_run_file_decode(const struct ica_engine *engine, struct ica_
                                     size_t file, struct ica_decode_request request,
                                     struct ica_decoded *out, struct ica_error *err)
 {
-    char path[PATH_MAX];
-    if (files->find_video && files->find_video(files, file, path)) {
-        struct ica_video video = {0};
-        enum ica_status status = ica_video_open(&video, path, err);
-        status = status ? status : ica_video_decode(engine->videos, &video, &request, out, err);
-        ica_video_close(&video);
-        return status;
-    }
-    struct ica_buffer content;
-    ica_buffer_init(&content, files->max_file_bytes);
-    enum ica_status status = ica_file_source_read(files, file, &content, err);
-    request.bytes = content.data;
-    request.size_bytes = content.size;
-    status = status ? status : ica_decoder_decode(engine->decoder, &request, out, err);
-    ica_buffer_clear(&content);
+    struct ica_media_file media = ica_media_empty(files->max_file_bytes);
+    enum ica_status status = ica_file_source_read(files, file, &media, err);
+    status = status ? status : ica_media_decode(engine, &media, request, out, err);
+    ica_media_clear(&media);
     return status;
 }
 

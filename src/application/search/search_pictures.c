@@ -21,23 +21,17 @@ static void paint(void *context, size_t i)
     const struct painting *painting = context;
     struct ica_buffer *jpeg = &painting->jpegs[painting->first + i];
     struct ica_decoded decoded = {0};
-    struct ica_buffer content;
-    ica_buffer_init(&content, painting->files->max_file_bytes);
-    if (ica_file_source_read(painting->files, painting->first + i, &content, NULL) == ICA_OK) {
-        const struct ica_decode_request request = {
-            .bytes = content.data,
-            .size_bytes = content.size,
-            .crop = painting->engine->embedder->model.crop,
-            .thumbnail_side = painting->side,
-            .thumbnail_is_cut = true,
-        };
-        if (ica_decoder_decode(painting->engine->decoder, &request, &decoded, NULL) == ICA_OK &&
-            painting->engine->encoder->encode(&decoded.thumbnail, jpeg, NULL)) {
-            ica_buffer_clear(jpeg);
-        }
+    const struct ica_decode_request request = {
+        .crop = painting->engine->embedder->model.crop,
+        .thumbnail_side = painting->side,
+        .thumbnail_is_cut = true,
+    };
+    if (!ica_run_file_decode(painting->engine, painting->files, painting->first + i, request,
+                             &decoded, NULL) &&
+        painting->engine->encoder->encode(&decoded.thumbnail, jpeg, NULL)) {
+        ica_buffer_clear(jpeg);
     }
     ica_decoded_clear(&decoded);
-    ica_buffer_clear(&content);
 }
 
 enum ica_status ica_search_pictures_make(struct ica_buffer jpegs[], size_t n,

@@ -6,7 +6,7 @@
 #include "application/collections/analysis/analysis.h"
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/maintenance.h"
-#include "application/videos/collection_videos.h"
+#include "application/media/collection_videos.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"

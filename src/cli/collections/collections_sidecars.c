@@ -10,7 +10,7 @@
 #include <strings.h>
 #include <unistd.h>
 
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/scratch.h"
@@ -122,20 +122,15 @@ static enum ica_status read_local_photo(const struct ica_collection *collection,
                                         const struct ica_collection_image *image,
                                         struct ica_buffer *out, struct ica_error *err)
 {
-    char found[ICA_SHA256_TEXT_SIZE];
-    struct ica_sha256 hash;
+    struct ica_media_file media = ica_media_empty(out->max_bytes);
     char *path = ica_file_path(collection->folder, image->path);
-    enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
-    if (image->info.duration_ms) { /* its own XMP is not read, so `out` stays empty */
-        status = status ? status : ica_video_fingerprint(path, found, err);
-    } else {
-        status = status ? status : ica_file_read(path, out, err);
-        ica_sha256_init(&hash);
-        ica_sha256_add(&hash, ica_buffer_text(out), out->size);
-        ica_sha256_text(&hash, found);
-    }
+    enum ica_status status =
+        path ? ica_media_read(path, &media, err) : ica_error_nomem(err, "a path");
+    bool is_same = !status && ica_media_has_hash(&media, image->sha256);
+    ica_buffer_move(out, &media.content);
+    ica_media_clear(&media);
     free(path);
-    return status || strcmp(found, image->sha256) == 0
+    return status || is_same
                ? status
                : ica_error_set(err, ICA_ECONFLICT,
                                "It has changed since the last update: run `image-cluster-ai "

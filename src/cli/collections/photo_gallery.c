@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cli/collections/photo_gallery.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
+#include "application/media/collection_videos.h"
 #include "application/runs/gallery_pictures.h"
-#include "application/videos/collection_videos.h"
 #include "base/file_io.h"
 #include "cli/cluster_output.h"
 #include "cli/console.h"

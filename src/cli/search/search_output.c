@@ -74,11 +74,11 @@ static enum ica_status check_format(const struct ica_search_output *output,
 }
 
 /* The file source: hits are read where they are. */
-static enum ica_status read_hit(struct ica_file_source *self, size_t file, struct ica_buffer *out,
-                                struct ica_error *err)
+static enum ica_status read_hit(struct ica_file_source *self, size_t file,
+                                struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_search_output *output = (const struct ica_search_output *)self;
-    return ica_file_read(output->paths[file], out, err);
+    return ica_file_read(output->paths[file], &out->content, err);
 }
 
 enum ica_status ica_search_output_prepare(struct ica_search_output *output,

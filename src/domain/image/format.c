@@ -83,6 +83,13 @@ static const struct signature {
     size_t size;
     const char *bytes;
 } signatures[] = {
+    /* The usual formats of photos, which some exports give a video's suffix. */
+    MAGIC("jpeg", 0, "\xff\xd8\xff"),
+    MAGIC("png", 0, "\x89PNG\r\n\x1a\n"),
+    MAGIC("gif", 0, "GIF89a"),
+    MAGIC("webp", 8, "WEBPVP8"),
+    MAGIC("heic", 4, "ftypheic"),
+    /* The others. */
     MAGIC("jxl", 0, "\xff\x0a"),
     MAGIC("jxl", 4, "JXL \r\n\x87\n"),
     MAGIC("svg", 0, "<svg"),
@@ -203,6 +210,12 @@ const struct ica_format *ica_format_unread(const char *path, const uint8_t *head
 {
     const struct ica_format *by_name = ica_format_by_suffix(path);
     return by_name && by_name->use != ICA_FORMAT_READ ? by_name : by_content(head, size);
+}
+
+bool ica_is_photo_content(const uint8_t *head, size_t size)
+{
+    const struct ica_format *format = by_content(head, size);
+    return format && format->use == ICA_FORMAT_READ;
 }
 
 /* An MPEG transport stream has no header, but a sync byte in each packet. */

@@ -55,6 +55,9 @@ bool ica_is_ambiguous_video_name(const char *path);
  * by its first `size` bytes at `head`. NULL if it is neither image nor video. */
 const struct ica_format *ica_format_unread(const char *path, const uint8_t *head, size_t size);
 
+/* Whether a file that begins with these bytes is in one of the usual formats of photos. */
+bool ica_is_photo_content(const uint8_t *head, size_t size);
+
 #define ICA_VIDEO_SNIFF_BYTES 400
 
 /* Whether a file that begins with these bytes is a video. */

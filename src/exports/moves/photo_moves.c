@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "application/collections/derived/clean_up.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "exports/companions.h"
@@ -112,7 +113,8 @@ static enum ica_status check_pair(const struct mover *mover, struct ica_spare_ph
                              image_of(mover, spare.keeper)->path);
     }
     const struct ica_collection_image *kept = image_of(mover, spare.keeper);
-    if (kept->info.duration_ms && strcmp(kept->sha256, image_of(mover, spare.image)->sha256) == 0 &&
+    if (!ica_media_hash_is_whole(&kept->info) &&
+        strcmp(kept->sha256, image_of(mover, spare.image)->sha256) == 0 &&
         !ica_files_have_same_bytes(mover->paths[spare.image], mover->paths[spare.keeper])) {
         return ica_error_set(err, ICA_ECONFLICT,
                              "It is not identical to %.300s, which is kept in its place.",

@@ -8,7 +8,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
 #include "application/jobs/maintenance.h"
-#include "application/videos/collection_videos.h"
+#include "application/media/collection_videos.h"
 #include "http/access/caller.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"

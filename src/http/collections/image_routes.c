@@ -6,8 +6,8 @@
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
+#include "application/media/collection_videos.h"
 #include "application/runs/grouping_options.h"
-#include "application/videos/collection_videos.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "exports/file_gate.h"
@@ -405,9 +405,8 @@ static const char *media_type(const char *format)
 
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 {
-    struct ica_collections *collections = request->service->config.collections;
     struct image_file file;
-    struct ica_buffer content;
+    struct ica_media_file media = {0};
     struct ica_error error = {0};
     struct ica_collection_queries *queries =
         find_file(request, ica_http_path_number(request, "image"), &file);
@@ -420,21 +419,14 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     if (is_not_modified(request, of)) {
         return ica_http_reply_unchanged_size(request, of->size_bytes);
     }
-    if (of->info.duration_ms) {
-        struct ica_video video = {0};
-        if (!ica_gate_open_video(&file.gate, of, &video, &error)) {
-            return ica_http_reply_file(request, video.fd, video.size_bytes, type);
-        }
-        ica_video_close(&video);
+    if (ica_gate_read_original(&file.gate, of, &media, &error)) {
+        ica_media_clear(&media);
         return ica_http_reply_collection_failure(request, &error);
     }
-    ica_buffer_init(&content, ica_collections_config(collections)->max_file_bytes);
-    enum ica_status status = ica_gate_read_original(&file.gate, of, &content, &error);
-    if (status) {
-        ica_buffer_clear(&content);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return reply_bytes(request, &content, type);
+    bool is_open = media.path != NULL;
+    free(media.path); /* the reply takes over the rest */
+    return is_open ? ica_http_reply_file(request, media.fd, media.file_bytes, type)
+                   : reply_bytes(request, &media.content, type);
 }
 
 enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)

@@ -11,8 +11,8 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 
-static enum ica_status read_file(struct ica_file_source *self, size_t file, struct ica_buffer *out,
-                                 struct ica_error *err)
+static enum ica_status read_file(struct ica_file_source *self, size_t file,
+                                 struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_file_spool *spool = (const struct ica_file_spool *)self;
     if (file >= spool->n) {
@@ -30,7 +30,7 @@ static enum ica_status read_file(struct ica_file_source *self, size_t file, stru
             return ica_error_set(err, ICA_EIO, "Cannot read the uploaded file back.");
         }
         if (got > 0) {
-            status = ica_buffer_append(out, chunk, (size_t)got, err);
+            status = ica_buffer_append(&out->content, chunk, (size_t)got, err);
             at += got;
         }
     }

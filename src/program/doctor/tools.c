@@ -5,7 +5,7 @@
 
 #include "adapters/analysers/tesseract/tesseract_analyser.h"
 #include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/helper.h"
 #include "program/doctor/checks.h"
@@ -18,13 +18,14 @@
 
 static enum ica_status decode_clip(const char *path, struct ica_error *err)
 {
-    struct ica_video video = {0};
+    const struct ica_engine engine = {.videos = &ica_ffmpeg_reader};
+    struct ica_media_file video = {0};
     struct ica_storyboard board = {0};
-    enum ica_status status = ica_video_open(&video, path, err);
+    enum ica_status status = ica_media_read(path, &video, err);
     status = status ? ica_error_prefix(err, status, "%s: ", path)
-                    : ica_video_storyboard(&ica_ffmpeg_reader, &video, FRAME_SIDE, &board, err);
+                    : ica_media_frames(&engine, &video, FRAME_SIDE, &board, err);
     ica_storyboard_clear(&board);
-    ica_video_close(&video);
+    ica_media_clear(&video);
     return status;
 }
 

@@ -73,13 +73,13 @@ static bool decode(const struct verifier *verifier, size_t image, bool is_copy,
            !out->info.incomplete;
 }
 
-/* A video's fingerprint may outlast a change of its bytes; the time of the change does not. */
+/* A hash of parts may outlast a change of its bytes; the time of the change does not. */
 static void write_key(const struct ica_collection_image *image, char *key, size_t size)
 {
     char text[ICA_SHA256_TEXT_SIZE];
     (void)snprintf(text, sizeof text, "%015" PRIx64,
                    (uint64_t)(image->ctime_ns + image->number) % (UINT64_C(1) << 60));
-    memcpy(key, image->info.duration_ms ? text : image->sha256, size);
+    memcpy(key, ica_media_hash_is_whole(&image->info) ? image->sha256 : text, size);
 }
 
 static bool have_same_bytes(const struct verifier *verifier, const struct ica_question_file *file)
@@ -110,7 +110,7 @@ static bool is_same_up_close(const struct verifier *verifier, const struct ica_q
         *out = *known;
         return out->is_same;
     }
-    if (image_at(verifier, file->image)->info.duration_ms) {
+    if (!ica_media_hash_is_whole(&image_at(verifier, file->image)->info)) {
         verdict.is_same = have_same_bytes(verifier, file);
         *out = verdict;
         return out->is_same;

@@ -51,16 +51,13 @@ bool ica_copy_decode(const struct ica_original_files *files,
                      struct ica_decoded *out, unsigned *unseen)
 {
     const struct ica_engine *engine = files->config->engine;
-    struct ica_buffer file;
-    ica_buffer_init(&file, files->config->max_file_bytes);
-    bool is_read =
-        !image->info.duration_ms && !ica_original_files_read_indexed(files, image, &file, NULL);
-    request.bytes = file.data;
-    request.size_bytes = file.size;
+    struct ica_media_file file = {0};
     request.crop = engine->embedder->model.crop;
-    is_read = is_read && !ica_decoder_decode(engine->decoder, &request, out, NULL);
-    *unseen = is_read ? ica_unseen_content(file.data, file.size) : ICA_UNSEEN_MORE;
-    ica_buffer_clear(&file);
+    bool is_read = ica_media_hash_is_whole(&image->info) &&
+                   !ica_original_files_read_indexed(files, image, &file, NULL) &&
+                   !ica_media_decode(engine, &file, request, out, NULL);
+    *unseen = is_read ? ica_unseen_content(file.content.data, file.content.size) : ICA_UNSEEN_MORE;
+    ica_media_clear(&file);
     return is_read;
 }
 

@@ -18,8 +18,8 @@
 #include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "application/jobs/shared_batches.h"
+#include "application/media/collection_videos.h"
 #include "application/runs/run_scores.h"
-#include "application/videos/collection_videos.h"
 #include "base/deadline.h"
 #include "base/memory.h"
 

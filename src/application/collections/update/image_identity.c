@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "application/collections/update/image_claims.h"
-#include "application/videos/video_file.h"
+#include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "domain/image/format.h"
@@ -154,15 +154,6 @@ static size_t lower_bound(const struct matching *matching, uint64_t size, const 
     return first;
 }
 
-static bool hash_video(const struct ica_image_folder *folder, const struct ica_folder_file *file,
-                       char sha256[ICA_SHA256_TEXT_SIZE])
-{
-    char *path = ica_file_path(folder->path, file->path);
-    bool is_read = path && !ica_video_fingerprint(path, sha256, NULL);
-    free(path);
-    return is_read;
-}
-
 /* A file is read only if an image has its size. */
 static bool hash_file(const struct matching *matching, const struct ica_folder_file *file,
                       char sha256[ICA_SHA256_TEXT_SIZE])
@@ -173,19 +164,10 @@ static bool hash_file(const struct matching *matching, const struct ica_folder_f
         matching->by_content[first]->size_bytes != file->size_bytes) {
         return false;
     }
-    if (ica_is_video_name(file->path)) {
-        return hash_video(folder, file, sha256);
-    }
-    struct ica_buffer content;
-    struct ica_sha256 state;
-    ica_buffer_init(&content, folder->max_file_bytes);
-    bool is_read = !ica_image_folder_read(folder, file->path, 0, &content, NULL);
-    if (is_read) {
-        ica_sha256_init(&state);
-        ica_sha256_add(&state, content.data, content.size);
-        ica_sha256_text(&state, sha256);
-    }
-    ica_buffer_clear(&content);
+    struct ica_media_file media = ica_media_empty(folder->max_file_bytes);
+    bool is_read = !ica_media_read_in(folder, file->path, &media, NULL) &&
+                   !ica_media_hash(&media, sha256, NULL);
+    ica_media_clear(&media);
     return is_read;
 }
 

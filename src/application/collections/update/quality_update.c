@@ -31,24 +31,21 @@ static void assess(void *context, size_t i)
     struct chunk *chunk = context;
     const struct ica_collections_config *config = chunk->files->config;
     struct ica_decoded decoded = {0};
-    struct ica_buffer file;
-    ica_buffer_init(&file, config->max_file_bytes);
+    struct ica_media_file file;
     chunk->found[i] = (struct ica_image_quality){.image = chunk->images[i].number};
     enum ica_status status = ica_original_files_read(chunk->files, &chunk->images[i], &file, NULL);
     if (status == ICA_EBUSY) {
         atomic_store(&chunk->has_outage, true);
     } else if (!status) {
         /* With the model's crop, the image is shrunk as it is for new images. */
-        const struct ica_decode_request request = {.bytes = file.data,
-                                                   .size_bytes = file.size,
-                                                   .crop = config->engine->embedder->model.crop,
+        const struct ica_decode_request request = {.crop = config->engine->embedder->model.crop,
                                                    .assesses_quality = true};
-        if (!ica_decoder_decode(config->engine->decoder, &request, &decoded, NULL)) {
+        if (!ica_media_decode(config->engine, &file, request, &decoded, NULL)) {
             chunk->found[i].quality = decoded.quality;
         }
     }
     ica_decoded_clear(&decoded);
-    ica_buffer_clear(&file);
+    ica_media_clear(&file);
 }
 
 static enum ica_status assess_all(const struct ica_original_files *files,

@@ -31,8 +31,7 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
     struct slot *slot = &chunk->slots[chunk->batch.n_items];
     (void)assignment;
     slot->number = image->number;
-    slot->file = (struct ica_folder_file){
-        .path = ica_text_copy(image->path), .named = true, .is_video = image->info.duration_ms > 0};
+    slot->file = (struct ica_folder_file){.path = ica_text_copy(image->path), .named = true};
     memcpy(slot->sha256, image->sha256, sizeof slot->sha256);
     chunk->batch.items[chunk->batch.n_items++] =
         (struct ica_batch_item){.file = chunk->batch.folder ? &slot->file : NULL,
@@ -109,7 +108,6 @@ static enum ica_status embed_chunk(const struct ica_second_embedding *work,
         return ica_error_nomem(err, "a batch of images");
     }
     chunk->batch = *settings;
-    chunk->batch.reads_videos = true;
     enum ica_status status = find_images(work, images, n, chunk, err);
     status = status ? status : ica_batch_embed(&chunk->batch, err);
     status = status ? status : store_chunk(work, chunk, failed, err);

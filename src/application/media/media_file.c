@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Opens a video, takes its frames, and makes of them what a decoder makes of a photo. */
-#include "application/videos/video_file.h"
+/* Photos go to the decoder. Of a video's frames, this makes what a decoder makes of a photo. */
+#include "application/media/media_file.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/text.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
@@ -22,42 +24,94 @@
 
 _Static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
 
-enum ica_status ica_video_open(struct ica_video *video, const char *path, struct ica_error *err)
+/* ---- Recognising and comparing ---- */
+
+/* Leaves `out` empty if the file is no video. */
+static enum ica_status open_video(const char *path, struct ica_media_file *out,
+                                  struct ica_error *err)
 {
+    if (!ica_is_video_name(path)) {
+        return ICA_OK;
+    }
     uint8_t head[ICA_VIDEO_SNIFF_BYTES];
-    enum ica_status status = ica_file_open(path, &video->fd, &video->size_bytes, err);
-    video->path = video->fd >= 0 ? path : NULL;
-    ssize_t size = status ? 0 : pread(video->fd, head, sizeof head, 0);
-    if (!status && (size <= 0 || !ica_is_video_content(head, (size_t)size))) {
-        return ica_error_set(err, ICA_ECORRUPT, "The file is not in a recognised video format.");
+    enum ica_status status = ica_file_open(path, &out->fd, &out->file_bytes, err);
+    ssize_t n_read = status ? 0 : pread(out->fd, head, sizeof head, 0);
+    size_t size = n_read > 0 ? (size_t)n_read : 0;
+    if (!status && ica_is_video_content(head, size)) {
+        out->path = ica_text_copy(path);
+        status = out->path ? ICA_OK : ica_error_nomem(err, "a path");
+    } else if (!status && !ica_is_photo_content(head, size)) {
+        status = ica_error_set(err, ICA_ECORRUPT, "The file is not in a recognised video format.");
     }
-    return status ? status
-                  : ica_file_fingerprint(video->fd, video->size_bytes, video->fingerprint, err);
-}
-
-void ica_video_close(struct ica_video *video)
-{
-    if (video->path) {
-        (void)close(video->fd);
+    if (!out->path && out->fd >= 0) {
+        (void)close(out->fd);
     }
-    *video = (struct ica_video){0};
-}
-
-enum ica_status ica_video_fingerprint(const char *path, char text[ICA_SHA256_TEXT_SIZE],
-                                      struct ica_error *err)
-{
-    struct ica_video video = {0};
-    enum ica_status status = ica_video_open(&video, path, err);
-    memcpy(text, video.fingerprint, sizeof video.fingerprint);
-    ica_video_close(&video);
     return status;
 }
 
-static enum ica_status probe(const struct ica_video_reader *reader, const struct ica_video *video,
+enum ica_status ica_media_read(const char *path, struct ica_media_file *out, struct ica_error *err)
+{
+    enum ica_status status = open_video(path, out, err);
+    return status || out->path ? status : ica_file_read(path, &out->content, err);
+}
+
+enum ica_status ica_media_read_in(struct ica_image_folder *folder, const char *path,
+                                  struct ica_media_file *out, struct ica_error *err)
+{
+    char *whole = ica_file_path(folder->path, path);
+    enum ica_status status = whole ? open_video(whole, out, err) : ica_error_nomem(err, "a path");
+    free(whole);
+    return status || out->path ? status
+                               : ica_image_folder_read(folder, path, 0, &out->content, err);
+}
+
+void ica_media_clear(struct ica_media_file *media)
+{
+    if (media->path) {
+        (void)close(media->fd);
+    }
+    free(media->path);
+    media->path = NULL;
+    ica_buffer_clear(&media->content);
+}
+
+enum ica_status ica_media_hash(const struct ica_media_file *media, char out[ICA_SHA256_TEXT_SIZE],
+                               struct ica_error *err)
+{
+    if (media->path) {
+        return ica_file_fingerprint(media->fd, media->file_bytes, out, err);
+    }
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, ica_buffer_text(&media->content), media->content.size);
+    ica_sha256_text(&hash, out);
+    return ICA_OK;
+}
+
+bool ica_media_has_hash(const struct ica_media_file *media, const char *hash)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    return !ica_media_hash(media, found, NULL) && strcmp(found, hash) == 0;
+}
+
+bool ica_media_file_has_hash(const char *path, const char *hash)
+{
+    char found[ICA_SHA256_TEXT_SIZE];
+    struct ica_media_file media = {0};
+    bool is_video = !open_video(path, &media, NULL) && media.path;
+    bool is_read =
+        !(is_video ? ica_media_hash(&media, found, NULL) : ica_file_hash(path, found, NULL));
+    ica_media_clear(&media);
+    return is_read && strcmp(found, hash) == 0;
+}
+
+/* ---- Frames ---- */
+
+static enum ica_status probe(const struct ica_engine *engine, const struct ica_media_file *video,
                              struct ica_video_facts *out, struct ica_error *err)
 {
-    return reader && reader->is_installed()
-               ? reader->probe(video->fd, out, err)
+    return ica_engine_reads_videos(engine)
+               ? engine->videos->probe(video->fd, out, err)
                : ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
 }
 
@@ -117,17 +171,39 @@ static enum ica_status take_frames(const struct ica_video_reader *reader, int fi
                : ica_error_set(err, sampling.failure.status, "%s", sampling.failure.text);
 }
 
-enum ica_status ica_video_storyboard(const struct ica_video_reader *reader,
-                                     const struct ica_video *video, uint32_t side,
-                                     struct ica_storyboard *out, struct ica_error *err)
+enum ica_status ica_media_frames(const struct ica_engine *engine,
+                                 const struct ica_media_file *media, uint32_t side,
+                                 struct ica_storyboard *out, struct ica_error *err)
 {
-    struct ica_video_facts facts = {0};
-    enum ica_status status = probe(reader, video, &facts, err);
-    return status ? status : take_frames(reader, video->fd, &facts, side, out, err);
+    if (media->path) {
+        struct ica_video_facts facts = {0};
+        enum ica_status status = probe(engine, media, &facts, err);
+        return status ? status : take_frames(engine->videos, media->fd, &facts, side, out, err);
+    }
+    struct ica_decoded decoded = {0};
+    const struct ica_decode_request request = {
+        .crop = engine->embedder->model.crop,
+        .thumbnail_side = side < ICA_MAX_THUMBNAIL_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
+        .thumbnail_is_cut = side > ICA_MAX_THUMBNAIL_SIDE};
+    enum ica_status status = ica_media_decode(engine, media, request, &decoded, err);
+    out->frames[out->n++].pixels = decoded.thumbnail;
+    decoded.thumbnail = (struct ica_pixels){0};
+    ica_decoded_clear(&decoded);
+    return status;
 }
 
-enum ica_status ica_video_model_input(const struct ica_storyboard *board, struct ica_crop crop,
-                                      struct ica_pixels *out, struct ica_error *err)
+enum ica_status ica_media_clip(const struct ica_engine *engine, const struct ica_media_file *video,
+                               struct ica_buffer *out, struct ica_error *err)
+{
+    struct ica_video_facts facts = {0};
+    enum ica_status status = probe(engine, video, &facts, err);
+    return status ? status : engine->videos->clip(video->fd, &facts, out, err);
+}
+
+/* ---- Decoding ---- */
+
+enum ica_status ica_frames_model_input(const struct ica_storyboard *board, struct ica_crop crop,
+                                       struct ica_pixels *out, struct ica_error *err)
 {
     struct ica_storyboard squares = {.n = board->n};
     enum ica_status status = ICA_OK;
@@ -182,13 +258,13 @@ static void localise_date(struct ica_image_info *info, const char *path)
     }
 }
 
-enum ica_status ica_video_decode(const struct ica_video_reader *reader,
-                                 const struct ica_video *video,
-                                 const struct ica_decode_request *request, struct ica_decoded *out,
-                                 struct ica_error *err)
+static enum ica_status decode_video(const struct ica_engine *engine,
+                                    const struct ica_media_file *video,
+                                    const struct ica_decode_request *request,
+                                    struct ica_decoded *out, struct ica_error *err)
 {
     struct ica_video_facts facts = {0};
-    enum ica_status status = probe(reader, video, &facts, err);
+    enum ica_status status = probe(engine, video, &facts, err);
     const struct ica_format *format = ica_format_by_suffix(video->path);
     out->info = facts.info;
     out->info.format = format ? format->name : "";
@@ -199,12 +275,12 @@ enum ica_status ica_video_decode(const struct ica_video_reader *reader,
         return status;
     }
     struct ica_storyboard board = {0};
-    uint32_t side = ica_video_side_for(request->crop);
+    uint32_t side = ica_frames_side_for(request->crop);
     side = side > request->thumbnail_side ? side : request->thumbnail_side;
-    status = take_frames(reader, video->fd, &facts, side, &board, err);
-    status = status ? status : ica_video_model_input(&board, request->crop, &out->model, err);
+    status = take_frames(engine->videos, video->fd, &facts, side, &board, err);
+    status = status ? status : ica_frames_model_input(&board, request->crop, &out->model, err);
     if (!status && request->second_crop.size) {
-        status = ica_video_model_input(&board, request->second_crop, &out->second_model, err);
+        status = ica_frames_model_input(&board, request->second_crop, &out->second_model, err);
     }
     if (!status && request->thumbnail_side) {
         status = ica_resize_fit(ica_storyboard_cover(&board), request->thumbnail_side,
@@ -215,4 +291,15 @@ enum ica_status ica_video_decode(const struct ica_video_reader *reader,
     }
     ica_storyboard_clear(&board);
     return status;
+}
+
+enum ica_status ica_media_decode(const struct ica_engine *engine,
+                                 const struct ica_media_file *media,
+                                 struct ica_decode_request request, struct ica_decoded *out,
+                                 struct ica_error *err)
+{
+    request.bytes = media->content.data;
+    request.size_bytes = media->content.size;
+    return media->path ? decode_video(engine, media, &request, out, err)
+                       : ica_decoder_decode(engine->decoder, &request, out, err);
 }

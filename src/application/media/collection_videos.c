@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Selects the videos of a collection, and finds frames and moments in one. */
-#include "application/videos/collection_videos.h"
+#include "application/media/collection_videos.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -107,7 +107,7 @@ static enum ica_status find_best_frame(const struct ica_text_query *query,
     const struct ica_text_candidate frame = {.embedding = query->refiner ? NULL : numbers,
                                              .refined = query->refiner ? numbers : NULL};
     double best = -HUGE_VAL;
-    enum ica_status status = ica_video_model_input(board, model->crop, &squares, err);
+    enum ica_status status = ica_frames_model_input(board, model->crop, &squares, err);
     for (uint32_t i = 0; i < board->n && !status; i++) {
         const struct ica_pixels square = ica_column_at(&squares, i);
         status = ica_embed_picture(embedder, &square, numbers, numbers + model->dim, err);
@@ -134,7 +134,7 @@ enum ica_status ica_collection_video_moment(struct ica_collections *collections,
     struct ica_embedder *embedder = query.refiner ? query.refiner : engine->embedder;
     status = status ? status
                     : read_frames(collections, collection, video,
-                                  ica_video_side_for(embedder->model.crop), &board, err);
+                                  ica_frames_side_for(embedder->model.crop), &board, err);
     if (!status && board.n > 1) {
         status = find_best_frame(&query, embedder, &board, time_ms, err);
     }
@@ -150,18 +150,12 @@ enum ica_status ica_collection_video_clip(struct ica_collections *collections,
                                           const struct ica_collection_image *video,
                                           struct ica_buffer *out, struct ica_error *err)
 {
-    const struct ica_video_reader *reader = ica_collections_config(collections)->engine->videos;
-    if (!reader || !reader->is_installed()) {
-        return ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG);
-    }
     struct ica_original_files files = {0};
-    struct ica_video file = {0};
-    struct ica_video_facts facts = {0};
+    struct ica_media_file file = {0};
     enum ica_status status = ica_original_files_open(&files, collections, collection, err);
-    status = status ? status : ica_original_files_open_video(&files, video, &file, err);
-    status = status ? status : reader->probe(file.fd, &facts, err);
-    status = status ? status : reader->clip(file.fd, &facts, out, err);
-    ica_video_close(&file);
+    status = status ? status : ica_original_files_read_indexed(&files, video, &file, err);
+    status = status ? status : ica_media_clip(files.config->engine, &file, out, err);
+    ica_media_clear(&file);
     ica_original_files_close(&files);
     return status;
 }
