@@ -216,23 +216,22 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
     char taken_at[ICA_TAKEN_AT_SIZE];
     const struct ica_capture capture = ica_capture_of(&image->info);
     ica_image_date(&image->info, taken_at);
-    return json_pack(
-        "{s:I, s:o, s:s, s:I, s:o, s:I, s:I, s:o, s:o, s:o, s:i, s:o, s:o, s:o, s:o, "
-        "s:I, s:f, s:o, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*, s:o*}",
-        "id", (json_int_t)image->number, "name", clean_text(image->path), "sha256", image->sha256,
-        "size", (json_int_t)image->size_bytes, "format", text_or_null(image->info.format), "width",
-        (json_int_t)image->info.width, "height", (json_int_t)image->info.height, "taken_at",
-        text_or_null(taken_at), "camera", text_or_null(image->info.facts.camera), "place",
-        place_json(&image->info.facts, language), "rating", image->info.facts.rating, "title",
+    json_t *derived = json_pack(
+        "{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*}", "taken_at",
+        text_or_null(taken_at), "place", place_json(&image->info.facts, language), "title",
         title_json(image->notes), "keywords", keywords_json(image->notes), "tags",
         tags_json(image->tags), "group", ica_http_group_id(assignment->group), "position",
-        (json_int_t)assignment->position, "sharpness", image->sharpness, "quality",
-        ica_json_quality(&image->quality), "colours", colours_json(image->colours), "sidecar",
-        sidecar_json(image), "problem", text_or_null(image->problem), "modified_at",
+        (json_int_t)assignment->position, "quality", ica_json_quality(&image->quality), "colours",
+        colours_json(image->colours), "sidecar", sidecar_json(image), "modified_at",
         time_json(image->mtime_ns / 1000000000), "date_precision",
-        ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden, "duration",
-        ica_json_duration(&image->info), "inferred_date",
-        ica_capture_is_dated(&capture) ? NULL : json_null());
+        ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden,
+        "inferred_date", ica_capture_is_dated(&capture) ? NULL : json_null());
+    json_t *json = ica_json_image_fields(image);
+    if (json_object_update_new(json, derived)) {
+        json_decref(json);
+        return NULL;
+    }
+    return json;
 }
 
 static enum ica_status fill_dates(void *images, const struct ica_photo_dates *dates,

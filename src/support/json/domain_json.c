@@ -2,6 +2,7 @@
 /* The JSON form of domain values that reports, the API and the command line share. */
 #include "support/json/domain_json.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +16,79 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement)
     return json_pack("{s:f, s:f, s:f, s:f}", "rand_index", agreement->rand_index, "precision",
                      agreement->precision, "recall", agreement->recall, "purity",
                      agreement->purity);
+}
+
+/* ---- A collection's image ---- */
+
+static json_t *field_json(const struct ica_field *field, const struct ica_collection_image *image)
+{
+    switch (field->type) {
+    case ICA_FIELD_INTEGER:
+    case ICA_FIELD_UNSIGNED:
+        return json_integer(ica_field_integer(field, image));
+    case ICA_FIELD_DURATION:
+        return json_real((double)ica_field_integer(field, image) / 1000);
+    case ICA_FIELD_FLAG:
+        return json_boolean(*(const bool *)ica_field_in(field, image));
+    case ICA_FIELD_REAL:
+        return json_real(*(const double *)ica_field_in(field, image));
+    default:
+        break;
+    }
+    const char *text = ica_field_text(field, image);
+    if (!text || (!*text && field->type != ICA_FIELD_HASH)) {
+        return json_null();
+    }
+    char *clean = ica_text_copy_exact(text, strlen(text));
+    json_t *json = clean ? json_string(clean) : NULL;
+    free(clean);
+    return json;
+}
+
+json_t *ica_json_image_fields(const struct ica_collection_image *image)
+{
+    json_t *json = json_object();
+    for (const struct ica_field *field = ica_image_fields; field->column && json; field++) {
+        bool is_absent = field->type == ICA_FIELD_DURATION && !ica_field_integer(field, image);
+        if (field->json && !is_absent &&
+            json_object_set_new(json, field->json, field_json(field, image))) {
+            json_decref(json);
+            json = NULL;
+        }
+    }
+    return json;
+}
+
+static void read_field(const json_t *value, const struct ica_field *field,
+                       struct ica_collection_image *out)
+{
+    switch (field->type) {
+    case ICA_FIELD_INTEGER:
+    case ICA_FIELD_UNSIGNED:
+        ica_field_set_integer(field, out, json_integer_value(value));
+        break;
+    case ICA_FIELD_DURATION:
+        ica_field_set_integer(
+            field, out, (int64_t)fmin(fmax(round(1000 * json_number_value(value)), 0), UINT32_MAX));
+        break;
+    case ICA_FIELD_FLAG:
+        *(bool *)ica_field_in(field, out) = json_is_true(value);
+        break;
+    case ICA_FIELD_REAL:
+        *(double *)ica_field_in(field, out) = json_number_value(value);
+        break;
+    default:
+        ica_field_set_text(field, out, json_string_value(value));
+    }
+}
+
+void ica_json_read_image_fields(const json_t *json, struct ica_collection_image *out)
+{
+    for (const struct ica_field *field = ica_image_fields; field->column; field++) {
+        if (field->json) {
+            read_field(json_object_get(json, field->json), field, out);
+        }
+    }
 }
 
 /* ---- Place names ---- */
@@ -212,11 +286,6 @@ bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings)
         ica_buffer_clear(&text);
     }
     return is_valid;
-}
-
-json_t *ica_json_duration(const struct ica_image_info *info)
-{
-    return info->duration_ms ? json_real(info->duration_ms / 1000.0) : NULL;
 }
 
 json_t *ica_json_suggestions(const struct ica_description *description)

@@ -8,6 +8,7 @@
 
 #include "domain/agreement/agreement.h"
 #include "domain/collection/decision.h"
+#include "domain/collection/image_fields.h"
 #include "domain/collection/settings_text.h"
 #include "domain/description/description.h"
 #include "domain/image/image.h"
@@ -22,6 +23,14 @@ json_t *ica_json_agreement(const struct ica_agreement *agreement);
 
 /* The next best names, as an array; NULL when out of memory. */
 json_t *ica_json_suggestions(const struct ica_description *description);
+
+/* ---- A collection's image ---- */
+
+/* An object of the fields that have a JSON name in ica_image_fields; NULL when memory is short. */
+json_t *ica_json_image_fields(const struct ica_collection_image *image);
+
+/* Read those fields; a missing one is 0 or empty. Strings point into `json`. */
+void ica_json_read_image_fields(const json_t *json, struct ica_collection_image *out);
 
 /* ---- Place names ---- */
 
@@ -60,8 +69,5 @@ json_t *ica_json_settings(const char *settings);
  * "vocabulary" arrays of strings, which become their lines. False for any other value, or if the
  * text would be too long. Initialises `settings`, which is to be cleared in any case. */
 bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings);
-
-/* A video's length in seconds; NULL for a photo. */
-json_t *ica_json_duration(const struct ica_image_info *info);
 
 #endif

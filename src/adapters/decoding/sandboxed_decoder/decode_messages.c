@@ -10,6 +10,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/collection/image_fields.h"
 #include "domain/image/format.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/photo_notes.h"
@@ -76,21 +77,17 @@ static bool put_pixels(struct ica_decode_memory *shared, const struct ica_pixels
 
 static void flatten_info(const struct ica_image_info *info, struct ica_flat_decoded *flat)
 {
-    const struct ica_photo_facts *facts = &info->facts;
+    struct ica_photo_facts facts = info->facts;
     flat->foreign = info->foreign;
     flat->incomplete = info->incomplete;
     flat->orientation = info->orientation;
     flat->stored = (struct ica_side_lengths){info->width, info->height};
-    flat->date_kind = facts->date_kind;
-    flat->latitude = facts->has_place ? facts->latitude : 0;
-    flat->longitude = facts->has_place ? facts->longitude : 0;
-    flat->rating = facts->rating;
-    flat->traits = facts->traits;
+    if (!facts.has_place) {
+        facts.latitude = facts.longitude = 0;
+    }
+    memcpy(flat->facts, &facts, sizeof facts);
     (void)snprintf(flat->format, sizeof flat->format, "%s", info->format ? info->format : "");
     memcpy(flat->taken_at, info->taken_at, sizeof flat->taken_at);
-    memcpy(flat->utc_offset, facts->utc_offset, sizeof flat->utc_offset);
-    memcpy(flat->camera, facts->camera, sizeof flat->camera);
-    memcpy(flat->lens, facts->lens, sizeof flat->lens);
 }
 
 enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
@@ -115,6 +112,33 @@ enum ica_status ica_decoded_flatten(const struct ica_decoded *decoded,
 }
 
 /* Sanitise the worker's values just like metadata read from a file. */
+static void read_facts(const struct ica_flat_decoded *flat, struct ica_image_info *info)
+{
+    struct ica_collection_image sent = {0};
+    const struct ica_photo_facts *facts = &sent.info.facts;
+    struct ica_collection_image clean = {0};
+    memcpy(&sent.info.facts, flat->facts, sizeof flat->facts);
+    for (const struct ica_field *field = ica_image_fields; field->column; field++) {
+        const char *from = ica_field_in(field, &sent);
+        if (field->correction) {
+            continue; /* the date and the place are checked below */
+        }
+        if (field->type == ICA_FIELD_CHARS) {
+            ica_photo_text(from, field->size, ica_field_in(field, &clean), field->size);
+        } else if (field->type == ICA_FIELD_INTEGER || field->type == ICA_FIELD_UNSIGNED) {
+            ica_field_set_integer(field, &clean, ica_field_integer(field, &sent));
+        }
+    }
+    info->facts = clean.info.facts;
+    if ((unsigned)facts->date_kind <= ICA_DATE_TAKEN) {
+        ica_photo_take_date(info, facts->date_kind, flat->taken_at, sizeof flat->taken_at,
+                            facts->utc_offset, sizeof facts->utc_offset);
+    }
+    ica_photo_take_place(&info->facts, facts->latitude, facts->longitude);
+    info->facts.rating = facts->rating >= -1 && facts->rating <= ICA_MAX_RATING ? facts->rating : 0;
+    info->facts.traits &= ICA_ALL_TRAITS;
+}
+
 static void read_info(const struct ica_flat_decoded *flat, struct ica_image_info *info)
 {
     char format[sizeof flat->format];
@@ -126,16 +150,7 @@ static void read_info(const struct ica_flat_decoded *flat, struct ica_image_info
     info->orientation = flat->orientation <= 8 ? flat->orientation : ICA_ORIENTATION_UPRIGHT;
     info->width = flat->stored.width;
     info->height = flat->stored.height;
-    if (flat->date_kind <= ICA_DATE_TAKEN) {
-        ica_photo_take_date(info, (enum ica_date_kind)flat->date_kind, flat->taken_at,
-                            sizeof flat->taken_at, flat->utc_offset, sizeof flat->utc_offset);
-    }
-    ica_photo_text(flat->camera, sizeof flat->camera, info->facts.camera,
-                   sizeof info->facts.camera);
-    ica_photo_text(flat->lens, sizeof flat->lens, info->facts.lens, sizeof info->facts.lens);
-    ica_photo_take_place(&info->facts, flat->latitude, flat->longitude);
-    info->facts.rating = flat->rating >= -1 && flat->rating <= ICA_MAX_RATING ? flat->rating : 0;
-    info->facts.traits = flat->traits & ICA_ALL_TRAITS;
+    read_facts(flat, info);
 }
 
 static enum ica_status fail_forged(struct ica_error *err)

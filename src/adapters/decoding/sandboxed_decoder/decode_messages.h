@@ -40,14 +40,7 @@ struct ica_flat_decoded {
     uint32_t orientation;
     struct ica_side_lengths stored;
     char taken_at[ICA_TAKEN_AT_SIZE];
-    uint32_t date_kind;
-    char utc_offset[ICA_UTC_OFFSET_SIZE];
-    char camera[ICA_CAMERA_SIZE];
-    char lens[ICA_LENS_SIZE];
-    double latitude; /* both 0: not known */
-    double longitude;
-    int32_t rating;
-    uint32_t traits;
+    uint8_t facts[sizeof(struct ica_photo_facts)]; /* a place of 0, 0 is none */
     struct ica_side_lengths model;
     struct ica_side_lengths second_model;
     struct ica_side_lengths thumbnail;

@@ -44,24 +44,14 @@ static enum ica_status visit_list(struct ica_collection_reader *self, const char
 static enum ica_status visit_image(void *context, const json_t *json, struct ica_error *err)
 {
     const struct visit *visit = context;
-    const json_t *problem = json_object_get(json, "problem");
     struct ica_collection_image image = {
-        .number = ica_remote_number(json, "id"),
-        .path = ica_remote_text(json, "name"),
-        .size_bytes = (uint64_t)ica_remote_number(json, "size"),
-        .problem = json_string_value(problem),
-        .is_embedded = json_is_null(problem),
+        .is_embedded = json_is_null(json_object_get(json, "problem")),
         .is_hidden = json_is_true(json_object_get(json, "hidden")),
-        .info = {.format = "",
-                 .width = (uint32_t)ica_remote_number(json, "width"),
-                 .height = (uint32_t)ica_remote_number(json, "height"),
-                 .duration_ms = (uint32_t)fmin(
-                     fmax(round(1000 * json_number_value(json_object_get(json, "duration"))), 0),
-                     UINT32_MAX),
-                 .orientation = ICA_ORIENTATION_UPRIGHT},
+        .info.orientation = ICA_ORIENTATION_UPRIGHT,
         .quality = ica_json_read_quality(json_object_get(json, "quality")),
         .tags = "",
     };
+    ica_json_read_image_fields(json, &image);
     const char *date = ica_remote_text(json, "taken_at");
     const char *known = ica_remote_text(json, "date_precision");
     enum ica_date_precision partial =
@@ -71,7 +61,6 @@ static enum ica_status visit_image(void *context, const json_t *json, struct ica
     const json_t *place = json_object_get(json, "place");
     ica_photo_take_place(&image.info.facts, json_number_value(json_object_get(place, "latitude")),
                          json_number_value(json_object_get(place, "longitude")));
-    (void)snprintf(image.sha256, sizeof image.sha256, "%s", ica_remote_text(json, "sha256"));
     return visit->image(visit->context, &image, err);
 }
 

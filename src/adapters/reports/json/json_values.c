@@ -251,7 +251,7 @@ json_t *ica_json_image(const struct ica_result *result, const struct ica_capture
         json = with_member(json, "inferred_date", json_string(date));
     }
     if (image->info.duration_ms) {
-        json = with_member(json, "duration", ica_json_duration(&image->info));
+        json = with_member(json, "duration", json_real(image->info.duration_ms / 1000.0));
     }
     if (image->info.incomplete) {
         json = with_member(json, "note", json_string(ICA_INCOMPLETE_NOTE));

@@ -225,10 +225,9 @@ static struct dates event_date_range(const struct ica_capture captures[],
 
 static enum ica_status add_date(void *dates, struct ica_statement *row, struct ica_error *err)
 {
-    struct ica_image_row read;
-    return ica_collection_read_image(row, &read) && !read.image.problem
-               ? ica_photo_dates_add(dates, read.image.number, read.image.path, &read.image.info,
-                                     err)
+    struct ica_collection_image image;
+    return ica_collection_read_image(row, &image) && !image.problem
+               ? ica_photo_dates_add(dates, image.number, image.path, &image.info, err)
                : ICA_OK;
 }
 

@@ -4,6 +4,7 @@
 #ifndef ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_DATABASE_H
 #define ICA_ADAPTERS_STORES_SQL_COLLECTIONS_COLLECTION_DATABASE_H
 
+#include "domain/collection/image_fields.h"
 #include "ports/collection_store.h"
 #include "support/sql/lookups.h"
 
@@ -28,20 +29,15 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
     ICA_SQL_LEFT_JOIN(dialect, "assignments", "a",                                                 \
                       "a.collection = ?1 AND a.grouping = ?2 AND a.image = number")
 
+#define ICA_SQL_COLUMN(column, ...) #column ", "
+
+/* The columns of ica_image_fields, then whether the image is hidden, and whether it is embedded. */
 #define ICA_SQL_SELECT_IMAGE                                                                       \
-    "SELECT number, path, sha256, size, mtime_ns, problem, is_gone, format, width, height,"        \
-    "  orientation, taken_at, sharpness, tags, date_kind, utc_offset, camera, lens, latitude,"     \
-    "  longitude, rating, notes, colours, sidecar, sidecar_naming, ctime_ns, "                     \
-    "facts_stamp, quality, traits, flags, duration_ms," ICA_SQL_IS_HIDDEN "," ICA_SQL_IS_EMBEDDED
+    "SELECT " ICA_IMAGE_FIELDS(ICA_SQL_COLUMN) ICA_SQL_IS_HIDDEN "," ICA_SQL_IS_EMBEDDED
 
-/* Strings other than `path` point into the database row. */
-struct ica_image_row {
-    struct ica_collection_image image;
-    char path[ICA_MAX_COLLECTION_PATH];
-};
-
-/* Read the columns of ICA_SQL_SELECT_IMAGE; false if they are damaged. */
-bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *out);
+/* Read the columns of ICA_SQL_SELECT_IMAGE; false if they are damaged. Strings point into the row.
+ */
+bool ica_collection_read_image(struct ica_statement *row, struct ica_collection_image *out);
 
 /* A column `taken_at` as ica_image_date() writes it. */
 void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE]);

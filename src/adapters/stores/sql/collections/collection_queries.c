@@ -60,9 +60,9 @@ struct visit {
 static enum ica_status visit_image(void *context, struct ica_statement *row, struct ica_error *err)
 {
     const struct visit *visit = context;
-    struct ica_image_row read;
-    return ica_collection_read_image(row, &read) ? visit->image(visit->context, &read.image, err)
-                                                 : ica_collection_damaged(visit->database, err);
+    struct ica_collection_image image;
+    return ica_collection_read_image(row, &image) ? visit->image(visit->context, &image, err)
+                                                  : ica_collection_damaged(visit->database, err);
 }
 
 static enum ica_status all_images(struct ica_collection_reader *self, ica_visit_image *visit,
@@ -79,13 +79,13 @@ static enum ica_status visit_assigned_image(void *context, struct ica_statement 
 {
     const struct visit *visit = context;
     int last = ica_column_count(row) - 1;
-    struct ica_image_row read;
-    if (!ica_collection_read_image(row, &read)) {
+    struct ica_collection_image image;
+    if (!ica_collection_read_image(row, &image)) {
         return ica_collection_damaged(visit->database, err);
     }
-    const struct ica_assignment assignment = {read.image.number, ica_column_int64(row, last - 1),
+    const struct ica_assignment assignment = {image.number, ica_column_int64(row, last - 1),
                                               (uint32_t)ica_column_int64(row, last)};
-    return visit->assigned_image(visit->context, &read.image, &assignment, err);
+    return visit->assigned_image(visit->context, &image, &assignment, err);
 }
 
 #define SELECT_ASSIGNED_IMAGES(dialect)                                                            \

@@ -9,7 +9,6 @@
 #include "adapters/stores/sql/collections/vector_rows.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
-#include "domain/image/format.h"
 
 enum ica_status ica_collection_damaged(const struct ica_database *database, struct ica_error *err)
 {
@@ -59,72 +58,58 @@ struct image_visit {
     void *context;
 };
 
-/* Read the photo's metadata, from column 14 on. */
-static void read_metadata(struct ica_statement *row, struct ica_photo_facts *facts)
+static void read_field(struct ica_statement *row, int column, const struct ica_field *field,
+                       struct ica_collection_image *image)
 {
-    facts->date_kind = (enum ica_date_kind)ica_column_int(row, 14);
-    ica_row_copy_text(row, 15, facts->utc_offset, sizeof facts->utc_offset);
-    ica_row_copy_text(row, 16, facts->camera, sizeof facts->camera);
-    ica_row_copy_text(row, 17, facts->lens, sizeof facts->lens);
-    facts->has_place = !ica_column_is_null(row, 18);
-    facts->latitude = ica_column_double(row, 18);
-    facts->longitude = ica_column_double(row, 19);
-    facts->rating = ica_column_int(row, 20);
-    facts->traits = (unsigned)ica_column_int(row, 28);
+    switch (field->type) {
+    case ICA_FIELD_INTEGER:
+    case ICA_FIELD_UNSIGNED:
+    case ICA_FIELD_DURATION:
+        ica_field_set_integer(field, image, ica_column_int64(row, column));
+        break;
+    case ICA_FIELD_FLAG:
+        *(bool *)ica_field_in(field, image) = ica_column_int(row, column) != 0;
+        break;
+    case ICA_FIELD_DEGREES:
+        image->info.facts.has_place = !ica_column_is_null(row, column);
+        *(double *)ica_field_in(field, image) = ica_column_double(row, column);
+        break;
+    case ICA_FIELD_REAL:
+        *(double *)ica_field_in(field, image) = ica_column_double(row, column);
+        break;
+    case ICA_FIELD_SCORES: {
+        const uint8_t *scores = ica_column_blob(row, column);
+        if (ica_column_size(row, column) == ICA_N_FAULTS) {
+            image->quality = ica_quality_from_bytes(scores);
+        }
+        break;
+    }
+    case ICA_FIELD_FAULTS:
+        ica_quality_keep_flags(&image->quality, (unsigned)ica_column_int(row, column));
+        break;
+    default:
+        ica_field_set_text(field, image, ica_column_string(row, column));
+    }
 }
 
-static struct ica_quality read_quality(struct ica_statement *row, int column)
+bool ica_collection_read_image(struct ica_statement *row, struct ica_collection_image *out)
 {
-    const uint8_t *scores = ica_column_blob(row, column);
-    return ica_column_size(row, column) == ICA_N_FAULTS ? ica_quality_from_bytes(scores)
-                                                        : (struct ica_quality){0};
-}
-
-bool ica_collection_read_image(struct ica_statement *row, struct ica_image_row *out)
-{
-    const struct ica_format *format = ica_format_find(ica_row_text(row, 7));
-    struct ica_collection_image image = {
-        .number = ica_column_int64(row, 0),
-        .path = out->path,
-        .size_bytes = (uint64_t)ica_column_int64(row, 3),
-        .mtime_ns = ica_column_int64(row, 4),
-        .problem = ica_column_string(row, 5),
-        .is_gone = ica_column_int(row, 6) != 0,
-        .info =
-            {
-                .format = format ? format->name : "",
-                .foreign = format && format->foreign,
-                .width = (uint32_t)ica_column_int64(row, 8),
-                .height = (uint32_t)ica_column_int64(row, 9),
-                .orientation = (unsigned)ica_column_int(row, 10),
-                .duration_ms = (uint32_t)ica_column_int64(row, 30),
-            },
-        .sharpness = ica_column_double(row, 12),
-        .tags = ica_row_text(row, 13),
-        .notes = ica_column_string(row, 21),
-        .colours = (uint32_t)ica_column_int(row, 22),
-        .sidecar = {.naming = (enum ica_sidecar_naming)ica_column_int(row, 24)},
-        .ctime_ns = ica_column_int64(row, 25),
-        .facts_stamp = ica_column_int64(row, 26),
-        .quality = read_quality(row, 27),
-        .is_hidden = ica_column_int(row, 31) != 0,
-        .is_embedded = ica_column_int(row, 32) != 0,
-    };
-    ica_quality_keep_flags(&image.quality, (unsigned)ica_column_int(row, 29));
-    read_metadata(row, &image.info.facts);
-    ica_row_copy_text(row, 2, image.sha256, sizeof image.sha256);
-    ica_row_copy_text(row, 23, image.sidecar.sha256, sizeof image.sidecar.sha256);
-    ica_row_copy_text(row, 11, image.info.taken_at, sizeof image.info.taken_at);
-    out->image = image;
-    return ica_column_text(row, 1, out->path, sizeof out->path);
+    int column = 0;
+    *out = (struct ica_collection_image){.path = ""};
+    for (; ica_image_fields[column].column; column++) {
+        read_field(row, column, &ica_image_fields[column], out);
+    }
+    out->is_hidden = ica_column_int(row, column) != 0;
+    out->is_embedded = ica_column_int(row, column + 1) != 0;
+    return *out->path && strlen(out->path) < ICA_MAX_COLLECTION_PATH;
 }
 
 static enum ica_status visit_image(void *context, struct ica_statement *row, struct ica_error *err)
 {
     const struct image_visit *visit = context;
-    struct ica_image_row read;
-    return ica_collection_read_image(row, &read) ? visit->visit(visit->context, &read.image, err)
-                                                 : ica_collection_damaged(visit->database, err);
+    struct ica_collection_image image;
+    return ica_collection_read_image(row, &image) ? visit->visit(visit->context, &image, err)
+                                                  : ica_collection_damaged(visit->database, err);
 }
 
 #define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
