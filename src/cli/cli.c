@@ -24,41 +24,24 @@ static struct ica_help_topic help_topic(const struct ica_settings *settings)
 
 static enum ica_status print_help(const struct ica_settings *settings, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
+    struct ica_writer *text = ICA_OUTPUT(err);
     struct ica_help_topic topic = help_topic(settings);
-    enum ica_status status = settings->help_all ? ica_help_write_all(topic, &text, err)
-                                                : ica_help_write(topic, &text, err);
-    if (!status) {
-        status = ica_console_print(&text, err);
-    }
-    ica_buffer_clear(&text);
-    return status;
+    return ica_console_finish(text, settings->help_all
+                                        ? ica_help_write_all(topic, text->buffer, err)
+                                        : ica_help_write(topic, text->buffer, err));
 }
 
 static enum ica_status print_version(const struct ica_program *program, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
-    enum ica_status status =
-        ica_buffer_printf(&text, err, "image-cluster-ai %s\n", program->version);
-    if (!status) {
-        status = ica_console_print(&text, err);
-    }
-    ica_buffer_clear(&text);
-    return status;
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text, "image-cluster-ai %s\n", program->version);
+    return ica_console_finish(text, ICA_OK);
 }
 
 static enum ica_status print_manual(const struct ica_program *program, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
-    enum ica_status status = ica_manual_write(program->version, &text, err);
-    if (!status) {
-        status = ica_console_print(&text, err);
-    }
-    ica_buffer_clear(&text);
-    return status;
+    struct ica_writer *text = ICA_OUTPUT(err);
+    return ica_console_finish(text, ica_manual_write(program->version, text->buffer, err));
 }
 
 /* Options that the strategy does not take. */
@@ -152,12 +135,11 @@ static void explain(const struct ica_settings *settings, enum ica_status status,
 /* What the program says when it is called with nothing. */
 static enum ica_status print_usage(struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
-    enum ica_status status = ica_help_usage(&text, err);
-    (void)fputs(ica_buffer_text(&text), stderr);
-    ica_buffer_clear(&text);
-    return status ? status : ICA_EINVALID;
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_help_usage(text);
+    (void)fputs(ica_buffer_text(text->buffer), stderr);
+    ica_buffer_clear(text->buffer);
+    return text->status ? text->status : ICA_EINVALID;
 }
 
 int ica_cli_main(struct ica_program *program, int argc, char *argv[])

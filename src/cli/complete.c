@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/writer.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
 
@@ -63,42 +64,40 @@ static struct line read_line(char *const words[], size_t n)
 }
 
 /* Append "--name=value<tab>explanation" if it completes the last word. */
-static enum ica_status add_candidate(const struct line *line, const char *candidate, size_t length,
-                                     const char *explanation, struct ica_buffer *out,
-                                     struct ica_error *err)
+static void add_candidate(const struct line *line, const char *candidate, size_t length,
+                          const char *explanation, struct ica_writer *out)
 {
     const char *begin = line->last + line->prefix_length;
     if (strlen(begin) > length || strncmp(candidate, begin, strlen(begin)) != 0) {
-        return ICA_OK;
+        return;
     }
-    return ica_buffer_printf(out, err, "%.*s%.*s%s%.*s\n", (int)line->prefix_length, line->last,
-                             (int)length, candidate, *explanation ? "\t" : "", MAX_EXPLANATION,
-                             explanation);
+    ica_write(out, "%.*s%.*s%s%.*s\n", (int)line->prefix_length, line->last, (int)length, candidate,
+              *explanation ? "\t" : "", MAX_EXPLANATION, explanation);
 }
 
-static enum ica_status complete_values(const struct line *line, struct ica_buffer *out,
-                                       struct ica_error *err)
+static void complete_values(const struct line *line, struct ica_writer *out)
 {
     const struct ica_option *option = line->option;
     const char *argument = option->argument ? option->argument : "";
-    enum ica_status status = ICA_OK;
     if (strcmp(option->name, "model") == 0) {
-        return ica_buffer_append_text(out, ICA_COMPLETE_MODELS "\n", err);
+        ica_write_text(out, ICA_COMPLETE_MODELS "\n");
+        return;
     }
     if (strcmp(option->name, "format") == 0 && !option->choices) {
-        return ica_buffer_printf(out, err, ICA_COMPLETE_FORMATS "%s\n",
-                                 ica_command_name(line->command));
+        ica_write(out, ICA_COMPLETE_FORMATS "%s\n", ica_command_name(line->command));
+        return;
     }
     if (strncmp(argument, "FILE", 4) == 0) {
-        return ica_buffer_append_text(out, ICA_COMPLETE_FILES "\n", err);
+        ica_write_text(out, ICA_COMPLETE_FILES "\n");
+        return;
     }
     if (strcmp(argument, "DIR") == 0) {
-        return ica_buffer_append_text(out, ICA_COMPLETE_FOLDERS "\n", err);
+        ica_write_text(out, ICA_COMPLETE_FOLDERS "\n");
+        return;
     }
-    for (const struct ica_choice *c = option->choices; c && c->name && !status; c++) {
-        status = add_candidate(line, c->name, strlen(c->name), "", out, err);
+    for (const struct ica_choice *c = option->choices; c && c->name; c++) {
+        add_candidate(line, c->name, strlen(c->name), "", out);
     }
-    return status;
 }
 
 /* The first part of a help text, without backticks. */
@@ -112,66 +111,54 @@ static void summarize_help(const char *help, char out[MAX_EXPLANATION + 1])
     out[n] = 0;
 }
 
-static enum ica_status complete_flags(const struct line *line, struct ica_buffer *out,
-                                      struct ica_error *err)
+static void complete_flags(const struct line *line, struct ica_writer *out)
 {
     const struct ica_option *option;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; !status && (option = ica_option_at(i)); i++) {
+    for (size_t i = 0; (option = ica_option_at(i)); i++) {
         char flag[ICA_MAX_OPTION_NAME];
         char help[MAX_EXPLANATION + 1];
         (void)snprintf(flag, sizeof flag, "--%s", option->name);
         summarize_help(option->help, help);
         if (ica_option_is_for(option, line->command)) {
-            status = add_candidate(line, flag, strlen(flag), help, out, err);
+            add_candidate(line, flag, strlen(flag), help, out);
         }
     }
-    return status;
 }
 
-static enum ica_status complete_commands(const struct line *line, struct ica_buffer *out,
-                                         struct ica_error *err)
+static void complete_commands(const struct line *line, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
         const struct ica_command_info *info = &ica_commands[c];
         if (info->summary) {
-            status = add_candidate(line, info->name, strlen(info->name), info->summary, out, err);
+            add_candidate(line, info->name, strlen(info->name), info->summary, out);
         }
     }
-    return status;
 }
 
-static enum ica_status complete_subcommands(const struct line *line, struct ica_buffer *out,
-                                            struct ica_error *err)
+static void complete_subcommands(const struct line *line, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (const struct ica_command_info *s = ica_commands[line->command].subcommands;
-         s->name && !status; s++) {
-        status = add_candidate(line, s->name, strlen(s->name), s->summary, out, err);
+    for (const struct ica_command_info *s = ica_commands[line->command].subcommands; s->name; s++) {
+        add_candidate(line, s->name, strlen(s->name), s->summary, out);
     }
-    return status;
 }
 
-enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *out,
+enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *buffer,
                              struct ica_error *err)
 {
+    struct ica_writer *out = ICA_WRITER(buffer, err);
     const struct line line = read_line(words, n);
     if (line.option) {
-        return complete_values(&line, out, err);
+        complete_values(&line, out);
+    } else if (line.last[0] == '-') {
+        complete_flags(&line, out);
+    } else if (!line.command || line.command == ICA_COMMAND_HELP) {
+        complete_commands(&line, out);
+    } else if (ica_commands[line.command].subcommands && line.n_arguments == 0) {
+        complete_subcommands(&line, out);
+    } else if (ica_commands[line.command].takes_arguments) {
+        ica_write_text(out, ICA_COMPLETE_FILES "\n");
     }
-    if (line.last[0] == '-') {
-        return complete_flags(&line, out, err);
-    }
-    if (!line.command || line.command == ICA_COMMAND_HELP) {
-        return complete_commands(&line, out, err);
-    }
-    if (ica_commands[line.command].subcommands && line.n_arguments == 0) {
-        return complete_subcommands(&line, out, err);
-    }
-    return ica_commands[line.command].takes_arguments
-               ? ica_buffer_append_text(out, ICA_COMPLETE_FILES "\n", err)
-               : ICA_OK;
+    return out->status;
 }
 
 /* ---- Scripts --------------------------------------------------------------------------------- */

@@ -9,9 +9,8 @@
 #include "cli/listing.h"
 #include "cli/progress.h"
 
-#define MAX_TABLE_BYTES ((size_t)1 << 20)
-#define NAME_COLUMNS    32
-#define MAX_WARNINGS    20
+#define NAME_COLUMNS 32
+#define MAX_WARNINGS 20
 
 struct lesson {
     const char *name;
@@ -21,15 +20,6 @@ struct lesson {
     struct ica_own_concept concept;
     struct ica_result result; /* which images were learnt from, and which could not be read */
 };
-
-static enum ica_status print(struct ica_buffer *text, enum ica_status status, struct ica_error *err)
-{
-    if (!status) {
-        status = ica_console_print(text, err);
-    }
-    ica_buffer_clear(text);
-    return status;
-}
 
 /* ---- add --------------------------------------------------------------------------------------
  */
@@ -79,11 +69,9 @@ static enum ica_status tell(const struct lesson *lesson, bool quiet, struct ica_
     if (!quiet) {
         ica_feed_tell_skipped(&lesson->feed);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_printf(&text, err, "Learnt \"%s\" from %zu images.\n",
-                                               lesson->name, lesson->result.n_images);
-    return print(&text, status, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text, "Learnt \"%s\" from %zu images.\n", lesson->name, lesson->result.n_images);
+    return ica_console_finish(text, ICA_OK);
 }
 
 static enum ica_status add(struct ica_program *program, const struct ica_settings *settings,
@@ -122,15 +110,11 @@ static enum ica_status add(struct ica_program *program, const struct ica_setting
 /* ---- list and remove --------------------------------------------------------------------------
  */
 
-static enum ica_status append_concept(const struct ica_own_concept *concept, struct ica_buffer *out,
-                                      struct ica_error *err)
+static void append_concept(const struct ica_own_concept *concept, struct ica_writer *out)
 {
-    enum ica_status status = ica_console_append(out, concept->name, NAME_COLUMNS, err);
-    size_t columns = ica_text_columns(concept->name);
-    int padding = columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0;
-    return status ? status
-                  : ica_buffer_printf(out, err, "%*s  %8zu  %9.3f  %s\n", padding, "",
-                                      concept->n_examples, concept->threshold, concept->model_name);
+    ica_write_cell(out, concept->name, NAME_COLUMNS);
+    ica_write(out, "  %8zu  %9.3f  %s\n", concept->n_examples, concept->threshold,
+              concept->model_name);
 }
 
 static json_t *concept_rows(const struct ica_own_concepts *all)
@@ -151,8 +135,7 @@ static enum ica_status list(struct ica_concept_store *store, const struct ica_se
                             struct ica_error *err)
 {
     struct ica_own_concepts all = {0};
-    struct ica_buffer table;
-    ica_buffer_init(&table, MAX_TABLE_BYTES);
+    struct ica_writer *table = ICA_OUTPUT(err);
     enum ica_status status = ica_concept_store_load(store, &all, err);
     if (!status && ica_listing_is_wanted(settings)) {
         json_t *rows = concept_rows(&all);
@@ -161,20 +144,17 @@ static enum ica_status list(struct ica_concept_store *store, const struct ica_se
                                       err);
     }
     if (!status && all.n == 0) {
-        status =
-            ica_buffer_append_text(&table,
-                                   "There are no custom concepts yet. Create one from a folder of "
-                                   "examples:\n  image-cluster-ai concepts add NAME DIR\n",
-                                   err);
+        ica_write_text(table, "There are no custom concepts yet. Create one from a folder of "
+                              "examples:\n  image-cluster-ai concepts add NAME DIR\n");
     } else if (!status) {
-        status = ica_buffer_printf(&table, err, "%-*s  %8s  %9s  %s\n", NAME_COLUMNS, "concept",
-                                   "examples", "threshold", "model");
+        ica_write(table, "%-*s  %8s  %9s  %s\n", NAME_COLUMNS, "concept", "examples", "threshold",
+                  "model");
     }
     for (size_t i = 0; i < all.n && !status; i++) {
-        status = append_concept(&all.items[i], &table, err);
+        append_concept(&all.items[i], table);
     }
     ica_own_concepts_clear(&all);
-    return print(&table, status, err);
+    return ica_console_finish(table, status);
 }
 
 static enum ica_status remove_named(struct ica_concept_store *store, const char *name,

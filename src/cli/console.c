@@ -99,26 +99,40 @@ enum ica_status ica_console_append(struct ica_buffer *out, const char *text, siz
     return cut && columns > 0 && !status ? ica_buffer_append_text(out, ELLIPSIS, err) : status;
 }
 
-enum ica_status ica_console_append_wrapped(struct ica_buffer *out, const char *words, int indent,
-                                           size_t columns, struct ica_error *err)
+void ica_write_cut(struct ica_writer *out, const char *text, size_t columns)
 {
-    enum ica_status status = ICA_OK;
+    ICA_WRITE_WITH(out, ica_console_append(out->buffer, text, columns, out->err));
+}
+
+void ica_write_cell(struct ica_writer *out, const char *text, size_t columns)
+{
+    size_t used = ica_text_columns(text);
+    ica_write_cut(out, text, columns);
+    ica_write(out, "%*s", used < columns ? (int)(columns - used) : 0, "");
+}
+
+void ica_write_line(struct ica_writer *out, const char *text, size_t columns)
+{
+    ica_write_cut(out, text, columns);
+    ica_write_text(out, "\n");
+}
+
+void ica_write_wrapped(struct ica_writer *out, const char *words, int indent, size_t columns)
+{
     size_t column = (size_t)indent;
-    while (*words && !status) {
+    while (*words) {
         size_t length = strcspn(words, " ");
         bool first = column == (size_t)indent;
         if (!first && column + 1 + length > columns) {
-            status = ica_buffer_printf(out, err, "\n%*s", indent, "");
+            ica_write(out, "\n%*s", indent, "");
             column = (size_t)indent;
             first = true;
         }
-        if (!status) {
-            status = ica_buffer_printf(out, err, "%s%.*s", first ? "" : " ", (int)length, words);
-        }
+        ica_write(out, "%s%.*s", first ? "" : " ", (int)length, words);
         column += length + !first;
         words += length + (words[length] == ' ');
     }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "\n");
 }
 
 void ica_complain(const char *format, ...)
@@ -173,6 +187,14 @@ enum ica_status ica_console_print(const struct ica_buffer *text, struct ica_erro
     return ica_error_prefix(err, status, "Standard output: ");
 }
 
+enum ica_status ica_console_finish(struct ica_writer *out, enum ica_status status)
+{
+    status = status ? status : out->status;
+    status = status ? status : ica_console_print(out->buffer, out->err);
+    ica_buffer_clear(out->buffer);
+    return status;
+}
+
 /* Append lines without what a terminal could take for a command. */
 static enum ica_status append_lines(struct ica_buffer *out, const char *text, struct ica_error *err)
 {
@@ -200,5 +222,13 @@ enum ica_status ica_console_print_data(const struct ica_buffer *text, struct ica
         status = ica_console_print(&lines, err);
     }
     ica_buffer_clear(&lines);
+    return status;
+}
+
+enum ica_status ica_console_finish_data(struct ica_writer *out, enum ica_status status)
+{
+    status = status ? status : out->status;
+    status = status ? status : ica_console_print_data(out->buffer, out->err);
+    ica_buffer_clear(out->buffer);
     return status;
 }

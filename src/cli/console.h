@@ -7,8 +7,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "base/buffer.h"
-#include "base/error.h"
+#include "base/writer.h"
 
 #define ICA_CONSOLE_BOLD  "\033[1m"
 #define ICA_CONSOLE_DIM   "\033[2m"
@@ -34,10 +33,14 @@ size_t ica_text_columns(const char *text);
 enum ica_status ica_console_append(struct ica_buffer *out, const char *text, size_t columns,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append trusted ASCII text and a newline, wrapped between columns `indent` and `columns`. The
+/* ica_console_append() for a writer. A cell is padded to `columns`, and a line gets a newline. */
+void ica_write_cut(struct ica_writer *out, const char *text, size_t columns);
+void ica_write_cell(struct ica_writer *out, const char *text, size_t columns);
+void ica_write_line(struct ica_writer *out, const char *text, size_t columns);
+
+/* Write trusted ASCII text and a newline, wrapped between columns `indent` and `columns`. The
  * first line must already be indented. */
-enum ica_status ica_console_append_wrapped(struct ica_buffer *out, const char *words, int indent,
-                                           size_t columns, struct ica_error *err) ICA_MUST_CHECK;
+void ica_write_wrapped(struct ica_writer *out, const char *words, int indent, size_t columns);
 
 /* Print "image-cluster-ai: ..." on stderr, sanitised as by ica_console_append(). */
 void ica_complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
@@ -60,9 +63,19 @@ void ica_note_search_filters(const struct ica_search_filters *filters);
 enum ica_status ica_console_print(const struct ica_buffer *text,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* A writer with a buffer of its own, for ica_console_finish() in the same block. */
+#define ICA_OUTPUT(err) ICA_WRITER(&(struct ica_buffer){.max_bytes = (size_t)1 << 30}, err)
+
+/* Print the writer's text, unless the writer or `status` has a failure, and clear the buffer. */
+enum ica_status ica_console_finish(struct ica_writer *out, enum ica_status status) ICA_MUST_CHECK;
+
 /* Print machine-readable output. It is unchanged, except on a terminal, where it is sanitised as by
  * ica_console_append() but keeps its newlines. */
 enum ica_status ica_console_print_data(const struct ica_buffer *text,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Like ica_console_finish(), for machine-readable output. */
+enum ica_status ica_console_finish_data(struct ica_writer *out,
+                                        enum ica_status status) ICA_MUST_CHECK;
 
 #endif

@@ -21,9 +21,7 @@
 
 struct table {
     const struct ica_console *console;
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status; /* the first error; nothing is written after it */
+    struct ica_writer *out;
     size_t theme_columns;
     size_t group_columns;
 };
@@ -40,27 +38,13 @@ struct position {
     size_t column;
 };
 
-static void text(struct table *table, const char *s)
-{
-    table->status =
-        table->status ? table->status : ica_buffer_append_text(table->out, s, table->err);
-}
-
 /* Untrusted text, cut at `columns`. */
 static void write_styled(struct table *table, const char *style, const char *s, size_t columns)
 {
     bool has_style = table->console->colours && *style && *s;
-    text(table, has_style ? style : "");
-    table->status =
-        table->status ? table->status : ica_console_append(table->out, s, columns, table->err);
-    text(table, has_style ? ICA_CONSOLE_PLAIN : "");
-}
-
-static void write_spaces(struct table *table, size_t n)
-{
-    for (size_t i = 0; i < n; i++) {
-        text(table, " ");
-    }
+    ica_write_text(table->out, has_style ? style : "");
+    ica_write_cut(table->out, s, columns);
+    ica_write_text(table->out, has_style ? ICA_CONSOLE_PLAIN : "");
 }
 
 /* Returns the columns that the labels take. */
@@ -143,8 +127,8 @@ static void start_item(struct table *table, struct position *at, size_t columns)
 {
     struct position next = advance(table, *at, columns);
     if (next.line > at->line) {
-        text(table, "\n");
-        write_spaces(table, COUNT_COLUMNS + GAP + table->theme_columns + GAP);
+        ica_write_text(table->out, "\n");
+        ica_write(table->out, "%*s", (int)(COUNT_COLUMNS + GAP + table->theme_columns + GAP), "");
     } else if (at->column > 0) {
         write_styled(table, ICA_CONSOLE_DIM, SEPARATOR, SEPARATOR_COLUMNS);
     }
@@ -154,13 +138,16 @@ static void start_item(struct table *table, struct position *at, size_t columns)
 /* The two columns on the left. */
 static void start_line(struct table *table, const char *style, const char *count, const char *theme)
 {
-    write_spaces(table, COUNT_COLUMNS - ica_size_min(strlen(count), COUNT_COLUMNS));
+    ica_write(table->out, "%*s", (int)(COUNT_COLUMNS - ica_size_min(strlen(count), COUNT_COLUMNS)),
+              "");
     write_styled(table, style, count, MAX_LABEL);
-    write_spaces(table, GAP);
+    ica_write(table->out, "%*s", (int)(GAP), "");
     write_styled(table, style, theme, table->theme_columns);
-    write_spaces(table, table->theme_columns -
-                            ica_size_min(ica_text_columns(theme), table->theme_columns));
-    write_spaces(table, GAP);
+    ica_write(
+        table->out, "%*s",
+        (int)(table->theme_columns - ica_size_min(ica_text_columns(theme), table->theme_columns)),
+        "");
+    ica_write(table->out, "%*s", (int)(GAP), "");
 }
 
 static void write_theme(struct table *table, const struct ica_contents_entry groups[], size_t n,
@@ -194,7 +181,7 @@ static void write_theme(struct table *table, const struct ica_contents_entry gro
         start_item(table, &at, format_more(n - n_shown, label));
         write_styled(table, ICA_CONSOLE_DIM, label, MAX_LABEL);
     }
-    text(table, "\n");
+    ica_write_text(table->out, "\n");
 }
 
 static int largest_first(const void *left, const void *right)
@@ -222,7 +209,7 @@ enum ica_status ica_contents_table_write(struct ica_contents_entry entries[], si
         size = theme_size(&entries[i], n - i);
         qsort(&entries[i], size, sizeof *entries, largest_first);
     }
-    struct table table = {.console = console, .out = out, .err = err};
+    struct table table = {.console = console, .out = ICA_WRITER(out, err)};
     table.theme_columns = ica_size_min(widest, console->columns * 3 / 10);
     table.group_columns = console->columns - (COUNT_COLUMNS + GAP + table.theme_columns + GAP);
     size_t max_lines = MAX_THEME_LINES;
@@ -233,10 +220,10 @@ enum ica_status ica_contents_table_write(struct ica_contents_entry entries[], si
     write_styled(&table, ICA_CONSOLE_DIM,
                  has_numbers ? "groups: [number], name and size" : "groups and their sizes",
                  table.group_columns);
-    text(&table, "\n");
+    ica_write_text(table.out, "\n");
     for (size_t i = 0, size; i < n; i += size) {
         size = theme_size(&entries[i], n - i);
         write_theme(&table, &entries[i], size, max_lines);
     }
-    return table.status;
+    return table.out->status;
 }

@@ -11,8 +11,6 @@
 #include "cli/console.h"
 #include "cli/listing.h"
 
-#define MAX_TEXT_BYTES ((size_t)1 << 20)
-
 static const char *const state_names[] = {
     [ICA_CHECK_OK] = "ok",
     [ICA_CHECK_NOTE] = "note",
@@ -34,21 +32,17 @@ void ica_checkup_add(struct ica_checkup *checkup, const char *part, enum ica_che
     va_end(arguments);
 }
 
-static enum ica_status append_table(const struct ica_checkup *checkup, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_table(const struct ica_checkup *checkup, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < checkup->n && !status; i++) {
+    for (size_t i = 0; i < checkup->n; i++) {
         const struct ica_check *check = &checkup->items[i];
-        status = ica_buffer_printf(out, err, "%-8s %-12s ", state_names[check->state], check->part);
-        status = status ? status : ica_console_append(out, check->text, SIZE_MAX, err);
-        status = status ? status : ica_buffer_append_text(out, "\n", err);
+        ica_write(out, "%-8s %-12s ", state_names[check->state], check->part);
+        ica_write_line(out, check->text, SIZE_MAX);
     }
-    return status;
 }
 
-static enum ica_status append_json(const struct ica_checkup *checkup, size_t n_problems,
-                                   struct ica_buffer *out, struct ica_error *err)
+static void append_json(const struct ica_checkup *checkup, size_t n_problems,
+                        struct ica_writer *out)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < checkup->n; i++) {
@@ -59,8 +53,9 @@ static enum ica_status append_json(const struct ica_checkup *checkup, size_t n_p
                                               state_names[check->state], "text", text));
         free(text);
     }
-    return ica_json_text_append(json_pack("{s:b, s:o}", "healthy", n_problems == 0, "checks", list),
-                                out, err);
+    ICA_WRITE_WITH(out, ica_json_text_append(
+                            json_pack("{s:b, s:o}", "healthy", n_problems == 0, "checks", list),
+                            out->buffer, out->err));
 }
 
 enum ica_status ica_command_doctor(struct ica_program *program, const struct ica_settings *settings,
@@ -75,12 +70,13 @@ enum ica_status ica_command_doctor(struct ica_program *program, const struct ica
     for (size_t i = 0; i < checkup->n; i++) {
         n_problems += checkup->items[i].state == ICA_CHECK_PROBLEM;
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status = settings->json ? append_json(checkup, n_problems, &text, err)
-                                            : append_table(checkup, &text, err);
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    if (settings->json) {
+        append_json(checkup, n_problems, text);
+    } else {
+        append_table(checkup, text);
+    }
+    enum ica_status status = ica_console_finish(text, ICA_OK);
     free(checkup);
     return status || n_problems == 0 ? status
                                      : ica_error_set(err, ICA_EUNFIT, "Found %zu problem%s.",

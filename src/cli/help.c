@@ -52,27 +52,24 @@ static const char exit_codes_text[] =
     "  9  model failed, or feature not available\n";
 
 /* Append `text` without the backticks around single words: they are for references. */
-static enum ica_status append_plain(const char *text, struct ica_buffer *out, struct ica_error *err)
+static void append_plain(const char *text, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    while (*text && !status) {
+    while (*text) {
         size_t length = strcspn(text, "`");
-        status = ica_buffer_append(out, text, length, err);
+        ica_write_bytes(out, text, length);
         text += length;
-        if (*text && !status) {
+        if (*text) {
             const char *end = strchr(text + 1, '`');
             size_t quoted = end ? (size_t)(end + 1 - text) : strlen(text);
             bool is_word = end && !memchr(text, ' ', quoted);
-            status = ica_buffer_append(out, text + is_word, quoted - 2 * is_word, err);
+            ica_write_bytes(out, text + is_word, quoted - 2 * is_word);
             text += quoted;
         }
     }
-    return status;
 }
 
 /* "hdbscan, poc: what it is for [0 to 9; default 5]" */
-enum ica_status ica_help_option_words(const struct ica_option *option, struct ica_buffer *out,
-                                      struct ica_error *err)
+void ica_help_option_words(const struct ica_option *option, struct ica_writer *out)
 {
     char range[MAX_RANGE] = "";
     char strategies[MAX_RANGE];
@@ -81,25 +78,20 @@ enum ica_status ica_help_option_words(const struct ica_option *option, struct ic
         ica_option_range(option, range, sizeof range);
     }
     const char *fallback = option->fallback ? option->fallback : "";
-    enum ica_status status =
-        ica_buffer_printf(out, err, "%s%s", strategies, *strategies ? ": " : "");
-    if (!status) {
-        status = append_plain(option->help, out, err);
+    ica_write(out, "%s%s", strategies, *strategies ? ": " : "");
+    append_plain(option->help, out);
+    if (*range || *fallback) {
+        ica_write(out, " [%s%s%s%s]", range, *range && *fallback ? "; " : "",
+                  *fallback ? "default " : "", fallback);
     }
-    if (!status && (*range || *fallback)) {
-        status = ica_buffer_printf(out, err, " [%s%s%s%s]", range, *range && *fallback ? "; " : "",
-                                   *fallback ? "default " : "", fallback);
+    if (option->details) {
+        ica_write_text(out, ". ");
+        append_plain(option->details, out);
     }
-    if (!status && option->details) {
-        status = ica_buffer_append_text(out, ". ", err);
-        status = status ? status : append_plain(option->details, out, err);
-    }
-    return status;
 }
 
 /* "  -f, --format NAME   output format [default table]" */
-static enum ica_status append_option(const struct ica_option *option, struct ica_buffer *out,
-                                     struct ica_error *err)
+static void append_option(const struct ica_option *option, struct ica_writer *out)
 {
     char letter[8] = "   ";
     if (option->letter) {
@@ -108,20 +100,16 @@ static enum ica_status append_option(const struct ica_option *option, struct ica
     char head[HELP_INDENT * 2];
     (void)snprintf(head, sizeof head, "  %s --%s%s%s", letter, option->name,
                    option->argument ? " " : "", option->argument ? option->argument : "");
-    struct ica_buffer words;
-    ica_buffer_init(&words, ICA_MAX_HELP_WORDS);
-    enum ica_status status = ica_help_option_words(option, &words, err);
-    if (!status) {
-        status = strlen(head) < HELP_INDENT
-                     ? ica_buffer_printf(out, err, "%-*s", HELP_INDENT, head)
-                     : ica_buffer_printf(out, err, "%s\n%*s", head, HELP_INDENT, "");
+    struct ica_writer *words = ICA_OUTPUT(out->err);
+    ica_help_option_words(option, words);
+    ICA_WRITE_WITH(out, words->status);
+    if (strlen(head) < HELP_INDENT) {
+        ica_write(out, "%-*s", HELP_INDENT, head);
+    } else {
+        ica_write(out, "%s\n%*s", head, HELP_INDENT, "");
     }
-    if (!status) {
-        status =
-            ica_console_append_wrapped(out, ica_buffer_text(&words), HELP_INDENT, COLUMNS, err);
-    }
-    ica_buffer_clear(&words);
-    return status;
+    ica_write_wrapped(out, ica_buffer_text(words->buffer), HELP_INDENT, COLUMNS);
+    ica_buffer_clear(words->buffer);
 }
 
 void ica_help_option_commands(const struct ica_option *option, char *text, size_t size)
@@ -155,48 +143,39 @@ const char *const ica_help_groups[] = {
 };
 
 /* The commands that accept an option: "For cluster, serve". */
-static enum ica_status append_accepting(const struct ica_option *option, struct ica_buffer *out,
-                                        struct ica_error *err)
+static void append_accepting(const struct ica_option *option, struct ica_writer *out)
 {
     char names[ICA_MAX_COMMAND_LIST];
     ica_help_option_commands(option, names, sizeof names);
-    enum ica_status status = ica_buffer_printf(out, err, "%*sFor ", HELP_INDENT, "");
-    return status ? status : ica_console_append_wrapped(out, names, HELP_INDENT + 4, COLUMNS, err);
+    ica_write(out, "%*sFor ", HELP_INDENT, "");
+    ica_write_wrapped(out, names, HELP_INDENT + 4, COLUMNS);
 }
 
 /* The options of one group under its heading: those of `command`, or all if that is UNSET. */
-static enum ica_status append_group(const char *group, enum ica_command command,
-                                    struct ica_buffer *out, struct ica_error *err)
+static void append_group(const char *group, enum ica_command command, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
     const struct ica_option *option;
     bool is_first = true;
-    for (size_t i = 0; !status && (option = ica_option_at(i)); i++) {
+    for (size_t i = 0; (option = ica_option_at(i)); i++) {
         if (strcmp(option->group, group) != 0 || (command && !ica_option_is_for(option, command))) {
             continue;
         }
         if (is_first) {
-            status = ica_buffer_printf(out, err, "\n%s:\n", group);
+            ica_write(out, "\n%s:\n", group);
             is_first = false;
         }
-        if (!status) {
-            status = append_option(option, out, err);
-        }
-        if (!status && !command) {
-            status = append_accepting(option, out, err);
+        append_option(option, out);
+        if (!command) {
+            append_accepting(option, out);
         }
     }
-    return status;
 }
 
-static enum ica_status append_all_options(enum ica_command command, struct ica_buffer *out,
-                                          struct ica_error *err)
+static void append_all_options(enum ica_command command, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (const char *const *group = ica_help_groups; *group && !status; group++) {
-        status = append_group(*group, command, out, err);
+    for (const char *const *group = ica_help_groups; *group; group++) {
+        append_group(*group, command, out);
     }
-    return status;
 }
 
 static const struct ica_command_info *info_of(struct ica_help_topic topic)
@@ -204,18 +183,17 @@ static const struct ica_command_info *info_of(struct ica_help_topic topic)
     return topic.subcommand ? topic.subcommand : &ica_commands[topic.command];
 }
 
-static enum ica_status append_common_options(struct ica_help_topic topic, struct ica_buffer *out,
-                                             struct ica_error *err)
+static void append_common_options(struct ica_help_topic topic, struct ica_writer *out)
 {
     const struct ica_common_option *common = info_of(topic)->options;
-    enum ica_status status = ica_buffer_append_text(out, "\nCommon options:\n", err);
-    for (size_t i = 0; i < ICA_MAX_COMMON_OPTIONS && common[i].name && !status; i++) {
+    ica_write_text(out, "\nCommon options:\n");
+    for (size_t i = 0; i < ICA_MAX_COMMON_OPTIONS && common[i].name; i++) {
         struct ica_option brief = *ica_option_find(topic.command, common[i].name);
         brief.help = common[i].help ? common[i].help : brief.help;
         brief.details = NULL;
-        status = append_option(&brief, out, err);
+        append_option(&brief, out);
     }
-    return status ? status : append_option(ica_option_find(topic.command, "help-all"), out, err);
+    append_option(ica_option_find(topic.command, "help-all"), out);
 }
 
 /* "JPEG, PNG, GIF": the formats of which that is true; `words` stays empty if there is none. */
@@ -231,164 +209,134 @@ static void list_formats(enum ica_format_use use, char *words, size_t size)
     }
 }
 
-static enum ica_status append_formats(struct ica_buffer *out, struct ica_error *err)
+static void append_formats(struct ica_writer *out)
 {
     char words[MAX_FORMATS];
     list_formats(ICA_FORMAT_READ, words, sizeof words);
-    enum ica_status status = ica_buffer_append_text(out, "\nImage formats:\n  ", err);
-    if (!status) {
-        status = ica_console_append_wrapped(out, words, 2, COLUMNS, err);
-    }
+    ica_write_text(out, "\nImage formats:\n  ");
+    ica_write_wrapped(out, words, 2, COLUMNS);
     list_formats(ICA_FORMAT_NOT_BUILT, words, sizeof words);
-    return status || !*words ? status
-                             : ica_buffer_printf(out, err, "  Not in this build: %s\n", words);
+    if (*words) {
+        ica_write(out, "  Not in this build: %s\n", words);
+    }
 }
 
 /* "       image-cluster-ai cluster PATH...   group images, print what the groups are" */
-static enum ica_status append_usage_line(const char *name, const char *arguments,
-                                         const char *summary, struct ica_buffer *out,
-                                         struct ica_error *err)
+static void append_usage_line(const char *name, const char *arguments, const char *summary,
+                              struct ica_writer *out)
 {
     char command[USAGE_INDENT + 1];
     (void)snprintf(command, sizeof command, "%s %s", name, arguments);
-    return ica_buffer_printf(out, err, "%s image-cluster-ai %-*s %s\n",
-                             out->size ? "      " : "Usage:", USAGE_INDENT, command, summary);
+    ica_write(out, "%s image-cluster-ai %-*s %s\n",
+              out->buffer->size ? "      " : "Usage:", USAGE_INDENT, command, summary);
 }
 
-enum ica_status ica_help_usage(struct ica_buffer *out, struct ica_error *err)
+void ica_help_usage(struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
         const struct ica_command_info *info = &ica_commands[c];
         if (info->summary) {
-            status = append_usage_line(info->name, info->arguments, info->summary, out, err);
+            append_usage_line(info->name, info->arguments, info->summary, out);
         }
     }
-    return status ? status
-                  : append_usage_line("COMMAND", "--help",
-                                      "show the examples and options of a command", out, err);
+    append_usage_line("COMMAND", "--help", "show the examples and options of a command", out);
 }
 
 /* "Usage: image-cluster-ai models pull [OPTION]... NAME", and any other forms below it. */
-static enum ica_status append_synopsis(struct ica_help_topic topic, struct ica_buffer *out,
-                                       struct ica_error *err)
+static void append_synopsis(struct ica_help_topic topic, struct ica_writer *out)
 {
     const char *const *usage = info_of(topic)->usage;
     const char *subcommand = topic.subcommand ? topic.subcommand->name : "";
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < ICA_MAX_USAGES && (i == 0 || usage[i]) && !status; i++) {
-        status = ica_buffer_printf(out, err, "%s image-cluster-ai %s%s%s%s%s\n",
-                                   i ? "      " : "Usage:", ica_command_name(topic.command),
-                                   *subcommand ? " " : "", subcommand, usage[i] ? " " : "",
-                                   usage[i] ? usage[i] : "");
+    for (size_t i = 0; i < ICA_MAX_USAGES && (i == 0 || usage[i]); i++) {
+        ica_write(out, "%s image-cluster-ai %s%s%s%s%s\n",
+                  i ? "      " : "Usage:", ica_command_name(topic.command), *subcommand ? " " : "",
+                  subcommand, usage[i] ? " " : "", usage[i] ? usage[i] : "");
     }
-    return status;
 }
 
-enum ica_status ica_help_describe(struct ica_help_topic topic, struct ica_buffer *out,
-                                  struct ica_error *err)
+void ica_help_describe(struct ica_help_topic topic, struct ica_writer *out)
 {
     const struct ica_command_info *info = info_of(topic);
-    enum ica_status status = append_synopsis(topic, out, err);
-    if (!status) {
-        status = ica_buffer_printf(out, err, "\n%s%s", info->text,
-                                   info->subcommands ? "\nSubcommands:\n" : "");
+    append_synopsis(topic, out);
+    ica_write(out, "\n%s%s", info->text, info->subcommands ? "\nSubcommands:\n" : "");
+    for (const struct ica_command_info *s = info->subcommands; s && s->name; s++) {
+        ica_write(out, "  %-*s%s\n", SUBCOMMAND_INDENT, s->name, s->summary);
     }
-    for (const struct ica_command_info *s = info->subcommands; s && s->name && !status; s++) {
-        status = ica_buffer_printf(out, err, "  %-*s%s\n", SUBCOMMAND_INDENT, s->name, s->summary);
-    }
-    return status ? status : ica_buffer_printf(out, err, "\nExamples:\n%s", info->examples);
+    ica_write(out, "\nExamples:\n%s", info->examples);
 }
 
-static enum ica_status append_overview(struct ica_buffer *out, struct ica_error *err)
+static void append_overview(struct ica_writer *out)
 {
-    enum ica_status status = ica_help_usage(out, err);
-    return status ? status : ica_buffer_append_text(out, overview, err);
+    ica_help_usage(out);
+    ica_write_text(out, overview);
 }
 
-static enum ica_status write_program_help(struct ica_buffer *out, struct ica_error *err)
+static void write_program_help(struct ica_writer *out)
 {
-    enum ica_status status = append_overview(out, err);
-    if (!status) {
-        status = ica_buffer_append_text(out, sources_text, err);
-    }
-    if (!status) {
-        status = ica_buffer_append_text(out, exit_codes_text, err);
-    }
-    return status ? status
-                  : ica_buffer_append_text(
-                        out, "\nRun `image-cluster-ai --help-all` for every command and option.\n",
-                        err);
+    append_overview(out);
+    ica_write_text(out, sources_text);
+    ica_write_text(out, exit_codes_text);
+    ica_write_text(out, "\nRun `image-cluster-ai --help-all` for every command and option.\n");
 }
 
-enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *out,
+enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *buffer,
                                struct ica_error *err)
 {
+    struct ica_writer *out = ICA_WRITER(buffer, err);
     const struct ica_command_info *info = info_of(topic);
     if (!info->summary) {
-        return write_program_help(out, err);
+        write_program_help(out);
+        return out->status;
     }
-    enum ica_status status = ica_help_describe(topic, out, err);
-    if (!status) {
-        status = append_common_options(topic, out, err);
+    ica_help_describe(topic, out);
+    append_common_options(topic, out);
+    if (info->subcommands) {
+        ica_write(out, "\nRun `image-cluster-ai %s SUBCOMMAND --help` for help on a subcommand.\n",
+                  info->name);
     }
-    if (!status && info->subcommands) {
-        status = ica_buffer_printf(
-            out, err, "\nRun `image-cluster-ai %s SUBCOMMAND --help` for help on a subcommand.\n",
-            info->name);
-    }
-    return status;
+    return out->status;
 }
 
 /* A command or subcommand, then each of its subcommands, with a blank line before each. */
-static enum ica_status describe_tree(struct ica_help_topic topic, struct ica_buffer *out,
-                                     struct ica_error *err)
+static void describe_tree(struct ica_help_topic topic, struct ica_writer *out)
 {
-    enum ica_status status = ica_buffer_append_text(out, out->size ? "\n" : "", err);
-    if (!status) {
-        status = ica_help_describe(topic, out, err);
+    ica_write_text(out, out->buffer->size ? "\n" : "");
+    ica_help_describe(topic, out);
+    for (const struct ica_command_info *s = info_of(topic)->subcommands; s && s->name; s++) {
+        ica_write_text(out, "\n");
+        ica_help_describe((struct ica_help_topic){topic.command, s}, out);
     }
-    for (const struct ica_command_info *s = info_of(topic)->subcommands; s && s->name && !status;
-         s++) {
-        status = ica_buffer_append_text(out, "\n", err);
-        if (!status) {
-            status = ica_help_describe((struct ica_help_topic){topic.command, s}, out, err);
-        }
-    }
-    return status;
 }
 
-static enum ica_status describe_program(struct ica_buffer *out, struct ica_error *err)
+static void describe_program(struct ica_writer *out)
 {
-    enum ica_status status = append_overview(out, err);
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
+    append_overview(out);
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
         if (ica_commands[c].summary) {
-            status =
-                describe_tree((struct ica_help_topic){.command = (enum ica_command)c}, out, err);
+            describe_tree((struct ica_help_topic){.command = (enum ica_command)c}, out);
         }
     }
-    return status;
 }
 
-enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *out,
+enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *buffer,
                                    struct ica_error *err)
 {
+    struct ica_writer *out = ICA_WRITER(buffer, err);
     enum ica_command command = info_of(topic)->summary ? topic.command : ICA_COMMAND_UNSET;
-    enum ica_status status = command ? describe_tree(topic, out, err) : describe_program(out, err);
-    if (!status) {
-        status = append_all_options(command, out, err);
+    if (command) {
+        describe_tree(topic, out);
+    } else {
+        describe_program(out);
     }
-    return status ? status : ica_help_notes(out, err);
+    append_all_options(command, out);
+    ica_help_notes(out);
+    return out->status;
 }
 
-enum ica_status ica_help_notes(struct ica_buffer *out, struct ica_error *err)
+void ica_help_notes(struct ica_writer *out)
 {
-    enum ica_status status = ica_buffer_append_text(out, exclude_text, err);
-    if (!status) {
-        status = append_formats(out, err);
-    }
-    if (!status) {
-        status = ica_buffer_append_text(out, sources_text, err);
-    }
-    return status ? status : ica_buffer_append_text(out, exit_codes_text, err);
+    ica_write_text(out, exclude_text);
+    append_formats(out);
+    ica_write_text(out, sources_text);
+    ica_write_text(out, exit_codes_text);
 }

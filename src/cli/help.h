@@ -3,12 +3,10 @@
 #ifndef ICA_CLI_HELP_H
 #define ICA_CLI_HELP_H
 
-#include "base/buffer.h"
 #include "base/option.h"
+#include "base/writer.h"
 #include "cli/command_table.h"
 
-#define ICA_MAX_HELP_BYTES   (256 * 1024)
-#define ICA_MAX_HELP_WORDS   4000
 #define ICA_MAX_COMMAND_LIST 256
 
 #define ICA_HELP_ABOUT                                                                             \
@@ -19,18 +17,17 @@
 extern const char *const ica_help_groups[];
 
 /* Append what an option is for, its range, default and details: "hdbscan: minimum ... [2 to 9]". */
-enum ica_status ica_help_option_words(const struct ica_option *option, struct ica_buffer *out,
-                                      struct ica_error *err) ICA_MUST_CHECK;
+void ica_help_option_words(const struct ica_option *option, struct ica_writer *out);
 
 /* The commands that accept an option: "cluster, serve". Cut at `size`. */
 void ica_help_option_commands(const struct ica_option *option, char *text, size_t size);
 
 /* Append the notes common to all commands: patterns, formats, variables, config file, exit
  * codes. */
-enum ica_status ica_help_notes(struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+void ica_help_notes(struct ica_writer *out);
 
 /* Append the short usage summary. */
-enum ica_status ica_help_usage(struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+void ica_help_usage(struct ica_writer *out);
 
 struct ica_help_topic {
     enum ica_command command;                  /* a hidden one or UNSET: the whole program */
@@ -39,8 +36,7 @@ struct ica_help_topic {
 
 /* Append the usage, description, subcommands and examples of a command or a subcommand, without
  * options. Indented lines and the usage are literal; the others may be refilled. */
-enum ica_status ica_help_describe(struct ica_help_topic topic, struct ica_buffer *out,
-                                  struct ica_error *err) ICA_MUST_CHECK;
+void ica_help_describe(struct ica_help_topic topic, struct ica_writer *out);
 
 /* Append the text of --help: the description and the common options, in at most 80 lines. */
 enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *out,

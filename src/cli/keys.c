@@ -9,8 +9,7 @@
 #include "cli/console.h"
 #include "cli/listing.h"
 
-#define MAX_TABLE_BYTES ((size_t)1 << 20)
-#define NAME_COLUMNS    24
+#define NAME_COLUMNS 24
 
 /* The secret alone goes to standard output, so that a script can take it. */
 static enum ica_status print_secret(const struct ica_settings *settings, const char *name,
@@ -21,12 +20,9 @@ static enum ica_status print_secret(const struct ica_settings *settings, const c
                      "within seconds",
                      name);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_printf(&text, err, "%s\n", secret);
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text, "%s\n", secret);
+    return ica_console_finish(text, ICA_OK);
 }
 
 static enum ica_status create(struct ica_key_store *store, const struct ica_settings *settings,
@@ -51,8 +47,7 @@ static const char *limit_text(uint64_t limit, char text[24])
     return limit ? text : "any";
 }
 
-static enum ica_status append_key(const struct ica_access_key *key, struct ica_buffer *out,
-                                  struct ica_error *err)
+static void append_key(const struct ica_access_key *key, struct ica_writer *out)
 {
     char requests[24];
     char images[24];
@@ -62,14 +57,10 @@ static enum ica_status append_key(const struct ica_access_key *key, struct ica_b
     if (localtime_r(&moment, &parts)) {
         (void)strftime(day, sizeof day, "%Y-%m-%d", &parts);
     }
-    enum ica_status status = ica_console_append(out, key->name, NAME_COLUMNS, err);
-    size_t columns = ica_text_columns(key->name);
-    int padding = columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0;
-    return status ? status
-                  : ica_buffer_printf(out, err, "%*s  %-16s  %-6s  %12s  %10s  %s\n", padding, "",
-                                      key->id, ica_choice_name(ica_rights_names, (int)key->rights),
-                                      limit_text(key->max_requests, requests),
-                                      limit_text(key->max_images, images), day);
+    ica_write_cell(out, key->name, NAME_COLUMNS);
+    ica_write(out, "  %-16s  %-6s  %12s  %10s  %s\n", key->id,
+              ica_choice_name(ica_rights_names, (int)key->rights),
+              limit_text(key->max_requests, requests), limit_text(key->max_images, images), day);
 }
 
 static json_t *limit_json(uint64_t limit)
@@ -100,8 +91,7 @@ static enum ica_status list(struct ica_key_store *store, const struct ica_settin
                             struct ica_error *err)
 {
     struct ica_access_keys keys = {0};
-    struct ica_buffer table;
-    ica_buffer_init(&table, MAX_TABLE_BYTES);
+    struct ica_writer *table = ICA_OUTPUT(err);
     enum ica_status status = store->ops->load(store, &keys, err);
     if (!status && ica_listing_is_wanted(settings)) {
         json_t *rows = key_rows(&keys);
@@ -110,20 +100,17 @@ static enum ica_status list(struct ica_key_store *store, const struct ica_settin
                                       "id,name,rights,rate,quota,created_at", err);
     }
     if (!status && keys.n == 0) {
-        status = ica_buffer_append_text(
-            &table, "There are no API keys. Create one:\n  image-cluster-ai keys create NAME\n",
-            err);
+        ica_write_text(table,
+                       "There are no API keys. Create one:\n  image-cluster-ai keys create NAME\n");
     } else if (!status) {
-        status = ica_buffer_printf(&table, err, "%-*s  %-16s  %-6s  %12s  %10s  %s\n", NAME_COLUMNS,
-                                   "name", "id", "rights", "requests/min", "images/day", "created");
+        ica_write(table, "%-*s  %-16s  %-6s  %12s  %10s  %s\n", NAME_COLUMNS, "name", "id",
+                  "rights", "requests/min", "images/day", "created");
     }
     for (size_t i = 0; i < keys.n && !status; i++) {
-        status = append_key(&keys.items[i], &table, err);
+        append_key(&keys.items[i], table);
     }
     ica_access_keys_clear(&keys);
-    status = status ? status : ica_console_print(&table, err);
-    ica_buffer_clear(&table);
-    return status;
+    return ica_console_finish(table, status);
 }
 
 /* `given` is an id, or a name that only one key has. */

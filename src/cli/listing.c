@@ -67,6 +67,17 @@ enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json
     return ica_listing_print(settings, json_pack("{s:o}", member, rows), member, columns, err);
 }
 
+enum ica_status ica_listing_finish(const struct ica_settings *settings, struct ica_writer *table,
+                                   json_t *rows, const char *member, const char *columns)
+{
+    if (table->status || !ica_listing_is_wanted(settings)) {
+        json_decref(rows);
+        return ica_console_finish(table, ICA_OK);
+    }
+    ica_buffer_clear(table->buffer);
+    return ica_listing_print_rows(settings, rows, member, columns, table->err);
+}
+
 enum ica_status ica_json_text_append(json_t *root, struct ica_buffer *out, struct ica_error *err)
 {
     char *text = root ? json_dumps(root, JSON_INDENT(2)) : NULL;

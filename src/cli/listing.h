@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-#include "base/buffer.h"
+#include "base/writer.h"
 #include "cli/settings.h"
 #include "support/json/listing_rows.h"
 
@@ -34,6 +34,12 @@ enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *d
 enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json_t *rows,
                                        const char *member, const char *columns,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Print `rows` as ica_listing_print_rows() does if JSON or CSV is wanted, and else `table` as
+ * ica_console_finish() does. Releases both. */
+enum ica_status ica_listing_finish(const struct ica_settings *settings, struct ica_writer *table,
+                                   json_t *rows, const char *member,
+                                   const char *columns) ICA_MUST_CHECK;
 
 /* Append the document as indented text with a line end, and release it. ICA_ENOMEM, also if `root`
  * is NULL. */

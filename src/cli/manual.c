@@ -4,6 +4,7 @@
 
 #include "cli/command_table.h"
 #include "cli/commands.h"
+#include "cli/console.h"
 #include "cli/help.h"
 #include "cli/option.h"
 
@@ -19,150 +20,125 @@ static const char files[] =
     "deleted at any time\n";
 
 /* Escape text for roff, so that hyphens can be copied and no line looks like a request. */
-static enum ica_status append(const char *text, size_t size, struct ica_buffer *out,
-                              struct ica_error *err)
+static void append(const char *text, size_t size, struct ica_writer *out)
 {
-    enum ica_status status =
-        size > 0 && strchr(".'", *text) ? ica_buffer_append_text(out, "\\&", err) : ICA_OK;
-    for (size_t i = 0; i < size && !status; i++) {
-        const char *special = text[i] == '\\' ? "\\e" : text[i] == '-' ? "\\-" : NULL;
-        status = special ? ica_buffer_append_text(out, special, err)
-                         : ica_buffer_append(out, &text[i], 1, err);
+    if (size > 0 && strchr(".'", *text)) {
+        ica_write_text(out, "\\&");
     }
-    return status;
+    for (size_t i = 0; i < size; i++) {
+        const char *special = text[i] == '\\' ? "\\e" : text[i] == '-' ? "\\-" : NULL;
+        if (special) {
+            ica_write_text(out, special);
+        } else {
+            ica_write_bytes(out, &text[i], 1);
+        }
+    }
 }
 
 /* Append help text. Code lines stay verbatim; roff fills the others. */
-static enum ica_status append_text(const char *text, struct ica_buffer *out, struct ica_error *err)
+static void append_text(const char *text, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
     bool is_code = false;
-    while (*text && !status) {
+    while (*text) {
         size_t length = strcspn(text, "\n");
         bool was_code = is_code;
         is_code = length > 0 && (*text == ' ' || strncmp(text, "Usage:", 6) == 0);
         if (is_code != was_code) {
-            status = ica_buffer_append_text(out, is_code ? ".PP\n.nf\n" : ".fi\n", err);
+            ica_write_text(out, is_code ? ".PP\n.nf\n" : ".fi\n");
         }
-        if (!status) {
-            status =
-                length ? append(text, length, out, err) : ica_buffer_append_text(out, ".PP", err);
+        if (length) {
+            append(text, length, out);
+        } else {
+            ica_write_text(out, ".PP");
         }
-        if (!status) {
-            status = ica_buffer_append_text(out, "\n", err);
-        }
+        ica_write_text(out, "\n");
         text += length + (text[length] == '\n');
     }
-    return status || !is_code ? status : ica_buffer_append_text(out, ".fi\n", err);
+    if (is_code) {
+        ica_write_text(out, ".fi\n");
+    }
 }
 
-static enum ica_status append_topic(struct ica_help_topic topic, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_topic(struct ica_help_topic topic, struct ica_writer *out)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_HELP_BYTES);
-    enum ica_status status = ica_buffer_printf(
-        out, err, ".SS %s%s%s\n", ica_command_name(topic.command), topic.subcommand ? " " : "",
-        topic.subcommand ? topic.subcommand->name : "");
-    if (!status) {
-        status = ica_help_describe(topic, &text, err);
-    }
-    if (!status) {
-        status = append_text(ica_buffer_text(&text), out, err);
-    }
-    ica_buffer_clear(&text);
-    return status;
+    struct ica_writer *text = ICA_OUTPUT(out->err);
+    ica_write(out, ".SS %s%s%s\n", ica_command_name(topic.command), topic.subcommand ? " " : "",
+              topic.subcommand ? topic.subcommand->name : "");
+    ica_help_describe(topic, text);
+    ICA_WRITE_WITH(out, text->status);
+    append_text(ica_buffer_text(text->buffer), out);
+    ica_buffer_clear(text->buffer);
 }
 
-static enum ica_status append_commands(struct ica_buffer *out, struct ica_error *err)
+static void append_commands(struct ica_writer *out)
 {
-    enum ica_status status = ica_buffer_append_text(out, ".SH COMMANDS\n", err);
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT && !status; c++) {
+    ica_write_text(out, ".SH COMMANDS\n");
+    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
         const struct ica_command_info *info = &ica_commands[c];
         struct ica_help_topic topic = {.command = (enum ica_command)c};
         if (info->summary) {
-            status = append_topic(topic, out, err);
+            append_topic(topic, out);
         }
-        for (const struct ica_command_info *s = info->subcommands; s && s->name && !status; s++) {
+        for (const struct ica_command_info *s = info->subcommands; s && s->name; s++) {
             topic.subcommand = s;
-            status = append_topic(topic, out, err);
+            append_topic(topic, out);
         }
     }
-    return status;
 }
 
-static enum ica_status append_option(const struct ica_option *option, struct ica_buffer *out,
-                                     struct ica_error *err)
+static void append_option(const struct ica_option *option, struct ica_writer *out)
 {
-    struct ica_buffer words;
-    ica_buffer_init(&words, ICA_MAX_HELP_WORDS);
-    enum ica_status status = ica_buffer_append_text(out, ".TP\n", err);
-    if (!status && option->letter) {
-        status = ica_buffer_printf(out, err, "\\fB\\-%c\\fR, ", option->letter);
+    struct ica_writer *words = ICA_OUTPUT(out->err);
+    ica_write_text(out, ".TP\n");
+    if (option->letter) {
+        ica_write(out, "\\fB\\-%c\\fR, ", option->letter);
     }
-    if (!status) {
-        status = ica_buffer_append_text(out, "\\fB\\-\\-", err);
-    }
-    if (!status) {
-        status = append(option->name, strlen(option->name), out, err);
-    }
-    if (!status) {
-        status = ica_buffer_printf(out, err, option->argument ? "\\fR \\fI%s\\fR\n" : "\\fR\n",
-                                   option->argument);
-    }
-    if (!status) {
-        status = ica_help_option_words(option, &words, err);
-    }
-    if (!status) {
-        status = append(ica_buffer_text(&words), words.size, out, err);
-    }
-    ica_buffer_clear(&words);
+    ica_write_text(out, "\\fB\\-\\-");
+    append(option->name, strlen(option->name), out);
+    ica_write(out, option->argument ? "\\fR \\fI%s\\fR\n" : "\\fR\n", option->argument);
+    ica_help_option_words(option, words);
+    ICA_WRITE_WITH(out, words->status);
+    append(ica_buffer_text(words->buffer), words->buffer->size, out);
+    ica_buffer_clear(words->buffer);
     char commands[ICA_MAX_COMMAND_LIST];
     ica_help_option_commands(option, commands, sizeof commands);
-    return status ? status : ica_buffer_printf(out, err, "\n.br\nFor %s.\n", commands);
+    ica_write(out, "\n.br\nFor %s.\n", commands);
 }
 
-static enum ica_status append_options(struct ica_buffer *out, struct ica_error *err)
+static void append_options(struct ica_writer *out)
 {
-    enum ica_status status = ica_buffer_append_text(out, ".SH OPTIONS\n", err);
-    for (const char *const *group = ica_help_groups; *group && !status; group++) {
+    ica_write_text(out, ".SH OPTIONS\n");
+    for (const char *const *group = ica_help_groups; *group; group++) {
         const struct ica_option *option;
-        status = ica_buffer_printf(out, err, ".SS %s\n", *group);
-        for (size_t i = 0; !status && (option = ica_option_at(i)); i++) {
-            status = strcmp(option->group, *group) == 0 ? append_option(option, out, err) : ICA_OK;
+        ica_write(out, ".SS %s\n", *group);
+        for (size_t i = 0; (option = ica_option_at(i)); i++) {
+            if (strcmp(option->group, *group) == 0) {
+                append_option(option, out);
+            }
         }
     }
-    return status;
 }
 
-enum ica_status ica_manual_write(const char *version, struct ica_buffer *out, struct ica_error *err)
+enum ica_status ica_manual_write(const char *version, struct ica_buffer *buffer,
+                                 struct ica_error *err)
 {
-    struct ica_buffer more;
-    ica_buffer_init(&more, ICA_MAX_HELP_BYTES);
-    enum ica_status status = ica_buffer_printf(
-        out, err,
-        ".\\\" SPDX-License-Identifier: Apache-2.0\n"
-        ".TH IMAGE\\-CLUSTER\\-AI 1 \"\" \"image\\-cluster\\-ai %s\" \"User Commands\"\n"
-        ".SH NAME\nimage\\-cluster\\-ai \\- group, search and clean up images by content\n"
-        ".SH SYNOPSIS\n.B image\\-cluster\\-ai\n.I command\n"
-        "[\\fIoption\\fR]... [\\fIargument\\fR]...\n"
-        ".SH DESCRIPTION\n" ICA_HELP_ABOUT,
-        version);
-    if (!status) {
-        status = append_commands(out, err);
-    }
-    if (!status) {
-        status = append_options(out, err);
-    }
-    if (!status) {
-        status = ica_help_notes(&more, err);
-    }
-    if (!status) {
-        status = ica_buffer_append_text(out, ".SH NOTES\n", err);
-    }
-    if (!status) {
-        status = append_text(ica_buffer_text(&more), out, err);
-    }
-    ica_buffer_clear(&more);
-    return status ? status : ica_buffer_append_text(out, files, err);
+    struct ica_writer *out = ICA_WRITER(buffer, err);
+    struct ica_writer *more = ICA_OUTPUT(out->err);
+    ica_write(out,
+              ".\\\" SPDX-License-Identifier: Apache-2.0\n"
+              ".TH IMAGE\\-CLUSTER\\-AI 1 \"\" \"image\\-cluster\\-ai %s\" \"User Commands\"\n"
+              ".SH NAME\nimage\\-cluster\\-ai \\- group, search and clean up images by content\n"
+              ".SH SYNOPSIS\n.B image\\-cluster\\-ai\n.I command\n"
+              "[\\fIoption\\fR]... [\\fIargument\\fR]...\n"
+              ".SH DESCRIPTION\n" ICA_HELP_ABOUT,
+              version);
+    append_commands(out);
+    append_options(out);
+    ica_help_notes(more);
+    ICA_WRITE_WITH(out, more->status);
+    ica_write_text(out, ".SH NOTES\n");
+    append_text(ica_buffer_text(more->buffer), out);
+    ica_buffer_clear(more->buffer);
+    ica_write_text(out, files);
+    return out->status;
 }

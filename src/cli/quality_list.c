@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/csv_field.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
 #include "base/text.h"
@@ -13,7 +12,6 @@
 #include "domain/quality/quality.h"
 #include "support/json/domain_json.h"
 
-#define MAX_TEXT_BYTES    ((size_t)1 << 30)
 #define MAX_SUMMARY_BYTES 1024
 #define FLAGS_COLUMNS     24
 #define JSON_DIGITS       9
@@ -23,7 +21,7 @@ enum format { TABLE, JSON, CSV };
 const struct ica_choice ica_list_formats[] = {{"table", TABLE}, {"json", JSON}, {"csv", CSV}, {0}};
 
 struct list {
-    struct ica_buffer text;
+    struct ica_writer *text;
     bool has_outliers;
 };
 
@@ -39,49 +37,45 @@ enum ica_status ica_quality_list_check(const struct ica_settings *settings, unsi
 /* ---- One row ---- */
 
 /* "blurred 0.93             a.jpg" */
-static enum ica_status append_issue_line(struct ica_buffer *out, const struct ica_quality_row *row,
-                                         struct ica_error *err)
+static void append_issue_line(struct ica_writer *out, const struct ica_quality_row *row)
 {
-    size_t begin = out->size;
-    enum ica_status status = ica_quality_append_flags(out, &row->quality, err);
-    int padding = FLAGS_COLUMNS - (int)ica_size_min(out->size - begin, FLAGS_COLUMNS);
-    status = status ? status : ica_buffer_printf(out, err, "%*s  ", padding, "");
-    return status ? status : ica_console_append(out, row->path, SIZE_MAX, err);
+    size_t begin = out->buffer->size;
+    ICA_WRITE_WITH(out, ica_quality_append_flags(out->buffer, &row->quality, out->err));
+    int padding = FLAGS_COLUMNS - (int)ica_size_min(out->buffer->size - begin, FLAGS_COLUMNS);
+    ica_write(out, "%*s  ", padding, "");
+    ica_write_cut(out, row->path, SIZE_MAX);
 }
 
 /* "1.000  a.jpg  in Ants (foreign 0.93)" */
-static enum ica_status append_outlier_line(struct ica_buffer *out,
-                                           const struct ica_quality_row *row, struct ica_error *err)
+static void append_outlier_line(struct ica_writer *out, const struct ica_quality_row *row)
 {
-    enum ica_status status = ica_buffer_printf(out, err, "%.3f  ", row->outlier_score);
-    status = status ? status : ica_console_append(out, row->path, SIZE_MAX, err);
-    status = status ? status : ica_buffer_append_text(out, "  in ", err);
-    status = status ? status
-                    : ica_console_append(out, row->group ? row->group : "no group", SIZE_MAX, err);
-    if (status || !ica_quality_flags(&row->quality)) {
-        return status;
+    ica_write(out, "%.3f  ", row->outlier_score);
+    ica_write_cut(out, row->path, SIZE_MAX);
+    ica_write_text(out, "  in ");
+    ica_write_cut(out, row->group ? row->group : "no group", SIZE_MAX);
+    if (!ica_quality_flags(&row->quality)) {
+        return;
     }
-    status = ica_buffer_append_text(out, " (", err);
-    status = status ? status : ica_quality_append_flags(out, &row->quality, err);
-    return status ? status : ica_buffer_append_text(out, ")", err);
+    ica_write_text(out, " (");
+    ICA_WRITE_WITH(out, ica_quality_append_flags(out->buffer, &row->quality, out->err));
+    ica_write_text(out, ")");
 }
 
-static enum ica_status append_csv(struct list *list, const struct ica_quality_row *row,
-                                  const char *name, struct ica_error *err)
+static void append_csv(struct ica_writer *out, const struct list *list,
+                       const struct ica_quality_row *row, const char *name)
 {
-    struct ica_buffer *out = &list->text;
-    enum ica_status status = ica_csv_append_field(out, name, err);
-    if (!status && list->has_outliers) {
-        status = ica_buffer_printf(out, err, ",%.9g,", row->outlier_score);
-        status = status ? status : ica_csv_append_field(out, row->group ? row->group : "", err);
-        status = status ? status : ica_buffer_append_text(out, ",", err);
-        status = status ? status : ica_csv_append_field(out, row->nearest ? row->nearest : "", err);
+    ica_write_csv_field(out, name);
+    if (list->has_outliers) {
+        ica_write(out, ",%.9g,", row->outlier_score);
+        ica_write_csv_field(out, row->group ? row->group : "");
+        ica_write_text(out, ",");
+        ica_write_csv_field(out, row->nearest ? row->nearest : "");
     }
-    status = status ? status : ica_buffer_append_text(out, ",", err);
-    return status ? status : ica_quality_append_csv(out, &row->quality, err);
+    ica_write_text(out, ",");
+    ICA_WRITE_WITH(out, ica_quality_append_csv(out->buffer, &row->quality, out->err));
 }
 
-static enum ica_status append_json(struct list *list, const struct ica_quality_row *row,
+static enum ica_status append_json(const struct list *list, const struct ica_quality_row *row,
                                    const char *name, struct ica_error *err)
 {
     char *bytes = NULL;
@@ -97,26 +91,31 @@ static enum ica_status append_json(struct list *list, const struct ica_quality_r
                         row->nearest, "quality", quality)
             : json_pack("{s:s, s:s*, s:o}", "path", name, "path_bytes", bytes, "quality", quality);
     char *text = json ? json_dumps(json, JSON_REAL_PRECISION(JSON_DIGITS)) : NULL;
-    status =
-        text ? ica_buffer_printf(&list->text, err, "  %s", text) : ica_error_nomem(err, "the list");
+    status = text ? ica_buffer_printf(list->text->buffer, err, "  %s", text)
+                  : ica_error_nomem(err, "the list");
     free(text);
     json_decref(json);
     free(bytes);
     return status;
 }
 
-static enum ica_status append_row(struct list *list, enum format format,
-                                  const struct ica_quality_row *row, struct ica_error *err)
+static void append_row(const struct list *list, enum format format,
+                       const struct ica_quality_row *row)
 {
+    struct ica_writer *out = list->text;
     if (format == TABLE) {
-        return (list->has_outliers ? append_outlier_line : append_issue_line)(&list->text, row,
-                                                                              err);
+        (list->has_outliers ? append_outlier_line : append_issue_line)(out, row);
+        return;
     }
     char *name = ica_text_copy_exact(row->path, strlen(row->path));
-    enum ica_status status = name ? (format == CSV ? append_csv : append_json)(list, row, name, err)
-                                  : ica_error_nomem(err, "the list");
+    if (!name) {
+        ICA_WRITE_WITH(out, ica_error_nomem(out->err, "the list"));
+    } else if (format == CSV) {
+        append_csv(out, list, row, name);
+    } else {
+        ICA_WRITE_WITH(out, append_json(list, row, name, out->err));
+    }
     free(name);
-    return status;
 }
 
 /* ---- The list ---- */
@@ -129,22 +128,17 @@ static enum ica_status print(const struct ica_settings *settings, bool has_outli
         [JSON] = "{\"images\": [\n",
         [CSV] = has_outliers ? "path,outlier_score,group,nearest_group," ICA_QUALITY_COLUMNS "\r\n"
                              : "path," ICA_QUALITY_COLUMNS "\r\n"};
-    struct list list = {.has_outliers = has_outliers};
+    const struct list list = {ICA_OUTPUT(err), has_outliers};
     int format = TABLE;
     (void)ica_choice_find(ica_list_formats, settings->format, &format);
-    ica_buffer_init(&list.text, MAX_TEXT_BYTES);
-    enum ica_status status = ica_buffer_append_text(&list.text, heads[format], err);
-    for (size_t i = 0; i < n && !status; i++) {
+    ica_write_text(list.text, heads[format]);
+    for (size_t i = 0; i < n; i++) {
         const char *end = format == CSV ? "\r\n" : format == JSON && i + 1 < n ? ",\n" : "\n";
-        status = append_row(&list, (enum format)format, &rows[i], err);
-        status = status ? status : ica_buffer_append_text(&list.text, end, err);
+        append_row(&list, (enum format)format, &rows[i]);
+        ica_write_text(list.text, end);
     }
-    if (!status && format == JSON) {
-        status = ica_buffer_append_text(&list.text, "]}\n", err);
-    }
-    status = status ? status : ica_console_print_data(&list.text, err);
-    ica_buffer_clear(&list.text);
-    return status;
+    ica_write_text(list.text, format == JSON ? "]}\n" : "");
+    return ica_console_finish_data(list.text, ICA_OK);
 }
 
 static int worst_score(const struct ica_quality *quality)

@@ -26,43 +26,16 @@
 struct table {
     const struct ica_result *result;
     const struct ica_console *console;
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status; /* of the first failure; nothing is written after one */
-    size_t prefix;          /* bytes that all ids begin with, up to a "/" */
+    struct ica_writer *out;
+    size_t prefix; /* bytes that all ids begin with, up to a "/" */
     size_t description_columns;
     bool has_numbers; /* a table of contents has no column for the numbers of groups */
 };
 
-static void text(struct table *table, const char *s)
-{
-    if (!table->status) {
-        table->status = ica_buffer_append_text(table->out, s, table->err);
-    }
-}
-
 static void style(struct table *table, const char *sequence)
 {
     if (table->console->colours) {
-        text(table, sequence);
-    }
-}
-
-/* Text from outside in a cell: cut at `columns`, then filled up to `fill`. */
-static void cell(struct table *table, const char *s, size_t columns, size_t fill)
-{
-    if (!table->status) {
-        table->status = ica_console_append(table->out, s, columns, table->err);
-    }
-    for (size_t used = ica_text_columns(s); used < fill; used++) {
-        text(table, " ");
-    }
-}
-
-static void number(struct table *table, const char *format, size_t value)
-{
-    if (!table->status) {
-        table->status = ica_buffer_printf(table->out, table->err, format, value);
+        ica_write_text(table->out, sequence);
     }
 }
 
@@ -106,13 +79,13 @@ static void members(struct table *table, const struct ica_cluster *cluster, size
         if (shown > 0 && separator + columns + kept > room) {
             break;
         }
-        text(table, shown > 0 ? ", " : "");
-        cell(table, name, room > separator + kept ? room - separator - kept : 1, 0);
+        ica_write_text(table->out, shown > 0 ? ", " : "");
+        ica_write_cut(table->out, name, room > separator + kept ? room - separator - kept : 1);
         room -= separator + columns < room ? separator + columns : room;
     }
     if (shown < cluster->n_members) {
         style(table, ICA_CONSOLE_DIM);
-        number(table, ", %zu more", cluster->n_members - shown);
+        ica_write(table->out, ", %zu more", cluster->n_members - shown);
         style(table, ICA_CONSOLE_PLAIN);
     }
 }
@@ -128,16 +101,15 @@ static void line(struct table *table, size_t c)
 {
     const struct ica_cluster *cluster = &table->result->clustering.clusters[c];
     if (table->has_numbers) {
-        number(table, "%5zu  ", ica_result_group_number(table->result, c));
+        ica_write(table->out, "%5zu  ", ica_result_group_number(table->result, c));
     }
-    number(table, "%7zu  ", cluster->n_members);
+    ica_write(table->out, "%7zu  ", cluster->n_members);
     style(table, ICA_CONSOLE_BOLD);
-    cell(table, table->result->descriptions[c].text, table->description_columns,
-         table->description_columns);
+    ica_write_cell(table->out, table->result->descriptions[c].text, table->description_columns);
     style(table, ICA_CONSOLE_PLAIN);
-    text(table, "  ");
+    ica_write_text(table->out, "  ");
     members(table, cluster, room_for_images(table));
-    text(table, "\n");
+    ica_write_text(table->out, "\n");
 }
 
 static void head(struct table *table)
@@ -145,17 +117,16 @@ static void head(struct table *table)
     struct ica_buffer title;
     ica_buffer_init(&title, table->prefix + MAX_TITLE);
     style(table, ICA_CONSOLE_DIM);
-    text(table, "group   images  ");
-    cell(table, "description", table->description_columns, table->description_columns);
-    text(table, "  ");
-    if (!table->status) {
-        table->status = ica_buffer_printf(&title, table->err,
-                                          table->prefix ? "most typical, in %.*s" : "most typical",
-                                          (int)table->prefix, table->result->images[0].id);
-    }
-    cell(table, ica_buffer_text(&title), room_for_images(table), 0);
+    ica_write_text(table->out, "group   images  ");
+    ica_write_cell(table->out, "description", table->description_columns);
+    ica_write_text(table->out, "  ");
+    ICA_WRITE_WITH(table->out,
+                   ica_buffer_printf(&title, table->out->err,
+                                     table->prefix ? "most typical, in %.*s" : "most typical",
+                                     (int)table->prefix, table->result->images[0].id));
+    ica_write_cut(table->out, ica_buffer_text(&title), room_for_images(table));
     style(table, ICA_CONSOLE_PLAIN);
-    text(table, "\n");
+    ica_write_text(table->out, "\n");
     ica_buffer_clear(&title);
 }
 
@@ -168,9 +139,9 @@ static void unclustered(struct table *table, size_t first, bool lists_all, bool 
     }
     if (has_heading) {
         style(table, ICA_CONSOLE_DIM);
-        text(table, ica_other_theme(table->result->language));
+        ica_write_text(table->out, ica_other_theme(table->result->language));
         style(table, ICA_CONSOLE_PLAIN);
-        text(table, "\n");
+        ica_write_text(table->out, "\n");
     }
     size_t end =
         lists_all || n_clusters - first <= MAX_UNCLUSTERED ? n_clusters : first + SOME_UNCLUSTERED;
@@ -179,7 +150,7 @@ static void unclustered(struct table *table, size_t first, bool lists_all, bool 
     }
     if (end < n_clusters) {
         style(table, ICA_CONSOLE_DIM);
-        number(table, "       and %zu more\n", n_clusters - end);
+        ica_write(table->out, "       and %zu more\n", n_clusters - end);
         style(table, ICA_CONSOLE_PLAIN);
     }
 }
@@ -197,29 +168,27 @@ static void near_duplicates(struct table *table)
     }
     struct ica_buffer names;
     ica_buffer_init(&names, SIZE_MAX);
-    for (size_t s = 0; s < found->n_sets && names.size < MAX_NAMES_BYTES && !table->status; s++) {
+    for (size_t s = 0; s < found->n_sets && names.size < MAX_NAMES_BYTES && !table->out->status;
+         s++) {
         const struct ica_duplicate_set *set = &found->sets[s];
-        for (size_t m = 0; m < set->n_members && names.size < MAX_NAMES_BYTES && !table->status;
-             m++) {
+        for (size_t m = 0;
+             m < set->n_members && names.size < MAX_NAMES_BYTES && !table->out->status; m++) {
             const char *separator = m > 0 ? ", " : "; ";
-            table->status =
-                ica_buffer_printf(&names, table->err, "%s%s", s + m > 0 ? separator : "",
+            table->out->status =
+                ica_buffer_printf(&names, table->out->err, "%s%s", s + m > 0 ? separator : "",
                                   table->result->images[set->members[m]].id + table->prefix);
         }
     }
-    size_t before = table->out->size;
-    number(table, found->n_sets == 1 ? "%zu set of near-duplicates" : "%zu sets of near-duplicates",
-           found->n_sets);
-    number(table, ", %zu images: ", n_images);
-    size_t used = table->out->size - before;
-    cell(table, ica_buffer_text(&names),
-         table->console->columns > used ? table->console->columns - used : 1, 0);
-    text(table, "\n");
+    size_t before = table->out->buffer->size;
+    ica_write(table->out, "%zu set%s of near-duplicates, %zu images: ", found->n_sets,
+              ica_plural(found->n_sets), n_images);
+    size_t used = table->out->buffer->size - before;
+    ica_write_line(table->out, ica_buffer_text(&names),
+                   table->console->columns > used ? table->console->columns - used : 1);
     ica_buffer_clear(&names);
 }
 
-enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct ica_buffer *out,
-                                        struct ica_error *err)
+void ica_table_append_merits(const struct ica_best_copy *best, struct ica_writer *out)
 {
     static const char *const merits[ICA_N_MERITS] = {
         [ICA_MERIT_ORIGINAL] = "the original",        [ICA_MERIT_COLOUR] = "in colour",
@@ -229,39 +198,38 @@ enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct
         [ICA_MERIT_DATE] = "has a capture date",
     };
     const char *before = " (";
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < ICA_N_MERITS && !status; i++) {
+    for (size_t i = 0; i < ICA_N_MERITS; i++) {
         if (best->because[i]) {
-            status = ica_buffer_printf(out, err, "%s%s", before, merits[i]);
+            ica_write(out, "%s%s", before, merits[i]);
             before = ", ";
         }
     }
-    return status || *before != ',' ? status : ica_buffer_append_text(out, ")", err);
+    ica_write_text(out, *before == ',' ? ")" : "");
 }
 
 /* "a.dng (the original) + a.jpg": the copies of set `s` that stay. */
-static enum ica_status append_kept(const struct table *table, size_t s, struct ica_buffer *names)
+static enum ica_status append_kept(const struct table *table, size_t s, struct ica_buffer *buffer)
 {
     const struct ica_result *result = table->result;
     const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
     struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
     if (!fates) {
-        return ica_error_nomem(table->err, "near-duplicates");
+        return ica_error_nomem(table->out->err, "near-duplicates");
     }
     ica_copy_fates(result, s, true, fates);
     ica_copy_fates_keep_albums(result, s, fates);
     struct ica_best_copy best = ica_copy_to_keep(result, s, fates);
-    enum ica_status status =
-        ica_buffer_append_text(names, result->images[best.row].id + table->prefix, table->err);
-    status = status ? status : ica_table_append_merits(&best, names, table->err);
-    for (size_t m = 0; m < set->n_members && !status; m++) {
+    struct ica_writer *names = ICA_WRITER(buffer, table->out->err);
+    ica_write_text(names, s > 0 ? "; " : "best copies: ");
+    ica_write_text(names, result->images[best.row].id + table->prefix);
+    ica_table_append_merits(&best, names);
+    for (size_t m = 0; m < set->n_members; m++) {
         if (fates[m].verdict != ICA_COPY_SPARE && set->members[m] != best.row) {
-            status = ica_buffer_printf(names, table->err, " + %s",
-                                       result->images[set->members[m]].id + table->prefix);
+            ica_write(names, " + %s", result->images[set->members[m]].id + table->prefix);
         }
     }
     free(fates);
-    return status;
+    return names->status;
 }
 
 /* "best copies: a.jpg (more pixels); d.jpg", as much as fits. */
@@ -270,15 +238,11 @@ static void best_copies(struct table *table)
     size_t n_sets = table->result->clustering.near_duplicates.n_sets;
     struct ica_buffer names;
     ica_buffer_init(&names, SIZE_MAX);
-    for (size_t s = 0; s < n_sets && names.size < MAX_NAMES_BYTES && !table->status; s++) {
-        table->status = ica_buffer_append_text(&names, s > 0 ? "; " : "best copies: ", table->err);
-        if (!table->status) {
-            table->status = append_kept(table, s, &names);
-        }
+    for (size_t s = 0; s < n_sets && names.size < MAX_NAMES_BYTES && !table->out->status; s++) {
+        table->out->status = append_kept(table, s, &names);
     }
     if (n_sets > 0) {
-        cell(table, ica_buffer_text(&names), table->console->columns, 0);
-        text(table, "\n");
+        ica_write_line(table->out, ica_buffer_text(&names), table->console->columns);
     }
     ica_buffer_clear(&names);
 }
@@ -289,50 +253,41 @@ static void siglip_coverage(struct table *table)
     if (result->siglip.n_seen == 0) {
         return;
     }
-    number(table, "SigLIP saw %zu", result->siglip.n_seen);
-    number(table, " of %zu", result->n_images);
+    ica_write(table->out, "SigLIP saw %zu of %zu", result->siglip.n_seen, result->n_images);
     if (result->siglip.n_seen < result->n_images) {
-        text(table, "; --effort best adds the rest");
+        ica_write_text(table->out, "; --effort best adds the rest");
     }
     if (result->siglip.rest_s > 0) {
-        number(table, ", in about %zu min", (size_t)(result->siglip.rest_s / 60) + 1);
+        ica_write(table->out, ", in about %zu min", (size_t)(result->siglip.rest_s / 60) + 1);
     }
-    text(table, ".\n");
+    ica_write_text(table->out, ".\n");
 }
 
 static void foot(struct table *table, size_t n_themes, size_t n_groups)
 {
     const struct ica_result *result = table->result;
-    text(table, "\n");
-    number(table, result->n_images == 1 ? "%zu image" : "%zu images", result->n_images);
-    text(table, " in ");
+    ica_write(table->out, "\n%zu image%s in ", result->n_images, ica_plural(result->n_images));
     if (n_themes > 0) {
-        number(table, n_themes == 1 ? "%zu theme and " : "%zu themes and ", n_themes);
+        ica_write(table->out, "%zu theme%s and ", n_themes, ica_plural(n_themes));
     }
-    number(table, n_groups == 1 ? "%zu group" : "%zu groups", n_groups);
+    ica_write(table->out, "%zu group%s", n_groups, ica_plural(n_groups));
     size_t n_alone = 0;
     for (size_t c = n_groups; c < result->clustering.n_clusters; c++) {
         n_alone += result->clustering.clusters[c].n_members;
     }
     if (n_alone > 0) {
-        number(table, ", %zu ungrouped", n_alone);
+        ica_write(table->out, ", %zu ungrouped", n_alone);
     }
-    if (!table->status) {
-        table->status =
-            ica_buffer_printf(table->out, table->err, " (%.2f s, %s@%s)\n", result->timings.total_s,
-                              result->model.name, result->model.version);
-    }
+    ica_write(table->out, " (%.2f s, %s@%s)\n", result->timings.total_s, result->model.name,
+              result->model.version);
     siglip_coverage(table);
     near_duplicates(table);
     best_copies(table);
-    if (!table->status) {
-        table->status = ica_console_append_wrapped(table->out, result->reason, 0,
-                                                   table->console->columns, table->err);
-    }
-    if (!table->status && n_themes > 0) {
-        table->status = ica_console_append_wrapped(
-            table->out, "--all-groups lists every group, with its most typical images.", 0,
-            table->console->columns, table->err);
+    ica_write_wrapped(table->out, result->reason, 0, table->console->columns);
+    if (n_themes > 0) {
+        ica_write_wrapped(table->out,
+                          "--all-groups lists every group, with its most typical images.", 0,
+                          table->console->columns);
     }
 }
 
@@ -343,7 +298,7 @@ static enum ica_status write_contents(const struct table *table,
     struct ica_contents_entry *entries =
         ica_array_new(result->clustering.n_clusters, sizeof *entries);
     if (!entries) {
-        return ica_error_nomem(table->err, "the table of contents");
+        return ica_error_nomem(table->out->err, "the table of contents");
     }
     size_t n = 0;
     for (size_t t = 0; t < contents->n_themes; t++) {
@@ -357,7 +312,7 @@ static enum ica_status write_contents(const struct table *table,
         }
     }
     enum ica_status status =
-        ica_contents_table_write(entries, n, table->console, table->out, table->err);
+        ica_contents_table_write(entries, n, table->console, table->out->buffer, table->out->err);
     free(entries);
     return status;
 }
@@ -369,8 +324,7 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
     struct table table = {
         .result = result,
         .console = console,
-        .out = out,
-        .err = err,
+        .out = ICA_WRITER(out, err),
         .prefix = common_prefix(result),
         .description_columns = widest_description(result),
     };
@@ -380,9 +334,10 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
         n_groups++;
     }
     struct ica_contents contents = {0};
-    table.status = all_groups ? ICA_OK : ica_contents_list_groups(result, n_groups, &contents, err);
-    if (!table.status && contents.n_themes > 0) {
-        table.status = write_contents(&table, &contents);
+    table.out->status =
+        all_groups ? ICA_OK : ica_contents_list_groups(result, n_groups, &contents, err);
+    if (!table.out->status && contents.n_themes > 0) {
+        table.out->status = write_contents(&table, &contents);
     } else {
         table.has_numbers = true;
         head(&table);
@@ -393,5 +348,5 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
     unclustered(&table, n_groups, all_groups, !ica_contents_end_with_other(&contents));
     foot(&table, contents.n_themes, n_groups);
     ica_contents_clear(&contents);
-    return table.status;
+    return table.out->status;
 }

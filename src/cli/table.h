@@ -15,7 +15,6 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append why a copy is the best, " (sharper, more pixels)"; nothing if all are alike. */
-enum ica_status ica_table_append_merits(const struct ica_best_copy *best, struct ica_buffer *out,
-                                        struct ica_error *err) ICA_MUST_CHECK;
+void ica_table_append_merits(const struct ica_best_copy *best, struct ica_writer *out);
 
 #endif

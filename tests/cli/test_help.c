@@ -81,7 +81,7 @@ static void check_short_help(struct ica_help_topic topic)
     }
 
     struct ica_buffer help;
-    ica_buffer_init(&help, ICA_MAX_HELP_BYTES);
+    ica_buffer_init(&help, SIZE_MAX);
     assert_int_equal(ica_help_write(topic, &help, NULL), ICA_OK);
     assert_in_range(count_lines(ica_buffer_text(&help)), 1, MAX_LINES);
     assert_contains(ica_buffer_text(&help), info->examples);
@@ -98,7 +98,7 @@ static void test_short_help_has_own_examples_and_fits(void **state)
     for_each_topic(check_short_help);
 
     struct ica_buffer help;
-    ica_buffer_init(&help, ICA_MAX_HELP_BYTES);
+    ica_buffer_init(&help, SIZE_MAX);
     assert_int_equal(ica_help_write((struct ica_help_topic){0}, &help, NULL), ICA_OK);
     assert_in_range(count_lines(ica_buffer_text(&help)), 1, MAX_LINES);
     ica_buffer_clear(&help);
@@ -110,7 +110,7 @@ static void check_full_help(struct ica_help_topic topic)
     const struct ica_help_topic levels[] = {topic, {.command = topic.command}, {0}};
     for (size_t level = 0; level < ICA_ARRAY_LEN(levels); level++) {
         struct ica_buffer help;
-        ica_buffer_init(&help, ICA_MAX_HELP_BYTES);
+        ica_buffer_init(&help, SIZE_MAX);
         assert_int_equal(ica_help_write_all(levels[level], &help, NULL), ICA_OK);
         assert_true(count_lines(ica_buffer_text(&help)) > 0);
         assert_contains(ica_buffer_text(&help), info_of(topic)->examples);
@@ -135,7 +135,7 @@ static void check_manual(struct ica_help_topic topic)
     char heading[MAX_TEXT];
     write_name("\n.SS ", topic, heading);
     struct ica_buffer page;
-    ica_buffer_init(&page, ICA_MAX_HELP_BYTES);
+    ica_buffer_init(&page, SIZE_MAX);
     assert_int_equal(ica_manual_write("1.0.0", &page, NULL), ICA_OK);
     assert_contains(ica_buffer_text(&page), heading);
     ica_buffer_clear(&page);

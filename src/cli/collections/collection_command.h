@@ -17,7 +17,14 @@ struct ica_collection_command {
     const struct ica_group_list *group_list;
     char *const *arguments;
     size_t n_arguments;
+    /* The first argument's collection and the index of --grouping in it, if the table of verbs asks
+     * for them. */
+    const struct ica_snapshot *snapshot;
+    size_t grouping;
 };
+
+typedef enum ica_status ica_collection_verb(const struct ica_collection_command *command,
+                                            struct ica_error *err);
 
 /* Find a collection by name, folder or id. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,

@@ -63,90 +63,48 @@ const char *ica_collection_key_name(const struct ica_access_keys *keys, const ch
 
 /* ---- Verbs ----------------------------------------------------------------------------------- */
 
-enum ica_status ica_collections_list_verb(const struct ica_collection_command *command,
-                                          struct ica_error *err);
-enum ica_status ica_collections_add_verb(const struct ica_collection_command *command,
-                                         struct ica_error *err);
-enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_relocate_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
-enum ica_status ica_collections_regroup_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_remove_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_migrate_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_restore_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_show_verb(const struct ica_collection_command *command,
-                                          struct ica_error *err);
-enum ica_status ica_collections_albums_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
-                                                struct ica_error *err);
-enum ica_status ica_collections_bursts_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_clean_up_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
+ica_collection_verb ica_collections_list_verb;
+ica_collection_verb ica_collections_add_verb;
+ica_collection_verb ica_collections_update_verb;
+ica_collection_verb ica_collections_relocate_verb;
+ica_collection_verb ica_collections_regroup_verb;
+ica_collection_verb ica_collections_remove_verb;
+ica_collection_verb ica_collections_backup_verb;
+ica_collection_verb ica_collections_migrate_verb;
+ica_collection_verb ica_collections_restore_verb;
+ica_collection_verb ica_collections_show_verb;
+ica_collection_verb ica_collections_albums_verb;
+ica_collection_verb ica_collections_duplicates_verb;
+ica_collection_verb ica_collections_bursts_verb;
+ica_collection_verb ica_collections_clean_up_verb;
 #define ICA_SEARCH_TAKES "a collection and a search text or one of its images"
-enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_issues_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_outliers_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
-enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_set_date_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
-enum ica_status ica_collections_set_place_verb(const struct ica_collection_command *command,
-                                               struct ica_error *err);
-enum ica_status ica_collections_relabel_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_exclude_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_include_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_leaks_verb(const struct ica_collection_command *command,
-                                           struct ica_error *err);
-enum ica_status ica_collections_changes_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_export_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_groupings_verb(const struct ica_collection_command *command,
-                                               struct ica_error *err);
-enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
-enum ica_status ica_collections_import_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_rename_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_merge_verb(const struct ica_collection_command *command,
-                                           struct ica_error *err);
-enum ica_status ica_collections_move_verb(const struct ica_collection_command *command,
-                                          struct ica_error *err);
-enum ica_status ica_collections_split_verb(const struct ica_collection_command *command,
-                                           struct ica_error *err);
-enum ica_status ica_collections_themes_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
-enum ica_status ica_collections_rename_theme_verb(const struct ica_collection_command *command,
-                                                  struct ica_error *err);
-enum ica_status ica_collections_set_theme_verb(const struct ica_collection_command *command,
-                                               struct ica_error *err);
-enum ica_status ica_collections_share_verb(const struct ica_collection_command *command,
-                                           struct ica_error *err);
-enum ica_status ica_collections_unshare_verb(const struct ica_collection_command *command,
-                                             struct ica_error *err);
-enum ica_status ica_collections_transfer_verb(const struct ica_collection_command *command,
-                                              struct ica_error *err);
-enum ica_status ica_collections_undo_verb(const struct ica_collection_command *command,
-                                          struct ica_error *err);
-enum ica_status ica_collections_redo_verb(const struct ica_collection_command *command,
-                                          struct ica_error *err);
+ica_collection_verb ica_collections_search_verb;
+ica_collection_verb ica_collections_issues_verb;
+ica_collection_verb ica_collections_outliers_verb;
+ica_collection_verb ica_collections_labels_verb;
+ica_collection_verb ica_collections_set_date_verb;
+ica_collection_verb ica_collections_set_place_verb;
+ica_collection_verb ica_collections_relabel_verb;
+ica_collection_verb ica_collections_exclude_verb;
+ica_collection_verb ica_collections_include_verb;
+ica_collection_verb ica_collections_leaks_verb;
+ica_collection_verb ica_collections_changes_verb;
+ica_collection_verb ica_collections_export_verb;
+ica_collection_verb ica_collections_groupings_verb;
+ica_collection_verb ica_collections_compare_verb;
+ica_collection_verb ica_collections_sidecars_verb;
+ica_collection_verb ica_collections_import_verb;
+ica_collection_verb ica_collections_rename_verb;
+ica_collection_verb ica_collections_merge_verb;
+ica_collection_verb ica_collections_move_verb;
+ica_collection_verb ica_collections_split_verb;
+ica_collection_verb ica_collections_themes_verb;
+ica_collection_verb ica_collections_rename_theme_verb;
+ica_collection_verb ica_collections_set_theme_verb;
+ica_collection_verb ica_collections_share_verb;
+ica_collection_verb ica_collections_unshare_verb;
+ica_collection_verb ica_collections_transfer_verb;
+ica_collection_verb ica_collections_undo_verb;
+ica_collection_verb ica_collections_redo_verb;
 
 #endif

@@ -10,21 +10,19 @@
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 
-typedef enum ica_status run_verb(const struct ica_collection_command *command,
-                                 struct ica_error *err);
-
 enum need {
-    MODELS = 1, /* needs the image models */
-    LOCAL = 2,  /* needs local embeddings or files, so not with --server */
-    CLOSED = 4, /* works on the store's files without opening the store */
-    /* --format is table, json or csv, except with these flags: */
-    NO_LIST = 8,  /* lists nothing */
-    REPORTS = 16, /* has more formats, and checks them itself */
+    MODELS = 1,   /* needs the image models */
+    LOCAL = 2,    /* needs local embeddings or files, so not with --server */
+    CLOSED = 4,   /* works on the store's files without opening the store */
+    SNAPSHOT = 8, /* gets the collection of its first argument, loaded */
+                  /* --format is table, json or csv, except with these flags: */
+    NO_LIST = 16, /* lists nothing */
+    REPORTS = 32, /* has more formats, and checks them itself */
 };
 
 struct verb {
     const char *name;
-    run_verb *run;
+    ica_collection_verb *run;
     unsigned needs;
     size_t min_arguments;
     size_t max_arguments;
@@ -37,44 +35,53 @@ static const struct verb verbs[] = {
     {"update", ica_collections_update_verb, MODELS, 1, SIZE_MAX, "collections"},
     {"relocate", ica_collections_relocate_verb, MODELS, 2, 2, "a collection and its new folder"},
     {"show", ica_collections_show_verb, MODELS | REPORTS, 1, 1, "a collection"},
-    {"duplicates", ica_collections_duplicates_verb, MODELS | LOCAL, 1, 1, "a collection"},
-    {"bursts", ica_collections_bursts_verb, MODELS, 1, 1, "a collection"},
+    {"duplicates", ica_collections_duplicates_verb, MODELS | LOCAL | SNAPSHOT, 1, 1,
+     "a collection"},
+    {"bursts", ica_collections_bursts_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
     {"clean-up", ica_collections_clean_up_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"search", ica_collections_search_verb, MODELS, 1, 2, ICA_SEARCH_TAKES},
     {"albums", ica_collections_albums_verb, MODELS, 1, SIZE_MAX, "a collection"},
     {"people", ica_collections_people_verb, LOCAL, 1, SIZE_MAX, "a collection"},
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
-    {"labels", ica_collections_labels_verb, MODELS | LOCAL, 1, 1, "a collection"},
-    {"relabel", ica_collections_relabel_verb, NO_LIST, 3, SIZE_MAX,
+    {"labels", ica_collections_labels_verb, MODELS | LOCAL | SNAPSHOT, 1, 1, "a collection"},
+    {"relabel", ica_collections_relabel_verb, NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a class and images"},
-    {"exclude", ica_collections_exclude_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
-    {"include", ica_collections_include_verb, NO_LIST, 2, SIZE_MAX, "a collection and images"},
+    {"exclude", ica_collections_exclude_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
+     "a collection and images"},
+    {"include", ica_collections_include_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
+     "a collection and images"},
     {"leaks", ica_collections_leaks_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"changes", ica_collections_changes_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"export", ica_collections_export_verb, MODELS | LOCAL | REPORTS, 1, 1, "a collection"},
-    {"groupings", ica_collections_groupings_verb, 0, 1, 1, "a collection"},
-    {"compare", ica_collections_compare_verb, 0, 3, 3, "a collection and two groupings"},
-    {"import", ica_collections_import_verb, LOCAL, 1, 2, "a collection and a list of groups"},
-    {"sidecars", ica_collections_sidecars_verb, NO_LIST, 2, 2, "a collection and a folder"},
-    {"rename", ica_collections_rename_verb, 0, 3, 3, "a collection, a group and its name"},
-    {"merge", ica_collections_merge_verb, MODELS, 3, SIZE_MAX, "a collection and its groups"},
-    {"move", ica_collections_move_verb, MODELS, 3, SIZE_MAX, "a collection, a group and images"},
-    {"split", ica_collections_split_verb, MODELS, 2, SIZE_MAX, "a collection and images"},
-    {"themes", ica_collections_themes_verb, 0, 1, 1, "a collection"},
-    {"rename-theme", ica_collections_rename_theme_verb, 0, 3, 3,
+    {"groupings", ica_collections_groupings_verb, SNAPSHOT, 1, 1, "a collection"},
+    {"compare", ica_collections_compare_verb, SNAPSHOT, 3, 3, "a collection and two groupings"},
+    {"import", ica_collections_import_verb, LOCAL | SNAPSHOT, 1, 2,
+     "a collection and a list of groups"},
+    {"sidecars", ica_collections_sidecars_verb, NO_LIST | SNAPSHOT, 2, 2,
+     "a collection and a folder"},
+    {"rename", ica_collections_rename_verb, SNAPSHOT, 3, 3, "a collection, a group and its name"},
+    {"merge", ica_collections_merge_verb, MODELS | SNAPSHOT, 3, SIZE_MAX,
+     "a collection and its groups"},
+    {"move", ica_collections_move_verb, MODELS | SNAPSHOT, 3, SIZE_MAX,
+     "a collection, a group and images"},
+    {"split", ica_collections_split_verb, MODELS | SNAPSHOT, 2, SIZE_MAX,
+     "a collection and images"},
+    {"themes", ica_collections_themes_verb, SNAPSHOT, 1, 1, "a collection"},
+    {"rename-theme", ica_collections_rename_theme_verb, SNAPSHOT, 3, 3,
      "a collection, a theme and its new name"},
-    {"set-theme", ica_collections_set_theme_verb, 0, 3, 3, "a collection, a group and a theme"},
-    {"set-date", ica_collections_set_date_verb, MODELS | NO_LIST, 3, SIZE_MAX,
+    {"set-theme", ica_collections_set_theme_verb, SNAPSHOT, 3, 3,
+     "a collection, a group and a theme"},
+    {"set-date", ica_collections_set_date_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a date or a shift, and images"},
-    {"set-place", ica_collections_set_place_verb, MODELS | NO_LIST, 3, SIZE_MAX,
+    {"set-place", ica_collections_set_place_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a place and images"},
     {"share", ica_collections_share_verb, 0, 1, 2, "a collection and a key"},
     {"unshare", ica_collections_unshare_verb, 0, 2, 2, "a collection and a key"},
     {"transfer", ica_collections_transfer_verb, 0, 2, 2, "a collection and a key"},
-    {"undo", ica_collections_undo_verb, MODELS, 1, 1, "a collection"},
-    {"redo", ica_collections_redo_verb, MODELS, 1, 1, "a collection"},
-    {"regroup", ica_collections_regroup_verb, MODELS, 1, 1, "a collection"},
+    {"undo", ica_collections_undo_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
+    {"redo", ica_collections_redo_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
+    {"regroup", ica_collections_regroup_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
     {"remove", ica_collections_remove_verb, NO_LIST, 1, 1, "a collection"},
     {"backup", ica_collections_backup_verb, LOCAL | CLOSED | NO_LIST, 1, 1, "a folder"},
     {"restore", ica_collections_restore_verb, LOCAL | CLOSED | NO_LIST, 1, 1,
@@ -133,5 +140,15 @@ enum ica_status ica_command_collections(struct ica_program *program,
         status =
             program->open_collections(program, settings, verb->needs & MODELS, &command.tools, err);
     }
-    return status ? status : verb->run(&command, err);
+    struct ica_snapshot *snapshot = NULL;
+    if (!status && verb->needs & SNAPSHOT) {
+        status = ica_collection_load_argument(&command, &snapshot, &command.grouping, err);
+    }
+    if (status) {
+        return status;
+    }
+    command.snapshot = snapshot;
+    status = verb->run(&command, err);
+    ica_snapshot_release(snapshot);
+    return status;
 }

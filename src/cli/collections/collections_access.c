@@ -6,8 +6,6 @@
 #include "cli/console.h"
 #include "cli/listing.h"
 
-#define MAX_TABLE_BYTES ((size_t)1 << 20)
-
 enum ica_status ica_collection_load_keys(const struct ica_collection_command *command,
                                          struct ica_access_keys *out, struct ica_error *err)
 {
@@ -30,26 +28,21 @@ const char *ica_collection_key_name(const struct ica_access_keys *keys, const ch
 struct listing {
     const char *id;
     const struct ica_access_keys *keys;
-    struct ica_buffer table;
+    struct ica_writer *table;
     json_t *rows; /* the table's rows, for JSON and CSV */
 };
 
-static enum ica_status append_key(struct listing *listing, enum ica_role role, const char *id,
-                                  const char *remote_name, struct ica_error *err)
+static void append_key(struct listing *listing, enum ica_role role, const char *id,
+                       const char *remote_name)
 {
     const char *name = *id ? ica_collection_key_name(listing->keys, id, remote_name) : NULL;
     ica_listing_add(&listing->rows, json_pack("{s:s, s:s?, s:o}", "role",
                                               ica_choice_name(ica_role_names, (int)role), "id",
                                               *id ? id : NULL, "name", ica_listing_text(name)));
-    enum ica_status status =
-        ica_buffer_printf(&listing->table, err, "%-5s  %-16s  ",
-                          ica_choice_name(ica_role_names, (int)role), *id ? id : "-");
-    if (!status) {
-        status = ica_console_append(&listing->table,
-                                    ica_collection_key_name(listing->keys, id, remote_name),
-                                    ICA_MAX_ACCESS_KEY_NAME, err);
-    }
-    return status ? status : ica_buffer_append_text(&listing->table, "\n", err);
+    ica_write(listing->table, "%-5s  %-16s  ", ica_choice_name(ica_role_names, (int)role),
+              *id ? id : "-");
+    ica_write_line(listing->table, ica_collection_key_name(listing->keys, id, remote_name),
+                   ICA_MAX_ACCESS_KEY_NAME);
 }
 
 static enum ica_status append_access(void *context, const struct ica_collection *collection,
@@ -59,17 +52,14 @@ static enum ica_status append_access(void *context, const struct ica_collection 
     if (strcmp(collection->id, listing->id) != 0) {
         return ICA_OK;
     }
-    enum ica_status status =
-        ica_buffer_printf(&listing->table, err, "%-5s  %-16s  key\n", "role", "id");
-    if (!status) {
-        status =
-            append_key(listing, ICA_ROLE_OWNER, collection->owner, collection->owner_name, err);
-    }
-    for (size_t i = 0; i < collection->grants.n && !status; i++) {
+    (void)err;
+    ica_write(listing->table, "%-5s  %-16s  key\n", "role", "id");
+    append_key(listing, ICA_ROLE_OWNER, collection->owner, collection->owner_name);
+    for (size_t i = 0; i < collection->grants.n; i++) {
         const struct ica_grant *grant = &collection->grants.items[i];
-        status = append_key(listing, grant->role, grant->key, grant->name, err);
+        append_key(listing, grant->role, grant->key, grant->name);
     }
-    return status;
+    return listing->table->status;
 }
 
 /* Prints nothing if a server no longer shows the collection, as after a transfer. */
@@ -77,18 +67,11 @@ static enum ica_status print_access(const struct ica_collection_command *command
                                     const struct ica_access_keys *keys, struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
-    struct listing listing = {.id = id, .keys = keys, .rows = json_array()};
-    ica_buffer_init(&listing.table, MAX_TABLE_BYTES);
-    enum ica_status status = client->ops->list(client, append_access, &listing, err);
-    if (!status) {
-        status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print_rows(command->settings, json_incref(listing.rows), "keys",
-                                              "role,id,name", err)
-                     : ica_console_print(&listing.table, err);
-    }
-    json_decref(listing.rows);
-    ica_buffer_clear(&listing.table);
-    return status;
+    struct listing listing = {
+        .id = id, .keys = keys, .table = ICA_OUTPUT(err), .rows = json_array()};
+    ICA_WRITE_WITH(listing.table, client->ops->list(client, append_access, &listing, err));
+    return ica_listing_finish(command->settings, listing.table, listing.rows, "keys",
+                              "role,id,name");
 }
 
 /* Give the role to the key of the second argument, if there is one, and print who has access. */

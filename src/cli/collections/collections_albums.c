@@ -15,8 +15,7 @@
 #include "domain/clustering/index_sort.h"
 #include "domain/events/photo_dates.h"
 
-#define MAX_TABLE_BYTES ((size_t)256 << 20)
-#define FIRST_OPERAND   3 /* after the collection, the action and the album */
+#define FIRST_OPERAND 3 /* after the collection, the action and the album */
 
 struct view {
     const struct ica_collection_command *command;
@@ -41,10 +40,9 @@ enum ica_status ica_collection_print_albums(const struct ica_collection_command 
                                             struct ica_error *err)
 {
     json_t *rows = json_array();
-    struct ica_buffer table;
-    ica_buffer_init(&table, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_append_text(&table, " album   images  name\n", err);
-    for (size_t a = snapshot->albums.n; a-- > 0 && !status;) {
+    struct ica_writer *table = ICA_OUTPUT(err);
+    ica_write_text(table, " album   images  name\n");
+    for (size_t a = snapshot->albums.n; a-- > 0;) {
         const struct ica_user_album *album = &snapshot->albums.items[a];
         size_t n = 0;
         for (size_t i = 0; i < album->n; i++) {
@@ -52,19 +50,10 @@ enum ica_status ica_collection_print_albums(const struct ica_collection_command 
         }
         ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)album->id, "name",
                                          ica_listing_text(album->name), "size", (json_int_t)n));
-        status = ica_buffer_printf(&table, err, "%6lld  %7zu  ", (long long)album->id, n);
-        status = status ? status : ica_console_append(&table, album->name, SIZE_MAX, err);
-        status = status ? status : ica_buffer_append_text(&table, "\n", err);
+        ica_write(table, "%6lld  %7zu  ", (long long)album->id, n);
+        ica_write_line(table, album->name, SIZE_MAX);
     }
-    if (!status) {
-        status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print_rows(command->settings, json_incref(rows), "albums",
-                                              "id,name,size", err)
-                     : ica_console_print(&table, err);
-    }
-    json_decref(rows);
-    ica_buffer_clear(&table);
-    return status;
+    return ica_listing_finish(command->settings, table, rows, "albums", "id,name,size");
 }
 
 /* Leave one cluster, which has the album's images. */

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "application/collections/derived/burst_list.h"
-#include "base/csv_field.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
@@ -64,45 +63,44 @@ static enum ica_status visit_rows(const struct listing *listing, write_row *writ
 
 /* ---- Table ---- */
 
-static enum ica_status append_merits(struct ica_buffer *out, unsigned because,
-                                     struct ica_error *err)
+static void append_merits(struct ica_writer *out, unsigned because)
 {
     static const struct ica_choice words[] = {{"highest rating", ICA_SHOT_RATING},
                                               {"sharpest", ICA_SHOT_SHARPNESS},
                                               {"best exposed", ICA_SHOT_EXPOSURE},
                                               {0}};
     const char *separator = " (";
-    enum ica_status status = ICA_OK;
-    for (const struct ica_choice *word = words; word->name && !status; word++) {
+    for (const struct ica_choice *word = words; word->name; word++) {
         if (because & (unsigned)word->value) {
-            status = ica_buffer_printf(out, err, "%s%s", separator, word->name);
+            ica_write(out, "%s%s", separator, word->name);
             separator = ", ";
         }
     }
-    return status ? status
-                  : ica_buffer_append_text(out, because ? ")" : " (as good as the others)", err);
+    ica_write_text(out, because ? ")" : " (as good as the others)");
 }
 
 static enum ica_status write_line(void *context, const struct row *row, struct ica_error *err)
 {
-    struct ica_buffer *out = context;
+    struct ica_writer *out = ICA_WRITER(context, err);
     const struct ica_burst_file *file = row->file;
     const char *verdict = row->is_aside        ? "aside"
                           : row->is_decided    ? "kept"
                           : file->is_suggested ? "keep"
                                                : "";
-    enum ica_status status = file->begins_burst ? ica_buffer_printf(out, err, "%5zu  ", row->burst)
-                                                : ica_buffer_append_text(out, "       ", err);
-    status = status
-                 ? status
-                 : ica_buffer_printf(out, err, "%-5s  %s", verdict, file->begins_shot ? "" : "+ ");
-    status = status ? status : ica_console_append(out, row->path, SIZE_MAX, err);
-    if (!status && file->begins_shot && file->is_best) {
-        status = append_merits(out, file->because, err);
-    } else if (!status && file->begins_shot && file->is_suggested) {
-        status = ica_buffer_append_text(out, " (marked, or part of a series)", err);
+    if (file->begins_burst) {
+        ica_write(out, "%5zu  ", row->burst);
+    } else {
+        ica_write_text(out, "       ");
     }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write(out, "%-5s  %s", verdict, file->begins_shot ? "" : "+ ");
+    ica_write_cut(out, row->path, SIZE_MAX);
+    if (file->begins_shot && file->is_best) {
+        append_merits(out, file->because);
+    } else if (file->begins_shot && file->is_suggested) {
+        ica_write_text(out, " (marked, or part of a series)");
+    }
+    ica_write_text(out, "\n");
+    return out->status;
 }
 
 static enum ica_status write_table(struct listing *listing, struct ica_error *err)
@@ -120,23 +118,21 @@ static enum ica_status write_table(struct listing *listing, struct ica_error *er
 
 static enum ica_status write_record(void *context, const struct row *row, struct ica_error *err)
 {
-    struct ica_buffer *out = context;
+    struct ica_writer *out = ICA_WRITER(context, err);
     const char *separator = "";
     const char *decision = row->is_aside ? "aside" : row->is_decided ? "kept" : "";
-    enum ica_status status = ica_csv_append_field(out, row->path, err);
-    if (!status) {
-        status = ica_buffer_printf(out, err, ",%zu,%zu,%llu,%s,%s,%s,", row->burst, row->shot,
-                                   (unsigned long long)row->size_bytes,
-                                   row->file->is_best ? "true" : "false",
-                                   row->file->is_suggested ? "true" : "false", decision);
-    }
-    for (const struct ica_choice *merit = ica_shot_merits; merit->name && !status; merit++) {
+    ica_write_csv_field(out, row->path);
+    ica_write(out, ",%zu,%zu,%llu,%s,%s,%s,", row->burst, row->shot,
+              (unsigned long long)row->size_bytes, row->file->is_best ? "true" : "false",
+              row->file->is_suggested ? "true" : "false", decision);
+    for (const struct ica_choice *merit = ica_shot_merits; merit->name; merit++) {
         if (row->file->because & (unsigned)merit->value) {
-            status = ica_buffer_printf(out, err, "%s%s", separator, merit->name);
+            ica_write(out, "%s%s", separator, merit->name);
             separator = " ";
         }
     }
-    return status ? status : ica_buffer_append_text(out, "\r\n", err);
+    ica_write_text(out, "\r\n");
+    return out->status;
 }
 
 static enum ica_status write_csv(struct listing *listing, struct ica_error *err)
@@ -202,19 +198,14 @@ enum ica_status ica_collections_bursts_verb(const struct ica_collection_command 
     bool is_table = !ica_listing_is_wanted(command->settings);
     bool is_json = strcmp(command->settings->format, "json") == 0;
     struct ica_collection_client *client = command->tools.client;
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct listing listing = {.snapshot = snapshot};
     struct ica_progress progress;
     ica_buffer_init(&listing.text, MAX_TEXT_BYTES);
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
-    status = client->ops->bursts(client, snapshot->collection.id, &progress.monitor,
-                                 &listing.bursts, err);
+    enum ica_status status = client->ops->bursts(client, snapshot->collection.id, &progress.monitor,
+                                                 &listing.bursts, err);
     ica_progress_erase(&progress);
     status = status ? status
                     : (is_table  ? write_table
@@ -224,6 +215,5 @@ enum ica_status ica_collections_bursts_verb(const struct ica_collection_command 
                     : (is_table ? ica_console_print : ica_console_print_data)(&listing.text, err);
     ica_buffer_clear(&listing.text);
     free(listing.bursts.files);
-    ica_snapshot_release(snapshot);
     return status;
 }

@@ -11,8 +11,7 @@
 #include "cli/progress.h"
 #include "support/json/domain_json.h"
 
-#define MAX_TEXT_BYTES 4096
-#define MB             1e6
+#define MB 1e6
 
 static enum ica_status make_plan(struct ica_clean_up *out,
                                  const struct ica_collection_command *command,
@@ -33,23 +32,18 @@ static enum ica_status make_plan(struct ica_clean_up *out,
 
 /* ---- The summary ---- */
 
-static enum ica_status append_table(struct ica_buffer *out,
-                                    const struct ica_clean_up_summary *summary,
-                                    struct ica_error *err)
+static void append_table(struct ica_writer *out, const struct ica_clean_up_summary *summary)
 {
     static const char *const titles[] = {"duplicates", "burst shots", "bad shots"};
-    enum ica_status status =
-        ica_buffer_printf(out, err, "%-22s %8s %10s %9s %14s\n%-22s %8zu %10.1f\n", "", "photos",
-                          "MB", "certain", "worth a look", "set aside", summary->aside.n_images,
-                          (double)summary->aside.size_bytes / MB);
-    for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS && !status; i++) {
+    ica_write(out, "%-22s %8s %10s %9s %14s\n%-22s %8zu %10.1f\n", "", "photos", "MB", "certain",
+              "worth a look", "set aside", summary->aside.n_images,
+              (double)summary->aside.size_bytes / MB);
+    for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS; i++) {
         const struct ica_clean_up_tally all = summary->suggested[i];
         size_t n_certain = summary->certain[i].n_images;
-        status = ica_buffer_printf(out, err, "suggested: %-11s %8zu %10.1f %9zu %14zu\n", titles[i],
-                                   all.n_images, (double)all.size_bytes / MB, n_certain,
-                                   all.n_images - n_certain);
+        ica_write(out, "suggested: %-11s %8zu %10.1f %9zu %14zu\n", titles[i], all.n_images,
+                  (double)all.size_bytes / MB, n_certain, all.n_images - n_certain);
     }
-    return status;
 }
 
 static json_t *tally_row(const char *section, struct ica_clean_up_tally tally, size_t n_certain)
@@ -100,23 +94,21 @@ static enum ica_status summarize(const struct ica_collection_command *command,
     const struct ica_settings *settings = command->settings;
     struct ica_clean_up plan;
     struct ica_clean_up_summary summary = {0};
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
     enum ica_status status = make_plan(&plan, command, snapshot, true, err);
     status = status ? status : ica_clean_up_summarize(&plan, &summary, err);
     if (!status && strcmp(settings->format, "csv") == 0) {
         status = ica_listing_print_rows(settings, summary_rows(&summary), "sections",
                                         "section,images,size_bytes,certain", err);
+    } else if (!status && strcmp(settings->format, "json") == 0) {
+        status = ica_listing_print(settings, ica_json_clean_up_summary(&summary), NULL, NULL, err);
     } else if (!status) {
-        status = strcmp(settings->format, "json") == 0
-                     ? ica_json_text_append(ica_json_clean_up_summary(&summary), &text, err)
-                     : append_table(&text, &summary, err);
-        status = status ? status : ica_console_print(&text, err);
+        struct ica_writer *table = ICA_OUTPUT(err);
+        append_table(table, &summary);
+        status = ica_console_finish(table, ICA_OK);
     }
     if (!status && !ica_listing_is_wanted(settings) && !settings->quiet) {
         print_next_steps(command, snapshot, &summary);
     }
-    ica_buffer_clear(&text);
     ica_clean_up_clear(&plan);
     return status;
 }

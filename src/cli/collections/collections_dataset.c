@@ -17,8 +17,6 @@
 #include "exports/copy_file.h"
 #include "support/json/listing_rows.h"
 
-#define MAX_TEXT_BYTES ((size_t)1 << 30)
-
 struct plan {
     const struct ica_collection_command *command;
     struct ica_snapshot *snapshot;
@@ -101,47 +99,35 @@ static const char *text_of(const json_t *row, const char *column)
     return text ? text : "";
 }
 
-static enum ica_status end_line(struct ica_buffer *out, const char *text, struct ica_error *err)
-{
-    enum ica_status status = ica_console_append(out, text, SIZE_MAX, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
-}
-
-static enum ica_status append_changes(struct ica_buffer *out, const json_t *rows,
-                                      struct ica_error *err)
+static void append_changes(struct ica_writer *out, const json_t *rows)
 {
     size_t n = json_array_size(rows);
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
+    for (size_t i = 0; i < n; i++) {
         const json_t *row = json_array_get(rows, i);
         bool is_kept = *text_of(row, "target");
         char line[2 * ICA_MAX_COLLECTION_PATH];
         (void)snprintf(line, sizeof line, "%-10s  %s%s%s", text_of(row, "status"),
                        text_of(row, "path"), is_kept ? " -> " : "",
                        is_kept ? text_of(row, "label") : "");
-        status = end_line(out, line, err);
+        ica_write_line(out, line, SIZE_MAX);
     }
-    return status ? status : ica_buffer_printf(out, err, "%zu change%s\n", n, ica_plural(n));
+    ica_write(out, "%zu change%s\n", n, ica_plural(n));
 }
 
-static enum ica_status append_leaks(struct ica_buffer *out, const json_t *rows,
-                                    struct ica_error *err)
+static void append_leaks(struct ica_writer *out, const json_t *rows)
 {
     size_t n_sets = 0;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < json_array_size(rows) && !status; i++) {
+    for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        status = end_line(out, text_of(row, "path"), err);
-        if (!status && !json_equal(json_object_get(row, "duplicate_set"),
-                                   json_object_get(json_array_get(rows, i + 1), "duplicate_set"))) {
+        ica_write_line(out, text_of(row, "path"), SIZE_MAX);
+        if (!json_equal(json_object_get(row, "duplicate_set"),
+                        json_object_get(json_array_get(rows, i + 1), "duplicate_set"))) {
             n_sets++;
-            status = end_line(out, "", err);
+            ica_write_line(out, "", SIZE_MAX);
         }
     }
-    return status ? status
-                  : ica_buffer_printf(out, err,
-                                      "%zu set%s of near-duplicates in more than one split\n",
-                                      n_sets, ica_plural(n_sets));
+    ica_write(out, "%zu set%s of near-duplicates in more than one split\n", n_sets,
+              ica_plural(n_sets));
 }
 
 /* Get member `key` of `object`, inserting `initial` if it is missing. Takes ownership of
@@ -163,65 +149,45 @@ static bool count(json_t *counts, const char *key)
 }
 
 /* A line with a number for each split; `*lacks` is set if one of them is 0. */
-static enum ica_status append_counts(struct ica_buffer *out, json_t *totals, const json_t *counts,
-                                     const char *label, bool *lacks, struct ica_error *err)
+static void append_counts(struct ica_writer *out, json_t *totals, const json_t *counts,
+                          const char *label, bool *lacks)
 {
-    enum ica_status status = ICA_OK;
-    for (void *at = json_object_iter(totals); at && !status;
-         at = json_object_iter_next(totals, at)) {
+    for (void *at = json_object_iter(totals); at; at = json_object_iter_next(totals, at)) {
         json_int_t n = json_integer_value(json_object_get(counts, json_object_iter_key(at)));
         *lacks |= n == 0 && *label;
-        status = ica_buffer_printf(out, err, "%10lld  ", (long long)n);
+        ica_write(out, "%10lld  ", (long long)n);
     }
-    return status ? status : end_line(out, *label ? label : "(no class)", err);
+    ica_write_line(out, *label ? label : "(no class)", SIZE_MAX);
 }
 
-static enum ica_status append_classes(struct ica_buffer *out, const json_t *rows,
-                                      struct ica_error *err)
+static void append_classes(struct ica_writer *out, const json_t *rows)
 {
     json_t *totals = json_object();  /* {split: images} */
     json_t *classes = json_object(); /* {class: {split: images}} */
     bool lacks = false;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < json_array_size(rows) && !status; i++) {
+    for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         const char *split = *text_of(row, "split") ? text_of(row, "split") : "images";
         if (!count(totals, split) ||
             !count(get_or_insert(classes, text_of(row, "label"), json_object()), split)) {
-            status = ica_error_nomem(err, "the classes");
+            ICA_WRITE_WITH(out, ica_error_nomem(out->err, "the classes"));
         }
     }
-    for (void *at = json_object_iter(totals); at && !status;
-         at = json_object_iter_next(totals, at)) {
-        status = ica_buffer_printf(out, err, "%10s  ", json_object_iter_key(at));
+    for (void *at = json_object_iter(totals); at; at = json_object_iter_next(totals, at)) {
+        ica_write(out, "%10s  ", json_object_iter_key(at));
     }
-    status = status ? status : end_line(out, "class", err);
-    for (void *at = json_object_iter(classes); at && !status;
-         at = json_object_iter_next(classes, at)) {
-        status = append_counts(out, totals, json_object_iter_value(at), json_object_iter_key(at),
-                               &lacks, err);
+    ica_write_line(out, "class", SIZE_MAX);
+    for (void *at = json_object_iter(classes); at; at = json_object_iter_next(classes, at)) {
+        append_counts(out, totals, json_object_iter_value(at), json_object_iter_key(at), &lacks);
     }
-    status = status ? status : append_counts(out, totals, totals, "(total)", &lacks, err);
-    if (!status && lacks) {
-        status = end_line(
+    append_counts(out, totals, totals, "(total)", &lacks);
+    if (lacks) {
+        ica_write_line(
             out, "A split lacks a class, so ImageFolder would number its classes differently.",
-            err);
+            SIZE_MAX);
     }
     json_decref(totals);
     json_decref(classes);
-    return status;
-}
-
-static enum ica_status append_table(struct ica_buffer *out, const struct plan *plan,
-                                    struct ica_error *err)
-{
-    json_t *rows = ica_json_samples(&plan->dataset, &plan->query);
-    enum ica_status status = !rows ? ica_error_nomem(err, "the list")
-                             : plan->query.rows == ICA_ROWS_CHANGES ? append_changes(out, rows, err)
-                             : plan->query.rows == ICA_ROWS_LEAKS   ? append_leaks(out, rows, err)
-                                                                  : append_classes(out, rows, err);
-    json_decref(rows);
-    return status;
 }
 
 /* ---- Subcommands ----------------------------------------------------------------------------- */
@@ -233,19 +199,26 @@ static enum ica_status print(const struct plan *plan, struct ica_error *err)
         return ica_listing_print_rows(settings, ica_json_samples(&plan->dataset, &plan->query),
                                       "images", ICA_DATASET_COLUMNS, err);
     }
-    struct ica_buffer text;
-    enum ica_status status;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
+    struct ica_writer *text = ICA_OUTPUT(err);
     if (strcmp(settings->format, "coco") == 0 || strcmp(settings->format, "fiftyone") == 0) {
         const struct ica_report *report = ica_report_find(plan->command->reports, settings->format);
-        status = ica_dataset_export_report(&plan->dataset, &plan->query, report,
-                                           plan->snapshot->collection.folder, &text, err);
-    } else {
-        status = append_table(&text, plan, err);
+        return ica_console_finish_data(
+            text, ica_dataset_export_report(&plan->dataset, &plan->query, report,
+                                            plan->snapshot->collection.folder, text->buffer, err));
     }
-    status = status ? status : ica_console_print_data(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    json_t *rows = ica_json_samples(&plan->dataset, &plan->query);
+    if (!rows) {
+        return ica_error_nomem(err, "the list");
+    }
+    if (plan->query.rows == ICA_ROWS_CHANGES) {
+        append_changes(text, rows);
+    } else if (plan->query.rows == ICA_ROWS_LEAKS) {
+        append_leaks(text, rows);
+    } else {
+        append_classes(text, rows);
+    }
+    json_decref(rows);
+    return ica_console_finish_data(text, ICA_OK);
 }
 
 static void list_omissions(const struct plan *plan)

@@ -13,8 +13,6 @@
 #include "cli/table.h"
 #include "exports/confined_path.h"
 
-#define MAX_TEXT_BYTES ((size_t)64 << 20)
-
 /* Reasons for keeping a copy other than the best. */
 static const char *const reasons[ICA_COPY_SPARE + 1] = {
     [ICA_COPY_CHOSEN] = "your choice",
@@ -55,85 +53,74 @@ static bool has_same_bytes(const struct ica_result *result, size_t a, size_t b)
 }
 
 /* " (its own capture date; its own position)" */
-static enum ica_status append_differences(struct ica_buffer *out, unsigned bits,
-                                          struct ica_error *err)
+static void append_differences(struct ica_writer *out, unsigned bits)
 {
-    enum ica_status status = ICA_OK;
     const char *before = " (";
-    for (size_t i = 0; i < ICA_ARRAY_LEN(differences) && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(differences); i++) {
         if (bits >> i & 1U) {
-            status = ica_buffer_printf(out, err, "%s%s", before, differences[i]);
+            ica_write(out, "%s%s", before, differences[i]);
             before = "; ";
         }
     }
-    return status ? status : ica_buffer_append_text(out, ")", err);
+    ica_write_text(out, ")");
 }
 
 /* "keep  a.jpg (sharper, has its date)", or the path alone. */
-static enum ica_status append_copy(struct ica_buffer *out, const struct ica_collection_result *made,
-                                   size_t s, size_t row, struct ica_error *err)
+static void append_copy(struct ica_writer *out, const struct ica_collection_result *made, size_t s,
+                        size_t row)
 {
     enum ica_copy_verdict verdict = made->fates[row].verdict;
     const char *mark = verdict == ICA_COPY_SPARE     ? "      "
                        : verdict == ICA_COPY_CHANGED ? "?     "
                                                      : "keep  ";
-    enum ica_status status = ica_buffer_append_text(out, mark, err);
-    if (!status) {
-        status = ica_console_append(out, made->result.images[row].id, SIZE_MAX, err);
-    }
-    if (!status && verdict == ICA_COPY_BEST) {
+    ica_write_text(out, mark);
+    ica_write_cut(out, made->result.images[row].id, SIZE_MAX);
+    if (verdict == ICA_COPY_BEST) {
         struct ica_best_copy best = ica_best_copy(&made->result, s);
-        status = ica_table_append_merits(&best, out, err);
-    } else if (!status && verdict == ICA_COPY_SPARE &&
+        ica_table_append_merits(&best, out);
+    } else if (verdict == ICA_COPY_SPARE &&
                has_same_bytes(&made->result, row, made->fates[row].instead)) {
-        status = ica_buffer_append_text(out, " (identical file)", err);
-    } else if (!status && (verdict == ICA_COPY_VERSION || verdict == ICA_COPY_UNIQUE) &&
+        ica_write_text(out, " (identical file)");
+    } else if ((verdict == ICA_COPY_VERSION || verdict == ICA_COPY_UNIQUE) &&
                made->fates[row].differences) {
-        status = append_differences(out, made->fates[row].differences, err);
-    } else if (!status && reasons[verdict]) {
-        status = ica_buffer_printf(out, err, " (%s)", reasons[verdict]);
+        append_differences(out, made->fates[row].differences);
+    } else if (reasons[verdict]) {
+        ica_write(out, " (%s)", reasons[verdict]);
     }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "\n");
 }
 
 /* The copies of a set, in the order of their verdicts. */
-static enum ica_status append_set(struct ica_buffer *out, const struct ica_collection_result *made,
-                                  size_t s, struct ica_error *err)
+static void append_set(struct ica_writer *out, const struct ica_collection_result *made, size_t s)
 {
     const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
-    enum ica_status status = ICA_OK;
     for (enum ica_copy_verdict verdict = 0; verdict <= ICA_COPY_SPARE; verdict++) {
-        for (size_t m = 0; m < set->n_members && !status; m++) {
+        for (size_t m = 0; m < set->n_members; m++) {
             if (made->fates[set->members[m]].verdict == verdict) {
-                status = append_copy(out, made, s, set->members[m], err);
+                append_copy(out, made, s, set->members[m]);
             }
         }
     }
-    return status;
 }
 
-static enum ica_status append_sets(struct ica_buffer *out, const struct ica_collection_result *made,
-                                   struct ica_error *err)
+static void append_sets(struct ica_writer *out, const struct ica_collection_result *made)
 {
     size_t n = made->result.clustering.near_duplicates.n_sets;
     if (n == 0) {
-        return ica_buffer_append_text(out, "No near-duplicates found\n", err);
+        ica_write_text(out, "No near-duplicates found\n");
+        return;
     }
-    enum ica_status status = ICA_OK;
-    for (size_t s = 0; s < n && !status; s++) {
-        status = append_set(out, made, s, err);
+    for (size_t s = 0; s < n; s++) {
+        append_set(out, made, s);
     }
-    return status ? status
-                  : ica_buffer_printf(out, err, "%zu %s of near-duplicates\n", n,
-                                      n == 1 ? "set" : "sets");
+    ica_write(out, "%zu %s of near-duplicates\n", n, n == 1 ? "set" : "sets");
 }
 
 /* For other programs: the bytes of each path, and nothing else. */
-static enum ica_status append_rest(struct ica_buffer *out, const struct ica_collection_result *made,
-                                   bool is_folder, struct ica_error *err)
+static void append_rest(struct ica_writer *out, const struct ica_collection_result *made,
+                        bool is_folder)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t row = 0; row < made->result.n_images && !status; row++) {
+    for (size_t row = 0; row < made->result.n_images; row++) {
         char name[ICA_CONFINED_NAME_SIZE];
         if (made->fates[row].verdict != ICA_COPY_SPARE) {
             continue;
@@ -143,10 +130,9 @@ static enum ica_status append_rest(struct ica_buffer *out, const struct ica_coll
         if (strpbrk(name, "\r\n")) { /* a script would read its lines as other paths */
             ica_complain("%s is not listed: its name has a line break", name);
         } else {
-            status = ica_buffer_printf(out, err, "%s\n", name);
+            ica_write(out, "%s\n", name);
         }
     }
-    return status;
 }
 
 static json_t *copy_row(const struct ica_collection_result *made, size_t s, size_t row)
@@ -206,15 +192,13 @@ static enum ica_status print(const struct ica_collection_result *made,
         return ica_listing_print_rows(settings, copy_rows(made, only_rest), "images",
                                       "path,set,keep,verdict,because,size_bytes,path_bytes", err);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status = only_rest ? append_rest(&text, made, *snapshot->collection.folder, err)
-                                       : append_sets(&text, made, err);
-    if (!status) {
-        status = only_rest ? ica_console_print_data(&text, err) : ica_console_print(&text, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    if (!only_rest) {
+        append_sets(text, made);
+        return ica_console_finish(text, ICA_OK);
     }
-    ica_buffer_clear(&text);
-    return status;
+    append_rest(text, made, *snapshot->collection.folder);
+    return ica_console_finish_data(text, ICA_OK);
 }
 
 /* Name on stderr the copies of set `s` that stay because of what is on the disk. */
@@ -322,17 +306,11 @@ static enum ica_status check_options(const struct ica_collection_command *comman
 enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
                                                 struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    status = check_options(command, snapshot, err);
+    const struct ica_snapshot *snapshot = command->snapshot;
+    enum ica_status status = check_options(command, snapshot, err);
     if (!status) {
         status = *command->settings->move_back ? ica_moves_undo(command, snapshot, err)
-                                               : judge(command, snapshot, grouping, err);
+                                               : judge(command, snapshot, command->grouping, err);
     }
-    ica_snapshot_release(snapshot);
     return status;
 }

@@ -17,6 +17,13 @@
 
 /* ---- Resolving arguments --------------------------------------------------------------------- */
 
+static enum ica_status find_group(const struct ica_collection_command *command, size_t argument,
+                                  int64_t *id, struct ica_error *err)
+{
+    return ica_collection_find_group(command->snapshot, command->grouping,
+                                     command->arguments[argument], id, err);
+}
+
 /* Resolve `paths` to image numbers. */
 static enum ica_status find_images(const struct ica_snapshot *snapshot, char *const paths[],
                                    size_t n, int64_t out[], struct ica_error *err)
@@ -37,19 +44,19 @@ static enum ica_status find_images(const struct ica_snapshot *snapshot, char *co
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
 /* Make an edit of the snapshot and print the groups that it has changed. */
-static enum ica_status apply(const struct ica_collection_command *command,
-                             const struct ica_snapshot *snapshot, size_t grouping,
-                             struct ica_edit *edit, struct ica_error *err)
+static enum ica_status apply(const struct ica_collection_command *command, struct ica_edit *edit,
+                             struct ica_error *err)
 {
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_snapshot *now = NULL;
-    edit->grouping = snapshot->groupings->items[grouping].id;
+    edit->grouping = snapshot->groupings->items[command->grouping].id;
     enum ica_status status = command->tools.client->ops->edit(
         command->tools.client, snapshot->collection.id, snapshot->collection.revision, edit, err);
     if (!status) {
         status = ica_collection_load(command, snapshot->collection.id, &now, err);
     }
     if (!status) {
-        status = ica_collection_print_groups(command, now, grouping, snapshot, err);
+        status = ica_collection_print_groups(command, now, command->grouping, snapshot, err);
     }
     ica_snapshot_release(now);
     return status;
@@ -60,22 +67,9 @@ static enum ica_status set_text(const struct ica_collection_command *command,
                                 enum ica_decision_kind kind, const char *theme,
                                 struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     struct ica_edit edit = {.kind = kind, .theme = theme, .text = command->arguments[2]};
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    if (!theme) {
-        status =
-            ica_collection_find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
-    }
-    if (!status) {
-        status = apply(command, snapshot, grouping, &edit, err);
-    }
-    ica_snapshot_release(snapshot);
-    return status;
+    enum ica_status status = theme ? ICA_OK : find_group(command, 1, &edit.group, err);
+    return status ? status : apply(command, &edit, err);
 }
 
 enum ica_status ica_collections_rename_verb(const struct ica_collection_command *command,
@@ -99,28 +93,19 @@ enum ica_status ica_collections_set_theme_verb(const struct ica_collection_comma
 enum ica_status ica_collections_merge_verb(const struct ica_collection_command *command,
                                            struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     size_t n = command->n_arguments - 1;
     int64_t *groups = ica_array_new(n, sizeof *groups);
-    enum ica_status status = groups
-                                 ? ica_collection_load_argument(command, &snapshot, &grouping, err)
-                                 : ica_error_nomem(err, "the groups");
-    if (status) {
-        free(groups);
-        return status;
+    if (!groups) {
+        return ica_error_nomem(err, "the groups");
     }
+    enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        status = ica_collection_find_group(snapshot, grouping, command->arguments[1 + i],
-                                           &groups[i], err);
+        status = find_group(command, 1 + i, &groups[i], err);
     }
-    if (!status) {
-        struct ica_edit edit = {
-            .kind = ICA_DECISION_GATHER, .group = groups[0], .groups = groups, .n_groups = n};
-        status = apply(command, snapshot, grouping, &edit, err);
-    }
+    struct ica_edit edit = {
+        .kind = ICA_DECISION_GATHER, .group = groups[0], .groups = groups, .n_groups = n};
+    status = status ? status : apply(command, &edit, err);
     free(groups);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -129,31 +114,18 @@ enum ica_status ica_collections_merge_verb(const struct ica_collection_command *
 static enum ica_status move_to_group(const struct ica_collection_command *command, size_t first,
                                      struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
-    enum ica_status status = images
-                                 ? ica_collection_load_argument(command, &snapshot, &grouping, err)
-                                 : ica_error_nomem(err, "the images");
-    if (status) {
-        free(images);
-        return status;
+    if (!images) {
+        return ica_error_nomem(err, "the images");
     }
     struct ica_edit edit = {
         .kind = ICA_DECISION_GATHER, .group = ICA_NEW_GROUP, .images = images, .n_images = n};
-    if (first > 1) {
-        status =
-            ica_collection_find_group(snapshot, grouping, command->arguments[1], &edit.group, err);
-    }
-    if (!status) {
-        status = find_images(snapshot, command->arguments + first, n, images, err);
-    }
-    if (!status) {
-        status = apply(command, snapshot, grouping, &edit, err);
-    }
+    enum ica_status status = first > 1 ? find_group(command, 1, &edit.group, err) : ICA_OK;
+    status = status ? status
+                    : find_images(command->snapshot, command->arguments + first, n, images, err);
+    status = status ? status : apply(command, &edit, err);
     free(images);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -195,12 +167,7 @@ static enum ica_status correct(const struct ica_collection_command *command,
     static const char *const done[] = {
         [RELABEL] = "labelled", [EXCLUDE] = "excluded", [INCLUDE] = "included"};
     struct ica_collection_client *client = command->tools.client;
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
+    const struct ica_snapshot *snapshot = command->snapshot;
     size_t first = correction == RELABEL ? 2 : 1;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
@@ -208,8 +175,9 @@ static enum ica_status correct(const struct ica_collection_command *command,
     if (correction == RELABEL) {
         (void)snprintf(text, sizeof text, ICA_CLASS_PREFIX "%s", command->arguments[1]);
     }
-    status = images ? find_images(snapshot, command->arguments + first, n, images, err)
-                    : ica_error_nomem(err, "the images");
+    enum ica_status status = images
+                                 ? find_images(snapshot, command->arguments + first, n, images, err)
+                                 : ica_error_nomem(err, "the images");
     if (!status) {
         n = ica_numbers_sort_unique(images, n);
         const struct ica_edit edit = {.kind = correction == RELABEL ? ICA_DECISION_LABEL
@@ -228,7 +196,6 @@ static enum ica_status correct(const struct ica_collection_command *command,
         }
     }
     free(images);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -292,13 +259,9 @@ static enum ica_status set_date_or_place(const struct ica_collection_command *co
                                          enum ica_decision_kind kind, struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
-    struct ica_snapshot *snapshot;
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_number_list images = {0};
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
+    enum ica_status status = ICA_OK;
     for (size_t i = 2; i < command->n_arguments && !status; i++) {
         status = ica_collection_add_path(snapshot, command->arguments[i], &images, err);
     }
@@ -317,7 +280,6 @@ static enum ica_status set_date_or_place(const struct ica_collection_command *co
         }
     }
     free(images.items);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -370,15 +332,10 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
                                     struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
-    struct ica_snapshot *snapshot;
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_snapshot *now = NULL;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
     const char *id = snapshot->collection.id;
-    status = client->ops->undo(client, id, redoes, err);
+    enum ica_status status = client->ops->undo(client, id, redoes, err);
     if (!status) {
         status = ica_collection_load(command, id, &now, err);
     }
@@ -402,10 +359,9 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     if (!status && !is_all_said) {
         status = is_about_people && !*command->settings->server
                      ? ica_collection_print_people(command, now, err)
-                     : ica_collection_print_groups(command, now, grouping, snapshot, err);
+                     : ica_collection_print_groups(command, now, command->grouping, snapshot, err);
     }
     ica_snapshot_release(now);
-    ica_snapshot_release(snapshot);
     return status;
 }
 

@@ -9,56 +9,25 @@
 #include "domain/agreement/agreement.h"
 #include "support/json/domain_json.h"
 
-#define MAX_TEXT_BYTES ((size_t)64 << 20)
-
 /* ---- groupings ---- */
-
-static json_t *grouping_rows(const struct ica_snapshot *snapshot)
-{
-    json_t *rows = json_array();
-    for (size_t i = 0; i < snapshot->groupings->n; i++) {
-        const struct ica_grouping *grouping = &snapshot->groupings->items[i];
-        ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)grouping->id, "name",
-                                         ica_listing_text(ica_collection_grouping_name(grouping)),
-                                         "groups", (json_int_t)snapshot->groups[i].n_groups));
-    }
-    return rows;
-}
-
-static enum ica_status print_groupings(const struct ica_snapshot *snapshot, struct ica_error *err)
-{
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status = ica_buffer_append_text(&text, "grouping   groups  name\n", err);
-    for (size_t i = 0; i < snapshot->groupings->n && !status; i++) {
-        const struct ica_grouping *grouping = &snapshot->groupings->items[i];
-        status = ica_buffer_printf(&text, err, "%8lld  %7zu  ", (long long)grouping->id,
-                                   snapshot->groups[i].n_groups);
-        status = status ? status
-                        : ica_console_append(&text, ica_collection_grouping_name(grouping),
-                                             SIZE_MAX, err);
-        status = status ? status : ica_buffer_append_text(&text, "\n", err);
-    }
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
-}
 
 enum ica_status ica_collections_groupings_verb(const struct ica_collection_command *command,
                                                struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
+    const struct ica_snapshot *snapshot = command->snapshot;
+    struct ica_writer *table = ICA_OUTPUT(err);
+    json_t *rows = json_array();
+    ica_write_text(table, "grouping   groups  name\n");
+    for (size_t i = 0; i < snapshot->groupings->n; i++) {
+        const struct ica_grouping *grouping = &snapshot->groupings->items[i];
+        const char *name = ica_collection_grouping_name(grouping);
+        size_t n = snapshot->groups[i].n_groups;
+        ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)grouping->id, "name",
+                                         ica_listing_text(name), "groups", (json_int_t)n));
+        ica_write(table, "%8lld  %7zu  ", (long long)grouping->id, n);
+        ica_write_line(table, name, SIZE_MAX);
     }
-    status = ica_listing_is_wanted(command->settings)
-                 ? ica_listing_print_rows(command->settings, grouping_rows(snapshot), "groupings",
-                                          "id,name,groups", err)
-                 : print_groupings(snapshot, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    return ica_listing_finish(command->settings, table, rows, "groupings", "id,name,groups");
 }
 
 /* ---- compare ---- */
@@ -77,31 +46,27 @@ static const struct ica_decided_group *find_group(const struct ica_decided_group
 }
 
 /* "dogs (12)" */
-static enum ica_status append_group(struct ica_buffer *out, const struct ica_decided_groups *groups,
-                                    int64_t id, struct ica_error *err)
+static void append_group(struct ica_writer *out, const struct ica_decided_groups *groups,
+                         int64_t id)
 {
     const struct ica_decided_group *group = find_group(groups, id);
     if (!group) {
-        return ica_buffer_append_text(out, "(none)", err);
+        ica_write_text(out, "(none)");
+        return;
     }
-    enum ica_status status =
-        ica_console_append(out, ica_collection_group_title(group), SIZE_MAX, err);
-    return status ? status : ica_buffer_printf(out, err, " (%zu)", group->n_members);
+    ica_write_cut(out, ica_collection_group_title(group), SIZE_MAX);
+    ica_write(out, " (%zu)", group->n_members);
 }
 
-static enum ica_status append_match(struct ica_buffer *out, const struct comparison *comparison,
-                                    const struct ica_group_match *match, struct ica_error *err)
+static void append_match(struct ica_writer *out, const struct comparison *comparison,
+                         const struct ica_group_match *match)
 {
     bool is_merged = match->merged_into >= 0;
-    enum ica_status status =
-        ica_buffer_printf(out, err, "%7zu  ", is_merged ? match->n_merged : match->n_shared);
-    status = status ? status : append_group(out, comparison->before, match->before, err);
-    status = status ? status
-                    : ica_buffer_append_text(out, is_merged ? "  merged into  " : "  ->  ", err);
-    status = status ? status
-                    : append_group(out, comparison->after,
-                                   is_merged ? match->merged_into : match->after, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write(out, "%7zu  ", is_merged ? match->n_merged : match->n_shared);
+    append_group(out, comparison->before, match->before);
+    ica_write_text(out, is_merged ? "  merged into  " : "  ->  ");
+    append_group(out, comparison->after, is_merged ? match->merged_into : match->after);
+    ica_write_text(out, "\n");
 }
 
 static enum ica_status print_comparison(const struct comparison *comparison, struct ica_error *err)
@@ -111,20 +76,16 @@ static enum ica_status print_comparison(const struct comparison *comparison, str
     for (size_t i = 0; i < regrouped->n_matches; i++) {
         n_merges += regrouped->matches[i].merged_into >= 0;
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    enum ica_status status =
-        ica_buffer_printf(&text, err,
-                          "Adjusted Rand index %.3f; %zu group%s merged; %zu of %zu images moved "
-                          "individually.\n images  groups\n",
-                          comparison->agreement.rand_index, n_merges, n_merges == 1 ? "" : "s",
-                          regrouped->n_moved - regrouped->n_merged, comparison->before->n);
-    for (size_t i = 0; i < regrouped->n_matches && !status; i++) {
-        status = append_match(&text, comparison, &regrouped->matches[i], err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text,
+              "Adjusted Rand index %.3f; %zu group%s merged; %zu of %zu images moved "
+              "individually.\n images  groups\n",
+              comparison->agreement.rand_index, n_merges, n_merges == 1 ? "" : "s",
+              regrouped->n_moved - regrouped->n_merged, comparison->before->n);
+    for (size_t i = 0; i < regrouped->n_matches; i++) {
+        append_match(text, comparison, &regrouped->matches[i]);
     }
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    return ica_console_finish(text, ICA_OK);
 }
 
 static json_t *id_json(int64_t id)
@@ -197,17 +158,12 @@ static enum ica_status compare(const struct ica_settings *settings,
 enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
                                              struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t before;
+    const struct ica_snapshot *snapshot = command->snapshot;
+    size_t before = 0;
     size_t after = 0;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &before, err);
-    if (status) {
-        return status;
-    }
-    status = ica_collection_find_grouping(snapshot, command->arguments[1], &before, err);
+    enum ica_status status =
+        ica_collection_find_grouping(snapshot, command->arguments[1], &before, err);
     status = status ? status
                     : ica_collection_find_grouping(snapshot, command->arguments[2], &after, err);
-    status = status ? status : compare(command->settings, snapshot, before, after, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    return status ? status : compare(command->settings, snapshot, before, after, err);
 }

@@ -410,19 +410,14 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     const char *list = command->n_arguments > 1 ? command->arguments[1] : NULL;
     char name[ICA_MAX_COLLECTION_NAME] = "folders";
     struct ica_grouping_import *import = NULL;
-    struct ica_snapshot *snapshot;
-    size_t grouping;
+    const struct ica_snapshot *snapshot = command->snapshot;
     int64_t made;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
     if (*command->settings->name) {
         (void)snprintf(name, sizeof name, "%s", command->settings->name);
     } else if (list) {
         name_from_path(list, name);
     }
-    status = ica_grouping_import_open(&import, snapshot, err);
+    enum ica_status status = ica_grouping_import_open(&import, snapshot, err);
     if (!status) {
         status = list ? read_list(command, list, snapshot, import, err)
                       : ica_grouping_import_folders(import, err);
@@ -434,6 +429,5 @@ enum ica_status ica_collections_import_verb(const struct ica_collection_command 
     if (!status) {
         status = ica_collection_print_current(command, snapshot->collection.id, made, err);
     }
-    ica_snapshot_release(snapshot);
     return status;
 }

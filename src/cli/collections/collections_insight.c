@@ -14,26 +14,12 @@
 #include "cli/search/search_output.h"
 #include "support/json/domain_json.h"
 
-#define MAX_TEXT_BYTES ((size_t)64 << 20)
-
-/* Print the text, unless `status` is a failure, and clear it. */
-static enum ica_status print(struct ica_buffer *text, enum ica_status status, struct ica_error *err)
-{
-    if (!status) {
-        status = ica_console_print(text, err);
-    }
-    ica_buffer_clear(text);
-    return status;
-}
-
 /* One line: a number, then a path and what follows it. */
-static enum ica_status append_line(struct ica_buffer *out, double number, const char *path,
-                                   const char *rest, struct ica_error *err)
+static void append_line(struct ica_writer *out, double number, const char *path, const char *rest)
 {
-    enum ica_status status = ica_buffer_printf(out, err, "%6.3f  ", number);
-    status = status ? status : ica_console_append(out, path, SIZE_MAX, err);
-    status = status ? status : ica_console_append(out, rest, SIZE_MAX, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write(out, "%6.3f  ", number);
+    ica_write_cut(out, path, SIZE_MAX);
+    ica_write_line(out, rest, SIZE_MAX);
 }
 
 /* ---- search ---------------------------------------------------------------------------------- */
@@ -53,29 +39,25 @@ static struct ica_collection_query make_query(const struct ica_snapshot *snapsho
     return query;
 }
 
-static enum ica_status append_hits(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                   const struct ica_collection_hits *hits, struct ica_error *err)
+static void append_hits(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                        const struct ica_collection_hits *hits)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < hits->n && !status; i++) {
+    for (size_t i = 0; i < hits->n; i++) {
         size_t found = ica_snapshot_find_image(snapshot, hits->items[i].image);
         if (hits->matches) {
             const enum ica_match *match = &hits->matches[i];
-            status =
-                ica_buffer_append_text(out, ica_search_heading(*match, i ? match - 1 : NULL), err);
+            ica_write_text(out, ica_search_heading(*match, i ? match - 1 : NULL));
         }
-        if (!status && found != SIZE_MAX) { /* else it was added meanwhile */
+        if (found != SIZE_MAX) { /* else it was added meanwhile */
             char line[256] = "";
             if (hits->lines && hits->lines[i]) {
                 (void)snprintf(line, sizeof line, "  \"%.*s\"",
                                (int)ica_text_cut(hits->lines[i], sizeof line - sizeof "  \"\""),
                                hits->lines[i]);
             }
-            status = append_line(out, hits->items[i].score, snapshot->images->items[found].path,
-                                 line, err);
+            append_line(out, hits->items[i].score, snapshot->images->items[found].path, line);
         }
     }
-    return status;
 }
 
 /* Uses the same JSON members as the `search` command. */
@@ -136,7 +118,6 @@ enum ica_status ica_collection_search_for(const struct ica_collection_command *c
     int64_t image;
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
-    struct ica_buffer text;
     struct ica_collection_query query = make_query(snapshot, wanted, &image);
     query.album = album;
     query.among = &(struct ica_image_query){
@@ -154,12 +135,13 @@ enum ica_status ica_collection_search_for(const struct ica_collection_command *c
         bool is_match = !hits.matches || hits.matches[i] == ICA_MATCH_CONFIDENT;
         status = is_match ? ica_number_list_add(found, hits.items[i].image, err) : ICA_OK;
     }
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    if (!status && !found) {
-        status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print(command->settings, hits_json(snapshot, &hits), "results",
-                                         "image_id,score", err)
-                     : print(&text, append_hits(&text, snapshot, &hits, err), err);
+    if (!status && !found && ica_listing_is_wanted(command->settings)) {
+        status = ica_listing_print(command->settings, hits_json(snapshot, &hits), "results",
+                                   "image_id,score", err);
+    } else if (!status && !found) {
+        struct ica_writer *text = ICA_OUTPUT(err);
+        append_hits(text, snapshot, &hits);
+        status = ica_console_finish(text, ICA_OK);
     }
     if (!status && !command->settings->quiet) {
         print_notes(&query, &hits);
@@ -191,39 +173,35 @@ enum ica_status ica_collections_search_verb(const struct ica_collection_command 
 #define LIST_HEADING                                                                               \
     "\nThe chance is the estimated probability that the label is wrong.\n\nchance  image\n"
 
-static enum ica_status append_labels(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                     const struct ica_folder_labels *labels, size_t limit,
-                                     struct ica_error *err)
+static void append_labels(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                          const struct ica_folder_labels *labels, size_t limit)
 {
     if (labels->classes.n == 0) {
-        return ica_buffer_append_text(
-            out, "No images are in subfolders, so there are no labels to compare with.\n", err);
+        ica_write_text(out,
+                       "No images are in subfolders, so there are no labels to compare with.\n");
+        return;
     }
     const struct ica_agreement *agreement = &labels->agreement;
     size_t n_probable = 0;
     for (size_t i = 0; i < labels->doubts.n; i++) {
         n_probable += labels->doubts.items[i].certainty >= ICA_LABEL_PROBABLY_WRONG;
     }
-    enum ica_status status = ica_buffer_printf(
-        out, err,
+    ica_write(
+        out,
         "%zu folders as labels. Agreement with the groups: adjusted Rand index %.3f, precision "
         "%.3f,\nrecall %.3f, purity %.3f. %zu image%s probably mislabelled",
         labels->classes.n, agreement->rand_index, agreement->precision, agreement->recall,
         agreement->purity, n_probable, n_probable == 1 ? " is" : "s are");
-    if (!status && labels->doubts.n > n_probable) {
-        status = ica_buffer_printf(out, err, ", and %zu may be", labels->doubts.n - n_probable);
+    if (labels->doubts.n > n_probable) {
+        ica_write(out, ", and %zu may be", labels->doubts.n - n_probable);
     }
-    if (!status) {
-        status = ica_buffer_append_text(out, labels->doubts.n ? "." LIST_HEADING : ".\n", err);
-    }
-    for (size_t i = 0; i < labels->doubts.n && i < limit && !status; i++) {
+    ica_write_text(out, labels->doubts.n ? "." LIST_HEADING : ".\n");
+    for (size_t i = 0; i < labels->doubts.n && i < limit; i++) {
         const struct ica_label_error *doubt = &labels->doubts.items[i];
         char rest[ICA_MAX_COLLECTION_PATH];
         (void)snprintf(rest, sizeof rest, "  looks like %s", labels->classes.names[doubt->likely]);
-        status = append_line(out, doubt->certainty, snapshot->images->items[doubt->image].path,
-                             rest, err);
+        append_line(out, doubt->certainty, snapshot->images->items[doubt->image].path, rest);
     }
-    return status;
 }
 
 static void drop_reviewed(struct ica_folder_labels *labels)
@@ -276,17 +254,10 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
 enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_folder_labels labels = {0};
-    struct ica_buffer text;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
-    status =
-        ica_folder_labels_find(&labels, command->tools.collections, snapshot, grouping, NULL, err);
+    enum ica_status status = ica_folder_labels_find(&labels, command->tools.collections, snapshot,
+                                                    command->grouping, NULL, err);
     if (!status) {
         drop_reviewed(&labels);
     }
@@ -295,13 +266,13 @@ enum ica_status ica_collections_labels_verb(const struct ica_collection_command 
         status = ica_listing_print(settings, labels_json(snapshot, &labels, settings), "images",
                                    "path,label,likely,certainty", err);
     } else if (!status) {
-        status = print(&text, append_labels(&text, snapshot, &labels, (size_t)settings->limit, err),
-                       err);
+        struct ica_writer *text = ICA_OUTPUT(err);
+        append_labels(text, snapshot, &labels, (size_t)settings->limit);
+        status = ica_console_finish(text, ICA_OK);
     }
     if (!status && labels.classes.n > 0 && !settings->quiet) {
         report_junk(command, snapshot);
     }
     ica_folder_labels_clear(&labels);
-    ica_snapshot_release(snapshot);
     return status;
 }

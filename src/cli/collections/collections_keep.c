@@ -18,7 +18,6 @@
 #include "cli/skipped.h"
 #include "support/files/walk.h"
 
-#define MAX_TABLE_BYTES ((size_t)16 << 20)
 #define MAX_FOUND_FILES ((size_t)10 * ICA_MAX_IMAGES)
 #define NAME_COLUMNS    28
 #define MB              1e6
@@ -28,7 +27,7 @@
 #define OWNER_COLUMNS 16
 
 struct listing {
-    struct ica_buffer *table;
+    struct ica_writer *table;
     struct ica_access_keys keys;
     json_t *rows;    /* for JSON and CSV, instead of the table */
     bool has_owners; /* whether the table has an owner column */
@@ -42,41 +41,28 @@ static enum ica_status note_owner(void *context, const struct ica_collection *co
     return ICA_OK;
 }
 
-static enum ica_status append_owner(const struct listing *listing,
-                                    const struct ica_collection *collection, struct ica_error *err)
-{
-    const char *name =
-        ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name);
-    size_t columns = ica_text_columns(name);
-    int padding = columns < OWNER_COLUMNS ? (int)(OWNER_COLUMNS - columns) : 0;
-    enum ica_status status = ica_console_append(listing->table, name, OWNER_COLUMNS, err);
-    return status ? status : ica_buffer_printf(listing->table, err, "%*s  ", padding, "");
-}
-
 static enum ica_status append_collection(void *context, const struct ica_collection *collection,
                                          struct ica_error *err)
 {
     const struct listing *listing = context;
-    struct ica_buffer *table = listing->table;
-    size_t columns = ica_text_columns(collection->name);
-    int padding = columns < NAME_COLUMNS ? (int)(NAME_COLUMNS - columns) : 0;
-    enum ica_status status = ica_console_append(table, collection->name, NAME_COLUMNS, err);
-    if (!status) {
-        status = ica_buffer_printf(table, err, "%*s  %8zu  %s  ", padding, "", collection->n_images,
-                                   collection->id);
+    struct ica_writer *table = listing->table;
+    (void)err;
+    ica_write_cell(table, collection->name, NAME_COLUMNS);
+    ica_write(table, "  %8zu  %s  ", collection->n_images, collection->id);
+    if (listing->has_owners) {
+        ica_write_cell(
+            table,
+            ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name),
+            OWNER_COLUMNS);
+        ica_write_text(table, "  ");
     }
-    if (!status && listing->has_owners) {
-        status = append_owner(listing, collection, err);
-    }
-    if (!status) {
-        const char *folder = *collection->folder ? collection->folder : "(uploaded images)";
-        status = ica_console_append(table, folder, ICA_MAX_COLLECTION_PATH, err);
-    }
-    return status ? status : ica_buffer_append_text(table, "\n", err);
+    ica_write_line(table, *collection->folder ? collection->folder : "(uploaded images)",
+                   ICA_MAX_COLLECTION_PATH);
+    return table->status;
 }
 
 /* "12 MB, and 300 MB for 24 files that were sent" */
-static enum ica_status append_disk_usage(struct ica_buffer *table,
+static enum ica_status append_disk_usage(struct ica_writer *table,
                                          struct ica_collections *collections, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
@@ -86,17 +72,19 @@ static enum ica_status append_disk_usage(struct ica_buffer *table,
     if (!status) {
         status = ica_maintenance_sweep(collections, 0, NULL, &usage, err);
     }
-    if (!status) {
-        status = ica_buffer_printf(table, err, "Storage: %.1f MB", (double)bytes / MB);
+    if (status) {
+        return status;
     }
-    if (!status && usage.n > 0) {
-        status = ica_buffer_printf(table, err, ", and %zu %s: %.1f MB", usage.n,
-                                   ica_collections_config(collections)->offloads_previews
-                                       ? "uploads and previews in the bucket"
-                                       : "uploaded images",
-                                   (double)usage.bytes / MB);
+    ica_write(table, "Storage: %.1f MB", (double)bytes / MB);
+    if (usage.n > 0) {
+        ica_write(table, ", and %zu %s: %.1f MB", usage.n,
+                  ica_collections_config(collections)->offloads_previews
+                      ? "uploads and previews in the bucket"
+                      : "uploaded images",
+                  (double)usage.bytes / MB);
     }
-    return status ? status : ica_buffer_append_text(table, "\n", err);
+    ica_write_text(table, "\n");
+    return ICA_OK;
 }
 
 static enum ica_status add_row(void *context, const struct ica_collection *collection,
@@ -135,9 +123,8 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
                                           struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
-    struct ica_buffer table;
-    ica_buffer_init(&table, MAX_TABLE_BYTES);
-    struct listing listing = {.table = &table};
+    struct ica_writer *table = ICA_OUTPUT(err);
+    struct listing listing = {.table = table};
     enum ica_status status = client->ops->list(client, note_owner, &listing, err);
     if (!status && listing.has_owners) {
         (void)!ica_collection_load_keys(command, &listing.keys, NULL); /* else ids are shown */
@@ -147,30 +134,21 @@ enum ica_status ica_collections_list_verb(const struct ica_collection_command *c
         ica_access_keys_clear(&listing.keys);
         return status;
     }
-    if (!status) {
-        status = ica_buffer_printf(
-            &table, err, "%-*s  %8s  %-16s  %-*sfolder\n", NAME_COLUMNS, "collection", "images",
-            "id", listing.has_owners ? OWNER_COLUMNS + 2 : 0, listing.has_owners ? "owner" : "");
-    }
-    size_t head = table.size;
+    ica_write(table, "%-*s  %8s  %-16s  %-*sfolder\n", NAME_COLUMNS, "collection", "images", "id",
+              listing.has_owners ? OWNER_COLUMNS + 2 : 0, listing.has_owners ? "owner" : "");
+    size_t head = table->buffer->size;
     if (!status) {
         status = client->ops->list(client, append_collection, &listing, err);
     }
     ica_access_keys_clear(&listing.keys);
-    if (!status && table.size == head) {
-        ica_buffer_clear(&table);
-        status = ica_buffer_append_text(&table,
-                                        "There are no collections yet. Create one from a folder:\n "
-                                        " image-cluster-ai collections add DIR\n",
-                                        err);
+    if (!status && table->buffer->size == head) {
+        ica_buffer_clear(table->buffer);
+        ica_write_text(table, "There are no collections yet. Create one from a folder:\n "
+                              " image-cluster-ai collections add DIR\n");
     } else if (!status && !*command->settings->server) { /* disk use is shown only locally */
-        status = append_disk_usage(&table, command->tools.collections, err);
+        status = append_disk_usage(table, command->tools.collections, err);
     }
-    if (!status) {
-        status = ica_console_print(&table, err);
-    }
-    ica_buffer_clear(&table);
-    return status;
+    return ica_console_finish(table, status);
 }
 
 /* ---- update ---------------------------------------------------------------------------------- */
@@ -412,19 +390,16 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
 {
     struct ica_buffer options;
     ica_buffer_init(&options, ICA_MAX_GROUPING_SETTINGS);
-    struct ica_snapshot *snapshot;
-    size_t index;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &index, err);
-    if (status) {
-        return status;
-    }
+    const struct ica_snapshot *snapshot = command->snapshot;
     const char *name = *command->settings->name ? command->settings->name : NULL;
-    int64_t grouping = name ? 0 : snapshot->groupings->items[index].id; /* 0 creates a grouping */
+    int64_t grouping =
+        name ? 0 : snapshot->groupings->items[command->grouping].id; /* 0 creates a grouping */
     const struct ica_grouping_options *wanted = &command->settings->grouping;
-    status = ica_grouping_settings_write(wanted, command->settings->embeddings, &options, err);
+    enum ica_status status =
+        ica_grouping_settings_write(wanted, command->settings->embeddings, &options, err);
     if (!status) {
-        status = inherit(snapshot->groupings->items[index].settings, wanted, name != NULL, &options,
-                         err);
+        status = inherit(snapshot->groupings->items[command->grouping].settings, wanted,
+                         name != NULL, &options, err);
     }
     if (!status) {
         status = command->tools.client->ops->put_grouping(command->tools.client,
@@ -435,7 +410,6 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     if (!status) {
         status = refresh_and_print(command, snapshot->collection.id, grouping, err);
     }
-    ica_snapshot_release(snapshot);
     return status;
 }
 

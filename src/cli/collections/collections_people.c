@@ -17,8 +17,7 @@
 #include "cli/listing.h"
 #include "exports/collection_files.h"
 
-#define MAX_TABLE_BYTES ((size_t)256 << 20)
-#define NAME_COLUMNS    28
+#define NAME_COLUMNS 28
 #define FACES_ARE_OFF                                                                              \
     "Faces are off. Turn them on with `image-cluster-ai collections update %s --faces on`."
 
@@ -92,40 +91,32 @@ static bool is_listed(const struct ica_person *person)
     return person->is_hidden || !person->is_stranger;
 }
 
-static enum ica_status append_path(struct ica_buffer *out, const char *path, struct ica_error *err)
-{
-    enum ica_status status = ica_console_append(out, path, ICA_MAX_COLLECTION_PATH, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
-}
-
-static enum ica_status append_person(struct ica_buffer *out, const struct view *view,
-                                     const struct ica_person *person, struct ica_error *err)
+static void append_person(struct ica_writer *out, const struct view *view,
+                          const struct ica_person *person)
 {
     const char *name = person->name ? person->name : "(no name yet)";
-    int padding = (int)(NAME_COLUMNS - ica_size_min(ica_text_columns(name), NAME_COLUMNS));
-    enum ica_status status = ica_buffer_printf(out, err, "%10lld %s %7zu  ", (long long)person->id,
-                                               person->is_hidden ? "-" : " ", person->n_images);
-    status = status ? status : ica_console_append(out, name, NAME_COLUMNS, err);
-    status = status ? status : ica_buffer_printf(out, err, "%*s  ", padding, "");
-    return status ? status : append_path(out, path_of(view, person->cover), err);
+    ica_write(out, "%10lld %s %7zu  ", (long long)person->id, person->is_hidden ? "-" : " ",
+              person->n_images);
+    ica_write_cell(out, name, NAME_COLUMNS);
+    ica_write_text(out, "  ");
+    ica_write_line(out, path_of(view, person->cover), ICA_MAX_COLLECTION_PATH);
 }
 
 static enum ica_status print_table(const struct view *view, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    enum ica_status status =
-        view->is_on
-            ? ica_buffer_printf(&text, err, "    person    images  %-*s  cover\n", NAME_COLUMNS,
-                                "name")
-            : ica_buffer_printf(&text, err, FACES_ARE_OFF "\n", view->snapshot->collection.id);
-    for (size_t p = 0; p < view->people.n && !status; p++) {
-        const struct ica_person *person = &view->people.items[p];
-        status = is_listed(person) ? append_person(&text, view, person, err) : ICA_OK;
+    struct ica_writer *text = ICA_OUTPUT(err);
+    if (view->is_on) {
+        ica_write(text, "    person    images  %-*s  cover\n", NAME_COLUMNS, "name");
+    } else {
+        ica_write(text, FACES_ARE_OFF "\n", view->snapshot->collection.id);
     }
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    for (size_t p = 0; p < view->people.n; p++) {
+        const struct ica_person *person = &view->people.items[p];
+        if (is_listed(person)) {
+            append_person(text, view, person);
+        }
+    }
+    return ica_console_finish(text, ICA_OK);
 }
 
 static enum ica_status print_rows(const struct view *view, struct ica_error *err)

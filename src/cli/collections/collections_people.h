@@ -6,8 +6,7 @@
 #include "cli/collections/collection_command.h"
 #include "domain/people/people.h"
 
-enum ica_status ica_collections_people_verb(const struct ica_collection_command *command,
-                                            struct ica_error *err);
+ica_collection_verb ica_collections_people_verb;
 
 /* Check that --faces can be obeyed before anything changes. `on` downloads missing models. */
 enum ica_status ica_collection_prepare_faces(const struct ica_collection_command *command,

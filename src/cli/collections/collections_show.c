@@ -21,7 +21,6 @@
 #include "domain/themes/contents.h"
 #include "exports/collection_files.h"
 
-#define MAX_TABLE_BYTES    ((size_t)64 << 20)
 #define MIN_NAME_COLUMNS   36
 #define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
 #define LEFT_COLUMNS       22 /* width before the image names, excluding the group's name */
@@ -46,27 +45,25 @@ static const char *example_path(const struct ica_snapshot *snapshot,
 }
 
 /* As many paths as fit on the line. */
-static enum ica_status append_members(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                      const struct ica_decided_group *group, size_t max_columns,
-                                      struct ica_error *err)
+static void append_members(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                           const struct ica_decided_group *group, size_t max_columns)
 {
-    enum ica_status status = ICA_OK;
-    size_t start = out->size;
-    for (size_t m = 0; m < group->n_members && !status; m++) {
+    size_t start = out->buffer->size;
+    for (size_t m = 0; m < group->n_members; m++) {
         if (!group->is_hidden && snapshot->images->items[group->members[m]].is_hidden) {
             continue;
         }
-        bool is_first = out->size == start;
+        bool is_first = out->buffer->size == start;
         const char *path = example_path(snapshot, group, &m);
         size_t columns = ica_text_columns(path) + 2;
         if (!is_first && columns > max_columns) {
-            return ica_buffer_append_text(out, " ...", err);
+            ica_write_text(out, " ...");
+            return;
         }
-        status = ica_buffer_append_text(out, is_first ? "" : ", ", err);
-        status = status ? status : ica_console_append(out, path, max_columns, err);
+        ica_write_text(out, is_first ? "" : ", ");
+        ica_write_cut(out, path, max_columns);
         max_columns -= ica_size_min(columns, max_columns);
     }
-    return status;
 }
 
 static size_t name_columns_of(const struct ica_decided_groups *groups)
@@ -90,28 +87,18 @@ static size_t listed_size(const struct ica_snapshot *snapshot,
     return n;
 }
 
-static enum ica_status append_group(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                    const struct ica_decided_group *group, size_t name_columns,
-                                    size_t columns, struct ica_error *err)
+static void append_group(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                         const struct ica_decided_group *group, size_t name_columns, size_t columns)
 {
     const char *name = ica_collection_group_title(group);
-    size_t used = ica_text_columns(name);
-    int padding = used < name_columns ? (int)(name_columns - used) : 0;
     const char *mark = group->is_pinned ? "*" : group->is_hidden ? "-" : " ";
-    enum ica_status status = ica_buffer_printf(out, err, "%6lld %s %7zu  ", (long long)group->id,
-                                               mark, listed_size(snapshot, group));
-    if (!status) {
-        status = ica_console_append(out, name, name_columns, err);
-    }
-    if (!status) {
-        status = ica_buffer_printf(out, err, "%*s  ", padding, "");
-    }
-    if (!status) {
-        size_t left = LEFT_COLUMNS + name_columns;
-        size_t max_columns = columns > left + 20 ? columns - left : 20;
-        status = append_members(out, snapshot, group, max_columns, err);
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write(out, "%6lld %s %7zu  ", (long long)group->id, mark, listed_size(snapshot, group));
+    ica_write_cell(out, name, name_columns);
+    ica_write_text(out, "  ");
+    size_t left = LEFT_COLUMNS + name_columns;
+    size_t max_columns = columns > left + 20 ? columns - left : 20;
+    append_members(out, snapshot, group, max_columns);
+    ica_write_text(out, "\n");
 }
 
 static bool is_unreadable(const struct ica_collection_image *image)
@@ -120,8 +107,8 @@ static bool is_unreadable(const struct ica_collection_image *image)
 }
 
 /* "12 images in 1 group, 2 in none; 1 file cannot be read" */
-static enum ica_status append_tally(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                    const struct ica_decided_groups *groups, struct ica_error *err)
+static void append_tally(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                         const struct ica_decided_groups *groups)
 {
     size_t n_unreadable = 0;
     size_t n_grouped = 0;
@@ -134,14 +121,12 @@ static enum ica_status append_tally(struct ica_buffer *out, const struct ica_sna
         }
     }
     size_t n = snapshot->images->n - n_unreadable;
-    enum ica_status status = ica_buffer_printf(
-        out, err, "%zu image%s in %zu group%s, %zu ungrouped", n, n == 1 ? "" : "s",
-        groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
-    if (!status && n_unreadable > 0) {
-        status = ica_buffer_printf(out, err, "; %zu file%s cannot be read", n_unreadable,
-                                   n_unreadable == 1 ? "" : "s");
+    ica_write(out, "%zu image%s in %zu group%s, %zu ungrouped", n, n == 1 ? "" : "s",
+              groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
+    if (n_unreadable > 0) {
+        ica_write(out, "; %zu file%s cannot be read", n_unreadable, n_unreadable == 1 ? "" : "s");
     }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "\n");
 }
 
 /* Name the files that cannot be read, and why. */
@@ -218,40 +203,36 @@ static enum ica_status list_themes(struct ica_theme_list *out,
     return ICA_OK;
 }
 
-static enum ica_status append_heading(struct ica_buffer *out, const char *theme,
-                                      struct ica_error *err)
+static void append_heading(struct ica_writer *out, const char *theme)
 {
-    enum ica_status status = ica_buffer_append_text(out, "\n", err);
-    status = status ? status : ica_console_append(out, theme, ICA_MAX_THEME, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "\n");
+    ica_write_line(out, theme, ICA_MAX_THEME);
 }
 
 /* The groups of `theme` under its heading; all groups of a grouping without themes for NULL. */
-static enum ica_status append_groups(struct ica_buffer *out, const struct ica_snapshot *snapshot,
-                                     size_t grouping, const struct ica_snapshot *before,
-                                     const char *theme, size_t name_columns, struct ica_error *err)
+static void append_groups(struct ica_writer *out, const struct ica_snapshot *snapshot,
+                          size_t grouping, const struct ica_snapshot *before, const char *theme,
+                          size_t name_columns)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     const struct ica_console console = ica_console_of(stdout);
     bool needs_heading = theme != NULL;
-    enum ica_status status = ICA_OK;
-    for (size_t g = 0; g < groups->n_groups && !status; g++) {
+    for (size_t g = 0; g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         if (!is_in_theme(group, theme) || (before && is_unchanged(before, grouping, group))) {
             continue;
         }
-        status = needs_heading ? append_heading(out, theme, err) : ICA_OK;
-        needs_heading = false;
-        if (!status) {
-            status = append_group(out, snapshot, group, name_columns, console.columns, err);
+        if (needs_heading) {
+            append_heading(out, theme);
         }
+        needs_heading = false;
+        append_group(out, snapshot, group, name_columns, console.columns);
     }
-    return status;
 }
 
-static enum ica_status append_ungrouped(struct ica_buffer *out, struct ica_collections *collections,
-                                        const struct ica_snapshot *snapshot, size_t grouping,
-                                        const char *heading, struct ica_error *err)
+static void append_ungrouped(struct ica_writer *out, struct ica_collections *collections,
+                             const struct ica_snapshot *snapshot, size_t grouping,
+                             const char *heading)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     struct ica_member_sample samples[MAX_UNGROUPED + 1];
@@ -271,19 +252,18 @@ static enum ica_status append_ungrouped(struct ica_buffer *out, struct ica_colle
                              snapshot->groupings->items[grouping].id, samples, n, texts,
                              &(struct ica_error){0}) ||
         !*texts[0].text) {
-        return ICA_OK;
+        return;
     }
     size_t columns = name_columns_of(groups);
-    enum ica_status status = heading ? append_heading(out, heading, err) : ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        size_t used = ica_size_min(ica_text_columns(texts[i].text), columns);
-        status = ica_buffer_printf(out, err, "%16d  ", 1);
-        status = status ? status : ica_console_append(out, texts[i].text, columns, err);
-        status = status ? status : ica_buffer_printf(out, err, "%*s  ", (int)(columns - used), "");
-        status = status ? status : ica_console_append(out, paths[i], SIZE_MAX, err);
-        status = status ? status : ica_buffer_append_text(out, "\n", err);
+    if (heading) {
+        append_heading(out, heading);
     }
-    return status;
+    for (size_t i = 0; i < n; i++) {
+        ica_write(out, "%16d  ", 1);
+        ica_write_cell(out, texts[i].text, columns);
+        ica_write_text(out, "  ");
+        ica_write_line(out, paths[i], SIZE_MAX);
+    }
 }
 
 enum ica_status ica_collection_print_groups(const struct ica_collection_command *command,
@@ -304,37 +284,33 @@ enum ica_status ica_collection_print_groups(const struct ica_collection_command 
         return ica_listing_print(settings, document, "groups", columns, err);
     }
     struct ica_theme_list themes = {0};
+    enum ica_status status = list_themes(&themes, groups, true, err);
+    if (status) {
+        ica_theme_list_clear(&themes);
+        return status;
+    }
     const size_t name_columns = name_columns_of(groups);
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_printf(&text, err, "%6s   %7s  %-*s  %s\n", "group",
-                                               "images", (int)name_columns, "name", "examples");
-    status = status ? status : list_themes(&themes, groups, true, err);
-    for (size_t t = 0; t < themes.n && !status; t++) {
-        status = append_groups(&text, snapshot, grouping, before, themes.items[t].name,
-                               name_columns, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text, "%6s   %7s  %-*s  %s\n", "group", "images", (int)name_columns, "name",
+              "examples");
+    for (size_t t = 0; t < themes.n; t++) {
+        append_groups(text, snapshot, grouping, before, themes.items[t].name, name_columns);
     }
-    if (!status && themes.n == 0) {
-        status = append_groups(&text, snapshot, grouping, before, NULL, name_columns, err);
+    if (themes.n == 0) {
+        append_groups(text, snapshot, grouping, before, NULL, name_columns);
     }
-    if (!status && !before && command->tools.collections &&
+    if (!before && command->tools.collections &&
         ica_collections_config(command->tools.collections)->engine->embedder) {
         bool is_open = themes.n > 0 && ica_theme_is_other(themes.items[themes.n - 1].name);
-        status = append_ungrouped(&text, command->tools.collections, snapshot, grouping,
-                                  is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN), err);
+        append_ungrouped(text, command->tools.collections, snapshot, grouping,
+                         is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN));
     }
-    if (!status && themes.n > 0) {
-        status = ica_buffer_append_text(&text, "\n", err);
+    if (themes.n > 0) {
+        ica_write_text(text, "\n");
     }
     ica_theme_list_clear(&themes);
-    if (!status) {
-        status = append_tally(&text, snapshot, groups, err);
-    }
-    if (!status) {
-        status = ica_console_print(&text, err);
-    }
-    ica_buffer_clear(&text);
-    return status;
+    append_tally(text, snapshot, groups);
+    return ica_console_finish(text, ICA_OK);
 }
 
 enum ica_status ica_collection_print_current(const struct ica_collection_command *command,
@@ -384,32 +360,23 @@ static json_t *theme_rows(const struct ica_theme_list *themes)
 
 static enum ica_status print_themes(const struct ica_theme_list *themes, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TABLE_BYTES);
-    enum ica_status status = ica_buffer_append_text(
-        &text, themes->n > 0 ? " images  groups  theme\n" : "This grouping has no themes.\n", err);
-    for (size_t t = 0; t < themes->n && !status; t++) {
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write_text(text,
+                   themes->n > 0 ? " images  groups  theme\n" : "This grouping has no themes.\n");
+    for (size_t t = 0; t < themes->n; t++) {
         const struct ica_collection_theme *theme = &themes->items[t];
-        status = ica_buffer_printf(&text, err, "%7zu  %6zu  ", theme->n_images, theme->n_groups);
-        status = status ? status : ica_console_append(&text, theme->name, ICA_MAX_THEME, err);
-        status = status ? status : ica_buffer_append_text(&text, "\n", err);
+        ica_write(text, "%7zu  %6zu  ", theme->n_images, theme->n_groups);
+        ica_write_line(text, theme->name, ICA_MAX_THEME);
     }
-    status = status ? status : ica_console_print(&text, err);
-    ica_buffer_clear(&text);
-    return status;
+    return ica_console_finish(text, ICA_OK);
 }
 
 enum ica_status ica_collections_themes_verb(const struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
+    const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_theme_list themes = {0};
-    status = list_themes(&themes, &snapshot->groups[grouping], false, err);
+    enum ica_status status = list_themes(&themes, &snapshot->groups[command->grouping], false, err);
     if (!status) {
         status = ica_listing_is_wanted(command->settings)
                      ? ica_listing_print_rows(command->settings, theme_rows(&themes), "themes",
@@ -417,7 +384,6 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
                      : print_themes(&themes, err);
     }
     ica_theme_list_clear(&themes);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -428,28 +394,17 @@ enum ica_status ica_collection_print_paths(const struct ica_collection_command *
                                            const struct ica_number_list *images,
                                            struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
     json_t *rows = json_array();
-    struct ica_buffer text;
-    ica_buffer_init(&text, SIZE_MAX);
-    for (size_t i = 0; i < images->n && !status; i++) {
+    struct ica_writer *text = ICA_OUTPUT(err);
+    for (size_t i = 0; i < images->n; i++) {
         size_t found = ica_snapshot_find_image(snapshot, images->items[i]);
         if (found != SIZE_MAX) {
             const char *path = snapshot->images->items[found].path;
             ica_listing_add(&rows, json_pack("{s:o}", "path", ica_listing_text(path)));
-            status = ica_console_append(&text, path, ICA_MAX_COLLECTION_PATH, err);
-            status = status ? status : ica_buffer_append_text(&text, "\n", err);
+            ica_write_line(text, path, ICA_MAX_COLLECTION_PATH);
         }
     }
-    if (!status) {
-        status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print_rows(command->settings, json_incref(rows), "images",
-                                              "path", err)
-                     : ica_console_print(&text, err);
-    }
-    json_decref(rows);
-    ica_buffer_clear(&text);
-    return status;
+    return ica_listing_finish(command->settings, text, rows, "images", "path");
 }
 
 enum ica_status ica_collection_fill_folders(const struct ica_collection_command *command,

@@ -468,12 +468,7 @@ static enum ica_status export_all(struct exporter *exporter, const char *const g
 enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
+    const struct ica_snapshot *snapshot = command->snapshot;
     const char *folder = snapshot->collection.folder;
     struct ica_scratch scratch = {0};
     struct exporter exporter = {
@@ -483,7 +478,8 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
                    .has_local_names = *folder != 0,
                    .replaces = true},
     };
-    const char **groups = name_groups(snapshot, grouping, &scratch);
+    const char **groups = name_groups(snapshot, command->grouping, &scratch);
+    enum ica_status status = ICA_OK;
     if (ica_path_is_within(exporter.target.path, folder)) {
         status =
             ica_error_set(err, ICA_EINVALID,
@@ -500,6 +496,5 @@ enum ica_status ica_collections_sidecars_verb(const struct ica_collection_comman
     ica_target_folder_clear(&exporter.target);
     ica_companions_clear(&exporter.companions);
     ica_scratch_clear(&scratch);
-    ica_snapshot_release(snapshot);
     return status;
 }

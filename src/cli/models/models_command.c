@@ -21,16 +21,6 @@ bool ica_models_want_json(const struct ica_models_command *command)
     return strcmp(command->settings->format, "json") == 0;
 }
 
-enum ica_status ica_models_print(struct ica_buffer *text, enum ica_status status,
-                                 struct ica_error *err)
-{
-    if (!status) {
-        status = ica_console_print(text, err);
-    }
-    ica_buffer_clear(text);
-    return status;
-}
-
 enum ica_status ica_models_find(const struct ica_models_command *command, const char *name,
                                 const struct ica_catalogue_entry **out, struct ica_error *err)
 {

@@ -7,8 +7,6 @@
 
 #define ICA_UNTESTED_TEXT "this program has never been tested with the published weights"
 
-#define ICA_MAX_MODELS_TEXT ((size_t)4 << 20)
-
 /* All pointers are borrowed from the program. */
 struct ica_models_command {
     struct ica_program *program;
@@ -26,9 +24,5 @@ enum ica_status ica_models_find(const struct ica_models_command *command, const 
 const char *ica_models_state(const struct ica_catalogue_entry *entry);
 
 bool ica_models_want_json(const struct ica_models_command *command);
-
-/* Print and clear `text`, unless `status` is a failure already. */
-enum ica_status ica_models_print(struct ica_buffer *text, enum ica_status status,
-                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -18,25 +18,17 @@ enum ica_status ica_models_devices(struct ica_models_command *command, struct ic
 {
     struct ica_device devices[ICA_MAX_DEVICES];
     size_t n = 0;
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
+    struct ica_writer *text = ICA_OUTPUT(err);
     struct ica_inference *engine = command->models.tools.engine;
     enum ica_status status = ica_inference_devices(engine, devices, &n, err);
     if (!status && ica_listing_is_wanted(command->settings)) {
         return ica_listing_print_rows(command->settings, device_rows(devices, n), "devices",
                                       "name,title", err);
     }
-    if (!status) {
-        status = ica_buffer_printf(&text, err, "%-10s %s\n", "device", "description");
-    }
+    ica_write(text, "%-10s %s\n", "device", "description");
     for (size_t i = 0; i < n && !status; i++) {
-        status = ica_buffer_printf(&text, err, "%-10s ", devices[i].name);
-        if (!status) {
-            status = ica_console_append(&text, devices[i].title, SIZE_MAX, err);
-        }
-        if (!status) {
-            status = ica_buffer_append_text(&text, "\n", err);
-        }
+        ica_write(text, "%-10s ", devices[i].name);
+        ica_write_line(text, devices[i].title, SIZE_MAX);
     }
-    return ica_models_print(&text, status, err);
+    return ica_console_finish(text, status);
 }

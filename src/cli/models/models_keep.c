@@ -15,14 +15,12 @@
 struct verifying {
     const struct ica_models_command *command;
     struct ica_byte_progress progress;
-    struct ica_buffer text;
+    struct ica_writer *text;
     size_t n_wrong;
 };
 
-static enum ica_status append_result(struct verifying *verifying,
-                                     const struct ica_catalogue_entry *entry, size_t i,
-                                     enum ica_file_state state, const struct ica_model_file *found,
-                                     struct ica_error *err)
+static void append_result(struct verifying *verifying, const struct ica_catalogue_entry *entry,
+                          size_t i, enum ica_file_state state, const struct ica_model_file *found)
 {
     static const char *const words[] = {
         [ICA_FILE_OK] = "ok",
@@ -32,23 +30,19 @@ static enum ica_status append_result(struct verifying *verifying,
         [ICA_FILE_DIFFERS] = "differs",
     };
     const struct ica_model_file *file = &entry->package.files[i];
-    struct ica_buffer *text = &verifying->text;
+    struct ica_writer *text = verifying->text;
     bool is_left_out = state == ICA_FILE_MISSING && file->is_optional;
-    enum ica_status status = ica_buffer_printf(text, err, "%-30s %-14s ", entry->model.name,
-                                               is_left_out ? "missing" : words[state]);
-    if (!status) {
-        status = ica_console_append(text, file->name, SIZE_MAX, err);
+    ica_write(text, "%-30s %-14s ", entry->model.name, is_left_out ? "missing" : words[state]);
+    ica_write_cut(text, file->name, SIZE_MAX);
+    if (state == ICA_FILE_WRONG_SIZE) {
+        ica_write(text, "  (%llu bytes instead of %llu)", (unsigned long long)found->size_bytes,
+                  (unsigned long long)file->size_bytes);
     }
-    if (!status && state == ICA_FILE_WRONG_SIZE) {
-        status = ica_buffer_printf(text, err, "  (%llu bytes instead of %llu)",
-                                   (unsigned long long)found->size_bytes,
-                                   (unsigned long long)file->size_bytes);
-    }
-    if (!status && state == ICA_FILE_DIFFERS) {
-        status = ica_buffer_printf(text, err, "  (SHA-256 %s)", found->sha256);
+    if (state == ICA_FILE_DIFFERS) {
+        ica_write(text, "  (SHA-256 %s)", found->sha256);
     }
     verifying->n_wrong += state != ICA_FILE_OK && !is_left_out;
-    return status ? status : ica_buffer_append_text(text, "\n", err);
+    ica_write_text(text, "\n");
 }
 
 /* A failure, such as a read-only store, is only reported: the model is intact and still works. */
@@ -63,14 +57,14 @@ static enum ica_status rebuild(struct verifying *verifying, const struct ica_cat
     if (status == ICA_ECANCELLED) {
         return ica_error_set(err, status, "%s", failure.text);
     }
-    return status
-               ? ica_buffer_printf(&verifying->text, err,
-                                   "%-30s works, but could not be rebuilt with faster graphs: %s\n",
-                                   name, failure.text)
-               : ica_buffer_printf(
-                     &verifying->text, err,
-                     "%-30s was rebuilt with faster graphs. Restart any server that uses it.\n",
-                     name);
+    if (status) {
+        ica_write(verifying->text, "%-30s works, but could not be rebuilt with faster graphs: %s\n",
+                  name, failure.text);
+    } else {
+        ica_write(verifying->text,
+                  "%-30s was rebuilt with faster graphs. Restart any server that uses it.\n", name);
+    }
+    return ICA_OK;
 }
 
 static enum ica_status verify_entry(struct verifying *verifying,
@@ -79,11 +73,9 @@ static enum ica_status verify_entry(struct verifying *verifying,
     enum ica_status status = ICA_OK;
     if (entry->problem) {
         verifying->n_wrong++;
-        status =
-            ica_buffer_printf(&verifying->text, err, "%-30s %-14s ", entry->model.name, "problem");
-        status =
-            status ? status : ica_console_append(&verifying->text, entry->problem, SIZE_MAX, err);
-        return status ? status : ica_buffer_append_text(&verifying->text, "\n", err);
+        ica_write(verifying->text, "%-30s %-14s ", entry->model.name, "problem");
+        ica_write_line(verifying->text, entry->problem, SIZE_MAX);
+        return ICA_OK;
     }
     size_t n_wrong_before = verifying->n_wrong;
     for (size_t i = 0; i < entry->package.n_files && !status; i++) {
@@ -93,7 +85,7 @@ static enum ica_status verify_entry(struct verifying *verifying,
         status = ica_verify_file(verifying->command->models.tools.store, entry, i,
                                  &verifying->progress.monitor, &state, &found, err);
         if (!status) {
-            status = append_result(verifying, entry, i, state, &found, err);
+            append_result(verifying, entry, i, state, &found);
         }
     }
     bool is_intact = !status && verifying->n_wrong == n_wrong_before;
@@ -116,7 +108,7 @@ static enum ica_status adopt(struct verifying *verifying, const struct ica_catal
                                 entry->model.name);
     }
     return status ? status
-                  : ica_buffer_printf(&verifying->text, err,
+                  : ica_buffer_printf(verifying->text->buffer, err,
                                       "%-30s was built from the files in its folder; it works.\n",
                                       entry->model.name);
 }
@@ -149,14 +141,13 @@ static enum ica_status verify_all(struct verifying *verifying, struct ica_error 
 enum ica_status ica_models_verify(struct ica_models_command *command, const char *name,
                                   struct ica_error *err)
 {
-    struct verifying verifying = {.command = command};
+    struct verifying verifying = {.command = command, .text = ICA_OUTPUT(err)};
     ica_interrupt_watch();
-    ica_buffer_init(&verifying.text, ICA_MAX_MODELS_TEXT);
     ica_byte_progress_init(&verifying.progress, command->models.clock, command->settings->quiet);
     enum ica_status status =
         name ? verify_named(&verifying, name, err) : verify_all(&verifying, err);
     ica_byte_progress_erase(&verifying.progress);
-    status = ica_models_print(&verifying.text, status, err);
+    status = ica_console_finish(verifying.text, status);
     if (!status && verifying.n_wrong > 0) {
         status = ica_error_set(
             err, ICA_EMODEL,
@@ -171,10 +162,9 @@ enum ica_status ica_models_verify(struct ica_models_command *command, const char
 
 static enum ica_status say(const char *what, const char *name, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
-    enum ica_status status = ica_buffer_printf(&text, err, "%s%s\n", what, name);
-    return ica_models_print(&text, status, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ica_write(text, "%s%s\n", what, name);
+    return ica_console_finish(text, ICA_OK);
 }
 
 enum ica_status ica_models_remove(struct ica_models_command *command, const char *name,

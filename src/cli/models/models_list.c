@@ -11,14 +11,10 @@
 
 #define CHOICE_COLUMNS 19
 
-static enum ica_status append_problem(const struct ica_catalogue_entry *entry,
-                                      struct ica_buffer *out, struct ica_error *err)
+static void append_problem(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
-    enum ica_status status = ica_buffer_append_text(out, "    ", err);
-    if (!status) {
-        status = ica_console_append(out, entry->problem, SIZE_MAX, err);
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "    ");
+    ica_write_line(out, entry->problem, SIZE_MAX);
 }
 
 /* What comes out of a model: numbers and classes, or captions. */
@@ -35,9 +31,8 @@ static void describe_output(const struct ica_catalogue_entry *entry, char *text,
     }
 }
 
-static enum ica_status append_model(const struct ica_models_command *command,
-                                    const struct ica_catalogue_entry *entry, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_model(const struct ica_models_command *command,
+                         const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
     const struct ica_model *model = &entry->model;
     char size[24] = "-";
@@ -47,18 +42,14 @@ static enum ica_status append_model(const struct ica_models_command *command,
         ica_bytes_format(size, sizeof size, bytes);
     }
     describe_output(entry, output, sizeof output);
-    enum ica_status status =
-        ica_buffer_printf(out, err, "%c %-30s %-8s %6u %s  %-9s %9s  ",
-                          strcmp(model->name, command->default_name) == 0 ? '*' : ' ', model->name,
-                          model->version, model->crop.size, output, ica_models_state(entry), size);
-    if (!status) {
-        status = ica_console_append(out, model->licence, SIZE_MAX, err);
+    ica_write(out, "%c %-30s %-8s %6u %s  %-9s %9s  ",
+              strcmp(model->name, command->default_name) == 0 ? '*' : ' ', model->name,
+              model->version, model->crop.size, output, ica_models_state(entry), size);
+    ica_write_cut(out, model->licence, SIZE_MAX);
+    ica_write_text(out, entry->package.is_untested ? "  (untested)\n" : "\n");
+    if (entry->problem) {
+        append_problem(entry, out);
     }
-    if (!status) {
-        status =
-            ica_buffer_append_text(out, entry->package.is_untested ? "  (untested)\n" : "\n", err);
-    }
-    return status || !entry->problem ? status : append_problem(entry, out, err);
 }
 
 /* Whether the table has the model without --all. `pull` and `show` know every model. */
@@ -69,69 +60,57 @@ static bool is_offered(const struct ica_catalogue_entry *entry)
 }
 
 /* "  finest             dinov2-vitb14                  finer differences ..." */
-static enum ica_status append_choice(const struct ica_catalogue_entry *entry,
-                                     struct ica_buffer *out, struct ica_error *err)
+static void append_choice(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
     const char *choice = entry->package.choice;
     size_t columns = ica_text_columns(choice);
     int gap = columns < CHOICE_COLUMNS ? (int)(CHOICE_COLUMNS - columns) : 1;
-    enum ica_status status = ica_buffer_append_text(out, "  ", err);
-    if (!status) {
-        status = ica_console_append(out, choice, SIZE_MAX, err);
-    }
-    if (!status) {
-        status = ica_buffer_printf(out, err, "%*s%-30s ", gap, "", entry->model.name);
-    }
-    if (!status) {
-        status = ica_console_append(out, entry->package.use, SIZE_MAX, err);
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_text(out, "  ");
+    ica_write_cut(out, choice, SIZE_MAX);
+    ica_write(out, "%*s%-30s ", gap, "", entry->model.name);
+    ica_write_line(out, entry->package.use, SIZE_MAX);
 }
 
 /* The manifests say what each is the one to take for. */
-static enum ica_status append_choices(const struct ica_model_catalogue *catalogue,
-                                      struct ica_buffer *out, struct ica_error *err)
+static void append_choices(const struct ica_model_catalogue *catalogue, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
     bool is_first = true;
-    for (size_t i = 0; !status && i < catalogue->n_entries; i++) {
+    for (size_t i = 0; i < catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
         if (!entry->package.choice[0] || entry->package.is_untested || entry->problem) {
             continue;
         }
-        status = is_first ? ica_buffer_append_text(out, "\nRecommended:\n", err) : ICA_OK;
-        status = status ? status : append_choice(entry, out, err);
+        if (is_first) {
+            ica_write_text(out, "\nRecommended:\n");
+        }
+        append_choice(entry, out);
         is_first = false;
     }
-    return status;
 }
 
-static enum ica_status append_table(const struct ica_models_command *command,
-                                    struct ica_buffer *out, struct ica_error *err)
+static void append_table(const struct ica_models_command *command, struct ica_writer *out)
 {
     const struct ica_model_catalogue *catalogue = command->models.catalogue;
-    enum ica_status status = ica_buffer_printf(
-        out, err, "  %-30s %-8s %6s %6s %8s  %-5s  %-9s %9s  %s\n", "model", "version", "pixels",
-        "dim", "classes", "reads", "installed", "size", "licence");
+    ica_write(out, "  %-30s %-8s %6s %6s %8s  %-5s  %-9s %9s  %s\n", "model", "version", "pixels",
+              "dim", "classes", "reads", "installed", "size", "licence");
     bool has_untested = false;
     size_t n_hidden = 0;
-    for (size_t i = 0; !status && i < catalogue->n_entries; i++) {
+    for (size_t i = 0; i < catalogue->n_entries; i++) {
         if (command->settings->all_models || is_offered(&catalogue->entries[i])) {
-            status = append_model(command, &catalogue->entries[i], out, err);
+            append_model(command, &catalogue->entries[i], out);
             has_untested |= catalogue->entries[i].package.is_untested;
         } else {
             n_hidden++;
         }
     }
-    if (!status && has_untested) {
-        status = ica_buffer_append_text(out, "\n(untested): " ICA_UNTESTED_TEXT "\n", err);
+    if (has_untested) {
+        ica_write_text(out, "\n(untested): " ICA_UNTESTED_TEXT "\n");
     }
-    if (!status && n_hidden > 0) {
-        status = ica_buffer_printf(
-            out, err, "\n%zu untested %s hidden: see `image-cluster-ai models --all`.\n", n_hidden,
-            n_hidden == 1 ? "model is" : "models are");
+    if (n_hidden > 0) {
+        ica_write(out, "\n%zu untested %s hidden: see `image-cluster-ai models --all`.\n", n_hidden,
+                  n_hidden == 1 ? "model is" : "models are");
     }
-    return status ? status : append_choices(catalogue, out, err);
+    append_choices(catalogue, out);
 }
 
 static json_t *model_rows(const struct ica_models_command *command)
@@ -166,10 +145,11 @@ enum ica_status ica_models_list(struct ica_models_command *command, struct ica_e
             "name,version,default,installed,pixels,dimension,text,captioner,size_bytes,licence",
             err);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
-    enum ica_status status = ica_models_want_json(command)
-                                 ? ica_models_append_list_json(command, &text, err)
-                                 : append_table(command, &text, err);
-    return ica_models_print(&text, status, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    if (ica_models_want_json(command)) {
+        ICA_WRITE_WITH(text, ica_models_append_list_json(command, text->buffer, text->err));
+    } else {
+        append_table(command, text);
+    }
+    return ica_console_finish(text, ICA_OK);
 }

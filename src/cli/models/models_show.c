@@ -8,21 +8,16 @@
 #include "cli/models/models_verbs.h"
 
 /* "licence:      Apache-2.0"; nothing where there is no text. */
-static enum ica_status append_line(struct ica_buffer *out, const char *label, const char *text,
-                                   struct ica_error *err)
+static void append_line(struct ica_writer *out, const char *label, const char *text)
 {
     if (!*text) {
-        return ICA_OK;
+        return;
     }
-    enum ica_status status = ica_buffer_printf(out, err, "%-13s ", label);
-    if (!status) {
-        status = ica_console_append(out, text, SIZE_MAX, err);
-    }
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write(out, "%-13s ", label);
+    ica_write_line(out, text, SIZE_MAX);
 }
 
-static enum ica_status append_identity(const struct ica_catalogue_entry *entry,
-                                       struct ica_buffer *out, struct ica_error *err)
+static void append_identity(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
     const struct {
         const char *label;
@@ -42,17 +37,14 @@ static enum ica_status append_identity(const struct ica_catalogue_entry *entry,
         {"manifest:", entry->manifest_path},
         {"preset:", entry->package.preset},
     };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < sizeof lines / sizeof *lines && !status; i++) {
-        status = append_line(out, lines[i].label, lines[i].text, err);
+    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+        append_line(out, lines[i].label, lines[i].text);
     }
-    if (!status && entry->package.is_unverified) {
-        status = append_line(
+    if (entry->package.is_unverified) {
+        append_line(
             out, "unverified:",
-            "its files have no known hashes; `models pull` shows them and asks for confirmation",
-            err);
+            "its files have no known hashes; `models pull` shows them and asks for confirmation");
     }
-    return status;
 }
 
 /* The whole way from picture to numbers in one sentence. */
@@ -92,8 +84,7 @@ static void describe_pixels(const struct ica_model *model, char *text, size_t si
     (void)snprintf(text, size, "%s; %s; %s", way, model->input.is_bgr ? "BGR" : "RGB", numbers);
 }
 
-static enum ica_status append_tensors(const struct ica_catalogue_entry *entry,
-                                      struct ica_buffer *out, struct ica_error *err)
+static void append_tensors(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
     const struct ica_model *model = &entry->model;
     char text[512];
@@ -101,86 +92,69 @@ static enum ica_status append_tensors(const struct ica_catalogue_entry *entry,
         (void)snprintf(text, sizeof text,
                        "%u pixels, %zu dimensions; tensors are detected when it is pulled",
                        model->crop.size, model->dim);
-        return append_line(out, "pictures:", entry->problem ? "" : text, err);
+        append_line(out, "pictures:", entry->problem ? "" : text);
+        return;
     }
     describe_pixels(model, text, sizeof text);
-    enum ica_status status = append_line(out, "pictures:", text, err);
-    if (!status) {
-        (void)snprintf(text, sizeof text, "%s, %s %s", model->input.name,
-                       model->input.layout == ICA_LAYOUT_NCHW ? "NCHW" : "NHWC",
-                       model->input.is_float ? "f32" : "u8");
-        status = append_line(out, "input:", text, err);
-    }
-    if (!status && ica_model_is_captioner(model)) {
+    append_line(out, "pictures:", text);
+    (void)snprintf(text, sizeof text, "%s, %s %s", model->input.name,
+                   model->input.layout == ICA_LAYOUT_NCHW ? "NCHW" : "NHWC",
+                   model->input.is_float ? "f32" : "u8");
+    append_line(out, "input:", text);
+    if (ica_model_is_captioner(model)) {
         (void)snprintf(text, sizeof text, "%s, at most %zu tokens of %zu",
                        model->caption.architecture, model->caption.max_length,
                        model->caption.n_tokens);
-        return append_line(out, "captions:", text, err);
+        append_line(out, "captions:", text);
+        return;
     }
-    if (!status) {
-        (void)snprintf(text, sizeof text, "%s, %zu dimensions%s", model->embedding_output,
-                       model->dim,
-                       model->pooling == ICA_POOLING_FIRST  ? " (the first token's)"
-                       : model->pooling == ICA_POOLING_MEAN ? " (the mean of all tokens)"
-                                                            : "");
-        status = append_line(out, "embedding:", text, err);
-    }
-    if (!status && model->n_classes > 0) {
+    (void)snprintf(text, sizeof text, "%s, %zu dimensions%s", model->embedding_output, model->dim,
+                   model->pooling == ICA_POOLING_FIRST  ? " (the first token's)"
+                   : model->pooling == ICA_POOLING_MEAN ? " (the mean of all tokens)"
+                                                        : "");
+    append_line(out, "embedding:", text);
+    if (model->n_classes > 0) {
         (void)snprintf(text, sizeof text, "%s, %zu of %s", model->logits_output, model->n_classes,
                        entry->package.class_set[0] ? entry->package.class_set : "its own");
-        status = append_line(out, "classes:", text, err);
+        append_line(out, "classes:", text);
     }
-    if (!status && model->text.input[0]) {
+    if (model->text.input[0]) {
         (void)snprintf(text, sizeof text, "%s (%zu tokens)%s%s to %s", model->text.input,
                        model->text.context, model->text.mask[0] ? " and " : "", model->text.mask,
                        model->text.output);
-        status = append_line(out, "words:", text, err);
+        append_line(out, "words:", text);
     }
-    return status;
 }
 
-static enum ica_status append_files(const struct ica_catalogue_entry *entry, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_files(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < entry->package.n_files && !status; i++) {
+    for (size_t i = 0; i < entry->package.n_files; i++) {
         const struct ica_model_file *file = &entry->package.files[i];
         char size[32];
         ica_file_size_format(size, sizeof size, file);
-        status = append_line(out, i ? "" : "files:", file->name, err);
-        if (!status) {
-            status = ica_buffer_printf(out, err, "%-13s   %s, SHA-256 %s%s\n", "", size,
-                                       file->sha256[0] ? file->sha256 : "unknown",
-                                       file->has_one_source ? " (by one source only)" : "");
-        }
-        if (!status && file->url[0]) {
-            status = ica_buffer_printf(out, err, "%-13s   ", "");
-            status = status ? status : ica_console_append(out, file->url, SIZE_MAX, err);
-            status = status ? status : ica_buffer_append_text(out, "\n", err);
+        append_line(out, i ? "" : "files:", file->name);
+        ica_write(out, "%-13s   %s, SHA-256 %s%s\n", "", size,
+                  file->sha256[0] ? file->sha256 : "unknown",
+                  file->has_one_source ? " (by one source only)" : "");
+        if (file->url[0]) {
+            ica_write(out, "%-13s   ", "");
+            ica_write_line(out, file->url, SIZE_MAX);
         }
     }
-    return status;
 }
 
 enum ica_status ica_models_show(struct ica_models_command *command, const char *name,
                                 struct ica_error *err)
 {
     const struct ica_catalogue_entry *entry = NULL;
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MODELS_TEXT);
+    struct ica_writer *text = ICA_OUTPUT(err);
     enum ica_status status = ica_models_find(command, name, &entry, err);
     if (!status && ica_models_want_json(command)) {
-        status = ica_models_append_entry_json(command, entry, &text, err);
-        return ica_models_print(&text, status, err);
+        status = ica_models_append_entry_json(command, entry, text->buffer, err);
+    } else if (!status) {
+        append_identity(entry, text);
+        append_tensors(entry, text);
+        append_files(entry, text);
     }
-    if (!status) {
-        status = append_identity(entry, &text, err);
-    }
-    if (!status) {
-        status = append_tensors(entry, &text, err);
-    }
-    if (!status) {
-        status = append_files(entry, &text, err);
-    }
-    return ica_models_print(&text, status, err);
+    return ica_console_finish(text, status);
 }

@@ -12,15 +12,14 @@
 #include "cli/search/index_folders.h"
 #include "cli/search/search_model.h"
 
-#define MAX_TABLE_BYTES ((size_t)64 << 20)
-#define MODEL_COLUMNS   32
-#define COLUMNS_BEFORE  64 /* those of the folder */
+#define MODEL_COLUMNS  32
+#define COLUMNS_BEFORE 64 /* those of the folder */
 
 /* ---- list -------------------------------------------------------------------------------------
  */
 
 struct table {
-    struct ica_buffer text;
+    struct ica_writer *text;
     size_t columns; /* of the folder */
 };
 
@@ -34,18 +33,16 @@ static enum ica_status append_generation(void *context, const char *folder,
     (void)snprintf(name, sizeof name, "%s@%s", model->name, model->version);
     double mebibytes =
         (double)generation->n_images * (double)model->dim * sizeof(float) / (1 << 20);
-    enum ica_status status =
-        ica_buffer_printf(&table->text, err, "%-*s %8zu %6zu %8.1fM  ", MODEL_COLUMNS, name,
-                          generation->n_images, generation->n_failed, mebibytes);
     char *shown = ica_text_copy_utf8(folder, strlen(folder));
-    if (!status) {
-        status = shown ? ica_console_append(&table->text, shown, table->columns, err)
-                       : ica_error_nomem(err, "a path");
+    if (!shown) {
+        return ica_error_nomem(err, "a path");
     }
+    ica_write(table->text, "%-*s %8zu %6zu %8.1fM  ", MODEL_COLUMNS, name, generation->n_images,
+              generation->n_failed, mebibytes);
+    ica_write_cut(table->text, shown, table->columns);
+    ica_write_text(table->text, generation->is_current ? "\n" : " (incomplete)\n");
     free(shown);
-    return status ? status
-                  : ica_buffer_append_text(&table->text,
-                                           generation->is_current ? "\n" : " (incomplete)\n", err);
+    return table->text->status;
 }
 
 static enum ica_status add_row(void *rows, const char *folder,
@@ -81,27 +78,18 @@ static enum ica_status list(struct ica_image_index *index, const struct ica_sett
         return print_rows(index, settings, err);
     }
     size_t columns = ica_console_of(stdout).columns;
-    struct table table = {.columns = columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1};
-    ica_buffer_init(&table.text, MAX_TABLE_BYTES);
-    enum ica_status status =
-        ica_buffer_printf(&table.text, err, "%-*s %8s %6s %9s  %s\n", MODEL_COLUMNS, "model",
-                          "images", "failed", "size", "folder");
-    size_t head = table.text.size;
-    if (!status) {
-        status = ica_image_index_list(index, NULL, append_generation, &table, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    struct table table = {text, columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1};
+    ica_write(text, "%-*s %8s %6s %9s  %s\n", MODEL_COLUMNS, "model", "images", "failed", "size",
+              "folder");
+    size_t head = text->buffer->size;
+    enum ica_status status = ica_image_index_list(index, NULL, append_generation, &table, err);
+    if (text->buffer->size == head) {
+        ica_buffer_clear(text->buffer);
+        ica_write_text(text, "Nothing is indexed yet. Search a folder to index it, or run:\n"
+                             "  image-cluster-ai index update DIR\n");
     }
-    if (!status && table.text.size == head) {
-        ica_buffer_clear(&table.text);
-        status = ica_buffer_append_text(&table.text,
-                                        "Nothing is indexed yet. Search a folder to index it, or "
-                                        "run:\n  image-cluster-ai index update DIR\n",
-                                        err);
-    }
-    if (!status) {
-        status = ica_console_print(&table.text, err);
-    }
-    ica_buffer_clear(&table.text);
-    return status;
+    return ica_console_finish(text, status);
 }
 
 /* ---- update -----------------------------------------------------------------------------------

@@ -139,65 +139,51 @@ static enum ica_status make_pictures(struct ica_search_output *output,
                             : ica_error_nomem(err, "the images that were found");
 }
 
-static enum ica_status append_summary(const struct ica_search_answer *answer,
-                                      struct ica_buffer *out, struct ica_error *err)
+static void append_summary(const struct ica_search_answer *answer, struct ica_writer *out)
 {
     const struct ica_model *model = answer->refiner ? answer->refiner : answer->model;
     const struct ica_search_filters *filters = answer->filters;
     if (filters->n > 0 && filters->n_passing == 0) {
-        return ica_buffer_printf(out, err, "None of the %zu images matches the filters.\n",
-                                 answer->n_searched);
+        ica_write(out, "None of the %zu images matches the filters.\n", answer->n_searched);
+        return;
     }
     if (filters->n > 0 && !*filters->content) {
-        return ica_buffer_printf(
-            out, err, "\n%zu of %zu matching images, by date.%s\n",
-            ica_size_min(answer->n_results, filters->n_passing), filters->n_passing,
-            answer->n_results < filters->n_passing ? " --limit shows more." : "");
+        ica_write(out, "\n%zu of %zu matching images, by date.%s\n",
+                  ica_size_min(answer->n_results, filters->n_passing), filters->n_passing,
+                  answer->n_results < filters->n_passing ? " --limit shows more." : "");
+        return;
     }
     const char *hint = answer->has_more     ? " --limit shows more."
                        : answer->has_weaker ? " --weaker adds weaker matches."
                                             : "";
     if (answer->n_results == 0 && answer->words) {
-        return ica_buffer_printf(out, err, "None of the %zu images matches.%s\n",
-                                 answer->n_searched, hint);
+        ica_write(out, "None of the %zu images matches.%s\n", answer->n_searched, hint);
+        return;
     }
-    return ica_buffer_printf(out, err, "\nTop %zu of %zu images, ranked by %s@%s.%s\n",
-                             answer->n_results, answer->n_searched, model->name, model->version,
-                             hint);
+    ica_write(out, "\nTop %zu of %zu images, ranked by %s@%s.%s\n", answer->n_results,
+              answer->n_searched, model->name, model->version, hint);
 }
 
 /* " 0.312  photos/a.jpg" */
-static enum ica_status append_table(const struct ica_search_answer *answer, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_table(const struct ica_search_answer *answer, struct ica_writer *out)
 {
     size_t columns = ica_console_of(stdout).columns;
     size_t room = columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < answer->n_results && !status; i++) {
+    for (size_t i = 0; i < answer->n_results; i++) {
         const struct ica_search_result *result = &answer->results[i];
         const char *heading = ica_search_heading(result->match, i ? &result[-1].match : NULL);
-        status = ica_buffer_printf(out, err, "%s%6.3f  ", heading, result->score);
-        if (!status) {
-            status = ica_console_append(out, result->image_id, room, err);
-        }
-        if (!status) {
-            status = ica_buffer_append_text(out, "\n", err);
-        }
+        ica_write(out, "%s%6.3f  ", heading, result->score);
+        ica_write_line(out, result->image_id, room);
     }
-    return status ? status : append_summary(answer, out, err);
+    append_summary(answer, out);
 }
 
-static enum ica_status append_paths(const struct ica_search_output *output, struct ica_buffer *out,
-                                    struct ica_error *err)
+static void append_paths(const struct ica_search_output *output, struct ica_writer *out)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < output->n && !status; i++) {
-        status = ica_buffer_append_text(out, output->paths[i], err);
-        if (!status) {
-            status = ica_buffer_append(out, output->settings->ends_in_0 ? "" : "\n", 1, err);
-        }
+    for (size_t i = 0; i < output->n; i++) {
+        ica_write_text(out, output->paths[i]);
+        ica_write_bytes(out, output->settings->ends_in_0 ? "" : "\n", 1);
     }
-    return status;
 }
 
 static json_t *result_rows(const struct ica_search_answer *answer)
@@ -218,17 +204,15 @@ static enum ica_status print(const struct ica_search_output *output,
         return ica_listing_print_rows(output->settings, result_rows(answer), "results",
                                       "image_id,score,path_bytes", err);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_REPORT_BYTES);
-    bool is_paths = strcmp(output->settings->format, PATHS) == 0;
-    enum ica_status status = output->report ? output->report->write(answer, &text, err)
-                             : is_paths     ? append_paths(output, &text, err)
-                                            : append_table(answer, &text, err);
-    if (!status) {
-        status = ica_console_print_data(&text, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    if (output->report) {
+        ICA_WRITE_WITH(text, output->report->write(answer, text->buffer, err));
+    } else if (strcmp(output->settings->format, PATHS) == 0) {
+        append_paths(output, text);
+    } else {
+        append_table(answer, text);
     }
-    ica_buffer_clear(&text);
-    return status;
+    return ica_console_finish_data(text, ICA_OK);
 }
 
 static enum ica_status write_gallery(const struct ica_search_output *output,

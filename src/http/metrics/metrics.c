@@ -11,6 +11,7 @@
 #include "base/buffer.h"
 #include "base/memory.h"
 #include "base/process_memory.h"
+#include "base/writer.h"
 #include "http/capacity/memory_budget.h"
 #include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
@@ -24,32 +25,22 @@
 #define PREFIX   "image_cluster_ai_"
 #define US_PER_S 1e6
 
-struct metrics_text {
-    struct ica_buffer out;
-    enum ica_status status; /* the first error; nothing is written after it */
-};
-
-/* Append formatted lines. */
-#define WRITE(text, ...)                                                                           \
-    ((text)->status =                                                                              \
-         (text)->status ? (text)->status : ica_buffer_printf(&(text)->out, NULL, __VA_ARGS__))
-
 /* Write a metric's HELP and TYPE lines. */
-static void write_header(struct metrics_text *text, const char *name, const char *type,
+static void write_header(struct ica_writer *text, const char *name, const char *type,
                          const char *help)
 {
-    WRITE(text, "# HELP %s %s\n# TYPE %s %s\n", name, help, name, type);
+    ica_write(text, "# HELP %s %s\n# TYPE %s %s\n", name, help, name, type);
 }
 
 /* ---- Gauges of the current state ------------------------------------------------------------- */
 
-static void gauge(struct metrics_text *text, const char *name, const char *help, double value)
+static void gauge(struct ica_writer *text, const char *name, const char *help, double value)
 {
     write_header(text, name, "gauge", help);
-    WRITE(text, "%s %.15g\n", name, value);
+    ica_write(text, "%s %.15g\n", name, value);
 }
 
-static void write_load(struct metrics_text *text, const struct ica_http_service *service)
+static void write_load(struct ica_writer *text, const struct ica_http_service *service)
 {
     static const char name[] = PREFIX "requests_waiting";
     const struct {
@@ -68,11 +59,11 @@ static void write_load(struct metrics_text *text, const struct ica_http_service 
     write_header(text, name, "gauge",
                  "Requests waiting for a thread or for their turn to be grouped.");
     for (size_t i = 0; i < ICA_ARRAY_LEN(queues); i++) {
-        WRITE(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
+        ica_write(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
     }
 }
 
-static void write_queue(struct metrics_text *text, const struct ica_queue_length *queue)
+static void write_queue(struct ica_writer *text, const struct ica_queue_length *queue)
 {
     static const char name[] = PREFIX "queue_length";
     const struct {
@@ -86,14 +77,14 @@ static void write_queue(struct metrics_text *text, const struct ica_queue_length
     write_header(text, name, "gauge",
                  "Unfinished jobs and batches of the store; the same on all its servers.");
     for (size_t i = 0; i < ICA_ARRAY_LEN(kinds); i++) {
-        WRITE(text,
-              "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
-              "%s{kind=\"%s\",state=\"running\"} %zu\n",
-              name, kinds[i].kind, kinds[i].waiting, name, kinds[i].kind, kinds[i].running);
+        ica_write(text,
+                  "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
+                  "%s{kind=\"%s\",state=\"running\"} %zu\n",
+                  name, kinds[i].kind, kinds[i].waiting, name, kinds[i].kind, kinds[i].running);
     }
 }
 
-static void write_caches(struct metrics_text *text, const struct ica_engine *engine)
+static void write_caches(struct ica_writer *text, const struct ica_engine *engine)
 {
     static const char name[] = PREFIX "cache_lookups_total";
     const struct {
@@ -106,15 +97,15 @@ static void write_caches(struct metrics_text *text, const struct ica_engine *eng
     write_header(text, name, "counter", "Lookups in the image and description caches.");
     for (size_t i = 0; i < ICA_ARRAY_LEN(caches); i++) {
         const struct ica_cache_counts *counts = caches[i].counts;
-        WRITE(text,
-              "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"
-              "%s{cache=\"%s\",outcome=\"miss\"} %llu\n",
-              name, caches[i].cache, counts ? atomic_load(&counts->n_hits) : 0, name,
-              caches[i].cache, counts ? atomic_load(&counts->n_misses) : 0);
+        ica_write(text,
+                  "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"
+                  "%s{cache=\"%s\",outcome=\"miss\"} %llu\n",
+                  name, caches[i].cache, counts ? atomic_load(&counts->n_hits) : 0, name,
+                  caches[i].cache, counts ? atomic_load(&counts->n_misses) : 0);
     }
 }
 
-static void write_memory(struct metrics_text *text, const struct ica_http_service *service)
+static void write_memory(struct ica_writer *text, const struct ica_http_service *service)
 {
     size_t limit;
     size_t used = ica_http_memory_budget_used(service->budget, &limit);
@@ -126,7 +117,7 @@ static void write_memory(struct metrics_text *text, const struct ica_http_servic
 }
 
 /* Write the current state of the server's queues, memory, caches and process. */
-static void write_state(struct metrics_text *text, const struct ica_http_service *service)
+static void write_state(struct ica_writer *text, const struct ica_http_service *service)
 {
     const struct ica_http_store_state store = ica_http_store_state(service);
     struct rusage used = {0};
@@ -134,8 +125,8 @@ static void write_state(struct metrics_text *text, const struct ica_http_service
     double cpu_s = (double)(used.ru_utime.tv_sec + used.ru_stime.tv_sec) +
                    (double)(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / US_PER_S;
     write_header(text, PREFIX "info", "gauge", "1, with the version and the model as labels.");
-    WRITE(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
-          service->engine.embedder->model.name);
+    ica_write(text, PREFIX "info{version=\"%s\",model=\"%s\"} 1\n", service->config.version,
+              service->engine.embedder->model.name);
     gauge(text, PREFIX "ready", "1 if GET /readyz succeeds.",
           !atomic_load(&service->model_fails) && !atomic_load(&service->shared->is_leaving) &&
               !store.is_down);
@@ -148,7 +139,7 @@ static void write_state(struct metrics_text *text, const struct ica_http_service
     write_caches(text, &service->engine);
     write_memory(text, service);
     write_header(text, "process_cpu_seconds_total", "counter", "CPU time of all threads.");
-    WRITE(text, "process_cpu_seconds_total %.3f\n", cpu_s);
+    ica_write(text, "process_cpu_seconds_total %.3f\n", cpu_s);
 }
 
 /* ---- Counters of requests and images --------------------------------------------------------- */
@@ -279,7 +270,7 @@ static const char *path_of(const struct ica_http_metrics *metrics, size_t i)
     return i < metrics->n_routes ? metrics->routes[i].path : "";
 }
 
-static void write_requests(struct metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_requests(struct ica_writer *text, const struct ica_http_metrics *metrics)
 {
     write_header(text, PREFIX "requests_total", "counter",
                  "Completed requests, by route. Static files and unknown paths have no route. "
@@ -288,14 +279,15 @@ static void write_requests(struct metrics_text *text, const struct ica_http_metr
         for (size_t c = 0; c < N_CODES; c++) {
             unsigned long long n = atomic_load(&metrics->counts[i].by_code[c]);
             if (n > 0) {
-                WRITE(text, PREFIX "requests_total{method=\"%s\",route=\"%s\",code=\"%u\"} %llu\n",
-                      method_of(metrics, i), path_of(metrics, i), codes[c], n);
+                ica_write(text,
+                          PREFIX "requests_total{method=\"%s\",route=\"%s\",code=\"%u\"} %llu\n",
+                          method_of(metrics, i), path_of(metrics, i), codes[c], n);
             }
         }
     }
 }
 
-static void write_durations(struct metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_durations(struct ica_writer *text, const struct ica_http_metrics *metrics)
 {
     static const char name[] = PREFIX "request_duration_seconds";
     write_header(text, name, "histogram",
@@ -308,49 +300,49 @@ static void write_durations(struct metrics_text *text, const struct ica_http_met
             n[b] = total += atomic_load(&counts->by_bucket[b]);
         }
         for (size_t b = 0; b < N_BUCKETS && total > 0; b++) {
-            WRITE(text, "%s_bucket{method=\"%s\",route=\"%s\",le=\"%g\"} %llu\n", name,
-                  method_of(metrics, i), path_of(metrics, i), buckets_s[b], n[b]);
+            ica_write(text, "%s_bucket{method=\"%s\",route=\"%s\",le=\"%g\"} %llu\n", name,
+                      method_of(metrics, i), path_of(metrics, i), buckets_s[b], n[b]);
         }
         if (total > 0) {
-            WRITE(text,
-                  "%s_bucket{method=\"%s\",route=\"%s\",le=\"+Inf\"} %llu\n"
-                  "%s_sum{method=\"%s\",route=\"%s\"} %.6f\n"
-                  "%s_count{method=\"%s\",route=\"%s\"} %llu\n",
-                  name, method_of(metrics, i), path_of(metrics, i), total, name,
-                  method_of(metrics, i), path_of(metrics, i),
-                  (double)atomic_load(&counts->total_us) / US_PER_S, name, method_of(metrics, i),
-                  path_of(metrics, i), total);
+            ica_write(text,
+                      "%s_bucket{method=\"%s\",route=\"%s\",le=\"+Inf\"} %llu\n"
+                      "%s_sum{method=\"%s\",route=\"%s\"} %.6f\n"
+                      "%s_count{method=\"%s\",route=\"%s\"} %llu\n",
+                      name, method_of(metrics, i), path_of(metrics, i), total, name,
+                      method_of(metrics, i), path_of(metrics, i),
+                      (double)atomic_load(&counts->total_us) / US_PER_S, name,
+                      method_of(metrics, i), path_of(metrics, i), total);
         }
     }
 }
 
-static void write_images(struct metrics_text *text, const struct ica_http_metrics *metrics)
+static void write_images(struct ica_writer *text, const struct ica_http_metrics *metrics)
 {
     write_header(text, PREFIX "images_total", "counter", "Images received for grouping.");
-    WRITE(text, PREFIX "images_total{outcome=\"grouped\"} %llu\n",
-          (unsigned long long)atomic_load(&metrics->n_grouped));
-    WRITE(text, PREFIX "images_total{outcome=\"unreadable\"} %llu\n",
-          (unsigned long long)atomic_load(&metrics->n_unreadable));
+    ica_write(text, PREFIX "images_total{outcome=\"grouped\"} %llu\n",
+              (unsigned long long)atomic_load(&metrics->n_grouped));
+    ica_write(text, PREFIX "images_total{outcome=\"unreadable\"} %llu\n",
+              (unsigned long long)atomic_load(&metrics->n_unreadable));
     write_header(text, PREFIX "stage_seconds_total", "counter",
                  "Time spent in each stage of grouping.");
     for (size_t i = 0; i < N_STAGES; i++) {
-        WRITE(text, PREFIX "stage_seconds_total{stage=\"%s\"} %.6f\n", stages[i],
-              (double)atomic_load(&metrics->stage_us[i]) / US_PER_S);
+        ica_write(text, PREFIX "stage_seconds_total{stage=\"%s\"} %.6f\n", stages[i],
+                  (double)atomic_load(&metrics->stage_us[i]) / US_PER_S);
     }
 }
 
 enum MHD_Result ica_http_metrics_reply(struct ica_http_request *request)
 {
     const struct ica_http_service *service = request->service;
-    struct metrics_text text = {0};
-    ica_buffer_init(&text.out, MAX_METRICS_BYTES);
-    write_requests(&text, service->metrics);
-    write_durations(&text, service->metrics);
-    write_images(&text, service->metrics);
-    write_state(&text, service);
-    if (text.status) {
-        ica_buffer_clear(&text.out);
+    struct ica_writer *text =
+        ICA_WRITER(&(struct ica_buffer){.max_bytes = MAX_METRICS_BYTES}, NULL);
+    write_requests(text, service->metrics);
+    write_durations(text, service->metrics);
+    write_images(text, service->metrics);
+    write_state(text, service);
+    if (text->status) {
+        ica_buffer_clear(text->buffer);
         return MHD_NO;
     }
-    return ica_http_reply_text(request, &text.out, "text/plain; version=0.0.4; charset=utf-8");
+    return ica_http_reply_text(request, text->buffer, "text/plain; version=0.0.4; charset=utf-8");
 }
