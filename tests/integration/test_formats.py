@@ -32,7 +32,7 @@ COMMANDS = {
     "collections merge": (["photos", "0", "{other}"], BOTH),
     **{f"collections {verb}": (["photos"], BOTH) for verb in (
         "update", "show", "duplicates", "bursts", "clean-up", "issues", "outliers", "labels", "groupings", "import",
-        "regroup", "share", "export", "people")},
+        "regroup", "share", "export", "people", "albums")},
     "collections set-theme": (["photos", "0", "={format}"], BOTH),
     "collections rename-theme": (["photos", "=csv", "=csv"], BOTH),
     "collections changes": (["photos"], BOTH),
