@@ -321,3 +321,15 @@ void ica_file_make_folders(char *path)
         *slash = '/';
     }
 }
+
+bool ica_path_is_folder(const char *path)
+{
+    struct stat st;
+    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
+}
+
+bool ica_path_is_link(const char *path)
+{
+    struct stat st;
+    return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}

@@ -89,6 +89,11 @@ enum ica_status ica_file_replace(const char *path, const void *bytes, size_t siz
 enum ica_status ica_file_replace_private(const char *path, const void *bytes, size_t size,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether the path is a folder, or a symbolic link to one. */
+bool ica_path_is_folder(const char *path);
+
+bool ica_path_is_link(const char *path);
+
 /* ---- Temporary files (temporary_file.c) ----
  * Unlinked temporary files, which disappear when closed, however the program ends. */
 

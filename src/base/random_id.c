@@ -56,12 +56,9 @@ void ica_unique_id(char id[ICA_RANDOM_ID_SIZE])
         return;
     }
     struct timespec now;
-    struct ica_sha256 hash;
     char text[ICA_SHA256_TEXT_SIZE];
     (void)clock_gettime(CLOCK_REALTIME, &now);
     const int64_t parts[] = {now.tv_sec, now.tv_nsec, getpid(), atomic_fetch_add(&n_calls, 1)};
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, parts, sizeof parts);
-    ica_sha256_text(&hash, text);
+    ica_sha256_of(parts, sizeof parts, text);
     (void)snprintf(id, ICA_RANDOM_ID_SIZE, "%.16s", text);
 }

@@ -28,3 +28,11 @@ void ica_sha256_text(struct ica_sha256 *hash, char text[ICA_SHA256_TEXT_SIZE])
         (void)snprintf(text + 2 * i, 3, "%02x", digest[i]);
     }
 }
+
+void ica_sha256_of(const void *bytes, size_t size, char text[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, bytes, size);
+    ica_sha256_text(&hash, text);
+}

@@ -21,4 +21,7 @@ void ica_sha256_add(struct ica_sha256 *hash, const void *bytes, size_t size);
  * afterwards. */
 void ica_sha256_text(struct ica_sha256 *hash, char text[ICA_SHA256_TEXT_SIZE]);
 
+/* The three calls above, for bytes that are all at hand. */
+void ica_sha256_of(const void *bytes, size_t size, char text[ICA_SHA256_TEXT_SIZE]);
+
 #endif

@@ -7,59 +7,48 @@
 #include "base/error.h"
 #include "cli/program.h"
 
-enum ica_status ica_command_cluster(struct ica_program *program,
-                                    const struct ica_settings *settings,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+typedef enum ica_status ica_command_function(struct ica_program *program,
+                                             const struct ica_settings *settings,
+                                             struct ica_error *err);
+
+ica_command_function ica_command_cluster;
 
 /* Find images by words or by an image. */
-enum ica_status ica_command_search(struct ica_program *program, const struct ica_settings *settings,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_search;
 
 /* List, update and remove entries of the search index. */
-enum ica_status ica_command_index(struct ica_program *program, const struct ica_settings *settings,
-                                  struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_index;
 
 /* Manage collections and edit their groups. */
-enum ica_status ica_command_collections(struct ica_program *program,
-                                        const struct ica_settings *settings,
-                                        struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_collections;
 
 /* Print each image's embedding. */
-enum ica_status ica_command_embed(struct ica_program *program, const struct ica_settings *settings,
-                                  struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_embed;
 
 /* List the images with quality flags. */
-enum ica_status ica_command_issues(struct ica_program *program, const struct ica_settings *settings,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_issues;
 
 /* Check a running server's health. Fails with ICA_EBUSY if it is unhealthy. */
 enum ica_status ica_command_health(const struct ica_settings *settings,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Check the installation. Fails with ICA_EUNFIT if something must be fixed. */
-enum ica_status ica_command_doctor(struct ica_program *program, const struct ica_settings *settings,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_doctor;
 
 /* Teach a concept by examples, list the taught ones, forget one. */
-enum ica_status ica_command_concepts(struct ica_program *program,
-                                     const struct ica_settings *settings,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_concepts;
 
 /* Create, list and revoke API keys. */
-enum ica_status ica_command_keys(struct ica_program *program, const struct ica_settings *settings,
-                                 struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_keys;
 
 /* Print a shell's completion script. */
 enum ica_status ica_command_completion(const struct ica_settings *settings,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Print the completions of the last word; called by the completion scripts. */
-enum ica_status ica_command_complete(struct ica_program *program,
-                                     const struct ica_settings *settings,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_complete;
 
-enum ica_status ica_command_models(struct ica_program *program, const struct ica_settings *settings,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+ica_command_function ica_command_models;
 
 /* Append the man page of the program's `version` to `out`. */
 enum ica_status ica_manual_write(const char *version, struct ica_buffer *out,

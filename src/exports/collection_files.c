@@ -152,8 +152,5 @@ void ica_collection_files_clear(struct ica_collection_files *files)
 
 void ica_collection_file_key(const char *path, char key[ICA_SHA256_TEXT_SIZE])
 {
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, path, strlen(path));
-    ica_sha256_text(&hash, key);
+    ica_sha256_of(path, strlen(path), key);
 }

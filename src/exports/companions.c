@@ -22,17 +22,10 @@
 #include "ports/sidecar.h"
 #include "support/files/video_facts.h"
 
-/* Where the name of a file begins. */
-static const char *name_of(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
-}
-
 /* Bytes up to the last dot of the name, if that is not its first character. */
 static size_t stem_of(const char *path)
 {
-    const char *name = name_of(path);
+    const char *name = ica_photo_name(path);
     const char *dot = strrchr(name, '.');
     return dot && dot != name ? (size_t)(dot - path) : strlen(path);
 }
@@ -108,7 +101,7 @@ static enum ica_status add_folders(struct ica_companions *companions, const char
     char **folders = ica_array_new(n, sizeof *folders);
     enum ica_status status = folders ? ICA_OK : ica_error_nomem(err, "the list of folders");
     for (size_t i = 0; i < n && !status; i++) {
-        folders[i] = strndup(paths[i], (size_t)(name_of(paths[i]) - paths[i]));
+        folders[i] = strndup(paths[i], (size_t)(ica_photo_name(paths[i]) - paths[i]));
         status = folders[i] ? ICA_OK : ica_error_nomem(err, "the list of folders");
     }
     if (!status && n > 0) {
@@ -317,7 +310,7 @@ static void add_with_stem(const struct ica_companions *companions, struct ica_ph
 /* Add IMG_O0001.AAE for IMG_0001.HEIC. */
 static void add_apple_original(const struct ica_companions *companions, struct ica_photo_set *set)
 {
-    const char *name = name_of(set->name);
+    const char *name = ica_photo_name(set->name);
     size_t before = (size_t)(name - set->name) + strlen("IMG_");
     char wanted[PATH_MAX];
     if (strncmp(name, "IMG_", strlen("IMG_")) != 0 || set->n > ICA_MAX_COMPANIONS ||

@@ -136,12 +136,6 @@ static int64_t annotation_time_ns(const char *path)
 
 #define MAX_FILE_BYTES ((size_t)256 << 20)
 
-static bool is_link(const char *path)
-{
-    struct stat st;
-    return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
-}
-
 void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_facts *out)
 {
     struct stat st = {0};
@@ -149,7 +143,8 @@ void ica_copy_inspect(const char *path, const char *sha256, struct ica_copy_fact
     bool is_there = stat(path, &st) == 0;
     out->device = st.st_dev;
     out->inode = st.st_ino;
-    out->is_link = sha256 ? realpath(path, real) && strcmp(real, path) != 0 : is_link(path);
+    out->is_link =
+        sha256 ? realpath(path, real) && strcmp(real, path) != 0 : ica_path_is_link(path);
     out->is_changed =
         sha256 && !out->is_untouched && (!is_there || !ica_media_file_has_hash(path, sha256));
 }
@@ -165,7 +160,8 @@ static enum ica_status hash_companions(const struct ica_photo_set *set, struct i
     out->n_companions = n;
     for (size_t i = 1; i < set->n; i++) {
         /* A link may lead to the very file that it would stand in for. */
-        if (is_link(set->paths[i]) || ica_file_hash(set->paths[i], out->companions[i - 1], NULL)) {
+        if (ica_path_is_link(set->paths[i]) ||
+            ica_file_hash(set->paths[i], out->companions[i - 1], NULL)) {
             out->companions[i - 1][0] = 0;
         }
     }

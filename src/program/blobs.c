@@ -35,12 +35,9 @@ static enum ica_status make_marker(const struct ica_database *database, struct m
     if (status) {
         return status;
     }
-    struct ica_sha256 hash;
     (void)snprintf(out->text, sizeof out->text, "Image Cluster AI uses these files with %s\n",
                    identity);
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, out->text, strlen(out->text));
-    ica_sha256_text(&hash, out->sha256);
+    ica_sha256_of(out->text, strlen(out->text), out->sha256);
     return ICA_OK;
 }
 

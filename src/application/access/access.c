@@ -22,15 +22,12 @@ static enum ica_status generate_secret(char secret[ICA_KEY_SECRET_SIZE],
                                        char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
 {
     char digits[ICA_RANDOM_SECRET_SIZE];
-    struct ica_sha256 hash;
     enum ica_status status = ica_random_secret(digits, err);
     if (status) {
         return status;
     }
     (void)snprintf(secret, ICA_KEY_SECRET_SIZE, "ica_%s", digits);
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, secret, strlen(secret));
-    ica_sha256_text(&hash, sha256);
+    ica_sha256_of(secret, strlen(secret), sha256);
     return ICA_OK;
 }
 

@@ -24,8 +24,10 @@ struct collection {
 };
 
 /* Below 0 if `a` comes before `b`. */
-static int compare_hits(const struct ica_search_hit *a, const struct ica_search_hit *b)
+static int by_rank(const void *left, const void *right)
 {
+    const struct ica_search_hit *a = left;
+    const struct ica_search_hit *b = right;
     if (a->score != b->score) {
         return a->score > b->score ? -1 : 1;
     }
@@ -35,13 +37,9 @@ static int compare_hits(const struct ica_search_hit *a, const struct ica_search_
     return strcmp(a->path, b->path);
 }
 
-static int by_rank(const void *a, const void *b)
-{
-    return compare_hits(a, b);
-}
-
-enum ica_status ica_search_hits_offer(struct ica_search_hits *hits, size_t limit,
-                                      const struct ica_search_hit *hit, struct ica_error *err)
+/* Keep a copy of the hit if it is among the best `limit`. */
+static enum ica_status offer(struct ica_search_hits *hits, size_t limit,
+                             const struct ica_search_hit *hit, struct ica_error *err)
 {
     struct ica_top_k top = {hits->items, hits->n_items, limit, sizeof *hit, by_rank};
     if (!ica_top_k_accepts(&top, hit)) {
@@ -102,7 +100,7 @@ static enum ica_status collect(void *context, const struct ica_index_file *file,
         .path = (char *)file->path,
         .score = score,
     };
-    return ica_search_hits_offer(collection->hits, collection->options->limit, &hit, err);
+    return offer(collection->hits, collection->options->limit, &hit, err);
 }
 
 enum ica_status ica_search_folder(const struct ica_search_query *query,

@@ -84,11 +84,6 @@ enum ica_status ica_search_cosine(const float *vector, size_t dim,
                                   const struct ica_index_file *file, double *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Keep a copy of `hit`, whose path is borrowed, if it is among the best `limit`. ICA_ENOMEM. */
-enum ica_status ica_search_hits_offer(struct ica_search_hits *hits, size_t limit,
-                                      const struct ica_search_hit *hit,
-                                      struct ica_error *err) ICA_MUST_CHECK;
-
 /* Put the best first; equal scores by folder, then by the bytes of the path. Nothing can be added
  * afterwards. */
 void ica_search_hits_sort(struct ica_search_hits *hits);

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "application/models/add_model.h"
@@ -66,12 +65,6 @@ static enum ica_status tell_added(const struct ica_model *model,
         model->embedding_output, model->n_classes ? ", 1000 classes" : "",
         package->text_graph[0] ? ", text encoder" : "", model->name, model->name);
     return ica_console_finish(text, ICA_OK);
-}
-
-static bool is_folder(const char *path)
-{
-    struct stat facts;
-    return stat(path, &facts) == 0 && S_ISDIR(facts.st_mode);
 }
 
 static bool has_file(const char *folder, const char *name)
@@ -144,9 +137,9 @@ enum ica_status ica_models_add(struct ica_models_command *command, const char *p
     char *checkpoint = find_checkpoint(path);
     struct ica_add_request request = make_request(settings, checkpoint ? checkpoint : path);
     request.known = find_bare(command->models.catalogue, path);
-    enum ica_status status = (checkpoint        ? ica_add_checkpoint
-                              : is_folder(path) ? ica_add_folder
-                                                : ica_add_model)(
+    enum ica_status status = (checkpoint                 ? ica_add_checkpoint
+                              : ica_path_is_folder(path) ? ica_add_folder
+                                                         : ica_add_model)(
         &command->models.tools, &request, &progress.monitor, &model, package, err);
     free(checkpoint);
     ica_byte_progress_erase(&progress);

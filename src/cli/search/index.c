@@ -21,6 +21,7 @@
 struct table {
     struct ica_writer *text;
     size_t columns; /* of the folder */
+    json_t *rows;   /* for JSON and CSV */
 };
 
 static enum ica_status append_generation(void *context, const char *folder,
@@ -37,6 +38,12 @@ static enum ica_status append_generation(void *context, const char *folder,
     if (!shown) {
         return ica_error_nomem(err, "a path");
     }
+    ica_listing_add(&table->rows,
+                    json_pack("{s:o, s:s, s:s, s:I, s:I, s:b}", "folder", ica_listing_text(folder),
+                              "model", model->name, "version", model->version, "images",
+                              (json_int_t)generation->n_images, "failed",
+                              (json_int_t)generation->n_failed, "complete",
+                              generation->is_current));
     ica_write(table->text, "%-*s %8zu %6zu %8.1fM  ", MODEL_COLUMNS, name, generation->n_images,
               generation->n_failed, mebibytes);
     ica_write_cut(table->text, shown, table->columns);
@@ -45,51 +52,24 @@ static enum ica_status append_generation(void *context, const char *folder,
     return table->text->status;
 }
 
-static enum ica_status add_row(void *rows, const char *folder,
-                               const struct ica_index_generation *generation, struct ica_error *err)
-{
-    const struct ica_model *model = &generation->model;
-    (void)err;
-    ica_listing_add(rows, json_pack("{s:o, s:s, s:s, s:I, s:I, s:b}", "folder",
-                                    ica_listing_text(folder), "model", model->name, "version",
-                                    model->version, "images", (json_int_t)generation->n_images,
-                                    "failed", (json_int_t)generation->n_failed, "complete",
-                                    generation->is_current));
-    return ICA_OK;
-}
-
-static enum ica_status print_rows(struct ica_image_index *index,
-                                  const struct ica_settings *settings, struct ica_error *err)
-{
-    json_t *rows = json_array();
-    enum ica_status status = ica_image_index_list(index, NULL, add_row, &rows, err);
-    if (status) {
-        json_decref(rows);
-        return status;
-    }
-    return ica_listing_print_rows(settings, rows, "folders",
-                                  "folder,model,version,images,failed,complete", err);
-}
-
 static enum ica_status list(struct ica_image_index *index, const struct ica_settings *settings,
                             struct ica_error *err)
 {
-    if (ica_listing_is_wanted(settings)) {
-        return print_rows(index, settings, err);
-    }
     size_t columns = ica_console_of(stdout).columns;
     struct ica_writer *text = ICA_OUTPUT(err);
-    struct table table = {text, columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1};
+    struct table table = {text, columns > COLUMNS_BEFORE ? columns - COLUMNS_BEFORE : 1,
+                          json_array()};
     ica_write(text, "%-*s %8s %6s %9s  %s\n", MODEL_COLUMNS, "model", "images", "failed", "size",
               "folder");
     size_t head = text->buffer->size;
-    enum ica_status status = ica_image_index_list(index, NULL, append_generation, &table, err);
+    ICA_WRITE_WITH(text, ica_image_index_list(index, NULL, append_generation, &table, err));
     if (text->buffer->size == head) {
         ica_buffer_clear(text->buffer);
         ica_write_text(text, "Nothing is indexed yet. Search a folder to index it, or run:\n"
                              "  image-cluster-ai index update DIR\n");
     }
-    return ica_console_finish(text, status);
+    return ica_listing_finish(settings, text, table.rows, "folders",
+                              "folder,model,version,images,failed,complete");
 }
 
 /* ---- update -----------------------------------------------------------------------------------

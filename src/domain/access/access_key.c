@@ -108,11 +108,8 @@ const struct ica_access_key *ica_access_keys_find(const struct ica_access_keys *
                                                   const char *secret)
 {
     const struct ica_access_key *found = NULL;
-    struct ica_sha256 hash;
     char text[ICA_SHA256_TEXT_SIZE];
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, secret, strlen(secret));
-    ica_sha256_text(&hash, text);
+    ica_sha256_of(secret, strlen(secret), text);
     for (size_t i = 0; i < keys->n; i++) {
         found =
             constant_time_equal(keys->items[i].sha256, text, sizeof text) ? &keys->items[i] : found;

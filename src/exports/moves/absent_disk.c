@@ -78,10 +78,7 @@ static enum ica_status check_target_folder(const struct ica_photo_moves *moves, 
 {
     char hash[ICA_SHA256_TEXT_SIZE];
     char name[32];
-    struct ica_sha256 path;
-    ica_sha256_init(&path);
-    ica_sha256_add(&path, folder, strlen(folder));
-    ica_sha256_text(&path, hash);
+    ica_sha256_of(folder, strlen(folder), hash);
     (void)snprintf(name, sizeof name, "folder-inode/%.16s", hash);
     const struct ica_derived_result seen =
         ica_derived_result_of(moves->collections, moves->snapshot->collection.id, name);

@@ -10,10 +10,7 @@
 
 static void hash_token(const char *token, char text[ICA_SHA256_TEXT_SIZE])
 {
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, token, strlen(token));
-    ica_sha256_text(&hash, text);
+    ica_sha256_of(token, strlen(token), text);
 }
 
 enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const char *key,

@@ -2,7 +2,6 @@
 /* Checks the storage folders and their databases. */
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -16,16 +15,10 @@
 #define GB           1e9
 #define LOW_SPACE_GB 1.0 /* threshold for low disk space */
 
-static bool is_folder(const char *path)
-{
-    struct stat st;
-    return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
-}
-
 /* Shorten `path` to the nearest existing folder, which may be `path` itself. */
 static void find_folder(char path[ICA_MAX_PATH])
 {
-    while (!is_folder(path)) {
+    while (!ica_path_is_folder(path)) {
         char *slash = strrchr(path, '/');
         if (!slash || slash == path) {
             (void)snprintf(path, ICA_MAX_PATH, "%s", slash ? "/" : ".");

@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "base/deadline.h"
+#include "base/file_io.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "support/files/folders.h"
@@ -159,19 +160,13 @@ static bool read_xdg_pictures_dir(const char *home, char path[static PATH_MAX])
     return found;
 }
 
-static bool is_folder(const char *path)
-{
-    struct stat info;
-    return stat(path, &info) == 0 && S_ISDIR(info.st_mode);
-}
-
 void ica_pictures_folder(char path[static PATH_MAX])
 {
     const char *home = getenv("HOME");
     bool found = home && *home == '/' &&
-                 ((read_xdg_pictures_dir(home, path) && is_folder(path)) ||
-                  (join(path, home, "Pictures") && is_folder(path)) ||
-                  (join(path, home, "") && is_folder(path)));
+                 ((read_xdg_pictures_dir(home, path) && ica_path_is_folder(path)) ||
+                  (join(path, home, "Pictures") && ica_path_is_folder(path)) ||
+                  (join(path, home, "") && ica_path_is_folder(path)));
     if (!found) {
         (void)join(path, "", "");
     }

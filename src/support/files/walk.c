@@ -146,12 +146,6 @@ static enum ica_status append_failure(struct walk *walk, char *path, int error_n
     return append(walk, path, true, NULL, &failure);
 }
 
-static bool is_link(const char *path)
-{
-    struct stat facts;
-    return lstat(path, &facts) == 0 && S_ISLNK(facts.st_mode);
-}
-
 /* Append a file that is there, once if that is wanted: the name that comes first, a file's own
  * before a link. The name that has to go is NULL until the end of the walk. */
 static enum ica_status append_file(struct walk *walk, char *path, bool named,
@@ -169,7 +163,7 @@ static enum ica_status append_file(struct walk *walk, char *path, bool named,
     if (again) {
         struct ica_found *first = &walk->list->items[slot->item];
         walk->list->n_repeated += named;
-        if (!is_link(first->path) || is_link(path)) {
+        if (!ica_path_is_link(first->path) || ica_path_is_link(path)) {
             free(path);
             return ICA_OK;
         }

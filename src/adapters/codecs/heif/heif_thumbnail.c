@@ -8,6 +8,7 @@
 
 #include <libheif/heif_items.h>
 
+#include "base/big_endian.h"
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8
@@ -24,22 +25,13 @@ struct primary {
     bool is_grid;
 };
 
-static uint64_t big_endian(const uint8_t *bytes, size_t count)
-{
-    uint64_t number = 0;
-    for (size_t i = 0; i < count; i++) {
-        number = number << 8 | bytes[i];
-    }
-    return number;
-}
-
 /* Whether a box of image data reaches beyond the file. libheif notices that only when it decodes
  * the missing part. Other boxes do not count, because some phones append data that is not one. */
 static bool is_truncated(const uint8_t *bytes, size_t size)
 {
     while (size >= LONG_BOX_HEAD) {
-        uint64_t length = big_endian(bytes, 4);
-        length = length == 1 ? big_endian(bytes + BOX_HEAD, 8) : length;
+        uint64_t length = ica_big_endian(bytes, 4);
+        length = length == 1 ? ica_big_endian(bytes + BOX_HEAD, 8) : length;
         if (length < BOX_HEAD || length > size) {
             return length > size && memcmp(bytes + 4, "mdat", 4) == 0;
         }

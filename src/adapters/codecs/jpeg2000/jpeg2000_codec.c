@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/big_endian.h"
 #include "base/error.h"
 #include "base/log.h"
 #include "base/memory.h"
@@ -139,15 +140,6 @@ static void jpeg2000_close(struct jpeg2000_file *file)
 
 /* ---- Boxes ---- */
 
-static uint64_t read_be(const uint8_t *bytes, size_t count)
-{
-    uint64_t value = 0;
-    for (size_t i = 0; i < count; i++) {
-        value = value << 8 | bytes[i];
-    }
-    return value;
-}
-
 /* The content of the box at `bytes`, and the box's total size; NULL if it is truncated or
  * damaged. */
 static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *content, size_t *whole)
@@ -156,9 +148,9 @@ static const uint8_t *open_box(const uint8_t *bytes, size_t size, size_t *conten
     if (size < header) {
         return NULL;
     }
-    uint64_t length = read_be(bytes, 4);
+    uint64_t length = ica_big_endian(bytes, 4);
     if (length == 1 && size >= header + LONG_SIZE_BYTES) {
-        length = read_be(bytes + header, LONG_SIZE_BYTES);
+        length = ica_big_endian(bytes + header, LONG_SIZE_BYTES);
         header += LONG_SIZE_BYTES;
     } else if (length == 0) { /* the box extends to the end of the file */
         length = size;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "adapters/codecs/psd/psd_file.h"
+#include "base/big_endian.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
 
@@ -100,7 +101,7 @@ static size_t length_bytes(const struct ica_psd *psd)
 static size_t packed_length(const struct ica_psd *psd, uint64_t row)
 {
     size_t width = length_bytes(psd);
-    return (size_t)ica_psd_number(psd->pixels.bytes + row * width, width);
+    return (size_t)ica_big_endian(psd->pixels.bytes + row * width, width);
 }
 
 /* Find where each channel begins; false if the file is too short. */
@@ -205,7 +206,7 @@ static uint8_t read_sample(const struct psd_rows *rows, const uint8_t *row, uint
     case 16:
         return row[2 * x];
     default: {
-        uint32_t bits = (uint32_t)ica_psd_number(row + 4 * (size_t)x, 4);
+        uint32_t bits = (uint32_t)ica_big_endian(row + 4 * (size_t)x, 4);
         float light;
         memcpy(&light, &bits, sizeof light);
         return psd_encode(&rows->curve, (double)light);

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/big_endian.h"
+
 #define HEADER_BYTES   26
 #define VERSION_OFFSET 4
 
@@ -14,15 +16,6 @@ enum resource {
     EXIF = 1058,
     XMP = 1060,
 };
-
-uint64_t ica_psd_number(const uint8_t *bytes, size_t count)
-{
-    uint64_t value = 0;
-    for (size_t i = 0; i < count; i++) {
-        value = value << 8 | bytes[i];
-    }
-    return value;
-}
 
 bool ica_psd_sniff(const uint8_t *bytes, size_t size)
 {
@@ -62,7 +55,7 @@ static bool take(struct ica_psd_part *rest, uint64_t count, struct ica_psd_part 
 static bool take_section(struct ica_psd_part *rest, size_t width, struct ica_psd_part *out)
 {
     struct ica_psd_part length;
-    return take(rest, width, &length) && take(rest, ica_psd_number(length.bytes, width), out);
+    return take(rest, width, &length) && take(rest, ica_big_endian(length.bytes, width), out);
 }
 
 /* Take the next image resource; its parts are padded to even lengths. */
@@ -72,7 +65,7 @@ static bool take_resource(struct ica_psd_part *rest, unsigned *id, struct ica_ps
     if (!take(rest, 7, &part)) { /* signature, id, length of the name */
         return false;
     }
-    *id = (unsigned)ica_psd_number(part.bytes + 4, 2);
+    *id = (unsigned)ica_big_endian(part.bytes + 4, 2);
     uint64_t name = part.bytes[6];
     if (!take(rest, name + (name + 1) % 2, &part) || !take_section(rest, 4, content)) {
         return false;
@@ -85,7 +78,7 @@ static bool take_resource(struct ica_psd_part *rest, unsigned *id, struct ica_ps
 static bool has_transparency_id(const struct ica_psd_part *identifiers)
 {
     for (size_t at = 0; at + 4 <= identifiers->size; at += 4) {
-        if (ica_psd_number(identifiers->bytes + at, 4) == 0) {
+        if (ica_big_endian(identifiers->bytes + at, 4) == 0) {
             return true;
         }
     }
@@ -125,7 +118,7 @@ static int count_layers(const struct ica_psd *psd, struct ica_psd_part layers)
 {
     struct ica_psd_part info;
     return take_section(&layers, psd->large ? 8 : 4, &info) && info.size >= 2
-               ? (int16_t)ica_psd_number(info.bytes, 2)
+               ? (int16_t)ica_big_endian(info.bytes, 2)
                : 0;
 }
 
@@ -133,11 +126,11 @@ static void read_header(struct ica_psd *psd, const uint8_t *header)
 {
     *psd = (struct ica_psd){
         .large = header[VERSION_OFFSET + 1] == 2,
-        .channels = (uint32_t)ica_psd_number(header + 12, 2),
-        .height = (uint32_t)ica_psd_number(header + 14, 4),
-        .width = (uint32_t)ica_psd_number(header + 18, 4),
-        .depth = (uint32_t)ica_psd_number(header + 22, 2),
-        .mode = (enum ica_psd_mode)ica_psd_number(header + 24, 2),
+        .channels = (uint32_t)ica_big_endian(header + 12, 2),
+        .height = (uint32_t)ica_big_endian(header + 14, 4),
+        .width = (uint32_t)ica_big_endian(header + 18, 4),
+        .depth = (uint32_t)ica_big_endian(header + 22, 2),
+        .mode = (enum ica_psd_mode)ica_big_endian(header + 24, 2),
     };
 }
 
@@ -160,7 +153,7 @@ enum ica_status ica_psd_open(struct ica_psd *psd, const uint8_t *bytes, size_t s
                              "The Photoshop file is truncated before its image data.");
     }
     read_resources(psd, resources, &identifiers);
-    psd->compression = (uint32_t)ica_psd_number(compression.bytes, 2);
+    psd->compression = (uint32_t)ica_big_endian(compression.bytes, 2);
     psd->pixels = rest;
     psd->transparent =
         psd->channels > ica_psd_colours(psd) && psd->mode != ICA_PSD_MULTICHANNEL &&

@@ -56,7 +56,4 @@ enum ica_status ica_psd_open(struct ica_psd *psd, const uint8_t *bytes, size_t s
 /* The number of colour channels. */
 uint32_t ica_psd_colours(const struct ica_psd *psd);
 
-/* Read a big-endian integer of `count` bytes. */
-uint64_t ica_psd_number(const uint8_t *bytes, size_t count);
-
 #endif

@@ -45,9 +45,8 @@ static void flags(struct page *page, size_t i)
     const struct ica_quality *quality = &page->result->images[i].quality;
     if (ica_quality_flags(quality)) {
         ica_page_html(&page->base, "<br><b>");
-        if (!page->base.status) {
-            page->base.status = ica_quality_append_flags(page->base.out, quality, page->base.err);
-        }
+        struct ica_writer *out = page->base.out;
+        ICA_WRITE_WITH(out, ica_quality_append_flags(out->buffer, quality, out->err));
         ica_page_html(&page->base, "</b>");
     }
 }
@@ -144,7 +143,7 @@ static void group(struct page *page, size_t c, bool is_open)
         ica_page_html(&page->base, is_open ? "<details open><summary>" : "<details><summary>");
         count(page, cluster->n_members - n_shown, " more", " more");
         ica_page_html(&page->base, "</summary><div class=\"all\">\n");
-        for (size_t m = n_shown; m < cluster->n_members && !page->base.status; m++) {
+        for (size_t m = n_shown; m < cluster->n_members && !page->base.out->status; m++) {
             captioned(page, cluster->members[m], "");
         }
         ica_page_html(&page->base, "</div></details>");
@@ -177,7 +176,7 @@ static void unclustered(struct page *page)
     ica_page_html(&page->base, "</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
         size_t n = clustering->clusters[c].n_members;
-        for (size_t m = 0; m < n && !page->base.status; m++) {
+        for (size_t m = 0; m < n && !page->base.out->status; m++) {
             captioned(page, clustering->clusters[c].members[m],
                       n == 1 ? page->result->descriptions[c].text : "");
         }
@@ -246,7 +245,7 @@ static void theme_view(struct page *page, size_t t)
     ica_page_html(&page->base, "\"><div class=\"theme-head\"><a href=\"#\">&larr; All themes</a>");
     theme_title(page, theme);
     ica_page_html(&page->base, "</div>\n");
-    for (size_t i = 0; i < n_groups && !page->base.status; i++) {
+    for (size_t i = 0; i < n_groups && !page->base.out->status; i++) {
         group(page, theme->clusters[i], n_groups == 1);
     }
     if (ica_theme_is_other(theme->name)) {
@@ -264,7 +263,7 @@ static void wall(struct page *page)
         theme_view(page, t);
     }
     if (page->contents.n_themes == 0) {
-        for (size_t c = 0; c < page->n_groups && !page->base.status; c++) {
+        for (size_t c = 0; c < page->n_groups && !page->base.out->status; c++) {
             group(page, c, false);
         }
     }
@@ -298,7 +297,7 @@ static void errors(struct page *page)
     ica_page_html(&page->base, "<section class=\"wide\"><div class=\"title\"><h2>");
     count(page, result->n_errors, " file", " files");
     ica_page_html(&page->base, " could not be read</h2></div><ul>\n");
-    for (size_t e = 0; e < result->n_errors && !page->base.status; e++) {
+    for (size_t e = 0; e < result->n_errors && !page->base.out->status; e++) {
         ica_page_html(&page->base, "<li><bdi>");
         ica_page_text(&page->base, result->errors[e].id);
         ica_page_html(&page->base, "</bdi>: ");
@@ -373,13 +372,13 @@ static enum ica_status write_gallery(const struct ica_result *result,
                                      const struct ica_report_options *options,
                                      struct ica_buffer *out, struct ica_error *err)
 {
-    struct page page = {.base = {.out = out, .err = err}, .result = result};
+    struct page page = {.base = {.out = ICA_WRITER(out, err)}, .result = result};
     const struct ica_clustering *clustering = &result->clustering;
     while (page.n_groups < clustering->n_clusters &&
            !clustering->clusters[page.n_groups].unclustered) {
         page.n_groups++;
     }
-    page.base.status = ica_contents_list_groups(result, page.n_groups, &page.contents, err);
+    page.base.out->status = ica_contents_list_groups(result, page.n_groups, &page.contents, err);
     begin(&page, result->n_images - options->n_left_out);
     top(&page);
     wall(&page);
@@ -387,7 +386,7 @@ static enum ica_status write_gallery(const struct ica_result *result,
     errors(&page);
     bottom(&page);
     ica_contents_clear(&page.contents);
-    return page.base.status;
+    return page.base.out->status;
 }
 
 const struct ica_report ica_gallery_report = {

@@ -22,25 +22,23 @@ static void figure(struct ica_page *page, const struct ica_search_result *result
     ica_page_html(page, "</div><figcaption><bdi>");
     ica_page_text(page, ica_page_base_name(result->image_id));
     ica_page_html(page, "</bdi>");
-    if (!page->status) {
-        page->status = ica_buffer_printf(page->out, page->err, " \xC2\xB7 %.3f", result->score);
-    }
+    ica_write(page->out, " \xC2\xB7 %.3f", result->score);
     ica_page_html(page, "</figcaption></figure>\n");
 }
 
 static enum ica_status write_page(const struct ica_search_answer *answer, struct ica_buffer *out,
                                   struct ica_error *err)
 {
-    struct ica_page page = {.out = out, .err = err};
+    struct ica_page page = {.out = ICA_WRITER(out, err)};
     top(&page, answer);
-    for (size_t i = 0; i < answer->n_results && !page.status; i++) {
+    for (size_t i = 0; i < answer->n_results && !page.out->status; i++) {
         figure(&page, &answer->results[i]);
     }
     ica_page_html(&page, "</div></section>\n");
     ica_page_foot(&page, answer->model);
     ica_page_html(&page, "</p></footer>\n");
     ica_page_end(&page);
-    return page.status;
+    return page.out->status;
 }
 
 const struct ica_search_report ica_gallery_search_report = {

@@ -4,8 +4,6 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/buffer.h"
-#include "base/error.h"
 
 /* Text and images as parts of an HTML page. */
 
@@ -33,41 +31,26 @@ static const char *entity(char c)
     }
 }
 
-/* Append text from outside so that it is text wherever it stands, attributes included. */
-static enum ica_status html_append_text(struct ica_buffer *out, const char *text,
-                                        struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    while (*text && !status) {
-        size_t length = strcspn(text, SPECIAL);
-        status = ica_buffer_append(out, text, length, err);
-        text += length;
-        if (*text && !status) {
-            status = ica_buffer_append_text(out, entity(*text++), err);
-        }
-    }
-    return status;
-}
-
 void ica_page_html(struct ica_page *page, const char *markup)
 {
-    if (!page->status) {
-        page->status = ica_buffer_append_text(page->out, markup, page->err);
-    }
+    ica_write_text(page->out, markup);
 }
 
 void ica_page_text(struct ica_page *page, const char *from_outside)
 {
-    if (!page->status) {
-        page->status = html_append_text(page->out, from_outside, page->err);
+    for (const char *text = from_outside; *text;) {
+        size_t length = strcspn(text, SPECIAL);
+        ica_write_bytes(page->out, text, length);
+        text += length;
+        if (*text) {
+            ica_write_text(page->out, entity(*text++));
+        }
     }
 }
 
 void ica_page_number(struct ica_page *page, size_t value)
 {
-    if (!page->status) {
-        page->status = ica_buffer_printf(page->out, page->err, "%zu", value);
-    }
+    ica_write(page->out, "%zu", value);
 }
 
 /* Write the template up to its next slot, or to its end. */
@@ -75,9 +58,7 @@ static void advance(struct ica_page *page)
 {
     const char *slot = strstr(page->rest, "{{");
     size_t length = slot ? (size_t)(slot - page->rest) : strlen(page->rest);
-    if (!page->status) {
-        page->status = ica_buffer_append(page->out, page->rest, length, page->err);
-    }
+    ica_write_bytes(page->out, page->rest, length);
     page->rest = slot ? strstr(slot, "}}") + 2 : "";
 }
 
@@ -115,10 +96,9 @@ const char *ica_page_base_name(const char *id)
 
 void ica_page_jpeg(struct ica_page *page, const struct ica_buffer *jpeg)
 {
-    if (!page->status) {
-        page->status =
-            ica_base64_append_url(page->out, "image/jpeg", jpeg->data, jpeg->size, page->err);
-    }
+    struct ica_writer *out = page->out;
+    ICA_WRITE_WITH(
+        out, ica_base64_append_url(out->buffer, "image/jpeg", jpeg->data, jpeg->size, out->err));
 }
 
 void ica_page_image(struct ica_page *page, const char *id, const struct ica_buffer *jpeg)

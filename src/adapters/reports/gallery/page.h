@@ -5,8 +5,7 @@
 
 #include <stddef.h>
 
-#include "base/buffer.h"
-#include "base/error.h"
+#include "base/writer.h"
 #include "domain/description/words/language.h"
 #include "domain/model.h"
 
@@ -14,10 +13,8 @@
 extern const char ica_page_template[];
 
 struct ica_page {
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status; /* the first failure; nothing is written after it */
-    const char *rest;       /* the part of the template that is still to be written */
+    struct ica_writer *out;
+    const char *rest; /* the part of the template that is still to be written */
 };
 
 /* Append markup unescaped. */

@@ -29,7 +29,7 @@ static void figure(struct ica_page *page, const struct ica_shown_photo *photo)
 enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct ica_buffer *out,
                                      struct ica_error *err)
 {
-    struct ica_page page = {.out = out, .err = err};
+    struct ica_page page = {.out = ICA_WRITER(out, err)};
     ica_page_begin(&page, photos->language, photos->title);
     ica_page_html(&page, "</header>\n<main class=\"photos\">\n");
     for (size_t i = 0; i < photos->n; i++) {
@@ -47,5 +47,5 @@ enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct
     }
     ica_page_html(&page, photos->n > 0 ? "</div>\n</main>\n" : "</main>\n");
     ica_page_end(&page);
-    return page.status;
+    return page.out->status;
 }

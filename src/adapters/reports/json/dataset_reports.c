@@ -19,35 +19,22 @@
 struct writer {
     const struct ica_result *result;
     const struct ica_report_options *options;
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status; /* the first failure; nothing is written after it */
-    bool has_element;       /* the current list is not empty */
+    struct ica_writer *out;
+    bool has_element; /* the current list is not empty */
 };
-
-static void text(struct writer *writer, const char *s)
-{
-    if (!writer->status) {
-        writer->status = ica_buffer_append_text(writer->out, s, writer->err);
-    }
-}
 
 static void begin_list(struct writer *writer, const char *before)
 {
-    text(writer, before);
+    ica_write_text(writer->out, before);
     writer->has_element = false;
 }
 
 /* Takes `json`, which may be NULL for lack of memory. */
 static void write_element(struct writer *writer, json_t *json)
 {
-    text(writer, writer->has_element ? "," : "");
+    ica_write_text(writer->out, writer->has_element ? "," : "");
     writer->has_element = true;
-    if (writer->status) {
-        json_decref(json);
-    } else {
-        writer->status = ica_json_append(writer->out, json, writer->err);
-    }
+    ica_write_json(writer->out, json);
 }
 
 /* Takes `key`; the value follows as an element. */
@@ -107,7 +94,7 @@ static enum ica_status write_coco(const struct ica_result *result,
                                   const struct ica_report_options *options, struct ica_buffer *out,
                                   struct ica_error *err)
 {
-    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    struct writer writer = {.result = result, .options = options, .out = ICA_WRITER(out, err)};
     begin_list(
         &writer,
         "{\"info\":{\"description\":\"Groups of Image Cluster AI\"},\"licenses\":[],\"images\":[");
@@ -129,8 +116,8 @@ static enum ica_status write_coco(const struct ica_result *result,
                                              *theme ? theme : "group"));
         }
     }
-    text(&writer, "]}\n");
-    return writer.status;
+    ica_write_text(writer.out, "]}\n");
+    return writer.out->status;
 }
 
 const struct ica_report ica_coco_report = {.name = "coco", .write = write_coco};
@@ -239,7 +226,7 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
                                       const struct ica_report_options *options,
                                       struct ica_buffer *out, struct ica_error *err)
 {
-    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
+    struct writer writer = {.result = result, .options = options, .out = ICA_WRITER(out, err)};
     begin_list(&writer, "{\"classes\":[");
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         if (!result->clustering.clusters[c].unclustered) { /* unclustered groups come last */
@@ -253,15 +240,15 @@ static enum ica_status write_fiftyone(const struct ica_result *result,
         if (class_of(result, i) >= 0) {
             write_element(&writer, json_integer(class_of(result, i)));
         } else {
-            text(&writer, "null");
+            ica_write_text(writer.out, "null");
             writer.has_element = true;
         }
     }
     begin_list(&writer, "},\"attributes\":{");
     list_attributes(&writer, stems);
     json_decref(stems);
-    text(&writer, "}}\n");
-    return writer.status;
+    ica_write_text(writer.out, "}}\n");
+    return writer.out->status;
 }
 
 const struct ica_report ica_fiftyone_report = {.name = "fiftyone", .write = write_fiftyone};

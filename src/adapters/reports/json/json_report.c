@@ -11,32 +11,13 @@ struct writer {
     struct ica_contents contents;
     struct ica_scratch memory;
     const struct ica_capture *captures;
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status; /* of the first failure; nothing is written after one */
+    struct ica_writer *out;
 };
 
 static enum ica_status find_dates(struct writer *writer)
 {
     writer->captures = ica_result_captures(writer->result, &writer->memory);
-    return writer->captures ? ICA_OK : ica_error_nomem(writer->err, "the dates of the images");
-}
-
-static void text(struct writer *writer, const char *s)
-{
-    if (!writer->status) {
-        writer->status = ica_buffer_append_text(writer->out, s, writer->err);
-    }
-}
-
-/* Takes `value`. */
-static void value(struct writer *writer, json_t *json)
-{
-    if (writer->status) {
-        json_decref(json);
-        return;
-    }
-    writer->status = ica_json_append(writer->out, json, writer->err);
+    return writer->captures ? ICA_OK : ica_error_nomem(writer->out->err, "the dates of the images");
 }
 
 static json_t *cluster(const struct writer *writer, size_t i)
@@ -98,21 +79,20 @@ static json_t *node(const struct writer *writer, size_t i)
 static void list(struct writer *writer, const char *key, size_t n,
                  json_t *(*element)(const struct writer *writer, size_t i))
 {
-    value(writer, json_string(key));
-    text(writer, ":[");
-    for (size_t i = 0; i < n && !writer->status; i++) {
-        text(writer, i ? "," : "");
-        value(writer, element(writer, i));
+    ica_write(writer->out, "\"%s\":[", key);
+    for (size_t i = 0; i < n && !writer->out->status; i++) {
+        ica_write_text(writer->out, i ? "," : "");
+        ica_write_json(writer->out, element(writer, i));
     }
-    text(writer, "],");
+    ica_write_text(writer->out, "],");
 }
 
-/* "key":value */
-static void member(struct writer *writer, const char *key, json_t *json)
+/* "key":value, and then `end`. */
+static void member(struct writer *writer, const char *key, json_t *json, const char *end)
 {
-    value(writer, json_string(key));
-    text(writer, ":");
-    value(writer, json);
+    ica_write(writer->out, "\"%s\":", key);
+    ica_write_json(writer->out, json);
+    ica_write_text(writer->out, end);
 }
 
 /* "hierarchy":{...}, */
@@ -120,26 +100,24 @@ static void hierarchy(struct writer *writer)
 {
     const struct ica_hierarchy *tree = &writer->result->clustering.hierarchy;
     if (tree->n == 0) {
-        member(writer, "hierarchy", json_null());
-        text(writer, ",");
+        member(writer, "hierarchy", json_null(), ",");
         return;
     }
-    text(writer, "\"hierarchy\":{");
+    ica_write_text(writer->out, "\"hierarchy\":{");
     list(writer, "merges", tree->n - 1, merge);
     list(writer, "levels", tree->n_levels, level);
     list(writer, "nodes", tree->n_nodes, node);
-    member(writer, "chosen", json_integer((json_int_t)tree->n_chosen));
-    text(writer, "},");
+    member(writer, "chosen", json_integer((json_int_t)tree->n_chosen), "},");
 }
 
 static enum ica_status write_json(const struct ica_result *result,
                                   const struct ica_report_options *options, struct ica_buffer *out,
                                   struct ica_error *err)
 {
-    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
-    writer.status = ica_contents_list(result, &writer.contents, err);
-    writer.status = writer.status ? writer.status : find_dates(&writer);
-    text(&writer, "{");
+    struct writer writer = {.result = result, .options = options, .out = ICA_WRITER(out, err)};
+    writer.out->status = ica_contents_list(result, &writer.contents, err);
+    ICA_WRITE_WITH(writer.out, find_dates(&writer));
+    ica_write_text(writer.out, "{");
     if (writer.contents.n_themes > 0) {
         list(&writer, "themes", writer.contents.n_themes, theme);
     }
@@ -155,29 +133,19 @@ static enum ica_status write_json(const struct ica_result *result,
     list(&writer, "near_duplicates", result->clustering.near_duplicates.n_sets, duplicate_set);
     list(&writer, "best_copies", result->clustering.near_duplicates.n_sets, best_copy);
     list(&writer, "warnings", result->n_unused, warning);
-    member(&writer, "model", ica_json_model(&result->model));
-    text(&writer, ",");
-    member(&writer, "strategy", json_string(result->clustering.strategy));
-    text(&writer, ",");
-    member(&writer, "granularity", ica_json_real(result->granularity));
-    text(&writer, ",");
-    member(&writer, "approximate", json_boolean(result->clustering.neighbours.approximate));
-    text(&writer, ",");
-    member(&writer, "recall", ica_json_real(result->clustering.neighbours.recall));
-    text(&writer, ",");
-    member(&writer, "duplicate_threshold", ica_json_real(result->duplicate_threshold));
-    text(&writer, ",");
-    member(&writer, "reason", json_string(result->reason));
-    text(&writer, ",");
-    member(&writer, "describer", json_string(result->describer));
-    text(&writer, ",");
-    member(&writer, "language", json_string(ica_language_code(result->language)));
-    text(&writer, ",");
-    member(&writer, "timings", ica_json_timings(&result->timings));
-    text(&writer, "}\n");
+    member(&writer, "model", ica_json_model(&result->model), ",");
+    member(&writer, "strategy", json_string(result->clustering.strategy), ",");
+    member(&writer, "granularity", ica_json_real(result->granularity), ",");
+    member(&writer, "approximate", json_boolean(result->clustering.neighbours.approximate), ",");
+    member(&writer, "recall", ica_json_real(result->clustering.neighbours.recall), ",");
+    member(&writer, "duplicate_threshold", ica_json_real(result->duplicate_threshold), ",");
+    member(&writer, "reason", json_string(result->reason), ",");
+    member(&writer, "describer", json_string(result->describer), ",");
+    member(&writer, "language", json_string(ica_language_code(result->language)), ",");
+    member(&writer, "timings", ica_json_timings(&result->timings), "}\n");
     ica_contents_clear(&writer.contents);
     ica_scratch_clear(&writer.memory);
-    return writer.status;
+    return writer.out->status;
 }
 
 /* What a line says that the document says elsewhere. Takes `line`; NULL when memory is short. */
@@ -204,21 +172,21 @@ static enum ica_status write_ndjson(const struct ica_result *result,
                                     const struct ica_report_options *options,
                                     struct ica_buffer *out, struct ica_error *err)
 {
-    struct writer writer = {.result = result, .options = options, .out = out, .err = err};
-    writer.status = find_dates(&writer);
-    for (size_t i = 0; i < result->n_images && !writer.status; i++) {
+    struct writer writer = {.result = result, .options = options, .out = ICA_WRITER(out, err)};
+    writer.out->status = find_dates(&writer);
+    for (size_t i = 0; i < result->n_images && !writer.out->status; i++) {
         const struct ica_description *description =
             &result->descriptions[result->clustering.memberships[i].cluster];
         json_t *line = ica_json_image(result, writer.captures, i, false);
-        value(&writer, complete(line, description, &result->model));
-        text(&writer, "\n");
+        ica_write_json(writer.out, complete(line, description, &result->model));
+        ica_write_text(writer.out, "\n");
     }
-    for (size_t e = 0; e < result->n_errors && !writer.status; e++) {
-        value(&writer, ica_json_error(result, e));
-        text(&writer, "\n");
+    for (size_t e = 0; e < result->n_errors && !writer.out->status; e++) {
+        ica_write_json(writer.out, ica_json_error(result, e));
+        ica_write_text(writer.out, "\n");
     }
     ica_scratch_clear(&writer.memory);
-    return writer.status;
+    return writer.out->status;
 }
 
 const struct ica_report ica_json_report = {

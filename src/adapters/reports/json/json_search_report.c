@@ -38,9 +38,10 @@ static json_t *with_text_members(json_t *document, const struct ica_search_answe
     return answer->filters ? ica_json_with_search_filters(document, answer->filters) : document;
 }
 
-static enum ica_status write_json(const struct ica_search_answer *answer, struct ica_buffer *out,
+static enum ica_status write_json(const struct ica_search_answer *answer, struct ica_buffer *buffer,
                                   struct ica_error *err)
 {
+    struct ica_writer *out = ICA_WRITER(buffer, err);
     json_t *results = json_array();
     for (size_t i = 0; i < answer->n_results && results; i++) {
         if (json_array_append_new(results, result_value(answer, i))) {
@@ -54,20 +55,20 @@ static enum ica_status write_json(const struct ica_search_answer *answer, struct
                                  "model", ica_json_model(answer->model),     //
                                  "searched", (json_int_t)answer->n_searched, //
                                  "results", results);
-    enum ica_status status =
-        ica_json_append(out, answer->english ? with_text_members(document, answer) : document, err);
-    return status ? status : ica_buffer_append_text(out, "\n", err);
+    ica_write_json(out, answer->english ? with_text_members(document, answer) : document);
+    ica_write_text(out, "\n");
+    return out->status;
 }
 
-static enum ica_status write_ndjson(const struct ica_search_answer *answer, struct ica_buffer *out,
-                                    struct ica_error *err)
+static enum ica_status write_ndjson(const struct ica_search_answer *answer,
+                                    struct ica_buffer *buffer, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < answer->n_results && !status; i++) {
-        status = ica_json_append(out, result_value(answer, i), err);
-        status = status ? status : ica_buffer_append_text(out, "\n", err);
+    struct ica_writer *out = ICA_WRITER(buffer, err);
+    for (size_t i = 0; i < answer->n_results; i++) {
+        ica_write_json(out, result_value(answer, i));
+        ica_write_text(out, "\n");
     }
-    return status;
+    return out->status;
 }
 
 const struct ica_search_report ica_json_search_report = {

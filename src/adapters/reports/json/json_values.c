@@ -367,24 +367,18 @@ json_t *ica_json_timings(const struct ica_timings *timings)
                      "total_s", ica_json_real(timings->total_s));
 }
 
-struct sink {
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status;
-};
-
 static int append_bytes(const char *bytes, size_t size, void *context)
 {
-    struct sink *sink = context;
-    sink->status = ica_buffer_append(sink->out, bytes, size, sink->err);
-    return sink->status ? -1 : 0;
+    struct ica_writer *out = context;
+    ica_write_bytes(out, bytes, size);
+    return out->status ? -1 : 0;
 }
 
-enum ica_status ica_json_append(struct ica_buffer *out, json_t *value, struct ica_error *err)
+void ica_write_json(struct ica_writer *out, json_t *value)
 {
-    struct sink sink = {.out = out, .err = err};
     const size_t flags = JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(DIGITS);
-    bool failed = !value || json_dump_callback(value, append_bytes, &sink, flags);
+    if (!value || json_dump_callback(value, append_bytes, out, flags)) {
+        ICA_WRITE_WITH(out, ica_error_nomem(out->err, "the report"));
+    }
     json_decref(value);
-    return failed && !sink.status ? ica_error_nomem(err, "the report") : sink.status;
 }

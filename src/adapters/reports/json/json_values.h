@@ -7,8 +7,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "base/buffer.h"
-#include "base/error.h"
+#include "base/writer.h"
 #include "domain/events/capture.h"
 #include "domain/result.h"
 #include "domain/themes/contents.h"
@@ -54,7 +53,6 @@ json_t *ica_json_timings(const struct ica_timings *timings);
 json_t *ica_json_real(double value);
 
 /* Append `value`, which may be NULL for lack of memory and is released, as compact JSON. */
-enum ica_status ica_json_append(struct ica_buffer *out, json_t *value,
-                                struct ica_error *err) ICA_MUST_CHECK;
+void ica_write_json(struct ica_writer *out, json_t *value);
 
 #endif

@@ -86,12 +86,9 @@ static bool has_content(const char *path, const char *sha256)
 static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_t size,
                            char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
 {
-    struct ica_sha256 hash;
     char path[MAX_PATH];
     char folder[MAX_PATH];
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, bytes, size);
-    ica_sha256_text(&hash, sha256);
+    ica_sha256_of(bytes, size, sha256);
     write_path(self, sha256, path);
     ica_file_make_folders(path);
     int fd = lock_folder(path, folder);
@@ -126,15 +123,12 @@ static enum ica_status read_blob(struct ica_blob_store *self, const char *sha256
     char path[MAX_PATH];
     char found[ICA_SHA256_TEXT_SIZE];
     size_t before = out->size;
-    struct ica_sha256 hash;
     write_path(self, sha256, path);
     enum ica_status status = ica_file_read(path, out, err);
     if (status) {
         return ica_error_prefix(err, status, "%.200s: ", path);
     }
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, out->data + before, out->size - before);
-    ica_sha256_text(&hash, found);
+    ica_sha256_of(out->data + before, out->size - before, found);
     return strcmp(found, sha256) == 0
                ? ICA_OK
                : ica_error_set(err, ICA_ECORRUPT, "The file %.200s is damaged.", path);

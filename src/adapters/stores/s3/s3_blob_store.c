@@ -96,21 +96,13 @@ static enum ica_status delete_copies(struct ica_blob_store *self, const struct c
     return status;
 }
 
-static void hash(const void *bytes, size_t size, char sha256[ICA_SHA256_TEXT_SIZE])
-{
-    struct ica_sha256 state;
-    ica_sha256_init(&state);
-    ica_sha256_add(&state, bytes, size);
-    ica_sha256_text(&state, sha256);
-}
-
 /* A put replaces only copies that were there before its own, so the last one always survives. */
 static enum ica_status put(struct ica_blob_store *self, const void *bytes, size_t size,
                            char sha256[ICA_SHA256_TEXT_SIZE], struct ica_error *err)
 {
     struct copies earlier;
     char key[KEY_SIZE];
-    hash(bytes, size, sha256);
+    ica_sha256_of(bytes, size, sha256);
     enum ica_status status = find_copies(self, sha256, &earlier, err);
     write_new_key(key, sha256);
     status = status ? status : ica_s3_put(client_of(self), key, bytes, size, sha256, err);
@@ -138,7 +130,7 @@ static enum ica_status read_copy(struct ica_blob_store *self, const char *key, c
     if (status) {
         return status;
     }
-    hash(out->data + before, out->size - before, found);
+    ica_sha256_of(out->data + before, out->size - before, found);
     if (strcmp(found, sha256) == 0) {
         return ICA_OK;
     }

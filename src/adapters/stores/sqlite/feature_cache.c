@@ -23,6 +23,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
+#include "support/sql/rows.h"
 
 #define VERSION     1
 #define MAX_PENDING 64
@@ -212,17 +213,10 @@ static void write_row(struct feature_cache *cache, const struct row *row)
     (void)sqlite3_reset(statement);
 }
 
-static int64_t read_number(struct feature_cache *cache, const char *statement_id)
+static int64_t read_number(struct feature_cache *cache, const char *sql)
 {
-    sqlite3_stmt *statement = NULL;
     int64_t number = 0;
-    if (sqlite3_prepare_v2(cache->database.handle, statement_id, -1, &statement, NULL) ==
-            SQLITE_OK &&
-        sqlite3_step(statement) == SQLITE_ROW) {
-        number = sqlite3_column_int64(statement, 0);
-    }
-    (void)sqlite3_finalize(statement);
-    return number;
+    return ica_sql_number(&cache->database, ICA_PLAIN_SQL(sql), &number, NULL) ? 0 : number;
 }
 
 /* Evict the least recently used rows if needed; returns whether there is room. Rows used today

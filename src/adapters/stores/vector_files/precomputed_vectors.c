@@ -35,14 +35,6 @@ struct table {
     const uint8_t *rows;
 };
 
-static void hash_bytes(const void *bytes, size_t size, char text[ICA_SHA256_TEXT_SIZE])
-{
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, bytes, size);
-    ica_sha256_text(&hash, text);
-}
-
 /* False unless `content` is a complete file for the requested model. */
 static bool parse(const struct ica_buffer *content, const struct ica_text_rows *request,
                   struct table *table)
@@ -56,7 +48,7 @@ static bool parse(const struct ica_buffer *content, const struct ica_text_rows *
     const uint8_t *body = content->data + sizeof head;
     size_t body_bytes = content->size - sizeof head;
     size_t range_bytes = request->dim * sizeof(float);
-    hash_bytes(body, body_bytes, sha256);
+    ica_sha256_of(body, body_bytes, sha256);
     if (memcmp(head.magic, "ICATEXT1", sizeof head.magic) != 0 || head.dim != request->dim ||
         body_bytes != 2 * range_bytes + head.n_rows * (KEY_DIGITS + (uint64_t)head.dim) ||
         strncmp(head.weights_sha256, request->weights_sha256, HASH_DIGITS) != 0 ||
@@ -79,7 +71,7 @@ static int compare_keys(const void *a, const void *b)
 static bool find_row(const struct table *table, const char *text, float *out)
 {
     char key[ICA_SHA256_TEXT_SIZE];
-    hash_bytes(text, strlen(text), key);
+    ica_sha256_of(text, strlen(text), key);
     const int8_t *row =
         bsearch(key, table->rows, table->n_rows, KEY_DIGITS + table->dim, compare_keys);
     for (size_t i = 0; row && i < table->dim; i++) {

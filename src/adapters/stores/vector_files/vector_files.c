@@ -45,12 +45,9 @@ static bool make_head(size_t n, size_t dim, const void *rows, struct head *head,
         *rows_bytes > ICA_MAX_VECTOR_FILE_BYTES - sizeof *head) {
         return false;
     }
-    struct ica_sha256 hash;
     *head = (struct head){.n = n, .dim = dim};
     memcpy(head->magic, magic, sizeof magic);
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, rows, *rows_bytes);
-    ica_sha256_text(&hash, head->sha256);
+    ica_sha256_of(rows, *rows_bytes, head->sha256);
     return true;
 }
 

@@ -53,14 +53,6 @@ struct ica_derived_result ica_stored_scores_of(struct ica_collections *collectio
     return stored;
 }
 
-static void compute_checksum(const void *bytes, size_t size, char out[ICA_SHA256_TEXT_SIZE])
-{
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, bytes, size);
-    ica_sha256_text(&hash, out);
-}
-
 static bool write_bytes(struct ica_buffer *out, const void *bytes, size_t size)
 {
     return ica_buffer_append(out, bytes, size, NULL) == ICA_OK;
@@ -120,7 +112,7 @@ void ica_stored_scores_save(const struct ica_derived_result *stored,
     bool ok = write_bytes(&out, &header, sizeof header) && write_groups(&out, result) &&
               write_images(&out, result);
     char checksum[ICA_SHA256_TEXT_SIZE];
-    compute_checksum(out.data, out.size, checksum);
+    ica_sha256_of(out.data, out.size, checksum);
     if (ok && write_bytes(&out, checksum, sizeof checksum)) {
         ica_derived_result_save(stored, 1, out.data, out.size);
     }
@@ -210,7 +202,7 @@ bool ica_stored_scores_load(const struct ica_derived_result *stored, const struc
         return false;
     }
     struct reader reader = {bytes, size - sizeof checksum};
-    compute_checksum(bytes, reader.left, checksum);
+    ica_sha256_of(bytes, reader.left, checksum);
     bool ok = memcmp(reader.at + reader.left, checksum, sizeof checksum) == 0 &&
               read_bytes(&reader, &header, sizeof header);
     if (ok) {

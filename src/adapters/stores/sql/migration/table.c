@@ -183,10 +183,7 @@ void ica_offloaded_hash(struct ica_statement *row, int column, char out[ICA_SHA2
         out[size] = 0;
         return;
     }
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, size ? bytes : "", size);
-    ica_sha256_text(&hash, out);
+    ica_sha256_of(size ? bytes : "", size, out);
 }
 
 static void hash_bytes(struct ica_sha256 *hash, const void *bytes, size_t size)

@@ -11,6 +11,7 @@
 
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
+#include "base/big_endian.h"
 #include "base/log.h"
 #include "ports/image_index.h"
 
@@ -21,18 +22,13 @@
 /* --index may name any of the user's files by mistake, and those must stay in place. The offsets
  * are those of sqlite.org/fileformat.html#the_database_header. */
 
-static unsigned read_32(const unsigned char *bytes)
-{
-    return (unsigned)bytes[0] << 24 | (unsigned)bytes[1] << 16 | (unsigned)bytes[2] << 8 | bytes[3];
-}
-
 /* Whether the end of the header is intact and has another program's application id. */
 static bool is_foreign(const unsigned char *head)
 {
     static const unsigned char reserved[20] = {0};
-    unsigned version = read_32(head + 96); /* SQLite's version number */
+    uint64_t version = ica_big_endian(head + 96, 4); /* SQLite's version number */
     return memcmp(head + 72, reserved, sizeof reserved) == 0 && version > 3000000 &&
-           version < 4000000 && read_32(head + 68) != ICA_INDEX_APPLICATION;
+           version < 4000000 && ica_big_endian(head + 68, 4) != ICA_INDEX_APPLICATION;
 }
 
 /* Whether the second page begins like a B-tree page. */
@@ -50,7 +46,7 @@ static bool is_index(int file)
     struct stat st;
     return fstat(file, &st) == 0 && pread(file, page, sizeof page, 0) == sizeof page &&
            !is_foreign(page) &&
-           (read_32(page + 68) == ICA_INDEX_APPLICATION ||
+           (ica_big_endian(page + 68, 4) == ICA_INDEX_APPLICATION ||
             memmem(page, sizeof page, table, sizeof table - 1) || has_pages(file, st.st_size));
 }
 
