@@ -72,7 +72,7 @@ static enum ica_status require_current_format(const char *url, struct ica_error 
 {
     struct ica_postgres_facts info;
     enum ica_status status = ica_postgres_inspect(url, &info, err);
-    if (status || info.format == ICA_POSTGRES_FORMAT) {
+    if (status || info.format == ica_postgres_newest_format()) {
         return status;
     }
     return info.format == 0

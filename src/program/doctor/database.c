@@ -62,7 +62,8 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
         report_pgvector(&info, checkup);
     }
     struct ica_sql_pool *pool = NULL;
-    if (!status && info.format == ICA_POSTGRES_FORMAT && !ica_open_database(&pool, url, NULL)) {
+    if (!status && info.format == ica_postgres_newest_format() &&
+        !ica_open_database(&pool, url, NULL)) {
         ica_check_blobs_of_database(pool, blobs, checkup);
     } else if (!status && !*blobs) {
         ica_checkup_add(checkup, "blobs", ICA_CHECK_NOTE,
@@ -82,7 +83,7 @@ bool ica_is_database_up_to_date(const char *url)
 #ifdef ICA_WITH_POSTGRES
     struct ica_postgres_facts info;
     return !ica_check_database_url(url, NULL) && !ica_postgres_inspect(url, &info, NULL) &&
-           info.format == ICA_POSTGRES_FORMAT;
+           info.format == ica_postgres_newest_format();
 #else
     (void)url;
     return false;

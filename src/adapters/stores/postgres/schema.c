@@ -18,9 +18,9 @@ enum ica_status ica_postgres_read_format(const struct ica_database *database, in
     enum ica_status status = ica_sql_number(database, &exists, &number, err);
     status = status || !number ? status : ica_sql_number(database, &latest, &number, err);
     *format = (int)number;
-    return status || *format <= ICA_POSTGRES_FORMAT
+    return status || *format <= ica_postgres_newest_format()
                ? status
-               : ica_error_newer_format(err, database->path, *format, ICA_POSTGRES_FORMAT);
+               : ica_error_newer_format(err, database->path, *format, ica_postgres_newest_format());
 }
 
 static enum ica_status apply_missing(const struct ica_database *database, struct ica_error *err)
@@ -55,7 +55,7 @@ enum ica_status ica_postgres_migrate(const struct ica_database *database, struct
 {
     int format = 0;
     enum ica_status status = ica_postgres_read_format(database, &format, err);
-    if (status || format == ICA_POSTGRES_FORMAT) {
+    if (status || format == ica_postgres_newest_format()) {
         return status;
     }
     status = ica_database_begin(database, err);

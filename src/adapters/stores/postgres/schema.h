@@ -7,8 +7,6 @@
 
 /* ---- Numbered migrations (tables.c) ---------------------------------------------------------- */
 
-#define ICA_POSTGRES_FORMAT 8
-
 /* Notified by each transaction that adds to `events`. */
 #define ICA_POSTGRES_EVENT_CHANNEL "ica_events"
 
@@ -20,6 +18,9 @@ struct ica_postgres_migration {
 
 /* In ascending order; the last entry has no SQL. */
 extern const struct ica_postgres_migration ica_postgres_migrations[];
+
+/* The format of the last migration. */
+int ica_postgres_newest_format(void);
 
 /* ---- Upgrades (schema.c) ---- */
 

@@ -4,6 +4,8 @@
  * bytewise, as they do there. */
 #include "adapters/stores/postgres/schema.h"
 
+#include "base/memory.h"
+
 #include <stddef.h>
 
 #include "adapters/stores/sql/blob_tables.h"
@@ -448,3 +450,8 @@ const struct ica_postgres_migration ica_postgres_migrations[] = {
     {4, scopes},      {4, corrections},     {5, labels},          {6, hidden_images},
     {6, annotations}, {7, videos_and_text}, {8, view_role},       {0, NULL},
 };
+
+int ica_postgres_newest_format(void)
+{
+    return ica_postgres_migrations[ICA_ARRAY_LEN(ica_postgres_migrations) - 2].format;
+}
