@@ -13,6 +13,7 @@ struct face_analyser {
     struct ica_analyser base;
     const struct program *program;
     struct ica_settings settings;
+    size_t n_threads;
     pthread_mutex_t loading; /* guards `finder` until it is loaded */
     pthread_mutex_t pulling; /* separate, so that only those who want a download wait for one */
     struct ica_face_finder finder;
@@ -51,12 +52,11 @@ static enum ica_status load_entry(struct face_analyser *self,
                              "The installed model \"" ICA_FACES
                              "\" has no face detector: remove it, and add it under another name.");
     }
-    size_t n_threads = ica_program_n_threads(&self->settings);
     const struct ica_network_config config = {
         .cache_dir = self->program->cache_dir[0] ? self->program->cache_dir : NULL,
         .device = self->settings.device,
-        .n_streams = n_threads,
-        .n_threads = n_threads,
+        .n_streams = self->n_threads,
+        .n_threads = self->n_threads,
     };
     return ica_face_finder_init(&self->finder, self->program->inference, entry, config, err);
 }
@@ -131,7 +131,7 @@ static void destroy(struct ica_analyser *base)
 }
 
 enum ica_status ica_program_open_analysers(struct program *program,
-                                           const struct ica_settings *settings,
+                                           const struct ica_settings *settings, size_t n_threads,
                                            struct ica_error *err)
 {
     struct face_analyser *self = malloc(sizeof *self);
@@ -147,6 +147,7 @@ enum ica_status ica_program_open_analysers(struct program *program,
                  .destroy = destroy},
         .program = program,
         .settings = *settings,
+        .n_threads = n_threads,
     };
     (void)pthread_mutex_init(&self->loading, NULL);
     (void)pthread_mutex_init(&self->pulling, NULL);

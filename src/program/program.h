@@ -148,7 +148,7 @@ enum ica_status ica_program_open_decoder(struct program *program,
 
 /* Needs the model set. Nothing is loaded until an analyser is prepared. */
 enum ica_status ica_program_open_analysers(struct program *program,
-                                           const struct ica_settings *settings,
+                                           const struct ica_settings *settings, size_t n_threads,
                                            struct ica_error *err);
 
 /* Needs the model set. The vocabulary is read lazily. */

@@ -41,7 +41,7 @@ enum ica_status ica_program_open_search(struct ica_program *self,
         status = ica_program_open_model_set(program, settings, n_threads, err);
     }
     if (!status) {
-        status = ica_program_open_analysers(program, settings, err);
+        status = ica_program_open_analysers(program, settings, n_threads, err);
     }
     if (!status) {
         status = ica_program_find_model(program, model, &program->embedder, err);

@@ -112,7 +112,8 @@ static void check_siglip(const struct program *program, struct ica_checkup *chec
 static void check_faces(struct program *program, const struct ica_settings *settings,
                         struct ica_checkup *checkup)
 {
-    if (!program->models || ica_program_open_analysers(program, settings, NULL)) {
+    if (!program->models ||
+        ica_program_open_analysers(program, settings, ica_program_n_threads(settings), NULL)) {
         return;
     }
     struct ica_analyser *faces = program->analysers[0];
