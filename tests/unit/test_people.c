@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Grouping faces, naming them from metadata, and replaying corrections. A face here is a direction
  * in a plane, so two faces have the cosine of the angle between them. */
+#include "base/memory.h"
 #include "domain/people/people.h"
 
 #include <math.h>
@@ -219,6 +220,52 @@ static void test_names_without_boxes_need_a_photo_that_tells_a_couple_apart(void
     free(both);
 }
 
+static void test_a_name_may_have_an_article(void **state)
+{
+    static const char *const names[] = {"Ana", "Rui", "La Toya", "Toya", "De Niro"};
+    /* The images 1 to 5 show one person each, and image 6 Ana and Rui. */
+    static const char *const cases[][2] = {
+        {"sem o Rui", "1345"},
+        {"Ana sem o Rui", "1"},
+        {"a Ana e o Rui", "6"},
+        {"a Ana, o Rui", "6"},
+        {"a Ana ou o Rui", "126"},
+        {"fotos da Ana e do Rui", "6"},
+        {"sem a Ana e o Rui", "345"},
+        {"sem a Ana e com o Rui", "2"},
+        {"Ana o Rui", "126"},
+        {"la Ana sin el Rui", "1"},
+        {"a Ana o a Rui", "126"},
+        {"Ana without the Rui", "1"},
+        {"La Toya", "3"},
+        {"sin La Toya", "12456"},
+        {"a Toya", "4"},
+        {"De Niro", "5"},
+        {"sem o De Niro", "12346"},
+    };
+    (void)state;
+    for (size_t p = 0; p < ICA_ARRAY_LEN(names); p++) {
+        decide(ICA_DECISION_PERSON_NAME, add((int64_t)p + 1, 72 * (float)p, ""), 0, names[p]);
+    }
+    add(6, 0, "");
+    add(6, 72, "");
+    assert_grouped("1234512");
+    assert_int_equal(ica_people_replay(&people, NULL), ICA_OK);
+    for (size_t c = 0; c < ICA_ARRAY_LEN(cases); c++) {
+        bool is_admitted[] = {true, true, true, true, true, true};
+        char *rest = NULL;
+        assert_int_equal(ica_people_filter(&people, cases[c][0], (int64_t[]){1, 2, 3, 4, 5, 6},
+                                           is_admitted, 6, &rest, NULL),
+                         ICA_OK);
+        for (int i = 0; i < 6; i++) {
+            if (is_admitted[i] != (strchr(cases[c][1], '1' + i) != NULL) || !rest || *rest) {
+                fail_msg("%s: image %d", cases[c][0], i + 1);
+            }
+        }
+        free(rest);
+    }
+}
+
 static void test_any_search_text_keeps_its_other_words(void **state)
 {
     static const char *const pieces[] = {"Zoë ", "zoe", " ",  "and ",   "or ", "without ",
@@ -252,6 +299,7 @@ static void test_any_search_text_keeps_its_other_words(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(test_a_name_may_have_an_article, clear),
         cmocka_unit_test_teardown(test_any_search_text_keeps_its_other_words, clear),
         cmocka_unit_test_teardown(test_lookalikes_in_one_photo_stay_apart_but_a_collage_joins,
                                   clear),

@@ -10,11 +10,17 @@
 
 /* Words that lead up to a name, in the three languages, without accents. */
 #define NEGATIONS                                                                                  \
-    "without|not|no|nor|except|but not|but without|and not|not with|sem|nem|exceto|sin|ni|excepto"
+    "without|not|no|nor|except|but not|but without|and not|and without|not with|"                  \
+    "sem|e sem|mas sem|nem|exceto|sin|y sin|pero sin|ni|excepto"
 #define ALTERNATIVES "or|ou|o"
 #define CONJUNCTIONS "and|e|y"
 #define INTRODUCTIONS                                                                              \
-    "with|of|photos of|photos with|pictures of|com|con|de|fotos de|fotos da|fotos do"
+    "with|and with|of|photos of|photos with|pictures of|com|e com|con|y con|de|fotos de|"          \
+    "fotos da|fotos do|fotos das|fotos dos|fotos del|fotos com|fotos con"
+#define LEADS NEGATIONS "|" ALTERNATIVES "|" CONJUNCTIONS "|" INTRODUCTIONS
+
+/* These may stand between such a word and the name. Some are contracted with a preposition. */
+#define ARTICLES "the|o|a|os|as|do|da|dos|das|el|la|los|las|del|al|a la|de la"
 
 /* How many words from `at` on are the person's name. Its start will do if it has a capital. */
 static size_t match_name(const struct ica_query_words *words, size_t at,
@@ -68,23 +74,35 @@ static void mark_images(const struct filter *self, const struct ica_person *pers
     }
 }
 
-/* Take the name that stands at word `at`, or follows a word there that leads up to it. */
+/* Take the name that stands at word `at`, or follows a leading word and an article there. The
+ * reading that reaches furthest wins, so "La Toya" and "De Niro" keep their first words. */
 static bool take_name(struct filter *self, size_t at)
 {
     const struct ica_query_words *words = &self->words;
-    size_t first =
-        at + ica_query_words_match(words, at,
-                                   NEGATIONS "|" ALTERNATIVES "|" CONJUNCTIONS "|" INTRODUCTIONS);
-    size_t length = longest_name(self->people, words, first);
+    const size_t led = at + ica_query_words_match(words, at, LEADS);
+    const size_t starts[] = {at, led, led + ica_query_words_match(words, led, ARTICLES)};
+    size_t first = at;
+    size_t length = 0;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(starts); i++) {
+        size_t n = longest_name(self->people, words, starts[i]);
+        if (n > 0 && starts[i] + n > first + length) {
+            first = starts[i];
+            length = n;
+        }
+    }
     if (length == 0) {
         return false;
     }
+    bool is_led = first > at;
     bool continues = self->term && self->end == at;
-    bool is_alternative = continues && ica_query_words_match(words, at, ALTERNATIVES);
-    bool is_listed = continues && (ica_query_words_match(words, at, CONJUNCTIONS) ||
-                                   words->items[first].separator == ',');
-    bool is_excluded = words->items[first].is_negated ||
-                       ica_query_words_match(words, at, NEGATIONS) ||
+    bool follows_comma = words->items[at].separator == ',';
+    /* "o" is Spanish for "or", but Portuguese for "the" in "a Ana, o Rui". */
+    bool is_alternative = continues && is_led &&
+                          ica_query_words_match(words, at, follows_comma ? "or|ou" : ALTERNATIVES);
+    bool is_listed = continues && !ica_query_words_match(words, at, INTRODUCTIONS) &&
+                     (follows_comma || ica_query_words_match(words, at, CONJUNCTIONS));
+    bool is_excluded = words->items[at].is_negated || words->items[first].is_negated ||
+                       (is_led && ica_query_words_match(words, at, NEGATIONS)) ||
                        (is_listed && !(self->wanted & self->term));
     if (!is_alternative) {
         self->term = UINT64_C(1) << at;
