@@ -7,11 +7,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/text.h"
+
 /* The bytes of the blank that `text` begins with; 0 if there is none. */
 static size_t blank_length(const char *text, char delimiter)
 {
-    bool is_blank = *text == ' ' || (*text == '\t' && delimiter != '\t');
-    return is_blank ? 1 : strncmp(text, "\xC2\xA0", 2) == 0 ? 2 : 0;
+    return *text == '\t' && delimiter != '\t' ? 1 : ica_text_space_size(text);
 }
 
 /* The next field, without its quotes and the blanks around it; `*end` gets what ended it. */

@@ -117,6 +117,45 @@ char *ica_text_copy_exact(const char *bytes, size_t size)
     return copy_utf8(bytes, size, true);
 }
 
+/* All have three bytes. */
+static const char wide_spaces[] = "\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008"
+                                  "\u2009\u200A\u2028\u2029\u202F\u205F\u3000";
+static const char empty_spaces[] = "\u180E\u200B\u2060\uFEFF";
+
+static bool begins_with_any(const char *text, const char *spaces)
+{
+    while (*spaces && strncmp(text, spaces, 3) != 0) {
+        spaces += 3;
+    }
+    return *spaces;
+}
+
+size_t ica_text_space_size(const char *text)
+{
+    if ((unsigned char)*text < 0xE0) {
+        return *text == ' ' ? 1 : strncmp(text, "\u00A0", 2) == 0 ? 2 : 0;
+    }
+    return begins_with_any(text, wide_spaces) || begins_with_any(text, empty_spaces) ? 3 : 0;
+}
+
+void ica_text_tidy_spaces(char *text)
+{
+    char *to = text;
+    for (const char *from = text; *from;) {
+        bool has_width = false;
+        for (size_t size; (size = ica_text_space_size(from)); from += size) {
+            has_width |= !begins_with_any(from, empty_spaces);
+        }
+        if (*from) {
+            if (has_width && to > text) {
+                *to++ = ' ';
+            }
+            *to++ = *from++;
+        }
+    }
+    *to = '\0';
+}
+
 bool ica_text_parse_uint(const char *text, uint64_t min, uint64_t max, uint64_t *out)
 {
     if (text[0] < '0' || text[0] > '9') {

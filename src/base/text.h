@@ -32,6 +32,15 @@ size_t ica_text_cut(const char *text, size_t max);
 /* Whether `size` bytes are well-formed UTF-8 (RFC 3629: no surrogates, no overlong forms). */
 bool ica_text_is_utf8(const char *bytes, size_t size);
 
+/* The bytes of the space that `text` begins with; 0 if there is none. Spaces are Unicode's
+ * separators, the no-break space among them, and those without a width, like the byte order mark.
+ * Tabs and line feeds are not. */
+size_t ica_text_space_size(const char *text);
+
+/* Make each run of spaces one plain space, in place. Runs at the ends, and runs without a width,
+ * are removed. */
+void ica_text_tidy_spaces(char *text);
+
 /* Parse a whole decimal number within [min, max]. False, and `*out` untouched, for anything else:
  * blanks, signs, trailing characters, overflow. */
 bool ica_text_parse_uint(const char *text, uint64_t min, uint64_t max, uint64_t *out);

@@ -7,6 +7,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/text.h"
 
 #define BOM      "\uFEFF" /* byte order mark */
 #define BOM_SIZE (sizeof BOM - 1)
@@ -109,23 +110,16 @@ enum ica_status ica_text_file_read(const char *path, struct ica_buffer *out, str
 
 /* ---- Lines and values ------------------------------------------------------------------------ */
 
-/* Blanks include the no-break space, as pasted from web pages, and the byte order mark left where
- * two files were concatenated. */
-static const char *const blanks[] = {" ", "\t", "\u00A0", BOM};
-
-/* Length of the blank at the start of `text` or, if `end` is given, just before `end`; 0 if
+/* Length of the tab or space at the start of `text` or, if `end` is given, just before `end`; 0 if
  * none. */
 static size_t blank_size(const char *text, const char *end)
 {
-    for (size_t i = 0; i < ICA_ARRAY_LEN(blanks); i++) {
-        size_t size = strlen(blanks[i]);
-        bool fits = end ? (size_t)(end - text) >= size && memcmp(end - size, blanks[i], size) == 0
-                        : strncmp(text, blanks[i], size) == 0;
-        if (fits) {
-            return size;
-        }
+    const char *at = end && end > text ? end - 1 : text;
+    while (at > text && ((unsigned char)*at & 0xC0) == 0x80) {
+        at--;
     }
-    return 0;
+    size_t size = *at == '\t' ? 1 : ica_text_space_size(at);
+    return !end || at + size == end ? size : 0;
 }
 
 static char *trim(char *text)

@@ -61,6 +61,14 @@ class CollectionLists(CollectionTest):
                                  "/data/local-files/?d=blu/deep%20sea.png,Seas\nhttps://example.org/blu/blue-0.png?key=a/b,Seas\n")
         self.assertRegex(self.command("import", "photos", listed), r"(?s) 2  Seas .* 1  Roses ")
 
+    def test_all_spaces_in_labels_are_alike(self):
+        labels = {"red-0": "red rose", "red-1": "red\u00a0rose", "red-2": "\u3000red\u202f rose\u200b", "blue-0": "\u2003"}
+        for name, text in (("a.csv", "path,label\n" + "".join(f"{path},{label}\n" for path, label in labels.items())),
+                           ("a.json", json.dumps([{"path": path, "label": label} for path, label in labels.items()]))):
+            done = self.run_command("import", "photos", self.write_list(name, text))
+            self.assertRegex(done.stdout, r"(?s) 3  red rose .* 1 group, 2 ungrouped")
+            self.assertNotIn("spelling", done.stderr)
+
     def test_columns_without_a_header(self):
         listed = self.write_list("a.csv", "red-0.png,train,Roses\n")
         self.assertIn("column 2 is taken as the label", self.run_command("import", "photos", listed).stderr)

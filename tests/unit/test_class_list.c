@@ -28,6 +28,7 @@ static const char *const lists[][2] = {
     {"Shop;;\n\nlabel;Class Name;note\n0;mugs;new\n1;wall clocks;\n2;candles;\n", NAMES},
     {"0 mugs\n1 wall clocks\n2 candles\n", NAMES},
     {"1. mugs, 2. wall clocks, 3. candles", NAMES},
+    {"1.\u00A0mugs\u200B\n2.\u3000wall\u202F clocks\n3. can\uFEFFdles\u2003\n", NAMES},
     {"mugs 0\nwall clocks 1\ncandles 2\n", NAMES},
     {"names:\n  0: mugs\n  1: 'wall clocks'\n  2: candles\n", NAMES},
     /* What only looks like a table, a header or numbering */

@@ -46,7 +46,12 @@ static enum ica_status put(struct ica_grouping_import *self, size_t image, const
     free(self->texts[image]);
     self->groups[image] = ica_text_copy(group);
     self->texts[image] = ica_text_copy_utf8(text, strlen(text));
-    return self->groups[image] && self->texts[image] ? ICA_OK : ica_error_nomem(err, "the groups");
+    if (!self->groups[image] || !self->texts[image]) {
+        return ica_error_nomem(err, "the groups");
+    }
+    ica_text_tidy_spaces(self->groups[image]);
+    ica_text_tidy_spaces(self->texts[image]);
+    return ICA_OK;
 }
 
 const char *ica_grouping_import_group_of(const struct ica_grouping_import *self, size_t image)

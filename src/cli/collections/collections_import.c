@@ -337,8 +337,12 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     }
     char *group = ica_text_copy_legacy(image->group, strlen(image->group));
     char *name = ica_text_copy_legacy(image->name, strlen(image->name));
-    status = group && name ? put_images(listing, &found, group, name, err)
-                           : ica_error_nomem(err, "a label");
+    if (group && name) {
+        ica_text_tidy_spaces(group);
+        status = *group ? put_images(listing, &found, group, name, err) : ICA_OK;
+    } else {
+        status = ica_error_nomem(err, "a label");
+    }
     free(group);
     free(name);
     return status;

@@ -327,6 +327,7 @@ enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out, st
                         .cells = ica_array_new(strlen(text) / 2 + 1, sizeof *grid.cells)};
     enum ica_status status = ICA_OK;
     if (list && grid.text && grid.cells) {
+        ica_text_tidy_spaces(list);
         trim_list(list);
         status = find_names(&grid, list, err);
     } else {
