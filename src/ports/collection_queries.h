@@ -79,7 +79,8 @@ struct ica_collection_history {
     int64_t last_membership_edit; /* the last merge, split or move that is not undone */
 };
 
-typedef enum ica_status ica_visit_number(void *context, int64_t number, struct ica_error *err);
+typedef enum ica_status ica_visit_text(void *context, int64_t image, const char *text,
+                                       struct ica_error *err);
 typedef enum ica_status ica_visit_assigned_image(void *context,
                                                  const struct ica_collection_image *image,
                                                  const struct ica_assignment *assignment,
@@ -143,10 +144,11 @@ struct ica_collection_queries_ops {
                                    ica_visit_stored_annotation *visit, void *context,
                                    struct ica_error *err);
 
-    /* Visit the images, hidden ones too, whose text has the words of `phrase` in a row. The phrase
-     * is a result of ica_text_fold(), and not empty. */
+    /* Visit the texts, of hidden images too, that ica_text_match() may find `phrase` in: whole or,
+     * with `may_be_start`, at all. The phrase is a result of ica_text_fold(), and not empty. */
     enum ica_status (*find_phrase)(struct ica_collection_queries *self, const char *phrase,
-                                   ica_visit_number *visit, void *context, struct ica_error *err);
+                                   bool may_be_start, ica_visit_text *visit, void *context,
+                                   struct ica_error *err);
 
     /* Append the JPEG to `out`, and nothing if there is none. */
     enum ica_status (*preview)(struct ica_collection_queries *self, int64_t image,

@@ -6,6 +6,9 @@
 
 #include "base/memory.h"
 #include "domain/collection/decision.h"
+#include "domain/image/exif.h"
+#include "domain/search/query_words.h"
+#include "domain/search/text_match.h"
 
 enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number,
                                     struct ica_error *err)
@@ -249,13 +252,28 @@ enum ica_status ica_lookup_text(struct ica_collection_queries *queries, int64_t 
     return queries->ops->annotations(queries, &query, append_text, out, err);
 }
 
-static enum ica_status append_number(void *context, int64_t number, struct ica_error *err)
+struct phrase_lookup {
+    const char *phrase;
+    struct ica_number_list *whole;
+    struct ica_number_list *begun;
+};
+
+static enum ica_status sort_text(void *context, int64_t image, const char *text,
+                                 struct ica_error *err)
 {
-    return ica_number_list_add(context, number, err);
+    const struct phrase_lookup *lookup = context;
+    enum ica_text_match match = ica_text_match(text, lookup->phrase);
+    struct ica_number_list *list = match == ICA_MATCH_WHOLE ? lookup->whole : lookup->begun;
+    return match && list ? ica_number_list_add(list, image, err) : ICA_OK;
 }
 
 enum ica_status ica_lookup_phrase(struct ica_collection_queries *queries, const char *phrase,
-                                  struct ica_number_list *out, struct ica_error *err)
+                                  struct ica_number_list *whole, struct ica_number_list *begun,
+                                  struct ica_error *err)
 {
-    return queries->ops->find_phrase(queries, phrase, append_number, out, err);
+    char folded[ICA_MAX_QUERY_PHRASE];
+    return ica_text_fold(phrase, folded, sizeof folded)
+               ? queries->ops->find_phrase(queries, folded, begun != NULL, sort_text,
+                                           &(struct phrase_lookup){phrase, whole, begun}, err)
+               : ICA_OK;
 }

@@ -70,9 +70,10 @@ enum ica_status ica_lookup_images(struct ica_collection_queries *queries,
 enum ica_status ica_lookup_text(struct ica_collection_queries *queries, int64_t image,
                                 struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Append the numbers of the images whose text has the folded `phrase`, in any order. */
+/* Append the numbers of the images whose text has `phrase` to `whole`, in any order. Those where it
+ * ends within a word go to `begun`, unless that is NULL. */
 enum ica_status ica_lookup_phrase(struct ica_collection_queries *queries, const char *phrase,
-                                  struct ica_number_list *out,
+                                  struct ica_number_list *whole, struct ica_number_list *begun,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 /* The hidden images, with their places in one grouping. Starts all zero. */

@@ -32,7 +32,7 @@ struct filter {
     void *context;
     union {
         ica_visit_image *image;
-        ica_visit_number *number;
+        ica_visit_text *text;
         ica_visit_grouping_summary *grouping;
         ica_visit_group *group;
         ica_visit_group_count *group_count;
@@ -101,17 +101,21 @@ static enum ica_status annotations(struct ica_collection_queries *self,
                : whole(self)->ops->annotations(whole(self), query, visit, context, err);
 }
 
-static enum ica_status filter_number(void *context, int64_t image, struct ica_error *err)
+static enum ica_status filter_text(void *context, int64_t image, const char *text,
+                                   struct ica_error *err)
 {
     const struct filter *filter = context;
-    return is_hidden(filter->self, image) ? ICA_OK : filter->number(filter->context, image, err);
+    return is_hidden(filter->self, image) ? ICA_OK
+                                          : filter->text(filter->context, image, text, err);
 }
 
 static enum ica_status find_phrase(struct ica_collection_queries *self, const char *phrase,
-                                   ica_visit_number *visit, void *context, struct ica_error *err)
+                                   bool may_be_start, ica_visit_text *visit, void *context,
+                                   struct ica_error *err)
 {
-    struct filter filter = {self, context, .number = visit};
-    return whole(self)->ops->find_phrase(whole(self), phrase, filter_number, &filter, err);
+    struct filter filter = {self, context, .text = visit};
+    return whole(self)->ops->find_phrase(whole(self), phrase, may_be_start, filter_text, &filter,
+                                         err);
 }
 
 /* ---- Assignments ---- */

@@ -43,6 +43,7 @@ struct ica_label_match {
     uint32_t given;
     uint32_t inferred;
     uint32_t written;
+    uint32_t begun; /* those of `written` that only begin a longer word */
 };
 
 void ica_search_catalogue_init(struct ica_search_catalogue *self);

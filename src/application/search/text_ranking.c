@@ -14,8 +14,9 @@
 #include "domain/search/query_evidence.h"
 
 #define MIN_CANDIDATES 256
-#define MIN_REFINED    50 /* among 1,000 photos, the top 50 include the target of most captions */
-#define TERM_WEIGHT    4  /* more than any difference of two cosines */
+#define MIN_REFINED    50  /* among 1,000 photos, the top 50 include the target of most captions */
+#define BEGUN_SHARE    0.8 /* ranks the start of a word below the whole word */
+#define TERM_WEIGHT    4   /* more than any difference of two cosines */
 
 enum shortlist { BY_FIRST_PASS, BY_LABELS, BY_REFINED, N_SHORTLISTS };
 
@@ -118,7 +119,16 @@ static double priority(const struct ranking *self, enum shortlist list, size_t r
         return NAN;
     }
     return (double)(isnan(first) ? refined : first) +
-           TERM_WEIGHT * (__builtin_popcount(any) + __builtin_popcount(labels.given));
+           TERM_WEIGHT * (__builtin_popcount(any) + __builtin_popcount(labels.given) -
+                          __builtin_popcount(labels.begun) / 2.0);
+}
+
+static double score_image(const struct ranking *self, struct ica_text_candidate image,
+                          uint32_t begun)
+{
+    double full = ica_text_query_score(self->query, &image);
+    image.written &= ~begun;
+    return begun ? fmax(BEGUN_SHARE * full, ica_text_query_score(self->query, &image)) : full;
 }
 
 static enum ica_status score(const struct ranking *self, struct candidate *candidate,
@@ -132,18 +142,18 @@ static enum ica_status score(const struct ranking *self, struct candidate *candi
     enum ica_status status =
         source->embedding(source, ICA_FIRST_PASS, candidate->row, &image.embedding, err);
     if (!status && estimates) {
-        candidate->score = candidate->estimate = ica_text_query_score(self->query, &image);
+        candidate->score = candidate->estimate = score_image(self, image, labels.begun);
     }
     if (!status && self->query->refiner) {
         status = source->embedding(source, ICA_REFINED, candidate->row, &image.refined, err);
     }
     if (!status && image.refined) {
-        candidate->score = ica_text_query_score(self->query, &image);
+        candidate->score = score_image(self, image, labels.begun);
         candidate->is_refined = true;
     }
     image.given_labels = 0;
     candidate->unlabelled =
-        !status && labels.given ? ica_text_query_score(self->query, &image) : candidate->score;
+        !status && labels.given ? score_image(self, image, labels.begun) : candidate->score;
     return status;
 }
 

@@ -72,8 +72,9 @@ static void fold_character(const char *text, struct character *out)
     }
 }
 
-/* Fold the next word into `size` bytes, and return the length that it has if it is not cut. */
-static size_t fold_word(const char **text, const char **typed, char *out, size_t size)
+/* Fold the next word into `size` bytes, and return the length that it has if it is not cut. With
+ * `splits`, each character of an unspaced script is a word. */
+static size_t fold_word(const char **text, bool splits, const char **typed, char *out, size_t size)
 {
     enum kind kind = SEPARATOR;
     size_t length = 0;
@@ -86,7 +87,7 @@ static size_t fold_word(const char **text, const char **typed, char *out, size_t
         if (kind == SEPARATOR || next.kind == ACCENT) {
             continue;
         }
-        if (next.kind != kind) {
+        if (next.kind != kind || (splits && kind == UNSPACED && length > 0)) {
             break;
         }
         if (length + next.folded_size < size) {
@@ -98,12 +99,22 @@ static size_t fold_word(const char **text, const char **typed, char *out, size_t
     return length;
 }
 
-bool ica_text_next_word(const char **text, struct ica_text_word *out)
+static bool read_word(const char **text, bool splits, struct ica_text_word *out)
 {
     out->folded[0] = '\0';
-    bool found = fold_word(text, &out->typed, out->folded, sizeof out->folded) > 0;
+    bool found = fold_word(text, splits, &out->typed, out->folded, sizeof out->folded) > 0;
     out->typed_size = found ? (size_t)(*text - out->typed) : 0;
     return found;
+}
+
+bool ica_text_next_word(const char **text, struct ica_text_word *out)
+{
+    return read_word(text, false, out);
+}
+
+bool ica_text_next_short_word(const char **text, struct ica_text_word *out)
+{
+    return read_word(text, true, out);
 }
 
 size_t ica_text_fold(const char *text, char *out, size_t size)
@@ -111,7 +122,7 @@ size_t ica_text_fold(const char *text, char *out, size_t size)
     const char *typed = NULL;
     size_t length = 0;
     for (size_t at = 0; at < size; at = length + 1) {
-        size_t added = fold_word(&text, &typed, out + at, size - at);
+        size_t added = fold_word(&text, false, &typed, out + at, size - at);
         if (added == 0 || at + added >= size) {
             break;
         }
@@ -120,37 +131,6 @@ size_t ica_text_fold(const char *text, char *out, size_t size)
     }
     out[length] = '\0';
     return length;
-}
-
-static bool line_has(const char *line, const char *end, const char *folded)
-{
-    struct ica_text_word word;
-    while (ica_text_next_word(&line, &word) && word.typed < end) {
-        if (strcmp(word.folded, folded) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-const char *ica_text_best_line(const char *text, const char *query, size_t *size)
-{
-    const char *best = text;
-    size_t most = 0;
-    for (const char *end = NULL; *text; text = end + (*end == '\n')) {
-        end = text + strcspn(text, "\n");
-        struct ica_text_word word;
-        size_t n_letters = 0;
-        for (const char *rest = query; ica_text_next_word(&rest, &word);) {
-            n_letters += line_has(text, end, word.folded) ? strlen(word.folded) : 0;
-        }
-        if (n_letters > most) {
-            most = n_letters;
-            best = text;
-        }
-    }
-    *size = strcspn(best, "\n");
-    return best;
 }
 
 void ica_text_fold_case(const char *text, char *out, size_t size)

@@ -19,12 +19,12 @@ struct ica_text_word {
 /* Read the next word and advance `*text` past it. False at the end of the text. */
 bool ica_text_next_word(const char **text, struct ica_text_word *out);
 
+/* The same, but each character of a script without spaces is a word. */
+bool ica_text_next_short_word(const char **text, struct ica_text_word *out);
+
 /* Write the folded words of `text`, separated by single spaces, as many as fit in `size` > 0 bytes.
  * Returns the length. */
 size_t ica_text_fold(const char *text, char *out, size_t size);
-
-/* The first line of `text` that has the most letters of the words of `query`, and its `*size`. */
-const char *ica_text_best_line(const char *text, const char *query, size_t *size);
 
 /* Like ica_text_fold(), but keeps punctuation and spaces. */
 void ica_text_fold_case(const char *text, char *out, size_t size);

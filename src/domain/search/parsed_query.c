@@ -2,15 +2,18 @@
 /* Splits a search text into terms of the vocabulary, and finds out its language. */
 #include "domain/search/parsed_query.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/search/query_words.h"
 
 /* ---- Parsing ---- */
 
 #define MAX_PHRASE_WORDS 6
+#define MIN_START_BYTES  5 /* shorter words begin too many others */
 #define MIN_FOREIGN_WORD 6 /* shorter words mean something else in too many languages */
 
 struct words {
@@ -186,20 +189,38 @@ static struct match match_typo(const struct words *words, size_t first, enum ica
 
 /* ---- Terms ---- */
 
-static void write_phrase(const struct words *words, size_t first, size_t end,
-                         char out[ICA_MAX_QUERY_PHRASE])
+/* Whether word `at` goes on with an amount or a code, as in "9.99" and "QX4829". */
+static bool continues_code(const struct words *words, size_t at)
 {
-    while (first > 0 && words->marks[first].continues_quotation) {
-        first--;
+    const struct ica_text_word *word = &words->items[at];
+    const char *gap = at > 0 ? word[-1].typed + word[-1].typed_size : NULL;
+    return gap == word->typed ||
+           (gap && gap + 1 == word->typed && strchr(".,'", *gap) &&
+            isdigit((unsigned char)gap[-1]) && isdigit((unsigned char)gap[1]));
+}
+
+/* The first word of the quotation, amount or code that word `at` is in. */
+static size_t phrase_start(const struct words *words, size_t at)
+{
+    while (at > 0 && (words->marks[at].continues_quotation || continues_code(words, at))) {
+        at--;
     }
-    while (end < words->n && words->marks[end].continues_quotation) {
+    return at;
+}
+
+static void write_phrase(const struct words *words, size_t first, size_t end,
+                         struct ica_query_term *term)
+{
+    first = phrase_start(words, first);
+    while (end < words->n && phrase_start(words, end) < end) {
         end++;
     }
-    for (size_t i = first, used = 0;
-         i < end && used + 1 + strlen(words->items[i].folded) < ICA_MAX_QUERY_PHRASE; i++) {
-        used += (size_t)snprintf(out + used, ICA_MAX_QUERY_PHRASE - used, "%s%s", used ? " " : "",
-                                 words->items[i].folded);
-    }
+    const char *from = words->items[first].typed;
+    const char *to = words->items[end - 1].typed + words->items[end - 1].typed_size;
+    size_t size = ica_text_cut(from, ica_size_min((size_t)(to - from), sizeof term->written - 1));
+    (void)snprintf(term->written, sizeof term->written, "%.*s", (int)size, from);
+    (void)ica_text_fold(term->written, term->phrase, sizeof term->phrase);
+    term->may_be_start = *to == '*';
 }
 
 static struct ica_query_term term_from_words(const struct words *all, size_t first, size_t n)
@@ -213,7 +234,7 @@ static struct ica_query_term term_from_words(const struct words *all, size_t fir
         .setting = ICA_NO_TERM,
     };
     (void)join(words, n, 0, NULL, term.folded);
-    write_phrase(all, first, first + n, term.phrase);
+    write_phrase(all, first, first + n, &term);
     return term;
 }
 
@@ -274,7 +295,7 @@ static void join_exclusions(struct ica_parsed_query *query, const struct words *
             extends_exclusion(term, &words->marks[firsts[i]], is_in_same_quotation);
         head = term->extends_exclusion ? head : i;
         for (size_t k = head; k <= i && head < i; k++) {
-            write_phrase(words, firsts[head], ends[i], query->terms[k].phrase);
+            write_phrase(words, firsts[head], ends[i], &query->terms[k]);
         }
     }
 }
@@ -317,7 +338,10 @@ static void split(struct ica_parsed_query *out, const struct words *words)
         }
         /* A setting also ends an exclusion, since it brings its own preposition. */
         excludes &= !(is_adjacent && term.is_modifier && n > 1);
-        term.is_excluded = excludes || words->marks[i].is_negated;
+        term.is_excluded = excludes || words->marks[phrase_start(words, i)].is_negated;
+        /* A known word is meant as it is: "plant" does not ask for "plantation". */
+        term.may_be_start |= is_unknown && !term.is_quoted && !term.is_excluded &&
+                             strlen(term.phrase) >= MIN_START_BYTES;
         term.is_alternative = offers_choice && !term.is_excluded && out->n_terms > 0;
         term.is_adjacent = is_adjacent;
         modifiers[out->n_terms] = match.n_words ? match.modifier : ICA_NO_TERM;

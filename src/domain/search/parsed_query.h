@@ -22,9 +22,11 @@ struct ica_query_term {
     const char *typed; /* points into the text */
     size_t typed_size;
     char folded[ICA_MAX_TERM_BYTES];
-    /* What the text in an image must have: the term, or the whole quotation or excluded phrase
-     * that it is in. */
+    /* What the text in an image must have: the term, or the whole amount, code, quotation or
+     * excluded phrase that it is in. `phrase` is folded, and `written` is as typed. */
     char phrase[ICA_MAX_QUERY_PHRASE];
+    char written[ICA_MAX_QUERY_PHRASE];
+    bool may_be_start; /* a longer word in an image matches too */
     bool is_quoted;
     uint32_t entry;   /* ICA_NO_TERM: an unknown word */
     uint32_t setting; /* the term read as a setting ("on the beach"), or ICA_NO_TERM */

@@ -11,7 +11,6 @@
 #include "application/collections/naming/group_states.h"
 #include "base/memory.h"
 #include "domain/description/distinct_texts.h"
-#include "domain/search/folded_text.h"
 
 #define MIN_IMAGES 3
 #define MIN_SHARE  0.7 /* applies to the group's images, and to all with the brand */
@@ -72,11 +71,9 @@ static enum ica_status add_group(void *context, const struct ica_collection_imag
 
 static enum ica_status try_brand(struct branding *self, const char *brand, struct ica_error *err)
 {
-    char folded[ICA_MAX_FOLDED_WORD];
     struct ica_number_list images = {0};
     struct ica_number_list groups = {0}; /* one per image that is not hidden */
-    (void)ica_text_fold(brand, folded, sizeof folded);
-    enum ica_status status = ica_lookup_phrase(self->queries, folded, &images, err);
+    enum ica_status status = ica_lookup_phrase(self->queries, brand, &images, NULL, err);
     if (!status && images.n >= MIN_IMAGES) {
         const struct ica_image_query query = {
             .grouping = self->grouping,

@@ -10,7 +10,7 @@
 #include "application/models/model_set.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/search/folded_text.h"
+#include "domain/search/text_match.h"
 #include "domain/vectors/dot.h"
 
 /* ---- By image ---- */

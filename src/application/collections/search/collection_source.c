@@ -146,15 +146,20 @@ static enum ica_status match_phrases(struct ica_search_source *base,
     struct ica_collection_queries *queries = NULL;
     enum ica_status status = ica_collections_query(self->collections, self->id, &queries, err);
     for (size_t term = 0; term < query->n_terms && !status; term++) {
-        struct ica_number_list images = {0};
-        status = ica_lookup_phrase(queries, query->terms[term].phrase, &images, err);
-        for (size_t i = 0; i < images.n; i++) {
-            size_t row = row_of(self, images.items[i]);
-            if (row != SIZE_MAX) {
-                matches[row].written |= UINT32_C(1) << term;
+        const struct ica_query_term *wanted = &query->terms[term];
+        struct ica_number_list found[2] = {0}; /* whole, and begun */
+        status = ica_lookup_phrase(queries, wanted->written, &found[0],
+                                   wanted->may_be_start ? &found[1] : NULL, err);
+        for (uint32_t is_begun = 0; is_begun < 2; is_begun++) {
+            for (size_t i = 0; i < found[is_begun].n; i++) {
+                size_t row = row_of(self, found[is_begun].items[i]);
+                if (row != SIZE_MAX) {
+                    matches[row].written |= UINT32_C(1) << term;
+                    matches[row].begun |= is_begun << term;
+                }
             }
+            free(found[is_begun].items);
         }
-        free(images.items);
     }
     ica_collection_queries_close(queries);
     return status;

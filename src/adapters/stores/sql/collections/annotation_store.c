@@ -6,6 +6,7 @@
  * databases ignore case and accents exactly as the rest of the search does. */
 #include "adapters/stores/sql/collections/store_parts.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -115,25 +116,52 @@ enum ica_status ica_sql_annotations(const struct ica_database *database, const c
     return status;
 }
 
-/* Folded words have no quotes, so they cannot be taken for the syntax of FTS5. */
-enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
-                                    const char *phrase, ica_visit_number *visit, void *context,
-                                    struct ica_error *err)
+/* Whether the index has the phrase's words as they are. It splits "1,043" in two, and has a whole
+ * run of Chinese characters as one word. */
+static bool is_indexed(const char *phrase)
 {
-    const char *sql = ica_database_choose(
-        database,
-        "SELECT number FROM word_index CROSS JOIN images ON images.id = word_index.rowid"
-        " WHERE word_index MATCH '\"' || ?3 || '\"' AND collection = ?1",
-        "SELECT number FROM annotations JOIN images ON images.id = image WHERE collection = ?1"
-        " AND words <> '' AND to_tsvector('simple', words) @@ phraseto_tsquery('simple', ?3)");
+    for (struct ica_text_word word; ica_text_next_word(&phrase, &word);) {
+        if (isdigit((unsigned char)*word.folded) || ica_text_is_unspaced(word.folded)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+#define SELECT_TEXTS "SELECT number, text FROM annotations JOIN images ON images.id = image"
+#define OF_TEXTS     " WHERE collection = ?1 AND words <> '' AND "
+
+/* Folded words have no punctuation, so they cannot be taken for the syntax of a pattern. */
+enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
+                                    const char *phrase, bool may_be_start, ica_visit_text *visit,
+                                    void *context, struct ica_error *err)
+{
+    const char *sql =
+        is_indexed(phrase)
+            ? ica_database_choose(
+                  database,
+                  "SELECT number, text FROM word_index"
+                  " CROSS JOIN images ON images.id = word_index.rowid"
+                  " CROSS JOIN annotations a ON a.image = images.id AND a.words <> ''"
+                  " WHERE collection = ?1 AND word_index MATCH '\"' || ?3 || '\"' || ?4",
+                  SELECT_TEXTS OF_TEXTS
+                  "to_tsvector('simple', words) @@"
+                  " to_tsquery('simple', replace(?3, ' ', ' <-> ') || replace(?4, '*', ':*'))")
+            : SELECT_TEXTS OF_TEXTS
+            "replace(words, ' ', '') LIKE '%' || replace(?3, ' ', '') || '%'";
     struct ica_statement *statement = NULL;
     enum ica_status status = prepare(database, sql, id, ICA_TEXT_ANALYSER, &statement, err);
     if (!status) {
         ica_bind_text(statement, 3, phrase);
+        ica_bind_text(statement, 4, may_be_start ? "*" : "");
+        ica_statement_stream(statement);
     }
     for (bool has_row = true; has_row && !status;) {
         status = ica_database_step(database, statement, &has_row, err);
-        status = status || !has_row ? status : visit(context, ica_column_int64(statement, 0), err);
+        if (!status && has_row) {
+            status =
+                visit(context, ica_column_int64(statement, 0), ica_row_text(statement, 1), err);
+        }
     }
     ica_statement_free(statement);
     return status;
@@ -273,8 +301,8 @@ static enum ica_status set_state(struct ica_annotation_store *self, struct ica_a
  */
 static char *fold_words(const struct ica_analyser *analyser, const char *text)
 {
-    /* Folding puts a space between letters and digits. */
-    size_t size = strcmp(analyser->name, ICA_TEXT_ANALYSER) == 0 ? 2 * strlen(text) + 1 : 1;
+    /* Folding adds spaces, and makes three letters of a Korean syllable. */
+    size_t size = strcmp(analyser->name, ICA_TEXT_ANALYSER) == 0 ? 4 * strlen(text) + 1 : 1;
     char *words = malloc(size);
     if (words) {
         (void)ica_text_fold(text, words, size);

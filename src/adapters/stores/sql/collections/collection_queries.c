@@ -182,9 +182,11 @@ static enum ica_status annotations(struct ica_collection_queries *self,
 }
 
 static enum ica_status find_phrase(struct ica_collection_queries *self, const char *phrase,
-                                   ica_visit_number *visit, void *context, struct ica_error *err)
+                                   bool may_be_start, ica_visit_text *visit, void *context,
+                                   struct ica_error *err)
 {
-    return ica_sql_find_phrase(database_of(self), id_of(self), phrase, visit, context, err);
+    return ica_sql_find_phrase(database_of(self), id_of(self), phrase, may_be_start, visit, context,
+                               err);
 }
 
 /* ---- Groupings and groups -------------------------------------------------------------------- */

@@ -82,8 +82,8 @@ enum ica_status ica_sql_annotations(const struct ica_database *database, const c
                                     ica_visit_stored_annotation *visit, void *context,
                                     struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_sql_find_phrase(const struct ica_database *database, const char *id,
-                                    const char *phrase, ica_visit_number *visit, void *context,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+                                    const char *phrase, bool may_be_start, ica_visit_text *visit,
+                                    void *context, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- An image query as SQL (image_filter.c) ---- */
 
