@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The text in images, with the real Tesseract. tools/fixtures/draw_texts.sh has the words of the images."""
 import json
+import os
 import pathlib
 import re
 import subprocess
@@ -18,6 +19,11 @@ from collection_server import (
 
 TEXTS = pathlib.Path(support.HERE, "..", "data", "text")
 BALLOON = next(content for name, content in support.samples() if name.startswith("balloon"))
+
+
+def table(text):
+    """What Tesseract writes for lines that are separated by bars."""
+    return "".join("4\n" + "".join(f"5\t95\t{word}\n" for word in line.split()) for line in text.split("|"))
 
 
 class ImageText(CollectionTest):
@@ -69,7 +75,9 @@ class ImageText(CollectionTest):
         self.assertEqual(self.server.get(self.url + "/search?text=zumbrota")["unknown_words"], [])
         for text, wanted in {"refunds opening": {"receipt", "note"}, '"no refunds"': {"receipt"}, '"refunds no"': set(),
                              'refunds -"after opening"': {"note"}, "refunds without Zumbrota": {"receipt"},
-                             "refunds' OR words:* & !(NEAR \"": {"receipt", "note"}, "refund*": set()}.items():
+                             "refunds' OR words:* & !(NEAR \"": {"receipt", "note"}, "refund*": {"receipt", "note"},
+                             "zumbro": {"note"}, "zumb": set(), "zu*": {"note"}, '"zumbro"': set(), "refunds -zumbro": {"receipt", "note"},
+                             "refunds -zumbro*": {"receipt"}, "2.49": {"receipt"}, "49.2": set(), "refunds -2,49": {"note"}}.items():
             with self.subTest(text):
                 self.assertEqual(self.written(text, weaker="true"), wanted)
 
@@ -91,6 +99,29 @@ class ImageText(CollectionTest):
 
         self.assertEqual(self.switch("off").json, {"mode": "off", "available": True, "done": 0, "total": 0})
         self.assertEqual((self.lines("long"), self.written("quokka")), ([], set()))
+
+    def test_stored_text_is_found_by_amounts_starts_and_parts(self):
+        """A stand-in for Tesseract tells the images apart by their heights, so no language pack is needed."""
+        texts = {"a": "Laptop 1,043.00|Batteries 9.99|Booking QX482913|Reimbursement|東京駅前郵便局|領 収 書",
+                 "b": "Coffee 9.50|Butter 2.99|Reimburs|Closed at 10:43", "c": "Kettle 99.9|Total 1 043,00|서울특별시 중구"}
+        self.add("note-a", "receipt-b", "long-c")
+        tools = self.folder / "tools"
+        tools.mkdir()
+        cases = "".join(f"if (height == {height}) puts({json.dumps(table(text), ensure_ascii=False)}); else "
+                        for height, text in zip((180, 220, 9000), texts.values(), strict=True))
+        source = ('#include <stdio.h>\nint main(int n, char **arguments) { int height = 0; if (n > 2 && scanf("P6 %*d %d", &height))'
+                  f' while (getchar() != EOF) {{}} {cases} puts("Languages:\\njpn"); }}')
+        subprocess.run(["cc", "-x", "c", "-o", tools / "tesseract", "-"], input=source.encode(), check=True)
+        self.start("--default-text", "all",
+                   environment={"PATH": f"{tools}:{os.environ['PATH']}", "ICA_KEYS": str(self.folder / "keys.json")})
+        self.open()
+        self.wait()
+        for text, wanted in {"9.99": "a", "9,99": "a", "99": "c", "9.5": "b", "1043": "ac", "1.043,00": "ac",
+                             "QX4829": "a", "QX482914": "", "駅前": "a", "郵便局": "a", "領収書": "a", "前駅": "", "특별": "c"}.items():
+            with self.subTest(text):
+                self.assertEqual({name[-1] for name in self.written(text, weaker="true")}, set(wanted))
+        self.assertEqual(self.search("reimburs")[:2], [("receipt-b", "Reimburs"), ("note-a", "Reimbursement")])
+        self.assertEqual(self.search("郵便")[0], ("note-a", "東京駅前郵便局"))
 
     def test_all_reads_what_auto_has_skipped(self):
         """Without tags, which the small model does not give, only its format and name speak for an image."""

@@ -15,7 +15,8 @@ static size_t count_group(const char *text)
 }
 
 /* Read the next term. Groups of three digits are thousands and others are cents, whatever their
- * separator, so "1,043.50" and "1.043,50" both become "1043.50". A date keeps its year apart. */
+ * separator, so "1,043.50" and "1.043,50" both become "1043.50". Nothing follows cents, so
+ * "12.05.2021" is three terms. */
 static bool next_term(const char **text, struct ica_text_word *out)
 {
     if (!ica_text_next_short_word(text, out)) {
@@ -25,7 +26,8 @@ static bool next_term(const char **text, struct ica_text_word *out)
     bool takes_thousands = length <= 3 && *out->folded != '0';
     for (size_t n; length > 0 && (n = count_group(*text)) > 0 && n <= 3; *text += 1 + n) {
         bool is_thousands = n == 3 && takes_thousands;
-        if (strchr(out->folded, '.') || length + n + 1 >= sizeof out->folded) {
+        if ((!is_thousands && count_group(*text + 1 + n) > 0) ||
+            length + n + 1 >= sizeof out->folded) {
             break;
         }
         length += (size_t)snprintf(out->folded + length, sizeof out->folded - length, "%s%.*s",
