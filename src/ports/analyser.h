@@ -10,16 +10,21 @@
 
 #define ICA_FACES           "faces"
 #define ICA_TEXT_ANALYSER   "text" /* gives one annotation: the lines, each ended by a line feed */
-#define ICA_MAX_ANNOTATIONS 256    /* per image and analyser */
+#define ICA_MAX_ANALYSERS   2
+#define ICA_MAX_ANNOTATIONS 256 /* per image and analyser */
 
 typedef enum ica_status ica_visit_annotation(void *context, const struct ica_annotation *annotation,
                                              struct ica_error *err);
+
+/* When an analyser runs in a collection, and what follows it. The application defines this. */
+struct ica_analysis_plan;
 
 struct ica_analyser {
     const char *name;
     const char *version; /* stored with its annotations */
     uint32_t side;       /* it needs no more pixels than this along the longer side */
     bool skips_videos;   /* else it gets each of their frames */
+    const struct ica_analysis_plan *plan;
 
     /* Whether the image is worth the time, if the analysis is selective. NULL if it never is. */
     bool (*is_promising)(const struct ica_collection_image *image);

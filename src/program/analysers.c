@@ -6,8 +6,20 @@
 #include "adapters/analysers/tesseract/tesseract_analyser.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/analysers/face_finder.h"
+#include "application/collections/analysis/analysis.h"
+#include "application/collections/analysis/collection_people.h"
+#include "application/collections/naming/brand_names.h"
 #include "application/models/pull_model.h"
 #include "program/program.h"
+
+/* Faces come first, because a user has asked for them. Text is on by default, and slow. */
+static const struct ica_analysis_plan face_plan = {
+    .goes_first = true, .has_clusters = true, .close = ica_collection_people_update};
+static const struct ica_analysis_plan text_plan = {
+    .is_default = true,
+    .modes = (const struct ica_choice[]){ICA_TEXT_MODES, {0}},
+    .close = ica_brand_names_add,
+    .withdraw = ica_brand_names_remove};
 
 struct face_analyser {
     struct ica_analyser base;
@@ -142,6 +154,7 @@ enum ica_status ica_program_open_analysers(struct program *program,
         .base = {.name = ICA_FACES,
                  .version = "1",
                  .side = ICA_FACE_IMAGE_SIDE,
+                 .plan = &face_plan,
                  .prepare = prepare,
                  .analyse = analyse,
                  .destroy = destroy},
@@ -152,5 +165,5 @@ enum ica_status ica_program_open_analysers(struct program *program,
     (void)pthread_mutex_init(&self->loading, NULL);
     (void)pthread_mutex_init(&self->pulling, NULL);
     program->analysers[0] = &self->base;
-    return ica_tesseract_analyser_open(&program->analysers[1], err);
+    return ica_tesseract_analyser_open(&program->analysers[1], &text_plan, err);
 }

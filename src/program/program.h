@@ -50,7 +50,7 @@ struct program {
     struct ica_second_embedder *siglip;                       /* NULL unless it is installed */
     struct ica_feature_cache *features;                       /* NULL: embeddings are not cached */
     struct ica_describer *describers[ICA_MAX_DESCRIBERS + 1]; /* NULL after the last */
-    struct ica_analyser *analysers[3];                        /* NULL after the last */
+    struct ica_analyser *analysers[ICA_MAX_ANALYSERS + 1];    /* NULL after the last */
     struct ica_image_index *index;
     struct ica_image_folder *library_folder;
     struct ica_library *library;          /* the server's indexed folder, or NULL */

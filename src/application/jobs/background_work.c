@@ -2,12 +2,7 @@
 /* The work that a job runner does besides jobs: analyses, embedding and vector indexing. */
 #include "application/jobs/runner_parts.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 #include "application/collections/analysis/analysis.h"
-#include "application/collections/analysis/collection_people.h"
-#include "application/collections/naming/brand_names.h"
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/second_embedding.h"
 #include "base/deadline.h"
@@ -15,9 +10,9 @@
 #include "base/memory.h"
 #include "ports/vector_index.h"
 
-#define IMAGES_PER_WORKER   4 /* sets the batch size, and so how long a new job waits */
-#define PAUSE_S             60
-#define GROUPING_INTERVAL_S 60
+#define IMAGES_PER_WORKER  4 /* sets the batch size, and so how long a new job waits */
+#define PAUSE_S            60
+#define CLOSING_INTERVAL_S 60
 
 static bool should_continue(void *stop, const char *stage, size_t done, size_t total)
 {
@@ -33,7 +28,7 @@ struct task {
     struct ica_analyser *analyser;
     struct ica_model model;
     const struct ica_monitor *monitor;
-    double *resume_s;
+    struct ica_background_times *times;
 };
 
 static enum ica_status run_batch(const struct task *task, const struct ica_queue_batch *batch,
@@ -64,34 +59,31 @@ static enum ica_status run_batch(const struct task *task, const struct ica_queue
     return status == ICA_ECONFLICT && !finished ? ICA_OK : status;
 }
 
-/* Faces are grouped when none is left to analyse, and now and then during a long pass. */
-static enum ica_status group_faces(const struct task *task, bool is_analysing,
-                                   struct ica_error *err)
+/* Run the analyser's closing step if it is due after `batch`. Clusters are made when no image is
+ * left, which also catches up after a crash, and now and then during a long pass. */
+static enum ica_status close_if_due(const struct task *task, const struct ica_queue_batch *batch,
+                                    struct ica_error *err)
 {
-    struct ica_background_pass *pass = task->pass;
-    struct ica_annotation_store *store =
-        ica_collections_config(pass->collections)->store->annotations;
-    char id[ICA_COLLECTION_ID_SIZE] = "";
-    if (is_analysing && ica_now_s() < pass->grouped_s + GROUPING_INTERVAL_S) {
-        return ICA_OK;
-    }
-    enum ica_status status = store->ops->find_ungrouped(store, task->analyser, id, err);
-    status = status || !*id
-                 ? status
-                 : ica_collection_people_update(pass->collections, id, task->monitor, err);
-    pass->grouped_s = ica_now_s();
-    return status;
-}
-
-/* Brands are looked for once all the text is known, because other groups must lack them. */
-static enum ica_status name_brands(const struct task *task, const char *id, struct ica_error *err)
-{
+    const struct ica_analysis_plan *plan = task->analyser->plan;
     struct ica_collections *collections = task->pass->collections;
-    struct ica_embedding_queue *queue = ica_collections_config(collections)->store->queue;
-    struct ica_queue_progress progress;
-    enum ica_status status = queue->ops->progress(queue, &task->model, id, &progress, err);
-    return status || progress.done < progress.total ? status
-                                                    : ica_brand_names_add(collections, id, err);
+    struct ica_annotation_store *store = ica_collections_config(collections)->store->annotations;
+    char ungrouped[ICA_COLLECTION_ID_SIZE] = "";
+    const char *id = ungrouped;
+    enum ica_status status = ICA_OK;
+    if (plan->has_clusters) {
+        if (batch->n > 0 && ica_now_s() < task->times->closed_s + CLOSING_INTERVAL_S) {
+            return ICA_OK;
+        }
+        status = store->ops->find_ungrouped(store, task->analyser, ungrouped, err);
+    } else if (batch->n > 0) {
+        struct ica_queue_progress progress = {0};
+        status =
+            ica_analysis_progress(collections, batch->collection, task->analyser, &progress, err);
+        id = progress.done < progress.total ? "" : batch->collection;
+    }
+    status = status || !*id ? status : plan->close(collections, id, task->monitor, err);
+    task->times->closed_s = ica_now_s();
+    return status;
 }
 
 /* A folder that cannot be opened holds up its own collection only. */
@@ -103,7 +95,7 @@ static void back_off(const struct task *task, const struct ica_queue_batch *batc
     if (batch->n == 0 || error->status == ICA_EMODEL ||
         (task->analyser && error->status == ICA_EUNAVAILABLE) ||
         queue->ops->pause(queue, &task->model, batch->collection, PAUSE_S * 1000, NULL)) {
-        *task->resume_s = ica_now_s() + PAUSE_S;
+        task->times->resume_s = ica_now_s() + PAUSE_S;
     }
     /* Analysers are asked for work also where none is on; job runners report a failing store. */
     if (!pass->has_warned && (!task->analyser || batch->n > 0 || error->status == ICA_ECORRUPT)) {
@@ -119,7 +111,7 @@ static bool work_on(const struct task *task)
     struct ica_background_pass *pass = task->pass;
     const struct ica_collections_config *config = ica_collections_config(pass->collections);
     struct ica_embedding_queue *queue = config->store->queue;
-    if (ica_now_s() < *task->resume_s) {
+    if (ica_now_s() < task->times->resume_s) {
         return false;
     }
     struct ica_error error = {0};
@@ -129,11 +121,7 @@ static bool work_on(const struct task *task)
     enum ica_status status =
         queue->ops->take(queue, &task->model, limit, pass->lease_ms, &batch, &error);
     status = status || batch.n == 0 ? status : run_batch(task, &batch, &error);
-    if (!status && task->analyser && strcmp(task->analyser->name, ICA_FACES) == 0) {
-        status = group_faces(task, batch.n > 0, &error);
-    } else if (!status && task->analyser && batch.n > 0) {
-        status = name_brands(task, batch.collection, &error);
-    }
+    status = status || !task->analyser ? status : close_if_due(task, &batch, &error);
     pass->is_urgent = batch.is_promoted;
     if (status && status != ICA_ECANCELLED) {
         back_off(task, &batch, &error);
@@ -143,20 +131,22 @@ static bool work_on(const struct task *task)
     return batch.n > 0;
 }
 
-static bool analyse(struct task task, const char *name, double *resume_s)
+/* Give a turn to each analyser that goes first, or to each other. False if none had work. */
+static bool analyse(struct task task, bool goes_first)
 {
-    task.analyser =
-        ica_engine_analyser(ica_collections_config(task.pass->collections)->engine, name);
-    if (!task.analyser) {
-        return false;
+    struct ica_analyser *const *all =
+        ica_collections_config(task.pass->collections)->engine->analysers;
+    bool has_worked = false;
+    for (size_t i = 0; all && all[i]; i++) {
+        task.analyser = all[i];
+        task.model = ica_analyser_model(all[i]);
+        task.times = &task.pass->analysers[i];
+        has_worked |= all[i]->plan->goes_first == goes_first && work_on(&task);
     }
-    task.model = ica_analyser_model(task.analyser);
-    task.resume_s = resume_s;
-    return work_on(&task);
+    return has_worked;
 }
 
-/* Faces come first, because a user has asked for them. Text, which is on by default and slow, takes
- * turns with embedding, unless a search waits for that. */
+/* Analysers that do not go first take turns with embedding, unless a search waits for that. */
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop)
 {
@@ -167,8 +157,8 @@ enum ica_background_step ica_background_pass_step(struct ica_background_pass *pa
     if (!executor->ops->is_idle(executor)) {
         return ICA_BACKGROUND_YIELDED;
     }
-    struct task task = {.pass = pass, .monitor = &monitor, .resume_s = &pass->resume_s[1]};
-    if (analyse(task, ICA_FACES, &pass->resume_s[0])) {
+    struct task task = {.pass = pass, .monitor = &monitor, .times = &pass->embedding};
+    if (analyse(task, true)) {
         return ICA_BACKGROUND_WORKED;
     }
     bool has_worked = false;
@@ -177,7 +167,7 @@ enum ica_background_step ica_background_pass_step(struct ica_background_pass *pa
         has_worked = work_on(&task);
     }
     if (!(has_worked && pass->is_urgent) && !atomic_load(stop)) {
-        has_worked |= analyse(task, ICA_TEXT_ANALYSER, &pass->resume_s[2]);
+        has_worked |= analyse(task, false);
     }
     return has_worked ? ICA_BACKGROUND_WORKED : ICA_BACKGROUND_NOTHING;
 }

@@ -28,10 +28,12 @@ bool ica_job_owner_is_gone(const char *name);
 struct ica_background_pass {
     struct ica_collections *collections; /* borrowed */
     unsigned lease_ms;
-    double resume_s[3]; /* when faces, embedding and text resume after a failure; initially 0 */
-    bool is_urgent;     /* a search waits for the batch that was embedded last */
-    double grouped_s;   /* when faces were last grouped; initially 0 */
-    bool has_warned;    /* a failure was logged since the last success */
+    struct ica_background_times {
+        double resume_s;                       /* when the work resumes after a failure */
+        double closed_s;                       /* when the closing step last ran */
+    } embedding, analysers[ICA_MAX_ANALYSERS]; /* initially 0 */
+    bool is_urgent;  /* a search waits for the batch that was embedded last */
+    bool has_warned; /* a failure was logged since the last success */
 };
 
 enum ica_background_step {

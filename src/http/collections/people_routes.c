@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Routes for the people of a collection and their faces. No route returns a face's vector. */
-#include "application/collections/analysis/analysis.h"
 #include "application/collections/analysis/collection_people.h"
 #include "base/memory.h"
-#include "http/collections/collection_request.h"
-#include "http/replies/failure.h"
+#include "http/collections/analysis_switch.h"
 #include "http/replies/json_reply.h"
-#include "http/request/body_members.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
 #include "http/request/validators.h"
@@ -51,41 +48,14 @@ static json_t *people_json(const struct ica_people *people, bool with_hidden,
                      (json_int_t)progress.failed, "people", list);
 }
 
-/* Read the state and the progress before the people, which must not be older. False if the request
- * is refused. */
-static bool read_state(struct ica_http_request *request, enum ica_analysis_state *state,
-                       struct ica_queue_progress *progress)
-{
-    struct ica_error error = {0};
-    struct ica_collection_queries *queries = ica_http_open_people(request);
-    if (!queries) {
-        return false;
-    }
-    const struct ica_collections_config *config =
-        ica_collections_config(request->service->config.collections);
-    const struct ica_analyser *analyser = ica_engine_analyser(config->engine, ICA_FACES);
-    enum ica_status status = queries->ops->analysis_state(queries, ICA_FACES, state, &error);
-    ica_collection_queries_close(queries);
-    if (!status && *state && analyser && progress) {
-        const struct ica_model model = ica_analyser_model(analyser);
-        struct ica_embedding_queue *queue = config->store->queue;
-        status = queue->ops->progress(queue, &model, ica_http_path_part(&request->parts, "id"),
-                                      progress, &error);
-    }
-    if (status) {
-        ica_http_refuse_failure(request, &error);
-    }
-    return !status;
-}
-
+/* The state and the progress are read before the people, which must not be older. */
 enum MHD_Result ica_http_people_reply(struct ica_http_request *request)
 {
     int with_hidden = false;
-    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
-    struct ica_queue_progress progress = {0};
+    struct ica_http_analysis faces = {0};
     struct ica_collection_queries *queries =
         ica_http_parameters_read(request, &ica_http_hidden_option, 1, &with_hidden) &&
-                read_state(request, &state, &progress)
+                ica_http_analysis_read(request, ica_http_open_people(request), ICA_FACES, &faces)
             ? ica_http_open_people(request)
             : NULL;
     if (!queries) {
@@ -94,37 +64,15 @@ enum MHD_Result ica_http_people_reply(struct ica_http_request *request)
     struct ica_people people = {0};
     struct ica_error error = {0};
     enum ica_status status = ica_collection_people_load(queries, false, &people, &error);
-    json_t *answer = people_json(&people, with_hidden, state, progress);
+    json_t *answer = people_json(&people, with_hidden, faces.state, faces.progress);
     ica_people_clear(&people);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }
 
 enum MHD_Result ica_http_people_switch_reply(struct ica_http_request *request)
 {
-    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
-    if (!read_state(request, &state, NULL)) {
-        return ica_http_reply_problem(request);
-    }
-    struct ica_http_members members = ica_http_members_of(request);
-    bool is_on = state != ICA_ANALYSIS_OFF;
-    bool is_shared = state == ICA_ANALYSIS_SHARED;
-    (void)ica_http_member_flag(&members, "enabled", &is_on);
-    (void)ica_http_member_flag(&members, "shared", &is_shared);
-    if (!ica_http_members_end(&members)) {
-        return ica_http_reply_problem(request);
-    }
-    const struct ica_monitor monitor = ica_http_client_monitor(request);
-    struct ica_error error = {0};
-    state = !is_on ? ICA_ANALYSIS_OFF : is_shared ? ICA_ANALYSIS_SHARED : ICA_ANALYSIS_PRIVATE;
-    enum ica_status status = ica_analysis_switch(
-        request->service->config.collections, ica_http_path_part(&request->parts, "id"), ICA_FACES,
-        state, request->caller.rights >= ICA_RIGHTS_ADMIN, &monitor, &error);
-    if (status == ICA_EUNAVAILABLE) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, error.text);
-        return ica_http_reply_problem(request);
-    }
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : ica_http_people_reply(request);
+    return ica_http_analysis_switch_reply(request, ica_http_open_people(request), ICA_FACES,
+                                          ica_http_people_reply);
 }
 
 /* ---- GET /v1/collections/{id}/people/questions ---- */

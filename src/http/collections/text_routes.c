@@ -2,74 +2,37 @@
 /* Routes for the text in the images of a collection. */
 #include <string.h>
 
-#include "application/collections/analysis/analysis.h"
 #include "exports/file_gate.h"
-#include "http/collections/collection_request.h"
+#include "http/collections/analysis_switch.h"
 #include "http/replies/json_reply.h"
-#include "http/request/body_members.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
-
-static const struct ica_choice modes[] = {ICA_TEXT_MODES, {0}};
 
 /* ---- GET and PATCH /v1/collections/{id}/text ---- */
 
 enum MHD_Result ica_http_text_reply(struct ica_http_request *request)
 {
-    struct ica_collection_queries *queries = ica_http_open_queries(request);
-    if (!queries) {
+    struct ica_http_analysis text;
+    if (!ica_http_analysis_read(request, ica_http_open_queries(request), ICA_TEXT_ANALYSER,
+                                &text)) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collections_config *config =
-        ica_collections_config(request->service->config.collections);
-    struct ica_analyser *analyser = ica_engine_analyser(config->engine, ICA_TEXT_ANALYSER);
-    struct ica_error error = {0};
-    struct ica_queue_progress progress = {0};
-    enum ica_analysis_state state = ICA_ANALYSIS_OFF;
-    enum ica_status status =
-        queries->ops->analysis_state(queries, ICA_TEXT_ANALYSER, &state, &error);
-    ica_collection_queries_close(queries);
-    if (!status && state && analyser) {
-        const struct ica_model model = ica_analyser_model(analyser);
-        struct ica_embedding_queue *queue = config->store->queue;
-        status = queue->ops->progress(queue, &model, ica_http_path_part(&request->parts, "id"),
-                                      &progress, &error);
-    }
-    const struct ica_choice *mode = modes;
-    while (mode->name && mode->value != (int)state) {
+    const struct ica_choice *mode = text.analyser->plan->modes;
+    while (mode->name && mode->value != (int)text.state) {
         mode++;
     }
-    bool is_available = analyser && !analyser->prepare(analyser, false, NULL, NULL);
+    bool is_available = !text.analyser->prepare(text.analyser, false, NULL, NULL);
     json_t *answer =
         json_pack("{s:s, s:b, s:I, s:I}", "mode", mode->name, "available", (int)is_available,
-                  "done", (json_int_t)progress.done, "total", (json_int_t)progress.total);
-    return ica_http_reply_queried(request, NULL, answer, status, &error);
+                  "done", (json_int_t)text.progress.done, "total", (json_int_t)text.progress.total);
+    return ica_http_reply_queried(request, NULL, answer, ICA_OK, NULL);
 }
 
 enum MHD_Result ica_http_text_switch_reply(struct ica_http_request *request)
 {
-    struct ica_collection collection;
-    int mode = ICA_ANALYSIS_OFF;
-    if (!ica_http_find_collection(request, &collection)) {
-        return ica_http_reply_problem(request);
-    }
-    struct ica_http_members members = ica_http_members_of(request);
-    ica_http_members_require(&members, "mode");
-    (void)ica_http_member_word(&members, "mode", modes, &mode);
-    if (!ica_http_members_end(&members)) {
-        return ica_http_reply_problem(request);
-    }
-    struct ica_error error = {0};
-    enum ica_status status =
-        ica_analysis_switch(request->service->config.collections, collection.id, ICA_TEXT_ANALYSER,
-                            (enum ica_analysis_state)mode, false, NULL, &error);
-    if (status == ICA_EUNAVAILABLE) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, error.text);
-        return ica_http_reply_problem(request);
-    }
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : ica_http_text_reply(request);
+    return ica_http_analysis_switch_reply(request, ica_http_open_queries(request),
+                                          ICA_TEXT_ANALYSER, ica_http_text_reply);
 }
 
 /* ---- GET /v1/collections/{id}/images/{image}/text ---- */

@@ -59,7 +59,7 @@ static enum ica_status read_word(const char *path, struct ica_error *err)
     struct ica_analyser *analyser = NULL;
     struct ica_pixels pixels = {0};
     enum ica_status status = load_word(path, &pixels, err);
-    status = status ? status : ica_tesseract_analyser_open(&analyser, err);
+    status = status ? status : ica_tesseract_analyser_open(&analyser, NULL, err);
     if (!status) {
         status = analyser->prepare(analyser, false, NULL, err);
         status = status ? status : analyser->analyse(analyser, &pixels, expect_word, NULL, err);

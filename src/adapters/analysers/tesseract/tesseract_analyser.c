@@ -213,7 +213,9 @@ static void destroy(struct ica_analyser *base)
     free(base);
 }
 
-enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out, struct ica_error *err)
+enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out,
+                                            const struct ica_analysis_plan *plan,
+                                            struct ica_error *err)
 {
     struct tesseract *self = malloc(sizeof *self);
     if (!self) {
@@ -223,6 +225,7 @@ enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out, struct ic
                                         .version = "1",
                                         .side = SIDE,
                                         .skips_videos = true,
+                                        .plan = plan,
                                         .is_promising = is_promising,
                                         .prepare = prepare,
                                         .analyse = analyse,

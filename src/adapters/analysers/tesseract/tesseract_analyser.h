@@ -11,6 +11,7 @@
 
 /* Succeeds also without Tesseract, which `prepare` looks for. ICA_ENOMEM. */
 enum ica_status ica_tesseract_analyser_open(struct ica_analyser **out,
+                                            const struct ica_analysis_plan *plan,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

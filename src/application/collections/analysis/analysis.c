@@ -3,11 +3,8 @@
 #include "application/collections/analysis/analysis.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
-#include "application/collections/naming/brand_names.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/box.h"
@@ -28,11 +25,20 @@ enum ica_status ica_analysis_switch(struct ica_collections *collections, const c
         return ica_error_set(err, ICA_EUNAVAILABLE, "This program cannot analyse %s.", name);
     }
     enum ica_status status = state ? analyser->prepare(analyser, downloads, monitor, err) : ICA_OK;
-    if (!status && !state && strcmp(name, ICA_TEXT_ANALYSER) == 0) {
-        status = ica_brand_names_remove(collections, id, err);
+    if (!status && !state && analyser->plan->withdraw) {
+        status = analyser->plan->withdraw(collections, id, err);
     }
     return status ? status
                   : store->ops->set_state(store, (struct ica_analysis){id, analyser}, state, err);
+}
+
+enum ica_status ica_analysis_progress(struct ica_collections *collections, const char *id,
+                                      const struct ica_analyser *analyser,
+                                      struct ica_queue_progress *out, struct ica_error *err)
+{
+    struct ica_embedding_queue *queue = ica_collections_config(collections)->store->queue;
+    const struct ica_model model = ica_analyser_model(analyser);
+    return queue->ops->progress(queue, &model, id, out, err);
 }
 
 struct batch {
@@ -277,14 +283,12 @@ enum ica_status ica_analyses_complete(struct ica_collections *collections, const
     for (; analyser && *analyser && !status; analyser++) {
         struct ica_error failure = {0};
         status = complete(collections, id, *analyser, monitor, &failure);
-        /* A server may have turned text on by default, on a machine that has Tesseract. */
-        if (status == ICA_EUNAVAILABLE && strcmp((*analyser)->name, ICA_TEXT_ANALYSER) == 0) {
+        if (status == ICA_EUNAVAILABLE && (*analyser)->plan->is_default) {
             ica_log(ICA_LOG_WARNING, "collections", "%s", failure.text);
-            status = ICA_OK;
         } else if (status) {
             return ica_error_set(err, status, "%s", failure.text);
         }
+        status = (*analyser)->plan->close(collections, id, monitor, err);
     }
-    status = status ? status : ica_brand_names_add(collections, id, err);
-    return status ? status : ica_collection_people_update(collections, id, monitor, err);
+    return status;
 }

@@ -180,8 +180,9 @@ static enum ica_status update(struct ica_collections *collections, const char *i
 }
 
 enum ica_status ica_brand_names_add(struct ica_collections *collections, const char *id,
-                                    struct ica_error *err)
+                                    const struct ica_monitor *monitor, struct ica_error *err)
 {
+    (void)monitor;
     return update(collections, id, false, err);
 }
 

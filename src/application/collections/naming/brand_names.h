@@ -6,7 +6,9 @@
 
 #include "application/collections/collections.h"
 
+/* Call this once all the text is known, because other groups must lack a brand. */
 enum ica_status ica_brand_names_add(struct ica_collections *collections, const char *id,
+                                    const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
 enum ica_status ica_brand_names_remove(struct ica_collections *collections, const char *id,

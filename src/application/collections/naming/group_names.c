@@ -512,8 +512,9 @@ static enum ica_status run(struct pass *pass, struct ica_error *err)
     }
     free(groupings.items);
     /* An edit should not wait for this, so its groups get their brands at the next update. */
-    return status || pass->before.n > 0 ? status
-                                        : ica_brand_names_add(pass->collections, pass->id, err);
+    return status || pass->before.n > 0
+               ? status
+               : ica_brand_names_add(pass->collections, pass->id, NULL, err);
 }
 
 enum ica_status ica_group_names_refresh(struct ica_collections *collections, const char *id,
