@@ -49,8 +49,11 @@ static enum ica_status measure(const struct ica_engine *engine, const char *path
         double begin = now_ms();
         status = ica_decoder_decode(engine->decoder, &request, &decoded, err);
         double middle = now_ms();
-        status =
-            status ? status : analyser->analyse(analyser, &decoded.thumbnail, count, &n_faces, err);
+        status = status
+                     ? status
+                     : analyser->analyse(analyser,
+                                         &(struct ica_analyser_input){.pixels = &decoded.thumbnail},
+                                         count, &n_faces, err);
         decode_ms = fmin(decode_ms, middle - begin);
         analyse_ms = fmin(analyse_ms, now_ms() - middle);
         ica_decoded_clear(&decoded);

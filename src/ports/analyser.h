@@ -16,13 +16,22 @@
 typedef enum ica_status ica_visit_annotation(void *context, const struct ica_annotation *annotation,
                                              struct ica_error *err);
 
+struct ica_analyser_input {
+    const struct ica_pixels *pixels; /* sRGB, as the image is shown */
+    /* Fill the empty `out` with the same picture, of up to `side` <= ICA_MAX_PICTURE_SIDE pixels.
+     * This decodes the file again. NULL if there is no larger picture. */
+    enum ica_status (*enlarge)(void *context, uint32_t side, struct ica_pixels *out,
+                               struct ica_error *err);
+    void *context;
+};
+
 /* When an analyser runs in a collection, and what follows it. The application defines this. */
 struct ica_analysis_plan;
 
 struct ica_analyser {
     const char *name;
     const char *version; /* stored with its annotations */
-    uint32_t side;       /* it needs no more pixels than this along the longer side */
+    uint32_t side;       /* the longer side of the picture that it gets, at most */
     bool skips_videos;   /* else it gets each of their frames */
     const struct ica_analysis_plan *plan;
 
@@ -34,9 +43,9 @@ struct ica_analyser {
     enum ica_status (*prepare)(struct ica_analyser *self, bool downloads,
                                const struct ica_monitor *monitor, struct ica_error *err);
 
-    /* Visit the annotations of upright sRGB `pixels`, after `prepare` has succeeded. Fails with
-     * ICA_EMODEL, ICA_ENOMEM, like ica_tool_run(), or like `visit`. */
-    enum ica_status (*analyse)(struct ica_analyser *self, const struct ica_pixels *pixels,
+    /* Visit the annotations of an image, after `prepare` has succeeded. Fails with
+     * ICA_EMODEL, ICA_ENOMEM, like ica_tool_run(), or like `enlarge` and `visit`. */
+    enum ica_status (*analyse)(struct ica_analyser *self, const struct ica_analyser_input *input,
                                ica_visit_annotation *visit, void *context, struct ica_error *err);
 
     /* Releases everything, `self` included. */

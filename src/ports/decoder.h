@@ -17,7 +17,8 @@
 #include "domain/image/resize.h"
 #include "domain/quality/quality.h"
 
-#define ICA_MAX_THUMBNAIL_SIDE 2048
+#define ICA_MAX_THUMBNAIL_SIDE 2048 /* for showing */
+#define ICA_MAX_PICTURE_SIDE   4096 /* the limit of `thumbnail_side` */
 
 struct ica_decode_limits {
     uint64_t max_pixels;       /* width * height in the header */

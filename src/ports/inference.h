@@ -83,7 +83,10 @@ struct ica_network_config {
     enum ica_precision precision;
     size_t n_streams; /* concurrent runs; > 0 */
     size_t n_threads; /* total over all streams; > 0 */
-    bool is_growing;  /* each run has larger inputs than the one before */
+    /* Unless all zero, this replaces the shape of the graph's one input. It needs `cache_dir` to be
+     * NULL. */
+    int64_t input_shape[4];
+    bool is_growing; /* each run has larger inputs than the one before */
 };
 
 struct ica_network;

@@ -126,11 +126,10 @@ static enum ica_status prepare(struct ica_analyser *base, bool downloads,
     return load(self, err);
 }
 
-static enum ica_status analyse(struct ica_analyser *base, const struct ica_pixels *pixels,
+static enum ica_status analyse(struct ica_analyser *base, const struct ica_analyser_input *input,
                                ica_visit_annotation *visit, void *context, struct ica_error *err)
 {
-    return ica_face_finder_run(&((struct face_analyser *)base)->finder, pixels, visit, context,
-                               err);
+    return ica_face_finder_run(&((struct face_analyser *)base)->finder, input, visit, context, err);
 }
 
 static void destroy(struct ica_analyser *base)

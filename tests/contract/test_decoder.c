@@ -477,7 +477,7 @@ static void test_no_thumbnail_unless_wanted(void **state)
     assert_int_equal(decoded.model.width, 36);
     assert_null(decoded.thumbnail.samples);
     ica_decoded_clear(&decoded);
-    request.thumbnail_side = ICA_MAX_THUMBNAIL_SIDE + 1;
+    request.thumbnail_side = ICA_MAX_PICTURE_SIDE + 1;
     assert_int_equal(ica_decoder_decode(fixture->decoder, &request, &decoded, NULL), ICA_EINVALID);
     free(file.bytes);
 }

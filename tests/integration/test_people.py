@@ -186,14 +186,23 @@ class People(CollectionTest):
         self.assertEqual(self.edit(), named)
         assert_box(y, 1 - x - width, height, width)
 
-    def test_a_photo_that_is_set_upright_shows_its_people(self):
+    def test_sideways_photos_show_their_people(self):
         self.start()
         self.open()
         self.edit(a_1="transpose=cclock", b_1="hflip,vflip", both_1="transpose=clock")
         self.switch(enabled=True)
-        self.people()
-        self.assertTrue(self.faces_in("a-1") + self.faces_in("b-1") + self.faces_in("both-1"))  # found, though poorly
-        self.assertEqual(self.edit(a_1="null", b_1="null", both_1="null"), [(None, "a-1 a-2 both-1"), (None, "b-1 both-1")])
+        people = [(None, "a-1 a-2 both-1"), (None, "b-1 both-1")]
+        self.assertEqual(self.people(), people)
+        faces = self.faces_in("both-1")
+        self.assertEqual(self.edit(a_1="null", b_1="null", both_1="null"), people)
+        self.assertCountEqual(self.faces_in("both-1"), faces)
+
+    def test_small_faces_are_found_in_large_photos(self):
+        self.start()
+        self.open()
+        self.edit(both_1="scale=800:-1,pad=4000:3000:2900:2100:gray")  # Collins's face is 70 pixels wide
+        self.switch(enabled=True)
+        self.assertEqual(self.people()[0], (None, "a-1 a-2 both-1"))
 
     def test_a_correction_does_not_pass_to_another_face_in_the_same_place(self):
         self.start()

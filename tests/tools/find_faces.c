@@ -45,7 +45,8 @@ static void analyse_file(void *context, size_t i)
                                                .crop = engine.embedder->model.crop,
                                                .thumbnail_side = analyser->side};
     if (status || ica_decoder_decode(engine.decoder, &request, &decoded, &err) ||
-        analyser->analyse(analyser, &decoded.thumbnail, print, &i, &err)) {
+        analyser->analyse(analyser, &(struct ica_analyser_input){.pixels = &decoded.thumbnail},
+                          print, &i, &err)) {
         (void)fprintf(stderr, "%s: %s\n", settings.paths[i], err.text);
     }
     ica_decoded_clear(&decoded);

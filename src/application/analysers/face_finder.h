@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds and embeds the faces of an image, with two networks. Thread-safe once it is open. */
+/* Finds and embeds the faces of an image, also small and sideways ones. Thread-safe once it is
+ * open. */
 #ifndef ICA_APPLICATION_ANALYSERS_FACE_FINDER_H
 #define ICA_APPLICATION_ANALYSERS_FACE_FINDER_H
 
@@ -8,12 +9,13 @@
 #include "ports/inference.h"
 #include "ports/model_catalogue.h"
 
-/* At this size, the smallest faces that the detector finds are large enough to embed, and JPEGs of
+/* At this size, all but the smallest faces that the detector finds can be embedded, and JPEGs of
  * 8 megapixels and more are decoded at half their size or less. */
 #define ICA_FACE_IMAGE_SIDE 1600
 
 struct ica_face_finder {
     struct ica_network *detector;
+    struct ica_network *small_detector; /* the same graph, for a sheet of cut-outs */
     struct ica_embedder *embedder;
 };
 
@@ -26,8 +28,9 @@ enum ica_status ica_face_finder_init(struct ica_face_finder *finder, struct ica_
 
 /* As `analyse` of ports/analyser.h. Faces come by falling score, each with a box and a vector. */
 enum ica_status ica_face_finder_run(const struct ica_face_finder *finder,
-                                    const struct ica_pixels *pixels, ica_visit_annotation *visit,
-                                    void *context, struct ica_error *err) ICA_MUST_CHECK;
+                                    const struct ica_analyser_input *input,
+                                    ica_visit_annotation *visit, void *context,
+                                    struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_face_finder_clear(struct ica_face_finder *finder);
 

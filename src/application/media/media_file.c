@@ -183,8 +183,8 @@ enum ica_status ica_media_frames(const struct ica_engine *engine,
     struct ica_decoded decoded = {0};
     const struct ica_decode_request request = {
         .crop = engine->embedder->model.crop,
-        .thumbnail_side = side < ICA_MAX_THUMBNAIL_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
-        .thumbnail_is_cut = side > ICA_MAX_THUMBNAIL_SIDE};
+        .thumbnail_side = side <= ICA_MAX_PICTURE_SIDE ? side : ICA_MAX_THUMBNAIL_SIDE,
+        .thumbnail_is_cut = side > ICA_MAX_PICTURE_SIDE};
     enum ica_status status = ica_media_decode(engine, media, request, &decoded, err);
     out->frames[out->n++].pixels = decoded.thumbnail;
     decoded.thumbnail = (struct ica_pixels){0};

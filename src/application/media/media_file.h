@@ -58,7 +58,7 @@ enum ica_status ica_media_decode(const struct ica_engine *engine,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Fill the empty `out` with at least one frame of up to `side` pixels. The same file always gives
- * the same times. With a `side` beyond ICA_MAX_THUMBNAIL_SIDE, elongated photos get
+ * the same times. With a `side` beyond ICA_MAX_PICTURE_SIDE, elongated photos get
  * ica_cut_thumbnail_side(). To be cleared whatever is returned. */
 enum ica_status ica_media_frames(const struct ica_engine *engine,
                                  const struct ica_media_file *media, uint32_t side,

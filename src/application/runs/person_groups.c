@@ -179,18 +179,38 @@ struct search {
     bool has_failed[MAX_BATCH];
 };
 
+struct searched_file {
+    const struct search *search;
+    size_t file;
+};
+
+static enum ica_status decode(void *context, uint32_t side, struct ica_pixels *out,
+                              struct ica_error *err)
+{
+    const struct searched_file *self = context;
+    const struct ica_engine *engine = self->search->engine;
+    struct ica_decoded decoded = {0};
+    const struct ica_decode_request request = {.crop = engine->embedder->model.crop,
+                                               .thumbnail_side = side};
+    enum ica_status status =
+        ica_run_file_decode(engine, self->search->files, self->file, request, &decoded, err);
+    *out = decoded.thumbnail;
+    decoded.thumbnail = (struct ica_pixels){0};
+    ica_decoded_clear(&decoded);
+    return status;
+}
+
 static void search_image(void *context, size_t i)
 {
     struct search *self = context;
     struct ica_analyser *analyser = ica_engine_analyser(self->engine, ICA_FACES);
-    struct ica_decoded decoded = {0};
-    const struct ica_decode_request request = {.crop = self->engine->embedder->model.crop,
-                                               .thumbnail_side = analyser->side};
-    size_t file = self->images[self->order[self->n_done + i]].source;
+    struct searched_file file = {self, self->images[self->order[self->n_done + i]].source};
+    struct ica_pixels pixels = {0};
+    const struct ica_analyser_input input = {&pixels, decode, &file};
     self->has_failed[i] =
-        ica_run_file_decode(self->engine, self->files, file, request, &decoded, NULL) ||
-        analyser->analyse(analyser, &decoded.thumbnail, ica_annotations_add, &self->found[i], NULL);
-    ica_decoded_clear(&decoded);
+        decode(&file, analyser->side, &pixels, NULL) ||
+        analyser->analyse(analyser, &input, ica_annotations_add, &self->found[i], NULL);
+    ica_pixels_clear(&pixels);
 }
 
 static enum ica_status search_batch(struct search *self, size_t n, struct ica_faces *faces,

@@ -30,22 +30,18 @@ bool ica_orientation_reverses_rows(unsigned orientation)
     return orientation < N_READINGS && readings[orientation].from_bottom;
 }
 
-enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orientation,
-                                      struct ica_error *err)
+static enum ica_status copy_upright(const struct ica_pixels *pixels, unsigned orientation,
+                                    struct ica_pixels *out, struct ica_error *err)
 {
-    if (orientation <= ICA_ORIENTATION_UPRIGHT || orientation >= N_READINGS) {
-        return ICA_OK;
-    }
     bool swap = readings[orientation].swap;
     uint32_t width = swap ? pixels->height : pixels->width;
     uint32_t height = swap ? pixels->width : pixels->height;
-    struct ica_pixels turned = {0};
-    enum ica_status status = ica_pixels_init(&turned, width, height, pixels->layout, err);
+    enum ica_status status = ica_pixels_init(out, width, height, pixels->layout, err);
     if (status) {
         return status;
     }
     size_t pixel_bytes = (size_t)pixels->layout;
-    uint8_t *to = turned.samples;
+    uint8_t *to = out->samples;
     for (uint32_t y = 0; y < height; y++) {
         for (uint32_t x = 0; x < width; x++, to += pixel_bytes) {
             uint32_t from_x = swap ? y : x;
@@ -59,7 +55,26 @@ enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orient
             memcpy(to, ica_pixels_row(pixels, from_y) + from_x * pixel_bytes, pixel_bytes);
         }
     }
-    ica_pixels_clear(pixels);
-    *pixels = turned;
     return ICA_OK;
+}
+
+enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orientation,
+                                      struct ica_error *err)
+{
+    if (orientation <= ICA_ORIENTATION_UPRIGHT || orientation >= N_READINGS) {
+        return ICA_OK;
+    }
+    struct ica_pixels turned = {0};
+    enum ica_status status = copy_upright(pixels, orientation, &turned, err);
+    if (!status) {
+        ica_pixels_clear(pixels);
+        *pixels = turned;
+    }
+    return status;
+}
+
+enum ica_status ica_pixels_turn(const struct ica_pixels *from, unsigned n, struct ica_pixels *to,
+                                struct ica_error *err)
+{
+    return copy_upright(from, ica_orientation_of_turns(n), to, err);
 }

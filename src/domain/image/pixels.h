@@ -51,6 +51,16 @@ static inline uint8_t *ica_pixels_row(const struct ica_pixels *pixels, uint32_t 
 enum ica_status ica_orientation_apply(struct ica_pixels *pixels, unsigned orientation,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* The orientation that turns a picture clockwise by `n` quarters. */
+static inline unsigned ica_orientation_of_turns(unsigned n)
+{
+    return (const unsigned[]){1, 6, 3, 8}[n % 4];
+}
+
+/* Fill the empty `to` with `from`, turned clockwise by `n` quarters. ICA_ENOMEM. */
+enum ica_status ica_pixels_turn(const struct ica_pixels *from, unsigned n, struct ica_pixels *to,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* Whether making the picture upright reverses the order of its stored columns, or rows. */
 bool ica_orientation_reverses_columns(unsigned orientation);
 bool ica_orientation_reverses_rows(unsigned orientation);

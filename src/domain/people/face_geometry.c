@@ -5,7 +5,9 @@
 
 #include "domain/image/box.h"
 
-#define MAX_SAMPLES 16 /* along each side of an aligned pixel */
+#define MAX_SAMPLES     16  /* along each side of an aligned pixel */
+#define CUT_OUT_SAMPLES 2   /* enough for the detector */
+#define CUT_OUT_ROOM    1.8 /* in sides of the box */
 
 /* Where face-reidentification-retail-0095 expects the landmarks, in fractions of its input. */
 static const double expected[ICA_FACE_LANDMARKS][2] = {
@@ -13,20 +15,19 @@ static const double expected[ICA_FACE_LANDMARKS][2] = {
     {0.34947188, 0.82469196}, {0.65343646, 0.82469196},
 };
 
-size_t ica_detections_read(const struct ica_detector_grid *grid, const struct ica_pixels *seen,
+size_t ica_detections_read(const struct ica_detector_grid *grid, struct ica_detector_view view,
                            float min_score, struct ica_detection out[])
 {
-    size_t side = ICA_DETECTOR_SIDE / grid->stride;
-    float cell_width = (float)grid->stride / (float)seen->width;
-    float cell_height = (float)grid->stride / (float)seen->height;
+    float cell_width = (float)grid->stride / (float)view.picture->width;
+    float cell_height = (float)grid->stride / (float)view.picture->height;
     size_t n = 0;
-    for (size_t i = 0; i < side * side; i++) {
+    for (size_t i = 0; i < grid->columns * grid->rows; i++) {
         float score = sqrtf(grid->classes[i] * grid->objects[i]);
         if (!(score >= min_score)) {
             continue;
         }
-        float column = (float)(i % side);
-        float row = (float)(i / side);
+        float column = (float)(i % grid->columns) + (float)view.left / (float)grid->stride;
+        float row = (float)(i / grid->columns) + (float)view.top / (float)grid->stride;
         const float *box = grid->boxes + 4 * i;
         float width = expf(box[2]) * cell_width;
         float height = expf(box[3]) * cell_height;
@@ -138,15 +139,31 @@ static void sample(const struct ica_pixels *image, double x, double y, int n, ui
     }
 }
 
-void ica_face_align(const struct ica_pixels *image, const struct ica_detection *face,
-                    struct ica_pixels *out)
+static void warp(const struct ica_pixels *image, struct similarity map, int max_samples,
+                 struct ica_pixels *out)
 {
-    const struct similarity map = fit(image, face, out->width);
-    int n = (int)fmin(fmax(hypot(map.a, map.b), 1), MAX_SAMPLES);
+    int n = (int)fmin(fmax(hypot(map.a, map.b), 1), max_samples);
     uint8_t *pixel = out->samples;
     for (uint32_t v = 0; v < out->height; v++) {
         for (uint32_t u = 0; u < out->width; u++, pixel += ICA_PIXELS_RGB) {
             sample(image, map.x + map.a * u - map.b * v, map.y + map.b * u + map.a * v, n, pixel);
         }
     }
+}
+
+void ica_face_align(const struct ica_pixels *image, const struct ica_detection *face,
+                    struct ica_pixels *out)
+{
+    warp(image, fit(image, face, out->width), MAX_SAMPLES, out);
+}
+
+void ica_face_cut_out(const struct ica_pixels *image, struct ica_box box, struct ica_pixels *out)
+{
+    double width = (double)box.width * image->width;
+    double height = (double)box.height * image->height;
+    double side = CUT_OUT_ROOM * fmax(width, height);
+    const struct similarity map = {.a = side / out->width,
+                                   .x = (double)box.x * image->width + (width - side) / 2,
+                                   .y = (double)box.y * image->height + (height - side) / 2};
+    warp(image, map, CUT_OUT_SAMPLES, out);
 }

@@ -62,7 +62,10 @@ static enum ica_status read_word(const char *path, struct ica_error *err)
     status = status ? status : ica_tesseract_analyser_open(&analyser, NULL, err);
     if (!status) {
         status = analyser->prepare(analyser, false, NULL, err);
-        status = status ? status : analyser->analyse(analyser, &pixels, expect_word, NULL, err);
+        status = status
+                     ? status
+                     : analyser->analyse(analyser, &(struct ica_analyser_input){.pixels = &pixels},
+                                         expect_word, NULL, err);
         analyser->destroy(analyser);
     }
     ica_pixels_clear(&pixels);

@@ -162,7 +162,7 @@ static void invert_if_dark(uint8_t *samples, size_t n)
 /* Mode 6 takes the image for one block, so that an item of a receipt stays beside its price. Method
  * 2 is the adaptive threshold of Sauvola, for shadows on paper and for the coloured bars of apps.
  */
-static enum ica_status analyse(struct ica_analyser *base, const struct ica_pixels *pixels,
+static enum ica_status analyse(struct ica_analyser *base, const struct ica_analyser_input *input,
                                ica_visit_annotation *visit, void *context, struct ica_error *err)
 {
     const char *const arguments[] = {"tesseract",
@@ -177,6 +177,7 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_pixel
                                      "-c",
                                      "tessedit_create_tsv=1",
                                      NULL};
+    const struct ica_pixels *pixels = input->pixels;
     struct ica_buffer picture;
     struct ica_buffer output;
     ica_buffer_init(&picture, SIZE_MAX);

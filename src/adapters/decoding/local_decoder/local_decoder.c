@@ -419,7 +419,7 @@ static enum ica_status decode(struct ica_decoder *self, const struct ica_decode_
     struct local_decoder *decoder = (struct local_decoder *)self;
     if (ica_crop_check(request->crop, NULL) ||
         (request->second_crop.size && ica_crop_check(request->second_crop, NULL)) ||
-        request->thumbnail_side > ICA_MAX_THUMBNAIL_SIDE) {
+        request->thumbnail_side > ICA_MAX_PICTURE_SIDE) {
         return ica_error_set(err, ICA_EINVALID, "The requested image size is zero or too large.");
     }
     if (request->size_bytes == 0) {

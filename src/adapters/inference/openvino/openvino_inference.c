@@ -159,6 +159,23 @@ static bool is_from_cache(const ov_compiled_model_t *compiled)
     return is_so;
 }
 
+static ov_status_e compile_reshaped(const ov_core_t *core, const struct ica_network_config *config,
+                                    const char *device, size_t n, const ov_property_t properties[],
+                                    ov_compiled_model_t **out)
+{
+    ov_dimension_t sides[ICA_ARRAY_LEN(config->input_shape)];
+    for (size_t i = 0; i < ICA_ARRAY_LEN(sides); i++) {
+        sides[i] = (ov_dimension_t){config->input_shape[i], config->input_shape[i]};
+    }
+    const ov_partial_shape_t shape = {{ICA_ARRAY_LEN(sides), ICA_ARRAY_LEN(sides)}, sides};
+    ov_model_t *model = NULL;
+    ov_status_e code = ov_core_read_model(core, config->graph_path, NULL, &model);
+    code = code != OK ? code : ov_model_reshape_single_input(model, shape);
+    code = code != OK ? code : ov_core_compile_model_props(core, model, device, n, properties, out);
+    ov_model_free(model);
+    return code;
+}
+
 /* Compile, or take what was compiled before. */
 static enum ica_status compile(struct openvino_inference *engine,
                                const struct ica_network_config *config, const char *device,
@@ -169,8 +186,10 @@ static enum ica_status compile(struct openvino_inference *engine,
     ov_property_t properties[MAX_PROPERTIES];
     size_t n =
         list_properties(config, strcmp(device, "CPU") == 0, cache->folder, numbers, properties);
-    ov_status_e code = ov_core_compile_model_from_file_props(engine->core, config->graph_path,
-                                                             device, n, properties, out);
+    ov_status_e code = *config->input_shape
+                           ? compile_reshaped(engine->core, config, device, n, properties, out)
+                           : ov_core_compile_model_from_file_props(engine->core, config->graph_path,
+                                                                   device, n, properties, out);
     if (code == OK && is_from_cache(*out)) {
         return ICA_OK;
     }

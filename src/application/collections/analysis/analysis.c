@@ -12,7 +12,6 @@
 #include "domain/vectors/dot.h"
 
 #define SAME_THING_COSINE 0.4 /* about where two faces are grouped */
-#define QUARTER_TURN      6   /* clockwise, as an EXIF orientation */
 
 enum ica_status ica_analysis_switch(struct ica_collections *collections, const char *id,
                                     const char *name, enum ica_analysis_state state, bool downloads,
@@ -82,22 +81,42 @@ static bool is_repeat(const struct ica_annotations *all, const struct ica_annota
     return false;
 }
 
-/* The frames have been turned `n_turns` times; the boxes in `out` are turned back. */
-static enum ica_status analyse_frames(struct ica_analyser *analyser,
-                                      const struct ica_storyboard *board, int n_turns,
+struct turned_image {
+    const struct batch *batch;
+    const struct ica_collection_image *image;
+    unsigned n_turns;
+};
+
+static enum ica_status enlarge(void *context, uint32_t side, struct ica_pixels *out,
+                               struct ica_error *err)
+{
+    const struct turned_image *self = context;
+    struct ica_storyboard board = {0};
+    enum ica_status status =
+        ica_original_files_frames(&self->batch->files, self->image, side, &board, err);
+    *out = board.frames[0].pixels;
+    board.frames[0].pixels = (struct ica_pixels){0};
+    ica_storyboard_clear(&board);
+    return status ? status
+                  : ica_orientation_apply(out, ica_orientation_of_turns(self->n_turns), err);
+}
+
+/* The frames have been turned; the boxes in `out` are turned back. */
+static enum ica_status analyse_frames(struct turned_image image, const struct ica_storyboard *board,
                                       struct ica_annotations *out, struct ica_error *err)
 {
+    struct ica_analyser *analyser = image.batch->analyser;
     struct findings found = {0};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < board->n && !status; i++) {
         found.time_ms = board->frames[i].time_ms;
-        status = analyser->analyse(analyser, &board->frames[i].pixels, add_at_time, &found, err);
+        const struct ica_analyser_input input = {&board->frames[i].pixels,
+                                                 board->n == 1 ? enlarge : NULL, &image};
+        status = analyser->analyse(analyser, &input, add_at_time, &found, err);
     }
     for (size_t i = 0; i < found.all.n && !status; i++) {
         struct ica_annotation one = found.all.items[i].annotation;
-        for (int turn = 0; turn < n_turns; turn++) {
-            one.box = ica_box_to_stored(one.box, QUARTER_TURN);
-        }
+        one.box = ica_box_to_stored(one.box, ica_orientation_of_turns(image.n_turns));
         status = is_repeat(&found.all, &one) ? ICA_OK : ica_annotations_add(out, &one, err);
     }
     ica_annotations_clear(&found.all);
@@ -130,8 +149,9 @@ static float total_score(const struct ica_annotations *found)
     return total;
 }
 
-/* Faces are only found reliably when upright, so the image is turned while former ones are missing.
- * A turn must also score higher, or a photo that was set upright would be read sideways again. */
+/* An analyser can overlook that an image is sideways, so it is turned while former faces are
+ * missing. A turn must also score higher, or a photo that was set upright would be read sideways
+ * again. */
 static enum ica_status analyse_best_turn(const struct batch *batch,
                                          const struct ica_collection_image *image,
                                          const struct ica_annotations *former,
@@ -141,13 +161,18 @@ static enum ica_status analyse_best_turn(const struct batch *batch,
     struct ica_storyboard board = {0};
     enum ica_status status =
         ica_original_files_frames(&batch->files, image, analyser->side, &board, err);
-    status = status ? status : analyse_frames(analyser, &board, 0, out, err);
-    for (int turn = 1; turn < 4 && !status && count_found_again(former, out) < former->n; turn++) {
+    status =
+        status ? status : analyse_frames((struct turned_image){batch, image, 0}, &board, out, err);
+    for (unsigned turn = 1; turn < 4 && !status && count_found_again(former, out) < former->n;
+         turn++) {
         for (size_t i = 0; i < board.n && !status; i++) {
-            status = ica_orientation_apply(&board.frames[i].pixels, QUARTER_TURN, err);
+            status =
+                ica_orientation_apply(&board.frames[i].pixels, ica_orientation_of_turns(1), err);
         }
         struct ica_annotations found = {0};
-        status = status ? status : analyse_frames(analyser, &board, turn, &found, err);
+        status =
+            status ? status
+                   : analyse_frames((struct turned_image){batch, image, turn}, &board, &found, err);
         if (!status && count_found_again(former, &found) > 0 &&
             total_score(&found) > total_score(out)) {
             ica_annotations_clear(out);
