@@ -123,6 +123,16 @@ class ImageText(CollectionTest):
         self.assertEqual(self.search("reimburs")[:2], [("receipt-b", "Reimburs"), ("note-a", "Reimbursement")])
         self.assertEqual(self.search("郵便")[0], ("note-a", "東京駅前郵便局"))
 
+    def test_turned_pages_are_read(self):
+        turns = {"right": "transpose=clock", "left": "transpose=cclock", "over": "hflip,vflip"}
+        self.write((f"{name}.png", subprocess.check_output(["ffmpeg", "-nostdin", "-v", "error", "-i", TEXTS / "receipt.png", "-vf", graph,
+                                                            "-c:v", "png", "-f", "image2pipe", "-"])) for name, graph in turns.items())
+        self.start(*support.SMALL_MODEL, "--default-text", "all")
+        self.open()
+        self.wait()
+        for name in turns:
+            self.assertIn("No refunds after opening", self.lines(name), name)
+
     def test_all_reads_what_auto_has_skipped(self):
         """Without tags, which the small model does not give, only its format and name speak for an image."""
         self.write([("1.bmp", (TEXTS / "word.bmp").read_bytes())])

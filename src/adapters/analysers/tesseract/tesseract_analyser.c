@@ -21,6 +21,14 @@
 #define DARK_LEVEL      96 /* an 8-bit level; paper in poor light is brighter */
 #define MIN_CONFIDENCE  60 /* per cent */
 
+/* A turned page is read as scraps, of which hardly any is a long, sure word. So is a photo without
+ * text, but there fewer scraps reach MIN_CONFIDENCE. Shares are of all the bytes that were read. */
+#define SURE_CONFIDENCE 80
+#define SURE_WORD_BYTES 3
+#define UPRIGHT_SHARE   0.25  /* upright receipts have 0.7, turned ones 0.1 at most */
+#define PAGE_SHARE      0.075 /* turned receipts have 0.09 to 0.26, photos 0.02 */
+#define MIN_PAGE_BYTES  10
+
 struct tesseract {
     struct ica_analyser base;
     pthread_mutex_t mutex; /* guards `languages` until they are known */
@@ -111,21 +119,39 @@ static enum ica_status prepare(struct ica_analyser *base, bool downloads,
 
 /* ---- Reading ---- */
 
-static bool has_word(const char *text)
+/* The numbers count the bytes of letters and digits. */
+struct reading {
+    char *text; /* owned */
+    size_t n_words;
+    size_t n_bytes;
+    size_t n_likely; /* in words that reach MIN_CONFIDENCE */
+    size_t n_sure;
+};
+
+/* True if the word is likely to be right. */
+static bool count_word(struct reading *reading, const char *text, long confidence)
 {
-    struct ica_text_word word;
-    return ica_text_next_word(&text, &word) && word.typed_size > 1;
+    size_t n = 0;
+    for (struct ica_text_word word; ica_text_next_word(&text, &word);) {
+        n += word.typed_size;
+    }
+    bool is_likely = confidence >= MIN_CONFIDENCE && n > 1;
+    reading->n_words++;
+    reading->n_bytes += n;
+    reading->n_likely += is_likely ? n : 0;
+    reading->n_sure += confidence >= SURE_CONFIDENCE && n >= SURE_WORD_BYTES ? n : 0;
+    return is_likely;
 }
 
 /* Tesseract's table has a row for each page, block, paragraph, line and word. Its columns are the
  * level, which is 5 for a word, nine numbers, the confidence and the word. Icons and textures are
- * read as text too, so a line is kept only if one of its words is certain. `out` has room for all
- * of `table`. */
-static void collect_lines(char *table, char *out)
+ * read as text too, so a line is kept only if one of its words is likely. The reading's text has
+ * room for all of `table`. */
+static void collect_lines(char *table, struct reading *out)
 {
-    char *line = out;
-    char *end = out;
-    bool is_certain = false;
+    char *line = out->text;
+    char *end = out->text;
+    bool is_kept = false;
     for (bool has_rows = true; has_rows;) {
         char *row = strsep(&table, "\n");
         char *word = row && *row == '5' ? strrchr(row, '\t') : NULL;
@@ -133,13 +159,12 @@ static void collect_lines(char *table, char *out)
         if (word) {
             *word++ = '\0';
             const char *confidence = strrchr(row, '\t');
-            is_certain |=
-                confidence && strtol(confidence, NULL, 10) >= MIN_CONFIDENCE && has_word(word);
+            is_kept |= count_word(out, word, confidence ? strtol(confidence, NULL, 10) : 0);
             end = stpcpy(stpcpy(end, word), " ");
-        } else if (is_certain) {
+        } else if (is_kept) {
             end[-1] = '\n';
             line = end;
-            is_certain = false;
+            is_kept = false;
         } else {
             end = line;
         }
@@ -162,14 +187,14 @@ static void invert_if_dark(uint8_t *samples, size_t n)
 /* Mode 6 takes the image for one block, so that an item of a receipt stays beside its price. Method
  * 2 is the adaptive threshold of Sauvola, for shadows on paper and for the coloured bars of apps.
  */
-static enum ica_status analyse(struct ica_analyser *base, const struct ica_analyser_input *input,
-                               ica_visit_annotation *visit, void *context, struct ica_error *err)
+static enum ica_status read_turn(const struct tesseract *self, const struct ica_pixels *given,
+                                 unsigned n_turns, struct reading *out, struct ica_error *err)
 {
     const char *const arguments[] = {"tesseract",
                                      "stdin",
                                      "stdout",
                                      "-l",
-                                     ((struct tesseract *)base)->languages,
+                                     self->languages,
                                      "--psm",
                                      "6",
                                      "-c",
@@ -177,13 +202,16 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_analy
                                      "-c",
                                      "tessedit_create_tsv=1",
                                      NULL};
-    const struct ica_pixels *pixels = input->pixels;
+    struct ica_pixels turned = {0};
+    const struct ica_pixels *pixels = n_turns ? &turned : given;
     struct ica_buffer picture;
     struct ica_buffer output;
     ica_buffer_init(&picture, SIZE_MAX);
     ica_buffer_init(&output, MAX_TABLE_BYTES);
-    enum ica_status status =
-        ica_buffer_printf(&picture, err, "P6 %u %u 255\n", pixels->width, pixels->height);
+    enum ica_status status = n_turns ? ica_pixels_turn(given, n_turns, &turned, err) : ICA_OK;
+    status =
+        status ? status
+               : ica_buffer_printf(&picture, err, "P6 %u %u 255\n", pixels->width, pixels->height);
     status = status ? status
                     : ica_buffer_append(&picture, pixels->samples,
                                         pixels->height * ica_pixels_row_bytes(pixels), err);
@@ -193,18 +221,48 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_analy
     }
     status = status ? status : run(arguments, &picture, &output, err);
     char *table = ica_text_copy_exact(ica_buffer_text(&output), output.size);
-    char *text = table ? malloc(strlen(table) + 1) : NULL;
-    if (!status && text) {
-        collect_lines(table, text);
-        text[ica_text_cut(text, MAX_TEXT_BYTES)] = '\0';
-        status = visit(context, &(struct ica_annotation){.text = text, .score = 1}, err);
+    out->text = table ? malloc(strlen(table) + 1) : NULL;
+    if (!status && out->text) {
+        collect_lines(table, out);
+        out->text[ica_text_cut(out->text, MAX_TEXT_BYTES)] = '\0';
     } else if (!status) {
         status = ica_error_nomem(err, "the text of an image");
     }
-    free(text);
     free(table);
     ica_buffer_clear(&output);
     ica_buffer_clear(&picture);
+    ica_pixels_clear(&turned);
+    return status;
+}
+
+static bool is_upright(const struct reading *reading)
+{
+    return reading->n_sure > 0 &&
+           (double)reading->n_sure >= UPRIGHT_SHARE * (double)reading->n_bytes;
+}
+
+/* Upside down, words keep their length; sideways, they fall apart. That gives the order of turns.
+ */
+static enum ica_status analyse(struct ica_analyser *base, const struct ica_analyser_input *input,
+                               ica_visit_annotation *visit, void *context, struct ica_error *err)
+{
+    static const unsigned orders[2][3] = {{1, 3, 2}, {2, 1, 3}};
+    const struct tesseract *self = (const struct tesseract *)base;
+    struct reading best = {0};
+    enum ica_status status = read_turn(self, input->pixels, 0, &best, err);
+    const unsigned *turns = orders[best.n_bytes >= SURE_WORD_BYTES * best.n_words];
+    bool is_page = best.n_likely >= MIN_PAGE_BYTES &&
+                   (double)best.n_likely >= PAGE_SHARE * (double)best.n_bytes;
+    for (size_t i = 0; i < 3 && !status && is_page && !is_upright(&best); i++) {
+        struct reading next = {0};
+        status = read_turn(self, input->pixels, turns[i], &next, err);
+        bool is_better = next.n_sure > 2 * best.n_sure && next.n_likely > best.n_likely;
+        free(is_better ? best.text : next.text);
+        best = is_better ? next : best;
+    }
+    status = status ? status
+                    : visit(context, &(struct ica_annotation){.text = best.text, .score = 1}, err);
+    free(best.text);
     return status;
 }
 
