@@ -50,8 +50,8 @@ ica_command_function ica_command_complete;
 
 ica_command_function ica_command_models;
 
-/* Append the man page of the program's `version` to `out`. */
-enum ica_status ica_manual_write(const char *version, struct ica_buffer *out,
+/* Append the man page of the program's `version` to `buffer`. */
+enum ica_status ica_manual_write(const char *version, struct ica_buffer *buffer,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

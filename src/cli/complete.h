@@ -17,7 +17,7 @@
 
 /* Append the candidates for the last of the `n` words, which follow the program's name: a line
  * each, with a tab and a short explanation where there is one; or one of the lines above. */
-enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *out,
+enum ica_status ica_complete(char *const words[], size_t n, struct ica_buffer *buffer,
                              struct ica_error *err) ICA_MUST_CHECK;
 
 /* The script for "bash", "zsh" or "fish"; NULL for another shell. */

@@ -39,11 +39,11 @@ struct ica_help_topic {
 void ica_help_describe(struct ica_help_topic topic, struct ica_writer *out);
 
 /* Append the text of --help: the description and the common options, in at most 80 lines. */
-enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *out,
+enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *buffer,
                                struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append the text of --help-all: the topic, everything below it, all its options and the notes. */
-enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *out,
+enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *buffer,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

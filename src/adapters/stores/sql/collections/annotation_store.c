@@ -366,15 +366,11 @@ static enum ica_status write_images(const struct ica_database *database, void *c
         for (size_t k = 0; k < n && !status; k++) {
             const struct ica_annotation *one = &image->annotations.items[k].annotation;
             char *words = fold_words(write->analysis.analyser, one->text);
-            struct ica_binder binder = {statement, 2};
-            ica_binder_int(&binder, image->number);
-            ica_binder_int(&binder, take_cell(is_taken, image->annotations.items[k].cell));
-            ica_binder_blob(&binder, &one->box, sizeof one->box);
-            ica_binder_int(&binder, one->time_ms);
-            ica_binder_text(&binder, one->text);
-            ica_binder_double(&binder, (double)one->score);
-            ica_binder_blob(&binder, one->vector, one->dim * sizeof *one->vector);
-            ica_binder_text(&binder, words);
+            int64_t cell = take_cell(is_taken, image->annotations.items[k].cell);
+            ICA_BIND(statement, 3, ICA_AS_INT(image->number), ICA_AS_INT(cell),
+                     ICA_AS_BLOB(&one->box, sizeof one->box), ICA_AS_INT(one->time_ms),
+                     ICA_AS_TEXT(one->text), ICA_AS_DOUBLE((double)one->score),
+                     ICA_AS_BLOB(one->vector, one->dim * sizeof *one->vector), ICA_AS_TEXT(words));
             status = words ? ica_database_enqueue(database, statement, err)
                            : ica_error_nomem(err, "the text of an image");
             free(words);
