@@ -131,11 +131,12 @@ class Videos(CollectionTest):
             film(self.photos / name, ["mug-1"], "-r", 25, *options, seconds=0.4)
         self.write([("song.MOD", b"song".ljust(1080, b"\0") + b"M.K."), ("go.mod", b"module a\n"),
                     ("types.mts", b"export {};\n"), ("a.THM", (SAMPLES / "mug-1.jpg").read_bytes())])
-        self.assertEqual({name: image["problem"] for name, image in self.open().items()}, dict.fromkeys(kinds))
-        self.write([("photo.jpg", (SAMPLES / "mug-2.jpg").read_bytes())])
+        self.write([("photo.MOV", (SAMPLES / "mug-2.jpg").read_bytes())])
+        self.assertEqual({name: (image["problem"], "duration" in image) for name, image in self.open().items()},
+                         dict.fromkeys(kinds, (None, True)) | {"photo.MOV": (None, False)})
         result = json.loads(self.cluster().stdout)
         self.assertEqual(([os.path.basename(image["id"]) for image in result["images"]],
-                          len(result["skipped"]), result["errors"]), (["photo.jpg"], len(kinds), []))
+                          len(result["skipped"]), result["errors"]), (["photo.MOV"], len(kinds), []))
 
     def test_camcorder_dates(self):
         local, utc = "2011-07-16T14:30:15", ("-metadata", "creation_time=2011-07-16T05:30:15Z")

@@ -15,11 +15,11 @@
 #include "domain/image/multi_crop.h"
 
 /* Pixels decoded beyond a key frame: 22 frames of 360p, too few of HD to be worth it. Cameras write
- * a key frame every second or two, but an edited video may have only one. Then up to 16 seconds of
- * 1080p are decoded. */
+ * a key frame every one to three seconds, but an edited video may have only one. Then up to 16
+ * seconds of 1080p are decoded. */
 #define USUAL_PIXELS     5000000
 #define FALLBACK_PIXELS  1000000000
-#define USUAL_KEY_GAP_MS 2000
+#define USUAL_KEY_GAP_MS 3000
 #define SAME_FRAME_MS    1 /* times are rounded */
 
 _Static_assert(ICA_MAX_VIDEO_FRAMES <= ICA_MAX_PICTURE_SQUARES, "every frame is embedded");
@@ -157,7 +157,7 @@ static enum ica_status take_frames(const struct ica_video_reader *reader, int fi
     for (size_t i = 0; i < n; i++) {
         int64_t found_ms = add_frame(&sampling, times_ms[i], USUAL_PIXELS);
         bool is_stuck = found_ms >= 0 && found_ms <= last_ms + SAME_FRAME_MS && last_ms >= 0 &&
-                        times_ms[i] - found_ms > USUAL_KEY_GAP_MS;
+                        times_ms[i] - found_ms >= USUAL_KEY_GAP_MS;
         if (is_stuck && reaches) {
             reaches = add_frame(&sampling, times_ms[i], FALLBACK_PIXELS) >= times_ms[i];
         }
