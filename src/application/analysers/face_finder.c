@@ -35,7 +35,6 @@
 #define SMALL_FACE_PIXELS 16
 #define SMALL_FACE_SCORE  0.6F
 #define CROWD_SIDE        (2 * ICA_DETECTOR_SIDE - 64)
-#define EDGE_PIXELS       4
 #define CROWD_IMAGE_SIDE  (2 * ICA_FACE_IMAGE_SIDE)
 
 #define PLANE        ((size_t)ICA_DETECTOR_SIDE * ICA_DETECTOR_SIDE)
@@ -122,33 +121,6 @@ static enum ica_status run_detector(struct search *search, struct ica_detector_v
     return status;
 }
 
-/* Whether a span, in fractions of `side`, reaches an edge at which the view from `start` cuts the
- * picture. */
-static bool is_cut(float from, float length, uint32_t start, uint32_t side)
-{
-    uint32_t end = start + ICA_DETECTOR_SIDE;
-    return (start > 0 && from * (float)side < (float)(start + EDGE_PIXELS)) ||
-           (end < side && (from + length) * (float)side > (float)(end - EDGE_PIXELS));
-}
-
-/* Add the faces of a view. One that it cuts is left to another, lest its half win. */
-static enum ica_status add_view(struct search *search, struct ica_detector_view view,
-                                struct ica_error *err)
-{
-    const struct ica_detection *found = search->faces + search->n_faces;
-    size_t n = 0;
-    enum ica_status status = run_detector(search, view, false, &n, err);
-    for (size_t i = 0; i < n; i++) {
-        const struct ica_box box = found[i].box;
-        if (!is_cut(box.x, box.width, view.left, view.picture->width) &&
-            !is_cut(box.y, box.height, view.top, view.picture->height)) {
-            search->faces[search->n_faces++] = found[i];
-        }
-    }
-    search->n_faces = ica_detections_suppress(search->faces, search->n_faces, ICA_MAX_ANNOTATIONS);
-    return status;
-}
-
 /* Add the faces that show when the image's longer side is `side`. If that is more than the detector
  * takes, it sees each corner. */
 static enum ica_status look(struct search *search, uint32_t side, struct ica_error *err)
@@ -159,8 +131,11 @@ static enum ica_status look(struct search *search, uint32_t side, struct ica_err
     const uint32_t bottom = seen.height > ICA_DETECTOR_SIDE ? seen.height - ICA_DETECTOR_SIDE : 0;
     for (uint32_t row = 0; row <= (bottom > 0) && !status; row++) {
         for (uint32_t column = 0; column <= (right > 0) && !status; column++) {
-            status = add_view(search,
-                              (struct ica_detector_view){&seen, column * right, row * bottom}, err);
+            const struct ica_detector_view view = {&seen, column * right, row * bottom};
+            size_t n = 0;
+            status = run_detector(search, view, false, &n, err);
+            search->n_faces =
+                ica_detections_suppress(search->faces, search->n_faces + n, ICA_MAX_ANNOTATIONS);
         }
     }
     ica_pixels_clear(&seen);

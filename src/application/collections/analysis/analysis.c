@@ -7,8 +7,6 @@
 #include "application/collections/collection_images.h"
 #include "base/log.h"
 #include "base/memory.h"
-#include "domain/image/box.h"
-#include "domain/people/faces.h"
 #include "domain/vectors/dot.h"
 
 #define SAME_THING_COSINE 0.4 /* about where two faces are grouped */
@@ -45,7 +43,6 @@ struct batch {
     enum ica_analysis_state state;
     struct ica_original_files files;
     struct ica_snapshot *snapshot;
-    struct ica_annotations former[ICA_MAX_QUEUE_BATCH];     /* found before the image was edited */
     struct ica_analysed_image results[ICA_MAX_QUEUE_BATCH]; /* `sha256` is "" after a failure */
     struct ica_error errors[ICA_MAX_QUEUE_BATCH];
 };
@@ -81,106 +78,41 @@ static bool is_repeat(const struct ica_annotations *all, const struct ica_annota
     return false;
 }
 
-struct turned_image {
-    const struct batch *batch;
+struct original {
+    const struct ica_original_files *files;
     const struct ica_collection_image *image;
-    unsigned n_turns;
 };
 
 static enum ica_status enlarge(void *context, uint32_t side, struct ica_pixels *out,
                                struct ica_error *err)
 {
-    const struct turned_image *self = context;
+    const struct original *self = context;
     struct ica_storyboard board = {0};
-    enum ica_status status =
-        ica_original_files_frames(&self->batch->files, self->image, side, &board, err);
+    enum ica_status status = ica_original_files_frames(self->files, self->image, side, &board, err);
     *out = board.frames[0].pixels;
     board.frames[0].pixels = (struct ica_pixels){0};
     ica_storyboard_clear(&board);
-    return status ? status
-                  : ica_orientation_apply(out, ica_orientation_of_turns(self->n_turns), err);
-}
-
-/* The frames have been turned; the boxes in `out` are turned back. */
-static enum ica_status analyse_frames(struct turned_image image, const struct ica_storyboard *board,
-                                      struct ica_annotations *out, struct ica_error *err)
-{
-    struct ica_analyser *analyser = image.batch->analyser;
-    struct findings found = {0};
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < board->n && !status; i++) {
-        found.time_ms = board->frames[i].time_ms;
-        const struct ica_analyser_input input = {&board->frames[i].pixels,
-                                                 board->n == 1 ? enlarge : NULL, &image};
-        status = analyser->analyse(analyser, &input, add_at_time, &found, err);
-    }
-    for (size_t i = 0; i < found.all.n && !status; i++) {
-        struct ica_annotation one = found.all.items[i].annotation;
-        one.box = ica_box_to_stored(one.box, ica_orientation_of_turns(image.n_turns));
-        status = is_repeat(&found.all, &one) ? ICA_OK : ica_annotations_add(out, &one, err);
-    }
-    ica_annotations_clear(&found.all);
     return status;
 }
 
-static size_t count_found_again(const struct ica_annotations *former,
-                                const struct ica_annotations *found)
+static enum ica_status analyse_frames(struct ica_analyser *analyser, struct original original,
+                                      struct ica_annotations *out, struct ica_error *err)
 {
-    size_t n = 0;
-    for (size_t i = 0; i < former->n; i++) {
-        const struct ica_annotation *old = &former->items[i].annotation;
-        bool is_found = false;
-        for (size_t k = 0; k < found->n && !is_found; k++) {
-            const struct ica_annotation *one = &found->items[k].annotation;
-            is_found = one->dim == old->dim &&
-                       ica_dot(one->vector, old->vector, one->dim) >= ICA_SAME_FACE_COSINE;
-        }
-        n += is_found;
-    }
-    return n;
-}
-
-static float total_score(const struct ica_annotations *found)
-{
-    float total = 0;
-    for (size_t i = 0; i < found->n; i++) {
-        total += found->items[i].annotation.score;
-    }
-    return total;
-}
-
-/* An analyser can overlook that an image is sideways, so it is turned while former faces are
- * missing. A turn must also score higher, or a photo that was set upright would be read sideways
- * again. */
-static enum ica_status analyse_best_turn(const struct batch *batch,
-                                         const struct ica_collection_image *image,
-                                         const struct ica_annotations *former,
-                                         struct ica_annotations *out, struct ica_error *err)
-{
-    struct ica_analyser *analyser = batch->analyser;
     struct ica_storyboard board = {0};
+    struct findings found = {0};
     enum ica_status status =
-        ica_original_files_frames(&batch->files, image, analyser->side, &board, err);
-    status =
-        status ? status : analyse_frames((struct turned_image){batch, image, 0}, &board, out, err);
-    for (unsigned turn = 1; turn < 4 && !status && count_found_again(former, out) < former->n;
-         turn++) {
-        for (size_t i = 0; i < board.n && !status; i++) {
-            status =
-                ica_orientation_apply(&board.frames[i].pixels, ica_orientation_of_turns(1), err);
-        }
-        struct ica_annotations found = {0};
-        status =
-            status ? status
-                   : analyse_frames((struct turned_image){batch, image, turn}, &board, &found, err);
-        if (!status && count_found_again(former, &found) > 0 &&
-            total_score(&found) > total_score(out)) {
-            ica_annotations_clear(out);
-            *out = found;
-        } else {
-            ica_annotations_clear(&found);
-        }
+        ica_original_files_frames(original.files, original.image, analyser->side, &board, err);
+    for (size_t i = 0; i < board.n && !status; i++) {
+        const struct ica_analyser_input input = {&board.frames[i].pixels,
+                                                 board.n == 1 ? enlarge : NULL, &original};
+        found.time_ms = board.frames[i].time_ms;
+        status = analyser->analyse(analyser, &input, add_at_time, &found, err);
     }
+    for (size_t i = 0; i < found.all.n && !status; i++) {
+        const struct ica_annotation *one = &found.all.items[i].annotation;
+        status = is_repeat(&found.all, one) ? ICA_OK : ica_annotations_add(out, one, err);
+    }
+    ica_annotations_clear(&found.all);
     ica_storyboard_clear(&board);
     return status;
 }
@@ -193,8 +125,9 @@ static void analyse_image(void *context, size_t i)
     bool is_skipped =
         (image->info.duration_ms && batch->analyser->skips_videos) ||
         (batch->state == ICA_ANALYSIS_SELECTIVE && !batch->analyser->is_promising(image));
-    bool is_done = is_skipped || !analyse_best_turn(batch, image, &batch->former[i],
-                                                    &result->annotations, &batch->errors[i]);
+    bool is_done =
+        is_skipped || !analyse_frames(batch->analyser, (struct original){&batch->files, image},
+                                      &result->annotations, &batch->errors[i]);
     result->number = image->number;
     result->sha256 = is_done ? image->sha256 : "";
 }
@@ -220,24 +153,6 @@ void ica_analysis_failures_report(struct ica_analysis_failures *failed, const ch
     free(failed->images.items);
 }
 
-static enum ica_status add_former(void *context, const struct ica_stored_annotation *stored,
-                                  struct ica_error *err)
-{
-    return stored->is_former ? ica_annotations_add(context, &stored->annotation, err) : ICA_OK;
-}
-
-static enum ica_status load_former(struct batch *batch, struct ica_collection_queries *queries,
-                                   struct ica_error *err)
-{
-    struct ica_annotation_query query = {batch->analyser->name, .with_vectors = true};
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < batch->snapshot->images->n && !status; i++) {
-        query.image = batch->snapshot->images->items[i].number;
-        status = queries->ops->annotations(queries, &query, add_former, &batch->former[i], err);
-    }
-    return status;
-}
-
 enum ica_status ica_analysis_run(struct ica_collections *collections, const char *id,
                                  struct ica_analyser *analyser, const int64_t images[], size_t n,
                                  struct ica_analysis_failures *failed, struct ica_error *err)
@@ -251,7 +166,6 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
     status =
         status ? status : queries->ops->analysis_state(queries, analyser->name, &batch.state, err);
     status = status ? status : ica_snapshot_load_images(&batch.snapshot, queries, images, n, err);
-    status = status ? status : load_former(&batch, queries, err);
     ica_collection_queries_close(queries);
     status = status ? status
                     : ica_original_files_open(&batch.files, collections,
@@ -264,9 +178,6 @@ enum ica_status ica_analysis_run(struct ica_collections *collections, const char
     for (size_t i = 0; i < n; i++) {
         status = status || *batch.results[i].sha256 ? status : add_failure(&batch, i, failed, err);
         ica_annotations_clear(&batch.results[i].annotations);
-    }
-    for (size_t i = 0; i < ICA_ARRAY_LEN(batch.former); i++) {
-        ica_annotations_clear(&batch.former[i]);
     }
     ica_original_files_close(&batch.files);
     ica_snapshot_release(batch.snapshot);
