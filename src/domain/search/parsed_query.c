@@ -2,6 +2,7 @@
 /* Splits a search text into terms of the vocabulary, and finds out its language. */
 #include "domain/search/parsed_query.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -211,6 +212,7 @@ static size_t phrase_start(const struct words *words, size_t at)
 static void write_phrase(const struct words *words, size_t first, size_t end,
                          struct ica_query_term *term)
 {
+    assert(first < end && end <= words->n);
     first = phrase_start(words, first);
     while (end < words->n && phrase_start(words, end) < end) {
         end++;
