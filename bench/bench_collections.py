@@ -76,9 +76,9 @@ class Client:
 
 
 def serve(program: str, folder: str, url: str | None = None) -> Server:
-    """Without SigLIP, whose background pass would disturb the measurements."""
+    """Without SigLIP and Tesseract, whose background passes would disturb the measurements."""
     store = ["--collections", url, "--blobs", os.path.join(folder, "blobs")] if url else ["--collections", folder]
-    return Server(program, folder, *store, "--models-dir", os.path.join(folder, "no-models"))
+    return Server(program, folder, *store, "--models-dir", os.path.join(folder, "no-models"), "--default-text", "off")
 
 
 def make_store(program: str, folder: str, photo: str) -> str:
