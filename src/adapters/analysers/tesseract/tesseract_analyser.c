@@ -26,8 +26,12 @@
 #define SURE_CONFIDENCE 80
 #define SURE_WORD_BYTES 3
 #define UPRIGHT_SHARE   0.25  /* upright receipts have 0.7, turned ones 0.1 at most */
-#define PAGE_SHARE      0.075 /* turned receipts have 0.09 to 0.26, photos 0.02 */
+#define PAGE_SHARE      0.075 /* turned receipts have 0.09 to 0.26, most photos under 0.06 */
 #define MIN_PAGE_BYTES  10
+
+/* Paper fills this much of a page with a narrow range of levels. One photo in six has as much. */
+#define PAPER_SHARE  0.6
+#define PAPER_LEVELS 48
 
 struct tesseract {
     struct ica_analyser base;
@@ -241,6 +245,24 @@ static bool is_upright(const struct reading *reading)
            (double)reading->n_sure >= UPRIGHT_SHARE * (double)reading->n_bytes;
 }
 
+static bool has_paper(const struct ica_pixels *pixels)
+{
+    size_t counts[UINT8_MAX + 1] = {0};
+    size_t n = pixels->height * ica_pixels_row_bytes(pixels);
+    for (size_t i = 0; i < n; i++) {
+        counts[pixels->samples[i]]++;
+    }
+    size_t in_range = 0;
+    for (size_t level = 0; level <= UINT8_MAX; level++) {
+        in_range += counts[level];
+        in_range -= level >= PAPER_LEVELS ? counts[level - PAPER_LEVELS] : 0;
+        if ((double)in_range >= PAPER_SHARE * (double)n) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Upside down, words keep their length; sideways, they fall apart. That gives the order of turns.
  */
 static enum ica_status analyse(struct ica_analyser *base, const struct ica_analyser_input *input,
@@ -252,7 +274,8 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_analy
     enum ica_status status = read_turn(self, input->pixels, 0, &best, err);
     const unsigned *turns = orders[best.n_bytes >= SURE_WORD_BYTES * best.n_words];
     bool is_page = best.n_likely >= MIN_PAGE_BYTES &&
-                   (double)best.n_likely >= PAGE_SHARE * (double)best.n_bytes;
+                   (double)best.n_likely >= PAGE_SHARE * (double)best.n_bytes &&
+                   has_paper(input->pixels);
     for (size_t i = 0; i < 3 && !status && is_page && !is_upright(&best); i++) {
         struct reading next = {0};
         status = read_turn(self, input->pixels, turns[i], &next, err);
