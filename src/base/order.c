@@ -3,15 +3,13 @@
 
 #include <stdlib.h>
 
-#include "base/memory.h"
-
 static int compare_doubles(const void *a, const void *b)
 {
     return ICA_ORDER(*(const double *)a, *(const double *)b);
 }
 
-double ica_quantile(double numbers[], size_t n, double share)
+double ica_nth_least(double numbers[], size_t n, size_t index)
 {
     qsort(numbers, n, sizeof *numbers, compare_doubles);
-    return numbers[ica_size_min((size_t)(share * (double)n), n - 1)];
+    return numbers[index];
 }

@@ -8,7 +8,7 @@
 /* -1, 0 or 1, as qsort() expects. Each argument is evaluated twice. */
 #define ICA_ORDER(a, b) (((a) > (b)) - ((a) < (b)))
 
-/* Sort `n` > 0 numbers, and return the one with this share of them before it: 0.5 is the median. */
-double ica_quantile(double numbers[], size_t n, double share);
+/* Sort the `n` numbers, and return the one at `index`, which is below `n`. */
+double ica_nth_least(double numbers[], size_t n, size_t index);
 
 #endif

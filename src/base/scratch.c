@@ -21,6 +21,16 @@ void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t elemen
     return array;
 }
 
+float **ica_scratch_matrix(struct ica_scratch *scratch, size_t n_rows, size_t n_columns)
+{
+    float *numbers = ica_scratch_array(scratch, n_rows, n_columns * sizeof *numbers);
+    float **rows = ica_scratch_array(scratch, n_rows, sizeof *rows);
+    for (size_t i = 0; i < n_rows && numbers && rows; i++) {
+        rows[i] = numbers + i * n_columns;
+    }
+    return rows;
+}
+
 void ica_scratch_clear(struct ica_scratch *scratch)
 {
     while (scratch->n_arrays > 0) {

@@ -19,6 +19,9 @@ struct ica_scratch {
  * short or the size overflows; later calls then return NULL too. */
 void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t element_size);
 
+/* Pointers to `n_rows` consecutive rows of zeros, or NULL like ica_scratch_array(). */
+float **ica_scratch_matrix(struct ica_scratch *scratch, size_t n_rows, size_t n_columns);
+
 /* Free all arrays and reset `scratch`. */
 void ica_scratch_clear(struct ica_scratch *scratch);
 

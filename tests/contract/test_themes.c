@@ -109,7 +109,8 @@ static struct ica_features score(void)
     }
     const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
                                         it.captures, it.colours, it.preferred};
-    assert_int_equal(ica_name_scores_compute(&scoring, ICA_WORK_ALONE, it.scores, NULL), ICA_OK);
+    assert_int_equal(ica_name_scores_compute(&scoring, NULL, ICA_WORK_ALONE, it.scores, NULL),
+                     ICA_OK);
     return features;
 }
 
@@ -302,7 +303,8 @@ static void test_an_estimate_of_an_animal_needs_the_classifier(void **state)
     const float *siglip[3] = {it.vectors[0]};
     const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
                                         it.captures, it.colours, it.preferred};
-    assert_int_equal(ica_name_scores_compute(&scoring, ICA_WORK_ALONE, it.scores, NULL), ICA_OK);
+    assert_int_equal(ica_name_scores_compute(&scoring, NULL, ICA_WORK_ALONE, it.scores, NULL),
+                     ICA_OK);
     assert_int_equal(it.scores[0].names[0], find("monkey", ""));
     assert_int_equal(it.scores[1].names[0], find("monkey", ""));
     assert_false(tree->names[it.scores[2].names[0]].is_animal);

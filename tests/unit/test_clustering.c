@@ -739,7 +739,7 @@ static void test_cancellation(void **state)
     for (size_t number = 0; number < test_rounds(15); number++) {
         struct ica_clustering_options options = options_number(number);
         size_t n_looks = count_looks(&images, &options);
-        assert_in_range(n_looks, 7, 1000);
+        assert_in_range(n_looks, 3, 1000);
         for (size_t steps = 0; steps < n_looks; steps++) {
             struct test_countdown countdown = {ICA_STAGE_CLUSTERING, steps};
             struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};

@@ -7,14 +7,12 @@
 #include "domain/clustering/clustering_options.h"
 #include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/density/hdbscan.h"
-#include "domain/clustering/density/spanning_tree.h"
 #include "domain/stages.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/distance_matrix.h"
 #include "support/cmocka_all.h"
 #include "support/test_monitor.h"
 #include "support/test_random.h"
-#include "support/test_threads.h"
 
 static const struct ica_hdbscan_options small_groups = {
     .min_cluster_size = 2,
@@ -152,43 +150,6 @@ static float *random_rows(size_t n, size_t dim, uint64_t seed)
     return rows;
 }
 
-static int compare_doubles(const void *a, const void *b)
-{
-    double x = *(const double *)a;
-    double y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
-static void test_core_distances_by_sorting(void **state)
-{
-    (void)state;
-    enum { ROWS = 150, DIM = 9 };
-    float *rows = random_rows(ROWS, DIM, 4);
-    struct ica_cosine_distance cosine;
-    struct ica_parallel threads = test_threads(3);
-    size_t columns[ROWS];
-    double sorted[ROWS];
-    double cores[ROWS];
-    assert_int_equal(ica_cosine_distance_init(&cosine, rows, ROWS, DIM, NULL, NULL), ICA_OK);
-    for (size_t i = 0; i < ROWS; i++) {
-        columns[i] = i;
-    }
-    for (size_t k = 1; k < ROWS; k += 37) {
-        assert_int_equal(ica_core_distances(&cosine.base, k,
-                                            (struct ica_work){.parallel = &threads}, 1, cores,
-                                            NULL),
-                         ICA_OK);
-        for (size_t i = 0; i < ROWS; i++) {
-            ica_distance_block(&cosine.base, &i, 1, columns, ROWS, sorted);
-            assert_true(sorted[i] == 0);
-            qsort(sorted, ROWS, sizeof *sorted, compare_doubles);
-            assert_true(cores[i] == sorted[k]);
-        }
-    }
-    ica_cosine_distance_clear(&cosine);
-    free(rows);
-}
-
 /* Also where floats would overflow, or vanish. */
 static void test_bounds_are_below_distances(void **state)
 {
@@ -218,40 +179,6 @@ static void test_bounds_are_below_distances(void **state)
     free(rows);
 }
 
-/* Looking ahead, and threads, must not change the tree: the matrix does neither. */
-static void test_spanning_tree_looks_ahead(void **state)
-{
-    (void)state;
-    enum { ROWS = 700, DIM = 8 };
-    float *rows = random_rows(ROWS, DIM, 5);
-    struct ica_cosine_distance cosine;
-    struct ica_distance_matrix matrix;
-    struct ica_parallel threads = test_threads(4);
-    double *cores = calloc(ROWS, sizeof *cores);
-    struct ica_edge *edges = calloc(ROWS, sizeof *edges);
-    struct ica_edge *expected = calloc(ROWS, sizeof *expected);
-    assert_true(cores && edges && expected);
-    assert_int_equal(ica_cosine_distance_init(&cosine, rows, ROWS, DIM, NULL, NULL), ICA_OK);
-    assert_int_equal(ica_distance_matrix_init(&matrix, ROWS, NULL), ICA_OK);
-    ica_distance_matrix_fill(&matrix, &cosine.base, NULL, &threads);
-    assert_int_equal(ica_core_distances(&matrix.base, 3, ICA_WORK_ALONE, 1, cores, NULL), ICA_OK);
-    assert_int_equal(ica_spanning_tree(&matrix.base, cores, ICA_WORK_ALONE, 0, 1, expected, NULL),
-                     ICA_OK);
-    assert_int_equal(ica_spanning_tree(&cosine.base, cores, (struct ica_work){.parallel = &threads},
-                                       0, 1, edges, NULL),
-                     ICA_OK);
-    for (size_t i = 0; i + 1 < ROWS; i++) {
-        assert_true(edges[i].a == expected[i].a && edges[i].b == expected[i].b);
-        assert_true(edges[i].weight == expected[i].weight);
-    }
-    ica_distance_matrix_clear(&matrix);
-    ica_cosine_distance_clear(&cosine);
-    free(expected);
-    free(edges);
-    free(cores);
-    free(rows);
-}
-
 static void test_cancellation(void **state)
 {
     (void)state;
@@ -270,7 +197,7 @@ static void test_cancellation(void **state)
         assert_true(!status || !result.labels);
     }
     assert_int_equal(status, ICA_OK);
-    assert_true(steps > 4);
+    assert_true(steps > 1);
     ica_partition_clear(&result);
     ica_cosine_distance_clear(&cosine);
     free(rows);
@@ -306,9 +233,7 @@ int main(void)
         cmocka_unit_test(test_more_neighbours_than_rows),
         cmocka_unit_test(test_epsilon_joins_close_groups),
         cmocka_unit_test(test_twins),
-        cmocka_unit_test(test_core_distances_by_sorting),
         cmocka_unit_test(test_bounds_are_below_distances),
-        cmocka_unit_test(test_spanning_tree_looks_ahead),
         cmocka_unit_test(test_too_many_neighbours),
         cmocka_unit_test(test_cancellation),
     };

@@ -83,14 +83,9 @@ static void check_weights(const struct fixture *f, const json_t *expected)
 
 static void find_edges(struct fixture *f, const struct ica_hdbscan_options *options)
 {
-    double *cores = calloc(f->n, sizeof *cores);
-    assert_non_null(cores);
-    assert_int_equal(ica_core_distances(&f->distances.base, ica_hdbscan_neighbours(options, f->n),
-                                        ICA_WORK_ALONE, 1, cores, NULL),
+    assert_int_equal(ica_spanning_tree(&f->distances.base, ica_hdbscan_neighbours(options, f->n),
+                                       f->edges, NULL),
                      ICA_OK);
-    assert_int_equal(
-        ica_spanning_tree(&f->distances.base, cores, ICA_WORK_ALONE, 0, 1, f->edges, NULL), ICA_OK);
-    free(cores);
 }
 
 /* `order` may be NULL: no tie was sorted differently. */

@@ -69,7 +69,9 @@ static void test_linkage_is_the_naive_one(void **state)
         for (size_t i = 0; i < N * (N - 1) / 2; i++) {
             matrix.values[i] = copy.values[i] = test_random_double(&random);
         }
-        assert_int_equal(ica_ward_linkage(&copy, weights, edges, NULL), ICA_OK);
+        double sums[N];
+        memcpy(sums, weights, sizeof sums);
+        assert_int_equal(ica_ward_linkage(&copy, sums, edges, NULL), ICA_OK);
         ica_index_fill(groups, N);
         for (size_t i = 0; i + 1 < N; i++) {
             struct ica_edge expected = naive_step(&matrix, groups);
@@ -87,7 +89,9 @@ static void test_equal_distances(void **state)
     struct ica_distance_matrix matrix;
     struct ica_edge edges[N];
     assert_int_equal(ica_distance_matrix_init(&matrix, N, NULL), ICA_OK);
-    assert_int_equal(ica_ward_linkage(&matrix, weights, edges, NULL), ICA_OK);
+    double sums[N];
+    memcpy(sums, weights, sizeof sums);
+    assert_int_equal(ica_ward_linkage(&matrix, sums, edges, NULL), ICA_OK);
     for (size_t i = 0; i + 1 < N; i++) {
         assert_true(edges[i].a < edges[i].b);
         assert_true(edges[i].weight == 0);
@@ -101,7 +105,7 @@ static void test_single_row(void **state)
     struct ica_distance_matrix matrix;
     struct ica_edge edge;
     assert_int_equal(ica_distance_matrix_init(&matrix, 1, NULL), ICA_OK);
-    assert_int_equal(ica_ward_linkage(&matrix, weights, &edge, NULL), ICA_OK);
+    assert_int_equal(ica_ward_linkage(&matrix, &(double){1}, &edge, NULL), ICA_OK);
     ica_distance_matrix_clear(&matrix);
     assert_int_equal(ica_distance_matrix_init(&matrix, ICA_MAX_DISTANCE_MATRIX + 1, NULL),
                      ICA_EINVALID);

@@ -70,19 +70,15 @@ static int compare_doubles(const void *a, const void *b)
 /* The weights of Prim's tree, ascending. */
 static double *prim_weights(const struct fixture *f, size_t k)
 {
-    double *cores = calloc(f->n, sizeof *cores);
     double *weights = calloc(f->n, sizeof *weights);
     struct ica_edge *edges = calloc(f->n, sizeof *edges);
-    assert_true(cores && weights && edges);
-    assert_int_equal(ica_core_distances(&f->rows.base, k, ICA_WORK_ALONE, 1, cores, NULL), ICA_OK);
-    assert_int_equal(ica_spanning_tree(&f->rows.base, cores, ICA_WORK_ALONE, 0, 1, edges, NULL),
-                     ICA_OK);
+    assert_true(weights && edges);
+    assert_int_equal(ica_spanning_tree(&f->rows.base, k, edges, NULL), ICA_OK);
     for (size_t i = 0; i + 1 < f->n; i++) {
         weights[i] = edges[i].weight;
     }
     qsort(weights, f->n - 1, sizeof *weights, compare_doubles);
     free(edges);
-    free(cores);
     return weights;
 }
 

@@ -100,19 +100,16 @@ static enum ica_status classify_level(const struct job *job, const struct level 
                                       struct ica_error *err)
 {
     struct ica_run_scores *scores = job->grouping->scores;
+    if (level->theme_labels) {
+        enum ica_status status = ica_run_scores_update(scores, err);
+        return status ? status : classify_subjects(job, level, err);
+    }
     const struct ica_classification input = {.categories = level->categories,
                                              .images = ica_run_scores_images(scores),
-
                                              .scores = scores->scores,
+                                             .stale_scores = ica_run_scores_take_stale(scores),
                                              .examples = level->examples};
-    bool needs_names = level->theme_labels || ica_classification_needs_scores(level->categories);
-    enum ica_status status = needs_names ? ica_run_scores_update(scores, err) : ICA_OK;
-    if (status) {
-        return status;
-    }
-    return level->theme_labels
-               ? classify_subjects(job, level, err)
-               : ica_classify(&input, scores->work, level->labels, level->confidences, err);
+    return ica_classify(&input, scores->work, level->labels, level->confidences, err);
 }
 
 /* "Other photos" of the outer level are not divided. */

@@ -10,7 +10,6 @@
 #include "base/memory.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
-#include "domain/description/zero_shot/estimator.h"
 #include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
@@ -312,16 +311,25 @@ struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
     };
 }
 
-enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_error *err)
+struct ica_name_scores *ica_run_scores_take_stale(struct ica_run_scores *self)
 {
     bool is_known = self->is_default_model || ica_run_scores_count_seen(self) > 0;
     if (!self->rows.tree || !is_known || !self->is_stale) {
+        return NULL;
+    }
+    self->rows.scores = self->scores;
+    self->is_stale = false;
+    return self->scores;
+}
+
+enum ica_status ica_run_scores_update(struct ica_run_scores *self, struct ica_error *err)
+{
+    struct ica_name_scores *stale = ica_run_scores_take_stale(self);
+    if (!stale) {
         return ICA_OK;
     }
     const struct ica_scoring scoring = ica_run_scores_images(self);
-    self->rows.scores = self->scores;
-    self->is_stale = false;
-    return ica_name_scores_compute(&scoring, self->work, self->scores, err);
+    return ica_name_scores_compute(&scoring, NULL, self->work, stale, err);
 }
 
 enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struct ica_error *err)
@@ -350,6 +358,12 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struc
     return status ? status : embed_by_priority(self, order, priorities, err);
 }
 
+struct joining {
+    const struct ica_run_scores *scores;
+    const struct ica_weight_rows *metric;
+    float *out;
+};
+
 /* Write a row's SigLIP embedding in the learnt metric, its scores, and the default model's. */
 static void join_row(const struct ica_run_scores *self, const struct ica_weight_rows *metric,
                      size_t row, const float *siglip, float out[])
@@ -365,6 +379,19 @@ static void join_row(const struct ica_run_scores *self, const struct ica_weight_
     }
 }
 
+static void join_block(void *context, size_t first, size_t n, const float estimates[],
+                       struct ica_scratch *scratch)
+{
+    (void)scratch;
+    const struct joining *joining = context;
+    const struct ica_run_scores *self = joining->scores;
+    for (size_t row = first; row < first + n; row++) {
+        const float *estimate = estimates + (row - first) * joining->metric->dim;
+        join_row(self, joining->metric, row, self->siglip[row] ? self->siglip[row] : estimate,
+                 joining->out + row * self->joined.dim);
+    }
+}
+
 enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                              const struct ica_features **out, struct ica_error *err)
 {
@@ -374,14 +401,11 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
         self->is_default_model && n_seen > 0
             ? ica_second_embedder_model(self->engine->siglip)->metric
             : self->engine->embedder->model.metric;
-    enum ica_status status = metric ? ica_run_scores_update(self, err) : ICA_OK;
-    if (status || !metric) {
-        return status;
+    if (!metric) {
+        return ICA_OK;
     }
     size_t dim = metric->n + ICA_NAME_VECTOR_DIM + (self->is_default_model ? own->dim : 0);
     float *joined = ica_scratch_array(&self->scratch, own->n, dim * sizeof *joined);
-    float *estimates =
-        ica_scratch_array(&self->scratch, ICA_ESTIMATE_BLOCK, metric->dim * sizeof *estimates);
     if (self->scratch.failed) {
         return ica_error_nomem(err, "the embeddings");
     }
@@ -392,24 +416,11 @@ enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                          .is_blank = own->is_blank,
                                          .for_duplicates = own};
     *out = &self->joined;
-    struct ica_estimator *estimator = NULL;
-    status = n_seen == own->n
-                 ? ICA_OK
-                 : ica_estimator_fit(&estimator, own, &self->rows.tree->vocabulary->projection,
-                                     self->siglip, metric->dim, self->work.parallel, err);
-    for (size_t row = 0; row < own->n && !status; row++) {
-        size_t at = row % ICA_ESTIMATE_BLOCK;
-        if (estimator && at == 0 &&
-            !ica_estimator_apply(estimator, row, ica_size_min(ICA_ESTIMATE_BLOCK, own->n - row),
-                                 estimates)) {
-            status = ica_error_nomem(err, "the estimates");
-        }
-        join_row(self, metric, row,
-                 self->siglip[row] ? self->siglip[row] : estimates + at * metric->dim,
-                 joined + row * dim);
-    }
-    ica_estimator_free(estimator);
-    return status;
+    const struct ica_scoring scoring = ica_run_scores_images(self);
+    const struct ica_embedding_reader reader = {join_block,
+                                                &(struct joining){self, metric, joined}};
+    return ica_name_scores_compute(&scoring, &reader, self->work, ica_run_scores_take_stale(self),
+                                   err);
 }
 
 void ica_run_scores_clear(struct ica_run_scores *self)

@@ -58,6 +58,9 @@ struct ica_siglip_coverage ica_run_scores_coverage(const struct ica_run_scores *
 /* What is known of the images, for comparing them with texts. `rows.tree` must be set. */
 struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self);
 
+/* The scores if they are out of date, else NULL. The caller must compute them. */
+struct ica_name_scores *ica_run_scores_take_stale(struct ica_run_scores *self);
+
 /* These fail with ICA_ECANCELLED or ICA_ENOMEM. If SigLIP fails, the run goes on without it. */
 
 /* Let SigLIP embed these rows, which it has not seen. */

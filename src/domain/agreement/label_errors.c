@@ -11,7 +11,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/agreement/ridge.h"
-#include "domain/clustering/cancellation.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
 
@@ -25,17 +25,11 @@
 #define PRIOR_RIGHT 9.7
 #define EM_ROUNDS   50
 
-#define N_TASKS 32 /* batches between two progress reports */
-#define BATCH   ICA_RIDGE_BATCH
-
 struct search {
     struct ica_ridge ridge;        /* rows are sorted by label, then by content */
     struct ica_label_error *items; /* per row */
     int64_t *class_labels;         /* per class */
-    double *fits;   /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
-    size_t first;   /* the row at which the current tasks begin */
-    float *buffers; /* per task */
-    double *scores; /* per task */
+    double *fits; /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
 };
 
 static int compare_labels(const void *context, size_t a, size_t b)
@@ -104,14 +98,16 @@ static void judge_row(const struct search *search, size_t row, const double *sco
     }
 }
 
-static void judge_batch(void *context, size_t task)
+static void judge_batch(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
     const struct search *search = context;
     const struct ica_ridge *ridge = &search->ridge;
-    size_t first = search->first + task * BATCH;
-    size_t n = ica_size_min(BATCH, ridge->n - first);
-    double *scores = search->scores + task * BATCH * ridge->n_classes;
-    ica_ridge_score(ridge, first, n, search->buffers + task * BATCH * ridge->dim, scores);
+    float *buffer = ica_scratch_array(scratch, n, ridge->dim * sizeof *buffer);
+    double *scores = ica_scratch_array(scratch, n, ridge->n_classes * sizeof *scores);
+    if (scratch->failed) {
+        return;
+    }
+    ica_ridge_score(ridge, first, n, buffer, scores);
     for (size_t i = 0; i < n; i++) {
         judge_row(search, first + i, scores + i * ridge->n_classes);
     }
@@ -121,19 +117,16 @@ static enum ica_status judge_rows(struct search *search, struct ica_work work,
                                   struct ica_scratch *memory, struct ica_error *err)
 {
     const size_t n = search->ridge.n;
-    const size_t step = ica_size_min(n, (size_t)N_TASKS * BATCH);
     search->fits = ica_scratch_array(memory, n, N_SHARPNESSES * sizeof *search->fits);
-    search->buffers = ica_scratch_array(memory, step, search->ridge.dim * sizeof *search->buffers);
-    search->scores =
-        ica_scratch_array(memory, step, search->ridge.n_classes * sizeof *search->scores);
-    enum ica_status status =
-        memory->failed ? ica_error_nomem(err, "the search for wrong labels") : ICA_OK;
-    for (; search->first < n && !status; search->first += step) {
-        size_t n_rows = ica_size_min(step, n - search->first);
-        ica_parallel_run(work.parallel, (n_rows + BATCH - 1) / BATCH, judge_batch, search);
-        status = ica_clustering_look(work.monitor, n + search->first + n_rows, 2 * n, err);
-    }
-    return status;
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ICA_RIDGE_BATCH,
+                                        .visit = judge_batch,
+                                        .context = search,
+                                        .first_step = n,
+                                        .n_steps = n,
+                                        .total_steps = 2 * n};
+    return memory->failed ? ica_error_nomem(err, "the search for wrong labels")
+                          : ica_block_loop_run(&loop, work, err);
 }
 
 /* ---- From that to probabilities ---- */

@@ -25,16 +25,6 @@ struct fit {
     double *sums;    /* n_classes x dim */
 };
 
-static float **new_matrix(struct ica_scratch *memory, size_t n_rows, size_t n_columns)
-{
-    float *values = ica_scratch_array(memory, n_rows, n_columns * sizeof *values);
-    float **rows = ica_scratch_array(memory, n_rows, sizeof *rows);
-    for (size_t i = 0; i < n_rows && values && rows; i++) {
-        rows[i] = values + i * n_columns;
-    }
-    return rows;
-}
-
 static void centre(const struct ica_ridge *ridge, size_t row, float *out)
 {
     (void)ica_unit_length(ridge->rows[row], ridge->dim, out);
@@ -128,13 +118,13 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
     struct fit fit = {
         .ridge = ridge,
         .centred = ica_scratch_array(memory, dim, sizeof *fit.centred),
-        .columns = new_matrix(memory, dim, CHUNK),
+        .columns = ica_scratch_matrix(memory, dim, CHUNK),
         .scatter = ica_scratch_array(memory, dim, dim * sizeof *fit.scatter),
         .sums = ica_scratch_array(memory, ridge->n_classes, dim * sizeof *fit.sums),
     };
     ridge->mean = ica_scratch_array(memory, dim, sizeof *ridge->mean);
     ridge->factor = ica_scratch_array(memory, dim, dim * sizeof *ridge->factor);
-    ridge->sums = new_matrix(memory, ridge->n_classes, dim);
+    ridge->sums = ica_scratch_matrix(memory, ridge->n_classes, dim);
     ridge->sizes = ica_scratch_array(memory, ridge->n_classes, sizeof *ridge->sizes);
     if (memory->failed) {
         return ica_error_nomem(err, "a classifier");

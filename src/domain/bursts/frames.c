@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/bursts/same_scene.h"
 #include "domain/image/local_time.h"
 #include "domain/image/photo_date.h"
@@ -58,13 +59,6 @@ struct ica_shot_measures ica_shot_measure(const struct ica_miniature *miniature,
     return (struct ica_shot_measures){rating, sqrt(fine) * coarse * coarse, mean + 1};
 }
 
-static int compare_numbers(const void *a, const void *b)
-{
-    double x = *(const double *)a;
-    double y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* The median, which suits night scenes, snow and brackets alike. Mid-grey breaks a tie. */
 static double median_brightness(const struct ica_shot_measures shots[], size_t n, double scratch[])
 {
@@ -72,8 +66,7 @@ static double median_brightness(const struct ica_shot_measures shots[], size_t n
         scratch[i] = shots[i].brightness;
     }
     scratch[n] = MID_GREY;
-    qsort(scratch, n | 1, sizeof *scratch, compare_numbers);
-    return scratch[n / 2];
+    return ica_nth_least(scratch, n | 1, n / 2);
 }
 
 static double exposure_error(const struct ica_shot_measures *shot, double usual)

@@ -6,12 +6,11 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/clustering/cancellation.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/partition.h"
 #include "domain/vectors/dot.h"
 
 #define BLOCK_ROWS 16
-#define WAVE       4 /* blocks per worker between two looks at the monitor */
 
 static void add_member(struct ica_centroids *centroids, size_t row, size_t cluster)
 {
@@ -89,7 +88,6 @@ struct search {
     const int32_t *labels;
     size_t n_candidates;
     int32_t *nearest;
-    size_t first_block; /* of this wave */
 };
 
 static int32_t nearer_neighbour(const struct search *search, size_t row)
@@ -105,13 +103,11 @@ static int32_t nearer_neighbour(const struct search *search, size_t row)
 }
 
 /* Rows in blocks, so that each centre that is read from memory serves several rows. */
-static void search_block(void *context, size_t i)
+static void search_block(void *context, size_t first, size_t n_rows, struct ica_scratch *scratch)
 {
+    (void)scratch;
     const struct search *search = context;
     double best[BLOCK_ROWS];
-    size_t n = search->centroids->rows->base.n;
-    size_t first = (search->first_block + i) * BLOCK_ROWS;
-    size_t n_rows = n - first < BLOCK_ROWS ? n - first : BLOCK_ROWS;
     if (search->centroids->is_sequence) {
         for (size_t r = 0; r < n_rows; r++) {
             search->nearest[first + r] = nearer_neighbour(search, first + r);
@@ -141,23 +137,19 @@ enum ica_status ica_centroids_nearest(const struct ica_centroids *centroids, con
                                       struct ica_error *err)
 {
     size_t n = centroids->rows->base.n;
-    size_t n_blocks = (n + BLOCK_ROWS - 1) / BLOCK_ROWS;
-    size_t wave = WAVE * (work.parallel ? work.parallel->n_workers : 1);
     struct search search = {
         .centroids = centroids,
         .labels = labels,
         .n_candidates = n_candidates,
         .nearest = nearest,
     };
-    for (; search.first_block < n_blocks; search.first_block += wave) {
-        enum ica_status status = ica_clustering_look(work.monitor, n, n, err);
-        if (status) {
-            return status;
-        }
-        size_t rest = n_blocks - search.first_block;
-        ica_parallel_run(work.parallel, rest < wave ? rest : wave, search_block, &search);
-    }
-    return ICA_OK;
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = BLOCK_ROWS,
+                                        .visit = search_block,
+                                        .context = &search,
+                                        .first_step = n,
+                                        .total_steps = n};
+    return ica_block_loop_run(&loop, work, err);
 }
 
 void ica_centroids_clear(struct ica_centroids *centroids)

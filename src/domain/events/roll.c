@@ -162,7 +162,7 @@ static double typical_distance(const struct ica_cosine_distance *rows)
         size_t step = n > 1 ? 1 + (size_t)(state >> 33) % (n - 1) : 0;
         distances[i] = ica_cosine_distance_pair(rows, a, (a + step) % n);
     }
-    return ica_quantile(distances, N_DISTANCE_PAIRS, 0.5);
+    return ica_nth_least(distances, N_DISTANCE_PAIRS, N_DISTANCE_PAIRS / 2);
 }
 
 enum ica_status ica_roll_init(struct ica_roll *roll, const struct ica_capture captures[],

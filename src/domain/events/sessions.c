@@ -65,7 +65,7 @@ static double find_busy_minutes(const struct ica_sessions *sessions, double minu
         }
     }
     /* The lower tercile, since up to half of the sessions may be those of a trip without GPS. */
-    double least = n > 0 ? BUSY_FACTOR * ica_quantile(minutes, n, 1.0 / 3) + 1 : BUSY_FACTOR;
+    double least = n > 0 ? BUSY_FACTOR * ica_nth_least(minutes, n, n / 3) + 1 : BUSY_FACTOR;
     *is_daily = n >= DAILY_COUNT && (double)n_daily >= DAILY_SHARE * (double)n;
     return *is_daily ? least : fmin(least, MAX_BUSY);
 }

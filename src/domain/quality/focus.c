@@ -8,6 +8,7 @@
  * They are also taken per direction, from each tile's structure tensor, and the worst direction
  * counts: motion blur leaves edges along the motion sharp. The quietest tiles give the level of
  * noise, which would otherwise pass for detail. */
+#include "base/order.h"
 #include "domain/quality/measurements.h"
 
 #include <math.h>
@@ -132,13 +133,6 @@ static void measure_direction(const struct tiles *tiles, size_t direction,
     }
 }
 
-static int compare_doubles(const void *a, const void *b)
-{
-    double x = *(const double *)a;
-    double y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* Sets the tiles' noise too. */
 static void measure_background(struct tiles *tiles, double sorted[],
                                double out[2 * ICA_N_FOCUS_BANDS])
@@ -147,8 +141,7 @@ static void measure_background(struct tiles *tiles, double sorted[],
         for (size_t t = 0; t < tiles->n; t++) {
             sorted[t] = (tiles->tensors[band][t].xx + tiles->tensors[band][t].yy) / 2;
         }
-        qsort(sorted, tiles->n, sizeof *sorted, compare_doubles);
-        tiles->noise[band] = sorted[tiles->n / QUIET_SHARE];
+        tiles->noise[band] = ica_nth_least(sorted, tiles->n, tiles->n / QUIET_SHARE);
         out[2 * band] = log(tiles->noise[band] + FLOOR);
         out[2 * band + 1] = log(sorted[tiles->n / 2] + FLOOR);
     }

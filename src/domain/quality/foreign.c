@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/scratch.h"
 #include "base/top_k.h"
 #include "domain/clustering/cancellation.h"
@@ -76,13 +77,6 @@ static int compare_references(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-static int compare_doubles(const void *a, const void *b)
-{
-    double x = *(const double *)a;
-    double y = *(const double *)b;
-    return (x > y) - (x < y);
-}
-
 /* Append up to SAMPLE_SIZE of the rows, chosen by their content. */
 static void add_references(struct search *search, const size_t rows[], size_t n)
 {
@@ -104,7 +98,7 @@ static double cosine_of(const struct search *search, size_t a, size_t b, double 
 
 static int compare_nearest_first(const void *a, const void *b)
 {
-    return compare_doubles(b, a);
+    return ICA_ORDER(*(const double *)b, *(const double *)a);
 }
 
 /* An image with too few neighbours has only copies around it, and is as familiar as can be. */
@@ -166,8 +160,7 @@ static double unrelated_similarity(const struct search *search, double values[])
         values[i] =
             cosine_of(search, a, b, ica_dot(row_at(search, a), row_at(search, b), search->dim));
     }
-    qsort(values, SAMPLE_SIZE, sizeof *values, compare_doubles);
-    return values[SAMPLE_SIZE / 2];
+    return ica_nth_least(values, SAMPLE_SIZE, SAMPLE_SIZE / 2);
 }
 
 /* The threshold for being foreign; both members are similarities. */
@@ -195,8 +188,7 @@ static enum ica_status find_limit(struct search *search, size_t rows[], struct i
     for (size_t i = 0; i < n; i++) {
         values[i] = (search->similarities[rows[i]] - zero) / unit;
     }
-    qsort(values, n, sizeof *values, compare_doubles);
-    double familiarity = fmin(SLOPE * values[n / 4] - OFFSET, MAX_LIMIT);
+    double familiarity = fmin(SLOPE * ica_nth_least(values, n, n / 4) - OFFSET, MAX_LIMIT);
     familiarity = fmin(familiarity, values[(size_t)(RARE * (double)n)] - MARGIN);
     *limit = (struct limit){zero + familiarity * unit, MARGIN * unit};
     return status;

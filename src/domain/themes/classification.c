@@ -15,9 +15,9 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/description/zero_shot/estimator.h"
-#include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
 /* These values were adjusted one by one to correct wrong results; no tool fits them. */
@@ -46,7 +46,6 @@
 #define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
 #define MAX_EXAMPLES          256 /* further ones only count as members */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
-#define BLOCKS_PER_STEP       64 /* blocks between progress reports */
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
  * says little about colour or light. */
@@ -67,20 +66,16 @@ struct tally {
     double square;   /* the squared length of the sum of its members' vectors */
 };
 
-struct job;
-typedef void block_fn(struct job *job, size_t first, size_t n, struct ica_scratch *scratch);
-
 struct job {
     const struct ica_classification *input;
     struct rule rule;
     bool has_own_names;
     bool is_catalogue;
     size_t n, n_categories, dim;
-    struct ica_estimator *estimator; /* NULL if every image has a real SigLIP embedding */
-    size_t *order;                   /* rows sorted by content; all sums use this order */
-    float **vectors;                 /* per row its embedding; later centred and of length 1 */
-    double *mean_name;               /* the mean embedding of the vocabulary's names */
-    float *logits;                   /* n x n_categories */
+    size_t *order;     /* rows sorted by content; all sums use this order */
+    float **vectors;   /* per row its embedding; later centred and of length 1 */
+    double *mean_name; /* the mean embedding of the vocabulary's names */
+    float *logits;     /* n x n_categories */
     int32_t *labels;
     float *confidences;
     struct tally *tallies;
@@ -90,48 +85,7 @@ struct job {
     size_t n_examples;
     size_t examples[MAX_EXAMPLES]; /* rows */
     double boosts[MAX_EXAMPLES];
-    /* The parallel loop in progress */
-    block_fn *visit;
-    size_t first_block;
-    bool has_failed[BLOCKS_PER_STEP];
 };
-
-bool ica_classification_needs_scores(const struct ica_categories *categories)
-{
-    bool needs = rules[categories->aspect].applies_to != ANY_PHOTOS;
-    for (size_t c = 0; c < categories->n; c++) {
-        needs |= categories->items[c].covers != NULL;
-    }
-    return needs;
-}
-
-static void visit_block(void *context, size_t i)
-{
-    struct job *job = context;
-    struct ica_scratch scratch = {0};
-    size_t first = (job->first_block + i) * BLOCK;
-    job->visit(job, first, ica_size_min(BLOCK, job->n - first), &scratch);
-    job->has_failed[i] = scratch.failed;
-    ica_scratch_clear(&scratch);
-}
-
-static enum ica_status visit_all(struct job *job, block_fn *visit, struct ica_work work,
-                                 struct ica_error *err)
-{
-    size_t n_blocks = (job->n + BLOCK - 1) / BLOCK;
-    job->visit = visit;
-    for (job->first_block = 0; job->first_block < n_blocks; job->first_block += BLOCKS_PER_STEP) {
-        size_t n = ica_size_min(BLOCKS_PER_STEP, n_blocks - job->first_block);
-        ica_parallel_run(work.parallel, n, visit_block, job);
-        if (memchr(job->has_failed, true, n)) {
-            return ica_error_nomem(err, "the categories");
-        }
-        if (!ica_monitor_step(work.monitor, ICA_STAGE_CLUSTERING, job->first_block + n, n_blocks)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-        }
-    }
-    return ICA_OK;
-}
 
 /* The products of `n` rows' vectors with the columns, row by row. NULL when out of memory. */
 static double *multiply(const struct job *job, size_t first, size_t n, const float *const columns[],
@@ -181,12 +135,13 @@ static double lift_of(const struct job *job, size_t row)
     return job->has_own_names ? fmax(0, TYPICAL_LOGIT - logit) : 0;
 }
 
-static void score_block(struct job *job, size_t first, size_t n, struct ica_scratch *scratch)
+static void score_block(void *context, size_t first, size_t n, const float embeddings[],
+                        struct ica_scratch *scratch)
 {
+    const struct job *job = context;
     const float *const *siglip = job->input->images.siglip;
     double lifts[BLOCK] = {0};
-    scratch->failed =
-        job->estimator && !ica_estimator_apply(job->estimator, first, n, job->vectors[first]);
+    memcpy(job->vectors[first], embeddings, n * job->dim * sizeof *embeddings);
     for (size_t row = first; row < first + n; row++) {
         if (siglip[row]) { /* the estimator's smoothing would mix the colours of similar things */
             (void)ica_unit_length(siglip[row], job->dim, job->vectors[row]);
@@ -387,8 +342,9 @@ static void assign(const struct job *job, size_t row, const double values[])
     job->confidences[row] = (float)(1 / total);
 }
 
-static void assign_block(struct job *job, size_t first, size_t n, struct ica_scratch *scratch)
+static void assign_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
+    const struct job *job = context;
     const float *examples[MAX_EXAMPLES] = {0};
     for (size_t e = 0; e < job->n_examples; e++) {
         examples[e] = job->vectors[job->examples[e]];
@@ -418,11 +374,18 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
             job->examples[job->n_examples++] = job->order[i];
         }
     }
+    const struct ica_block_loop loop = {.n_rows = job->n,
+                                        .block_rows = BLOCK,
+                                        .visit = assign_block,
+                                        .context = job,
+                                        .n_steps = job->n,
+                                        .total_steps = job->n};
+    job->is_catalogue = job->rule.applies_to == NO_PEOPLE && is_catalogue(job);
     centre_vectors(job, sum);
     shift_bars(job, 0);
     for (int round = 0;; round++) {
         weigh_examples(job);
-        enum ica_status status = visit_all(job, assign_block, work, err);
+        enum ica_status status = ica_block_loop_run(&loop, work, err);
         if (status || round == ROUNDS || job->rule.pull == 0) {
             return status;
         }
@@ -444,17 +407,6 @@ static void drop_doubtful_values(const struct job *job)
     }
 }
 
-/* Pointers to `n` consecutive rows. */
-static float **new_matrix(struct ica_scratch *scratch, size_t n, size_t dim)
-{
-    float *numbers = ica_scratch_array(scratch, n, dim * sizeof *numbers);
-    float **rows = ica_scratch_array(scratch, n, sizeof *rows);
-    for (size_t i = 0; i < n && rows; i++) {
-        rows[i] = numbers + i * dim;
-    }
-    return rows;
-}
-
 enum ica_status ica_classify(const struct ica_classification *input, struct ica_work work,
                              int32_t labels[], float confidences[], struct ica_error *err)
 {
@@ -466,33 +418,26 @@ enum ica_status ica_classify(const struct ica_classification *input, struct ica_
                       .n = images->features->n,
                       .n_categories = input->categories->n,
                       .dim = images->tree->vocabulary->dim};
-    job.is_catalogue = job.rule.applies_to == NO_PEOPLE && is_catalogue(&job);
     job.labels = labels;
     job.confidences = confidences;
     job.order = ica_scratch_array(&scratch, job.n, sizeof *job.order);
-    job.vectors = new_matrix(&scratch, job.n, job.dim);
+    job.vectors = ica_scratch_matrix(&scratch, job.n, job.dim);
     job.logits = ica_scratch_array(&scratch, job.n, job.n_categories * sizeof *job.logits);
     job.tallies = ica_scratch_array(&scratch, job.n_categories, sizeof *job.tallies);
-    job.sums = new_matrix(&scratch, job.n_categories, job.dim);
+    job.sums = ica_scratch_matrix(&scratch, job.n_categories, job.dim);
     job.mean_name = ica_scratch_array(&scratch, job.dim, sizeof *job.mean_name);
     double *sum = ica_scratch_array(&scratch, job.dim, sizeof *sum);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the categories")
                                             : ica_canonical_order(images->features, job.order, err);
-    for (size_t row = 0; row < job.n && !status && !job.estimator; row++) {
-        if (!images->siglip[row]) {
-            status = ica_estimator_fit(&job.estimator, images->features, images->projection,
-                                       images->siglip, job.dim, work.parallel, err);
-        }
-    }
     if (!status) {
         find_mean_name(&job);
-        status = visit_all(&job, score_block, work, err);
+        const struct ica_embedding_reader reader = {score_block, &job};
+        status = ica_name_scores_compute(images, &reader, work, input->stale_scores, err);
     }
     status = status ? status : refine(&job, work, sum, err);
     if (!status) {
         drop_doubtful_values(&job);
     }
-    ica_estimator_free(job.estimator);
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -13,12 +13,10 @@
 struct ica_classification {
     const struct ica_categories *categories;
     struct ica_scoring images;
-    const struct ica_name_scores *scores; /* see ica_classification_needs_scores() */
+    const struct ica_name_scores *scores;
+    struct ica_name_scores *stale_scores; /* `scores` if they are to be computed too; else NULL */
     const int32_t *examples;              /* the category that a user chose, or ICA_NO_EXAMPLE */
 };
-
-/* Whether the categories depend on what the vocabulary sees in an image, such as a person. */
-bool ica_classification_needs_scores(const struct ica_categories *categories);
 
 /* Set labels[i] to the index of each image's category, and confidences[i] to its share of the
  * evidence. ICA_ECANCELLED, ICA_ENOMEM. */

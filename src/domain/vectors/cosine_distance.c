@@ -88,7 +88,7 @@ enum ica_status ica_cosine_distance_init_rows(struct ica_cosine_distance *self, 
                                               size_t n, size_t dim, struct ica_error *err)
 {
     *self = (struct ica_cosine_distance){
-        .base = {.n = n, .look_ahead = 8, .block = cosine_block, .bounds = cosine_bounds},
+        .base = {.n = n, .block = cosine_block, .bounds = cosine_bounds},
         .rows = rows,
         .dim = dim,
         .squared_norms = ica_array_new(n, sizeof *self->squared_norms),

@@ -13,10 +13,6 @@
 struct ica_distance {
     size_t n; /* rows */
 
-    /* Rows worth asking for at once: 1 where a distance costs nothing, more where reading the other
-     * rows from memory is the cost. At most ICA_DISTANCE_BLOCK_ROWS. */
-    size_t look_ahead;
-
     /* out[r * n_columns + c] = distance between rows[r] and columns[c], all below `n`. Finite, not
      * negative, symmetric, 0 from a row to itself, and the same bits for a pair in every block.
      * Called from several threads at once. */

@@ -29,7 +29,7 @@ enum ica_status ica_distance_matrix_init(struct ica_distance_matrix *self, size_
                              ICA_MAX_DISTANCE_MATRIX, n);
     }
     *self = (struct ica_distance_matrix){
-        .base = {.n = n, .look_ahead = 1, .block = matrix_block},
+        .base = {.n = n, .block = matrix_block},
         .values = ica_array_new(n * (n - (n > 0)) / 2, sizeof *self->values),
     };
     return self->values ? ICA_OK : ica_error_nomem(err, "a distance matrix");

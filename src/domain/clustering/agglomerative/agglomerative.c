@@ -45,22 +45,6 @@ static double distance(const struct ica_group_metric *base, size_t a, size_t b)
     return (double)*ica_float_matrix_at(&self->distances, a, b);
 }
 
-static void search(const struct ica_group_metric *base, const size_t *groups, size_t n_groups,
-                   const size_t *others, size_t n_others, struct ica_nearest_group *nearest)
-{
-    for (size_t r = 0; r < n_groups; r++) {
-        for (size_t c = 0; c < n_others; c++) {
-            if (others[c] == groups[r]) {
-                continue;
-            }
-            double value = distance(base, groups[r], others[c]);
-            if (value < nearest[r].distance) {
-                nearest[r] = (struct ica_nearest_group){.distance = value, .group = others[c]};
-            }
-        }
-    }
-}
-
 static enum ica_status join(struct ica_group_metric *base, size_t a, size_t b, const size_t *others,
                             size_t n_others, struct ica_error *err)
 {
@@ -89,7 +73,7 @@ static enum ica_status group_matrix_init(struct group_matrix *self, const struct
                              ICA_MAX_FLOAT_MATRIX, n);
     }
     self->base = (struct ica_group_metric){
-        .n = n, .known = true, .distance = distance, .search = search, .join = join};
+        .n = n, .known = true, .distance = distance, .search = ica_group_search_all, .join = join};
     return ica_float_matrix_init(&self->distances, rows, false, points, n, work, err);
 }
 

@@ -19,10 +19,10 @@ enum ica_linkage {
 };
 
 /* Ward's method: merge the groups that add least to the within-group sum of squares. `distances`
- * holds that cost for each pair of the n >= 1 rows, and is overwritten; `weights` has the weight of
- * each row. Fill `edges` with the n - 1 merges, cheapest first: `a` < `b` are the lowest rows of
+ * holds that cost for each pair of the n >= 1 rows, and `weights` the weight of each row; both are
+ * overwritten. Fill `edges` with the n - 1 merges, cheapest first: `a` < `b` are the lowest rows of
  * the two groups. Fails with ICA_ENOMEM. */
-enum ica_status ica_ward_linkage(struct ica_distance_matrix *distances, const double *weights,
+enum ica_status ica_ward_linkage(struct ica_distance_matrix *distances, double *weights,
                                  struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -23,11 +23,11 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/index_sort.h"
 
 #define OTHERS_A_TASK 256
-#define WAVE          2 /* blocks per worker between two looks at the monitor */
 
 struct agglomeration {
     struct ica_group_metric *metric;
@@ -43,8 +43,24 @@ struct agglomeration {
     struct ica_nearest_group *found; /* per task, ICA_GROUP_METRIC_ROWS each */
     size_t wanted[ICA_GROUP_METRIC_ROWS];
     size_t n_wanted;
-    size_t first_block; /* of this wave */
 };
+
+void ica_group_search_all(const struct ica_group_metric *base, const size_t *groups,
+                          size_t n_groups, const size_t *others, size_t n_others,
+                          struct ica_nearest_group *nearest)
+{
+    for (size_t r = 0; r < n_groups; r++) {
+        for (size_t c = 0; c < n_others; c++) {
+            if (others[c] == groups[r]) {
+                continue;
+            }
+            double value = base->distance(base, groups[r], others[c]);
+            if (value < nearest[r].distance) {
+                nearest[r] = (struct ica_nearest_group){.distance = value, .group = others[c]};
+            }
+        }
+    }
+}
 
 static bool is_known(const struct agglomeration *a, size_t group)
 {
@@ -59,11 +75,10 @@ static void know(struct agglomeration *a, size_t group, struct ica_nearest_group
 }
 
 /* The points of one block among all points. */
-static void search_block(void *context, size_t task)
+static void search_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
+    (void)scratch;
     struct agglomeration *a = context;
-    size_t first = (a->first_block + task) * ICA_GROUP_METRIC_ROWS;
-    size_t n = ica_size_min(ICA_GROUP_METRIC_ROWS, a->metric->n - first);
     for (size_t i = first; i < first + n; i++) {
         a->nearest[i] = (struct ica_nearest_group){.distance = HUGE_VAL};
     }
@@ -73,18 +88,14 @@ static void search_block(void *context, size_t task)
 static enum ica_status search_all(struct agglomeration *a, struct ica_error *err)
 {
     size_t n = a->metric->n;
-    size_t n_blocks = (n + ICA_GROUP_METRIC_ROWS - 1) / ICA_GROUP_METRIC_ROWS;
-    size_t wave = WAVE * (a->work.parallel ? a->work.parallel->n_workers : 1);
-    for (a->first_block = 0; a->first_block < n_blocks; a->first_block += wave) {
-        size_t n_done = (a->metric->known ? n : a->first_block * ICA_GROUP_METRIC_ROWS) / 2;
-        enum ica_status status = ica_clustering_look(a->work.monitor, n_done, n, err);
-        if (status) {
-            return status;
-        }
-        ica_parallel_run(a->work.parallel, ica_size_min(wave, n_blocks - a->first_block),
-                         search_block, a);
-    }
-    return ICA_OK;
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ICA_GROUP_METRIC_ROWS,
+                                        .visit = search_block,
+                                        .context = a,
+                                        .first_step = a->metric->known ? n / 2 : 0,
+                                        .n_steps = a->metric->known ? 0 : n / 2,
+                                        .total_steps = n};
+    return ica_block_loop_run(&loop, a->work, err);
 }
 
 /* The wanted groups among some of the others. */

@@ -45,6 +45,11 @@ struct ica_group_metric {
                             size_t n_others, struct ica_error *err);
 };
 
+/* A search() that asks distance() for every pair. */
+void ica_group_search_all(const struct ica_group_metric *base, const size_t *groups,
+                          size_t n_groups, const size_t *others, size_t n_others,
+                          struct ica_nearest_group *nearest);
+
 /* ---- Linkage from sums (group_sums.c) ----
  * Average linkage and Ward's method from the sums of the groups' unit vectors. */
 

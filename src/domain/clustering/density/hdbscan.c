@@ -21,6 +21,7 @@
 #include "base/error.h"
 #include "base/memory.h"
 #include "base/scratch.h"
+#include "domain/clustering/cancellation.h"
 #include "domain/clustering/density/condensed_tree.h"
 #include "domain/clustering/density/spanning_tree.h"
 #include "domain/vectors/distance_matrix.h"
@@ -202,32 +203,15 @@ enum ica_status ica_hdbscan_run(const struct ica_distance *distance,
 {
     size_t n = distance->n;
     *out = (struct ica_partition){0};
-    double *cores = ica_array_new(n, sizeof *cores);
     struct ica_edge *edges = ica_array_new(n, sizeof *edges);
-    enum ica_status status = ICA_OK;
-    if (!cores || !edges) {
-        status = ica_error_nomem(err, "the clustering");
-        goto out;
+    enum ica_status status = edges ? ica_clustering_look(work.monitor, 0, n, err)
+                                   : ica_error_nomem(err, "the clustering");
+    if (!status && n > 1) {
+        status = ica_spanning_tree(distance, ica_hdbscan_neighbours(options, n), edges, err);
+        status = status ? status : ica_edges_sort(edges, n - 1, err);
     }
-    if (n > 1) {
-        status = ica_core_distances(distance, ica_hdbscan_neighbours(options, n), work, 2 * n,
-                                    cores, err);
-        if (status) {
-            goto out;
-        }
-        status = ica_spanning_tree(distance, cores, work, n, 2 * n, edges, err);
-        if (status) {
-            goto out;
-        }
-        status = ica_edges_sort(edges, n - 1, err);
-        if (status) {
-            goto out;
-        }
-    }
-    status = ica_hdbscan_from_edges(edges, n, options, out, err);
-out:
+    status = status ? status : ica_hdbscan_from_edges(edges, n, options, out, err);
     free(edges);
-    free(cores);
     return status;
 }
 

@@ -13,24 +13,14 @@
 #include "domain/vectors/distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* ---- Core distances (core_distance.c) ----
- * HDBSCAN's core distances: the radius of each row's neighbourhood, small in dense regions. */
-
-/* cores[i] = distance from row i to the `k`-th nearest of the others, 1 <= k < n. Reports the first
- * n of `total_steps` progress steps. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
-enum ica_status ica_core_distances(const struct ica_distance *distance, size_t k,
-                                   struct ica_work work, size_t total_steps, double *cores,
-                                   struct ica_error *err) ICA_MUST_CHECK;
-
-/* ---- The minimum spanning tree of the mutual reachability graph (spanning_tree.c) ---- */
+/* ---- The minimum spanning tree of a small set (spanning_tree.c) ---- */
 
 /* Fill `edges` with the n - 1 edges of the tree in the order in which they are found, `a` being the
- * end that was in the tree before. The weight of a pair is max(cores[a], cores[b], distance). Among
- * edges of equal weight that leave the tree, one between twins (distance 0) comes first, then the
- * one to the lowest row, from the end that entered the tree first. Reports n progress steps of
- * `total_steps`, from `first_step` on. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
-enum ica_status ica_spanning_tree(const struct ica_distance *distance, const double *cores,
-                                  struct ica_work work, size_t first_step, size_t total_steps,
+ * end that was in the tree before. The weight of a pair is max(core of either end, distance), and a
+ * row's core distance is that to the `k`-th nearest of the others, 1 <= k < n. Among edges of equal
+ * weight that leave the tree, one between twins (distance 0) comes first, then the one to the
+ * lowest row, from the end that entered the tree first. Fails with ICA_ENOMEM. */
+enum ica_status ica_spanning_tree(const struct ica_distance *distance, size_t k,
                                   struct ica_edge *edges, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- The tree of many rows (reach_tree.c) ----

@@ -31,7 +31,7 @@ static void cost_block(const struct ica_distance *base, const size_t *rows, size
 static enum ica_status init(struct ica_means *means, size_t n, struct ica_error *err)
 {
     *means = (struct ica_means){
-        .base = {.n = n, .look_ahead = 8, .block = cost_block},
+        .base = {.n = n, .block = cost_block},
         .lengths = ica_array_new(n, sizeof *means->lengths),
         .weights = ica_array_new(n, sizeof *means->weights),
     };

@@ -9,13 +9,12 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
-#include "domain/clustering/cancellation.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/vectors/dot.h"
 
 #define BLOCK_ROWS     8
-#define BLOCKS_A_TASK  8
+#define ROWS_A_TASK    64
 #define CHUNK          64 /* centres at once */
-#define WAVE           4  /* tasks per worker between two looks at the monitor */
 #define COLUMNS_A_TASK 64
 #define LEAST          1e-12                     /* distance that is worth a centre of its own */
 #define ROUNDING       (2 * (double)FLT_EPSILON) /* of a centre in float, and more */
@@ -165,7 +164,6 @@ static double bound(double fast_dot, double error, double squared)
 struct search {
     const struct ica_centres *centres;
     struct ica_nearest_centre *nearest;
-    size_t first_task; /* of this wave */
 };
 
 static void compare(const struct search *search, size_t row, size_t c,
@@ -205,15 +203,11 @@ static void search_block(const struct search *search, size_t first, size_t n_row
     }
 }
 
-static void search_task(void *context, size_t task)
+static void search_task(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
-    const struct search *search = context;
-    size_t n = search->centres->rows->base.n;
-    size_t first = (search->first_task + task) * BLOCK_ROWS * BLOCKS_A_TASK;
-    for (size_t b = 0; b < BLOCKS_A_TASK && first < n; b++) {
-        size_t n_rows = n - first < BLOCK_ROWS ? n - first : BLOCK_ROWS;
-        search_block(search, first, n_rows);
-        first += n_rows;
+    (void)scratch;
+    for (size_t done = 0; done < n; done += BLOCK_ROWS) {
+        search_block(context, first + done, ica_size_min(BLOCK_ROWS, n - done));
     }
 }
 
@@ -222,19 +216,14 @@ enum ica_status ica_centres_search(const struct ica_centres *centres, struct ica
                                    struct ica_error *err)
 {
     size_t n = centres->rows->base.n;
-    size_t task_rows = (size_t)BLOCK_ROWS * BLOCKS_A_TASK;
-    size_t n_tasks = (n + task_rows - 1) / task_rows;
-    size_t wave = WAVE * (work.parallel ? work.parallel->n_workers : 1);
     struct search search = {.centres = centres, .nearest = nearest};
-    for (; search.first_task < n_tasks; search.first_task += wave) {
-        enum ica_status status = ica_clustering_look(work.monitor, n_done, n, err);
-        if (status) {
-            return status;
-        }
-        size_t rest = n_tasks - search.first_task;
-        ica_parallel_run(work.parallel, rest < wave ? rest : wave, search_task, &search);
-    }
-    return ICA_OK;
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ROWS_A_TASK,
+                                        .visit = search_task,
+                                        .context = &search,
+                                        .first_step = n_done,
+                                        .total_steps = n};
+    return ica_block_loop_run(&loop, work, err);
 }
 
 void ica_centres_clear(struct ica_centres *centres)

@@ -22,6 +22,7 @@
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "base/top_k.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/vectors/dot.h"
 
@@ -63,7 +64,6 @@ struct ica_estimator {
     struct sample references; /* neighbours in the fast model's space; values: their projections */
     struct sample examples;   /* seen by SigLIP; values: the weights of the regression */
     double *mean_error;
-    bool *has_failed; /* per block of the examples */
 };
 
 struct neighbour {
@@ -222,10 +222,9 @@ static void write_seen(const struct ica_estimator *self, const struct block *blo
     }
 }
 
-bool ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row, size_t n,
-                         float out[])
+void ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row, size_t n,
+                         float out[], struct ica_scratch *scratch)
 {
-    struct ica_scratch scratch = {0};
     struct block seen = {0};
     struct block unseen = {0};
     for (size_t i = 0; i < n; i++) {
@@ -233,12 +232,9 @@ bool ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row
         block->rows[block->n] = first_row + i;
         block->vectors[block->n++] = out + i * estimator->dim;
     }
-    write_seen(estimator, &seen, &scratch);
-    write_priors(estimator, &unseen, &scratch);
-    add_corrections(estimator, &unseen, &scratch);
-    bool ok = !scratch.failed;
-    ica_scratch_clear(&scratch);
-    return ok;
+    write_seen(estimator, &seen, scratch);
+    write_priors(estimator, &unseen, scratch);
+    add_corrections(estimator, &unseen, scratch);
 }
 
 /* Up to `most` of the `n` rows, evenly spaced; none when out of memory. */
@@ -276,19 +272,16 @@ static void project_reference(void *context, size_t i)
                           self->references.values + i * self->dim);
 }
 
-static void find_priors_of_examples(void *context, size_t index)
+static void find_priors_of_examples(void *context, size_t first, size_t n,
+                                    struct ica_scratch *scratch)
 {
-    struct ica_estimator *self = context;
-    struct ica_scratch scratch = {0};
-    size_t first = index * ICA_ESTIMATE_BLOCK;
-    struct block block = {.n = ica_size_min(ICA_ESTIMATE_BLOCK, self->examples.n - first)};
+    const struct ica_estimator *self = context;
+    struct block block = {.n = n};
     for (size_t i = 0; i < block.n; i++) {
         block.rows[i] = self->examples.rows[first + i];
         block.vectors[i] = self->examples.values + (first + i) * self->dim;
     }
-    write_priors(self, &block, &scratch);
-    self->has_failed[index] = scratch.failed;
-    ica_scratch_clear(&scratch);
+    write_priors(self, &block, scratch);
 }
 
 /* Replace the examples' priors with their errors, less the mean error. `unit` is working memory. */
@@ -345,17 +338,16 @@ static void substitute(struct ica_estimator *self, const double factor[], bool i
 static bool fit_regression(struct ica_estimator *self, struct ica_parallel *parallel)
 {
     size_t n = self->examples.n;
-    size_t n_blocks = (n + ICA_ESTIMATE_BLOCK - 1) / ICA_ESTIMATE_BLOCK;
     double *matrix = ica_scratch_array(&self->scratch, n * n, sizeof *matrix);
     double *sum = ica_scratch_array(&self->scratch, self->dim, sizeof *sum);
     float *unit = ica_scratch_array(&self->scratch, self->dim, sizeof *unit);
     self->mean_error = ica_scratch_array(&self->scratch, self->dim, sizeof *self->mean_error);
-    self->has_failed = ica_scratch_array(&self->scratch, n_blocks, sizeof *self->has_failed);
-    if (self->scratch.failed) {
-        return false;
-    }
-    ica_parallel_run(parallel, n_blocks, find_priors_of_examples, self);
-    if (memchr(self->has_failed, true, n_blocks)) {
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ICA_ESTIMATE_BLOCK,
+                                        .visit = find_priors_of_examples,
+                                        .context = self};
+    if (self->scratch.failed ||
+        ica_block_loop_run(&loop, (struct ica_work){.parallel = parallel}, NULL)) {
         return false;
     }
     find_errors(self, unit);

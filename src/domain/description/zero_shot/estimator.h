@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
+#include "base/scratch.h"
 #include "domain/features.h"
 #include "domain/weight_rows.h"
 
@@ -22,9 +23,9 @@ enum ica_status ica_estimator_fit(struct ica_estimator **out, const struct ica_f
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 /* Write `dim` numbers for each of `n` rows: its true embedding, lightly smoothed, else the
- * estimate, or zeros if nothing is known. Thread-safe. False when out of memory. */
-bool ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row, size_t n,
-                         float out[]);
+ * estimate, or zeros if nothing is known. Thread-safe. `scratch` fails when out of memory. */
+void ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row, size_t n,
+                         float out[], struct ica_scratch *scratch);
 
 /* Accepts NULL. */
 void ica_estimator_free(struct ica_estimator *estimator);

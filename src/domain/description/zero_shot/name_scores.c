@@ -17,14 +17,13 @@
 #include "domain/description/zero_shot/name_scores.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #include "base/memory.h"
 #include "base/random.h"
 #include "base/top_k.h"
+#include "domain/clustering/block_loop.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/events/calendar.h"
-#include "domain/stages.h"
 #include "domain/vectors/dot.h"
 
 #define SHARPNESS             0.8 /* below 1, because several names can be true at once */
@@ -42,9 +41,8 @@
 #define CLASS_WEIGHT          0.1 /* the classifier's share of the evidence */
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
-#define N_HASHES              4  /* per name, so that one collision does not make two names equal */
-#define BLOCK_NAMES           4  /* names kept in L1 cache while all images are scored */
-#define BLOCKS_PER_ROUND      64 /* blocks between progress reports */
+#define N_HASHES              4 /* per name, so that one collision does not make two names equal */
+#define BLOCK_NAMES           4 /* names kept in L1 cache while all images are scored */
 
 /* The log-odds that any name fits an image, from tools/training/fit_search.py. Its best names count
  * against its mean logit, since a blurred image is close to every text and a studio shot to none.
@@ -62,8 +60,7 @@ struct job {
     const struct ica_scoring *scoring;
     struct ica_estimator *estimator;
     struct ica_name_scores *out;
-    size_t first_block;
-    bool has_failed[BLOCKS_PER_ROUND];
+    const struct ica_embedding_reader *reader;
 };
 
 static int best_first(const void *left, const void *right)
@@ -369,55 +366,62 @@ static void compare_with_names(const struct ica_scoring *scoring, size_t first, 
     }
 }
 
-static void score_block(void *context, size_t i)
+static void score_block(const struct job *job, size_t first, size_t n, const float embeddings[],
+                        struct ica_scratch *scratch)
 {
-    struct job *job = context;
     const struct ica_name_tree *tree = job->scoring->tree;
-    size_t dim = tree->vocabulary->dim;
-    size_t first = (job->first_block + i) * ICA_ESTIMATE_BLOCK;
-    size_t n = ica_size_min(ICA_ESTIMATE_BLOCK, job->scoring->features->n - first);
-    float *embeddings = ica_array_new(n, dim * sizeof *embeddings);
     size_t n_columns = count_columns(job->scoring);
-    double *cosines = ica_array_new(n, n_columns * sizeof *cosines);
-    job->has_failed[i] =
-        !embeddings || !cosines || !ica_estimator_apply(job->estimator, first, n, embeddings);
-    if (!job->has_failed[i]) {
-        const float *images[ICA_ESTIMATE_BLOCK] = {0};
-        bool are_estimates = true;
-        for (size_t k = 0; k < n; k++) {
-            images[k] = embeddings + k * dim;
-            are_estimates &= !job->scoring->siglip[first + k];
-        }
-        compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
-        compare_with_names(job->scoring, tree->n_names, n_columns, images, n, cosines);
-        for (size_t k = 0; k < n; k++) {
-            score_image(job->scoring, first + k, images[k], cosines + k * n_columns,
-                        &job->out[first + k]);
-        }
+    double *cosines = ica_scratch_array(scratch, n, n_columns * sizeof *cosines);
+    const float *images[ICA_ESTIMATE_BLOCK] = {0};
+    bool are_estimates = true;
+    if (!cosines) {
+        return;
     }
-    free(embeddings);
-    free(cosines);
+    for (size_t k = 0; k < n; k++) {
+        images[k] = embeddings + k * tree->vocabulary->dim;
+        are_estimates &= !job->scoring->siglip[first + k];
+    }
+    compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
+    compare_with_names(job->scoring, tree->n_names, n_columns, images, n, cosines);
+    for (size_t k = 0; k < n; k++) {
+        score_image(job->scoring, first + k, images[k], cosines + k * n_columns,
+                    &job->out[first + k]);
+    }
 }
 
-enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struct ica_work work,
-                                        struct ica_name_scores out[], struct ica_error *err)
+static void visit_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
-    struct job job = {.scoring = scoring, .out = out};
-    size_t n_blocks = (scoring->features->n + ICA_ESTIMATE_BLOCK - 1) / ICA_ESTIMATE_BLOCK;
+    const struct job *job = context;
+    size_t dim = job->scoring->tree->vocabulary->dim;
+    float *embeddings = ica_scratch_array(scratch, n, dim * sizeof *embeddings);
+    if (embeddings) {
+        ica_estimator_apply(job->estimator, first, n, embeddings, scratch);
+    }
+    if (job->out && !scratch->failed) {
+        score_block(job, first, n, embeddings, scratch);
+    }
+    if (job->reader && !scratch->failed) {
+        job->reader->read(job->reader->context, first, n, embeddings, scratch);
+    }
+}
+
+enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
+                                        const struct ica_embedding_reader *reader,
+                                        struct ica_work work, struct ica_name_scores out[],
+                                        struct ica_error *err)
+{
+    size_t n = scoring->features->n;
+    struct job job = {.scoring = scoring, .out = out, .reader = reader};
+    const struct ica_block_loop loop = {.n_rows = n,
+                                        .block_rows = ICA_ESTIMATE_BLOCK,
+                                        .visit = visit_block,
+                                        .context = &job,
+                                        .n_steps = n,
+                                        .total_steps = n};
     enum ica_status status =
         ica_estimator_fit(&job.estimator, scoring->features, scoring->projection, scoring->siglip,
                           scoring->tree->vocabulary->dim, work.parallel, err);
-    for (; job.first_block < n_blocks && !status; job.first_block += BLOCKS_PER_ROUND) {
-        size_t n = ica_size_min(BLOCKS_PER_ROUND, n_blocks - job.first_block);
-        ica_parallel_run(work.parallel, n, score_block, &job);
-        for (size_t i = 0; i < n && !status; i++) {
-            status = job.has_failed[i] ? ica_error_nomem(err, "the scores of names") : ICA_OK;
-        }
-        if (!status &&
-            !ica_monitor_step(work.monitor, ICA_STAGE_CLUSTERING, job.first_block + n, n_blocks)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-        }
-    }
+    status = status ? status : ica_block_loop_run(&loop, work, err);
     ica_estimator_free(job.estimator);
     return status;
 }

@@ -49,10 +49,20 @@ struct ica_scoring {
     struct ica_preferred_names preferred;
 };
 
-/* Fill out[row] for every row. The scores do not depend on the order of the rows.
- * ICA_ECANCELLED, ICA_ENOMEM. */
-enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring, struct ica_work work,
-                                        struct ica_name_scores out[],
+/* Other work that needs the images' SigLIP embeddings or their estimates. `read` gets a block of at
+ * most ICA_ESTIMATE_BLOCK rows once it is scored, and is called from several threads at once.
+ * Real embeddings are lightly smoothed (estimator.h). When out of memory it lets `scratch` fail. */
+struct ica_embedding_reader {
+    void (*read)(void *context, size_t first, size_t n, const float embeddings[],
+                 struct ica_scratch *scratch);
+    void *context;
+};
+
+/* The one pass over all images. It fills out[row] for every row and feeds `reader`; either may be
+ * NULL. The scores do not depend on the order of the rows. ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
+                                        const struct ica_embedding_reader *reader,
+                                        struct ica_work work, struct ica_name_scores out[],
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* The scores of a row by its classes and colours alone, for a model that SigLIP's embeddings cannot
