@@ -24,14 +24,14 @@ static enum ica_status reserve(struct ica_representative_scores *scores,
     for (size_t c = 0; c < request->clustering->n_clusters; c++) {
         n_most += request->clustering->clusters[c].n_representatives;
     }
-    scores->place_of_row = ica_array_new(features->n, sizeof *scores->place_of_row);
-    scores->embeddings = ica_array_new(n_most, features->dim * sizeof(float));
-    scores->probabilities = ica_array_new(n_most, n_classes * sizeof(float));
-    scores->colours = ica_array_new(n_most, sizeof *scores->colours);
-    scores->is_blank = ica_array_new(n_most, sizeof *scores->is_blank);
-    scores->captures = ica_array_new(n_most, sizeof *scores->captures);
-    if (!scores->place_of_row || !scores->embeddings || !scores->probabilities ||
-        !scores->colours || !scores->is_blank || !scores->captures) {
+    struct ica_scratch *memory = &scores->memory;
+    scores->place_of_row = ica_scratch_array(memory, features->n, sizeof *scores->place_of_row);
+    scores->embeddings = ica_scratch_array(memory, n_most, features->dim * sizeof(float));
+    scores->probabilities = ica_scratch_array(memory, n_most, n_classes * sizeof(float));
+    scores->colours = ica_scratch_array(memory, n_most, sizeof *scores->colours);
+    scores->is_blank = ica_scratch_array(memory, n_most, sizeof *scores->is_blank);
+    scores->captures = ica_scratch_array(memory, n_most, sizeof *scores->captures);
+    if (memory->failed) {
         return ica_error_nomem(err, "the representatives");
     }
     for (size_t row = 0; row < features->n; row++) {
@@ -179,11 +179,6 @@ enum ica_status ica_representative_scores_describe(
 
 void ica_representative_scores_clear(struct ica_representative_scores *scores)
 {
-    free(scores->place_of_row);
-    free(scores->embeddings);
-    free(scores->probabilities);
-    free(scores->colours);
-    free(scores->is_blank);
-    free(scores->captures);
+    ica_scratch_clear(&scores->memory);
     *scores = (struct ica_representative_scores){0};
 }

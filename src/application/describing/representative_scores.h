@@ -5,6 +5,7 @@
 #define ICA_APPLICATION_DESCRIBING_REPRESENTATIVE_SCORES_H
 
 #include "base/parallel.h"
+#include "base/scratch.h"
 #include "ports/describer.h"
 #include "ports/embedder.h"
 #include "ports/pictures.h"
@@ -19,6 +20,7 @@ struct ica_representative_scores {
     bool *is_blank;                    /* n items */
     struct ica_capture *captures;      /* n items; all zero if the run has none */
     struct ica_features features;      /* a view of the arrays above */
+    struct ica_scratch memory;
 };
 
 /* Classify the representatives of the request's clusters, skipping unreadable images. Fails with

@@ -7,6 +7,7 @@
 
 #include "application/describing/phrase_vectors.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/model.h"
 #include "domain/stages.h"
@@ -22,7 +23,7 @@ struct word_evidence {
     struct ica_features features; /* with n_classes = number of phrases */
     struct ica_colour_shares *colours;
     struct ica_clustering clustering; /* the same clusters, of these images */
-    /* What those point to; owned */
+    struct ica_scratch memory;        /* has the arrays below */
     float *embeddings;
     float *probabilities;
     bool *is_blank;
@@ -44,23 +45,18 @@ static enum ica_status reserve(struct word_evidence *evidence,
     const struct ica_clustering *from = request->clustering;
     size_t dim = request->features->dim;
     size_t n = 0;
-    size_t n_embeddings;
-    size_t n_probabilities;
     for (size_t c = 0; c < from->n_clusters; c++) {
         n += n_looked_at(&from->clusters[c]);
     }
-    if (!ica_size_multiply(n, dim, &n_embeddings) ||
-        !ica_size_multiply(n, n_phrases, &n_probabilities)) {
-        return ica_error_nomem(err, "the words");
-    }
-    evidence->embeddings = ica_array_new(n_embeddings, sizeof *evidence->embeddings);
-    evidence->probabilities = ica_array_new(n_probabilities, sizeof *evidence->probabilities);
-    evidence->colours = ica_array_new(n, sizeof *evidence->colours);
-    evidence->is_blank = ica_array_new(n, sizeof *evidence->is_blank);
-    evidence->clusters = ica_array_new(from->n_clusters, sizeof *evidence->clusters);
-    evidence->members = ica_array_new(n, sizeof *evidence->members);
-    if (!evidence->embeddings || !evidence->probabilities || !evidence->colours ||
-        !evidence->is_blank || !evidence->clusters || !evidence->members) {
+    struct ica_scratch *memory = &evidence->memory;
+    evidence->embeddings = ica_scratch_array(memory, n, dim * sizeof *evidence->embeddings);
+    evidence->probabilities =
+        ica_scratch_array(memory, n, n_phrases * sizeof *evidence->probabilities);
+    evidence->colours = ica_scratch_array(memory, n, sizeof *evidence->colours);
+    evidence->is_blank = ica_scratch_array(memory, n, sizeof *evidence->is_blank);
+    evidence->clusters = ica_scratch_array(memory, from->n_clusters, sizeof *evidence->clusters);
+    evidence->members = ica_scratch_array(memory, n, sizeof *evidence->members);
+    if (memory->failed) {
         return ica_error_nomem(err, "the words");
     }
     evidence->features = (struct ica_features){
@@ -121,17 +117,6 @@ static enum ica_status word_evidence_init(struct word_evidence *evidence,
     }
     free(unit);
     return status;
-}
-
-static void word_evidence_clear(struct word_evidence *evidence)
-{
-    free(evidence->embeddings);
-    free(evidence->probabilities);
-    free(evidence->colours);
-    free(evidence->is_blank);
-    free(evidence->clusters);
-    free(evidence->members);
-    *evidence = (struct word_evidence){0};
 }
 
 /* CLIP's temperature as it was trained: at most 100, and there in the published models. */
@@ -247,7 +232,7 @@ static enum ica_status describe(struct ica_describer *self,
                      ? name_clusters(&evidence, describer->phrases, monitor, out, err)
                      : name_concepts(describer, &evidence, request, monitor, out, err);
     }
-    word_evidence_clear(&evidence);
+    ica_scratch_clear(&evidence.memory);
     return status;
 }
 

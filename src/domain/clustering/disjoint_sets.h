@@ -31,4 +31,14 @@ size_t ica_disjoint_sets_number(const struct ica_disjoint_sets *sets, size_t *nu
 /* Accepts an all-zero struct. */
 void ica_disjoint_sets_clear(struct ica_disjoint_sets *sets);
 
+/* The root above `node` in a bare forest, whose callers choose the roots. Halves the path. */
+static inline size_t ica_forest_root(size_t parents[], size_t node)
+{
+    while (parents[node] != node) {
+        parents[node] = parents[parents[node]];
+        node = parents[node];
+    }
+    return node;
+}
+
 #endif

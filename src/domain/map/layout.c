@@ -2,171 +2,39 @@
 /* Lays out points by t-SNE, starting from their principal components. */
 #include "domain/map/layout.h"
 
-#include <assert.h>
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/map/repulsion.h"
 #include "domain/stages.h"
-#include "domain/vectors/dot.h"
+#include "domain/vectors/principal_axes.h"
 
 /* ---- Principal components ----
- * Orthogonal iteration (Bauer 1957) of two axes, with the second moments of a sample. The axes need
- * not be exact: they only initialise t-SNE. */
+ * The axes need not be exact: they only initialise t-SNE. */
 
-#define AXES       2
 #define MAX_SAMPLE 2048
 #define PCA_ROUNDS 12
-#define PCA_BLOCK  256
-
-struct plane {
-    const struct ica_cosine_distance *rows;
-    size_t n_sample;
-    double *mean;       /* owned, dim: mean of the sample's unit vectors */
-    double *axes[AXES]; /* owned, dim */
-    double *next[AXES]; /* owned, dim: the axes of the next round */
-    struct ica_point *points;
-};
-
-static size_t sample_row(const struct plane *plane, size_t i)
-{
-    assert(plane->n_sample > 0);
-    return i * plane->rows->base.n / plane->n_sample;
-}
-
-static double unit_scale(const struct plane *plane, size_t row)
-{
-    double square = plane->rows->squared_norms[row];
-    return square > 0 ? 1 / sqrt(square) : 0;
-}
-
-/* sum += factor times the row, at unit length. */
-static void add_row(const struct plane *plane, size_t row, double factor, double *sum)
-{
-    const float *values = plane->rows->rows[row];
-    double scale = factor * unit_scale(plane, row);
-    for (size_t k = 0; k < plane->rows->dim; k++) {
-        sum[k] += scale * (double)values[k];
-    }
-}
-
-static double dot(const double *a, const double *b, size_t dim)
-{
-    double sum = 0;
-    for (size_t k = 0; k < dim; k++) {
-        sum += a[k] * b[k];
-    }
-    return sum;
-}
-
-/* target += factor * source */
-static void add(double *target, const double *source, double factor, size_t dim)
-{
-    for (size_t k = 0; k < dim; k++) {
-        target[k] += factor * source[k];
-    }
-}
-
-/* How far a row is from the mean along an axis. */
-static double project(const struct plane *plane, const double *axis, double mean, size_t row)
-{
-    return ica_dot_mixed(axis, plane->rows->rows[row], plane->rows->dim) * unit_scale(plane, row) -
-           mean;
-}
-
-/* One axis, times the second moments of the sample. */
-static void iterate_axis(void *context, size_t a)
-{
-    const struct plane *plane = context;
-    size_t dim = plane->rows->dim;
-    double mean = dot(plane->axes[a], plane->mean, dim);
-    double sum = 0;
-    memset(plane->next[a], 0, dim * sizeof *plane->next[a]);
-    for (size_t i = 0; i < plane->n_sample; i++) {
-        size_t row = sample_row(plane, i);
-        double factor = project(plane, plane->axes[a], mean, row);
-        add_row(plane, row, factor, plane->next[a]);
-        sum += factor;
-    }
-    add(plane->next[a], plane->mean, -sum, dim);
-}
-
-/* Gram-Schmidt orthonormalisation; a degenerate axis becomes zero. */
-static void orthonormalise(double *const *axes, size_t dim)
-{
-    for (size_t a = 0; a < AXES; a++) {
-        double before = dot(axes[a], axes[a], dim);
-        for (size_t b = 0; b < a; b++) {
-            add(axes[a], axes[b], -dot(axes[a], axes[b], dim), dim);
-        }
-        double left = dot(axes[a], axes[a], dim);
-        double scale = left > 1e-12 * before ? 1 / sqrt(left) : 0;
-        for (size_t k = 0; k < dim; k++) {
-            axes[a][k] *= scale;
-        }
-    }
-}
-
-static void find_axes(struct plane *plane, struct ica_parallel *parallel)
-{
-    size_t dim = plane->rows->dim;
-    for (size_t i = 0; i < plane->n_sample; i++) {
-        add_row(plane, sample_row(plane, i), 1 / (double)plane->n_sample, plane->mean);
-    }
-    for (size_t a = 0; a < AXES; a++) {
-        add_row(plane, sample_row(plane, a * (plane->n_sample - 1)), 1, plane->axes[a]);
-        add(plane->axes[a], plane->mean, -1, dim);
-    }
-    orthonormalise(plane->axes, dim);
-    for (size_t round = 0; round < PCA_ROUNDS; round++) {
-        ica_parallel_run(parallel, AXES, iterate_axis, plane);
-        for (size_t a = 0; a < AXES; a++) {
-            double *turned = plane->next[a];
-            plane->next[a] = plane->axes[a];
-            plane->axes[a] = turned;
-        }
-        orthonormalise(plane->axes, dim);
-    }
-}
-
-static void place_block(void *context, size_t block)
-{
-    const struct plane *plane = context;
-    size_t end = ica_size_min(plane->rows->base.n, (block + 1) * PCA_BLOCK);
-    for (size_t row = block * PCA_BLOCK; row < end; row++) {
-        plane->points[row] = (struct ica_point){
-            .x = project(plane, plane->axes[0], 0, row),
-            .y = project(plane, plane->axes[1], 0, row),
-        };
-    }
-}
 
 enum ica_status ica_principal_plane(const struct ica_cosine_distance *rows,
                                     struct ica_parallel *parallel, struct ica_point *points,
                                     struct ica_error *err)
 {
-    size_t dim = rows->dim;
-    struct plane plane = {
-        .rows = rows,
-        .n_sample = ica_size_min(rows->base.n, MAX_SAMPLE),
-        .points = points,
-    };
-    double *memory = ica_array_new(1 + 2 * AXES, dim * sizeof *memory);
-    if (!memory) {
-        return ica_error_nomem(err, "the directions of a map");
+    struct ica_scratch scratch = {0};
+    const struct ica_axes_search search = {.rows = rows,
+                                           .n_points = rows->base.n,
+                                           .n_sample = ica_size_min(rows->base.n, MAX_SAMPLE),
+                                           .n_axes = 2,
+                                           .n_rounds = PCA_ROUNDS,
+                                           .is_centred = true};
+    const double *axes = ica_principal_axes(&search, parallel, &scratch);
+    for (size_t row = 0; row < rows->base.n && axes; row++) {
+        points[row] = (struct ica_point){.x = ica_axis_component(axes, rows, row),
+                                         .y = ica_axis_component(axes + rows->dim, rows, row)};
     }
-    plane.mean = memory;
-    for (size_t a = 0; a < AXES; a++) {
-        plane.axes[a] = memory + (1 + a) * dim;
-        plane.next[a] = memory + (1 + AXES + a) * dim;
-    }
-    find_axes(&plane, parallel);
-    ica_parallel_run(parallel, (rows->base.n + PCA_BLOCK - 1) / PCA_BLOCK, place_block, &plane);
-    free(memory);
-    return ICA_OK;
+    enum ica_status status = axes ? ICA_OK : ica_error_nomem(err, "the directions of a map");
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 /* ---- Gradient descent ----

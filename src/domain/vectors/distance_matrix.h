@@ -10,7 +10,7 @@
 #include "base/parallel.h"
 #include "domain/vectors/distance.h"
 
-/* ---- Doubles (distance_matrix.c) ----
+/* ---- Doubles ----
  * All distances of a small set, kept in memory: half a matrix, n (n - 1) / 2 doubles. */
 
 #define ICA_MAX_DISTANCE_MATRIX 4096 /* rows: 64 MiB */
@@ -40,7 +40,7 @@ void ica_distance_matrix_fill(struct ica_distance_matrix *self, const struct ica
 /* Accepts an all-zero struct. */
 void ica_distance_matrix_clear(struct ica_distance_matrix *self);
 
-/* ---- Floats (float_matrix.c) ----
+/* ---- Floats ----
  * The distances of all pairs in half the memory of a distance matrix: rounded to float. */
 
 #define ICA_MAX_FLOAT_MATRIX 20000 /* rows: 763 MiB */

@@ -131,27 +131,17 @@ struct grower {
     const struct ica_grouping *grouping;
     const struct ica_decided_groups *groups;
     const struct ica_model *model;
-    size_t *rows; /* owned, per image of the snapshot; not valid for images that were left out */
+    size_t *rows; /* per image of the snapshot; not valid for images that were left out */
     size_t n_known;
     size_t n;
-    int64_t *numbers; /* owned, per row */
+    int64_t *numbers; /* per row */
     int64_t *clusters;
     float *embeddings;
     float *probabilities;
     bool *is_embedded;
-    int64_t *merged_into; /* owned, per existing group id: the group that now contains it */
+    int64_t *merged_into; /* per existing group id: the group that now contains it */
+    struct ica_scratch memory;
 };
-
-static void grower_clear(struct grower *grower)
-{
-    free(grower->rows);
-    free(grower->numbers);
-    free(grower->clusters);
-    free(grower->embeddings);
-    free(grower->probabilities);
-    free(grower->is_embedded);
-    free(grower->merged_into);
-}
 
 /* The parts of a merged group grow separately: a new shoe is like the shoes, but not like shoes and
  * shirts on average. Returns the part for an image that was `found` in one group and is `now` in
@@ -178,7 +168,7 @@ static enum ica_status find_parts(struct grower *grower, struct ica_error *err)
 {
     const struct ica_grouping *grouping = grower->grouping;
     size_t n_ids = (size_t)grower->snapshot->collection.next_group;
-    grower->merged_into = ica_array_new(n_ids, sizeof *grower->merged_into);
+    grower->merged_into = ica_scratch_array(&grower->memory, n_ids, sizeof *grower->merged_into);
     if (!grower->merged_into) {
         return ica_error_nomem(err, "the groups");
     }
@@ -205,12 +195,12 @@ static enum ica_status grower_init(struct grower *grower, struct ica_error *err)
     const struct ica_snapshot_images *images = grower->snapshot->images;
     const struct ica_grouping *grouping = grower->grouping;
     size_t next = 0;
-    grower->rows = ica_array_new(images->n, sizeof *grower->rows);
-    grower->numbers = ica_array_new(images->n, sizeof *grower->numbers);
-    grower->clusters = ica_array_new(images->n, sizeof *grower->clusters);
-    grower->is_embedded = ica_array_new(images->n, sizeof *grower->is_embedded);
-
-    if (!grower->rows || !grower->numbers || !grower->clusters || !grower->is_embedded) {
+    grower->rows = ica_scratch_array(&grower->memory, images->n, sizeof *grower->rows);
+    grower->numbers = ica_scratch_array(&grower->memory, images->n, sizeof *grower->numbers);
+    grower->clusters = ica_scratch_array(&grower->memory, images->n, sizeof *grower->clusters);
+    grower->is_embedded =
+        ica_scratch_array(&grower->memory, images->n, sizeof *grower->is_embedded);
+    if (grower->memory.failed) {
         return ica_error_nomem(err, "the images that are compared");
     }
     size_t n_new = 0;
@@ -308,10 +298,11 @@ static enum ica_status read_features(struct ica_collections *collections, struct
     if (selects) {
         keep_only(grower, &which);
     }
-    grower->embeddings = ica_array_new(grower->n * grower->model->dim, sizeof *grower->embeddings);
-    grower->probabilities =
-        ica_array_new(grower->n * grower->model->n_classes, sizeof *grower->probabilities);
-    if (!status && (!grower->embeddings || !grower->probabilities)) {
+    grower->embeddings = ica_scratch_array(&grower->memory, grower->n * grower->model->dim,
+                                           sizeof *grower->embeddings);
+    grower->probabilities = ica_scratch_array(&grower->memory, grower->n * grower->model->n_classes,
+                                              sizeof *grower->probabilities);
+    if (!status && grower->memory.failed) {
         status = ica_error_nomem(err, "the images that are compared");
     }
     if (!status && grower->n > 0) {
@@ -412,7 +403,7 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
     if (!status && grower.n_known < grower.n) {
         status = grow(collections, &grower, monitor, err);
     }
-    grower_clear(&grower);
+    ica_scratch_clear(&grower.memory);
     return status;
 }
 

@@ -13,6 +13,7 @@
 
 #include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/vectors/distance_matrix.h"
 
@@ -32,15 +33,6 @@ struct cutting {
     size_t n_in_view; /* groups of the sample */
 };
 
-static size_t find_lowest(size_t *lower, size_t row)
-{
-    while (lower[row] != row) {
-        lower[row] = lower[lower[row]];
-        row = lower[row];
-    }
-    return row;
-}
-
 /* Add line `b` to line `a`. */
 static void add_line(struct cutting *c, size_t a, size_t b)
 {
@@ -57,8 +49,8 @@ static void add_line(struct cutting *c, size_t a, size_t b)
 
 static void join(struct cutting *c, const struct ica_edge *edge)
 {
-    size_t a = find_lowest(c->lower, edge->a);
-    size_t b = find_lowest(c->lower, edge->b);
+    size_t a = ica_forest_root(c->lower, edge->a);
+    size_t b = ica_forest_root(c->lower, edge->b);
     size_t low = a < b ? a : b;
     size_t high = a < b ? b : a;
     c->lower[high] = low;

@@ -134,11 +134,8 @@ static bool sort_members(struct finder *f, size_t *members, size_t n)
     }
     memset(f->sum, 0, dim * sizeof *f->sum);
     for (size_t i = 0; i < n; i++) {
-        const float *row = rows->rows[members[i]];
-        double scale = 1 / sqrt(rows->squared_norms[members[i]]);
-        for (size_t k = 0; k < dim; k++) {
-            f->sum[k] += (double)row[k] * scale;
-        }
+        ica_add_scaled(f->sum, rows->rows[members[i]], 1 / sqrt(rows->squared_norms[members[i]]),
+                       dim);
     }
     for (size_t i = 0; i < n; i++) {
         f->closeness[members[i]] = ica_dot_mixed(f->sum, rows->rows[members[i]], dim) /

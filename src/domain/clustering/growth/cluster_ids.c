@@ -1,38 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A maximum-weight matching of old clusters and new ones, where the weight of a pair is the number
- * of rows that they share. Old clusters are placed one after another, each along the shortest
- * augmenting path (Kuhn 1955; Munkres 1957; with potentials as in Jonker, Volgenant 1987), and each
- * may also stay alone, at a place of its own that weighs nothing. Weights are whole numbers, so all
- * of it is exact. Only pairs that share rows are edges, and a search stops at the first free place,
- * so that the time for k clusters is nearer to k than to k^3: clusters share rows with few others.
- */
+ * of rows that they share. A pair counts only if it holds most rows of one of its clusters, which
+ * is then the child of the other. A cluster's link to its parent outweighs those to its children,
+ * so the links form a forest, and sorting them by weight puts children first. One pass upwards
+ * finds what each cluster gains by pairing with a child, and one pass downwards makes the pairs. */
 #include "domain/clustering/growth/cluster_ids.h"
 
 #include <inttypes.h>
 #include <stdbool.h>
+#include <stdlib.h>
 
+#include "base/order.h"
 #include "base/scratch.h"
 #include "domain/clustering/index_sort.h"
 
 #define NOBODY SIZE_MAX
 
-/* Old clusters are rows here, by id; columns are the new ones, then the rows' own places. */
-struct matching {
-    size_t n_old;
-    size_t n_new;
-    size_t *begins;          /* per row, and one more: in `columns` */
-    size_t *columns;         /* of the edges */
-    int64_t *weights;        /* of the edges */
-    int64_t most;            /* the largest weight; an edge costs what it falls behind that */
-    int64_t *row_potentials; /* per row */
-    int64_t *column_potentials;
-    size_t *mates;      /* per column: its row, or NOBODY */
-    size_t *places;     /* per row: its column */
-    int64_t *distances; /* per column: of the search */
-    size_t *via;        /* per column: the row it was reached from, or NOBODY */
-    bool *settled;      /* per column */
-    size_t *reached;    /* columns */
-    size_t n_reached;
+/* Clusters are numbered together: the new ones by label, then the old ones by id. */
+struct link {
+    size_t child;
+    size_t parent;
+    size_t weight;
+};
+
+struct node {
+    size_t gain; /* the most rows that a pair with a child keeps, beyond what that child gives up */
+    size_t best; /* that child, or NOBODY */
+    size_t mate; /* NOBODY if it is in no pair */
 };
 
 /* What the overlaps are counted from. */
@@ -78,145 +72,65 @@ static bool sort_rows(struct overlap *o, size_t n, size_t n_new, size_t *n_old)
     return true;
 }
 
-/* The edges: pairs that share more than half of the rows of one of them. */
-static void list_edges(struct matching *m, const struct overlap *o)
+/* Returns the number of links. */
+static size_t list_links(const struct overlap *o, size_t n_new, struct link links[])
 {
-    size_t n_edges = 0;
-    size_t row = 0;
-    for (size_t i = 0; i < o->n_rows;) {
-        int64_t id = o->old_ids[o->rows[i]];
-        int32_t label = o->labels[o->rows[i]];
+    size_t n_links = 0;
+    for (size_t i = 0, old = 0; i < o->n_rows;) {
+        size_t first = o->rows[i];
+        size_t label = (size_t)o->labels[first];
         size_t shared = 0;
-        for (; i < o->n_rows && o->old_ids[o->rows[i]] == id && o->labels[o->rows[i]] == label;
-             i++) {
+        for (; i < o->n_rows && compare_rows(o, first, o->rows[i]) == 0; i++) {
             shared++;
         }
-        for (; o->row_ids[row] != id; row++) {
-            m->begins[row + 1] = n_edges;
-        }
-        if (2 * shared > o->old_sizes[row] || 2 * shared > o->new_sizes[label]) {
-            m->columns[n_edges] = (size_t)label;
-            m->weights[n_edges++] = (int64_t)shared;
-            m->most = (int64_t)shared > m->most ? (int64_t)shared : m->most;
+        old += o->row_ids[old] != o->old_ids[first];
+        if (2 * shared > o->old_sizes[old]) {
+            links[n_links++] = (struct link){n_new + old, label, shared};
+        } else if (2 * shared > o->new_sizes[label]) {
+            links[n_links++] = (struct link){label, n_new + old, shared};
         }
     }
-    for (; row < m->n_old; row++) {
-        m->begins[row + 1] = n_edges;
-    }
+    return n_links;
 }
 
-static void reach(struct matching *m, size_t row, size_t column, int64_t cost, int64_t walked)
+/* Of equal links, that of the lowest child comes last, and so wins. */
+static int compare_links(const void *left, const void *right)
 {
-    int64_t distance = walked + cost - m->row_potentials[row] - m->column_potentials[column];
-    if (m->via[column] == NOBODY) {
-        m->reached[m->n_reached++] = column;
-    } else if (m->settled[column] || distance >= m->distances[column]) {
-        return;
-    }
-    m->distances[column] = distance;
-    m->via[column] = row;
+    const struct link *a = left;
+    const struct link *b = right;
+    return a->weight != b->weight ? ICA_ORDER(a->weight, b->weight) : ICA_ORDER(b->child, a->child);
 }
 
-/* The nearest column that is not settled; the lowest of equal ones. */
-static size_t nearest_column(const struct matching *m)
+static void match(struct link links[], size_t n_links, struct node nodes[], size_t n_nodes)
 {
-    size_t nearest = NOBODY;
-    for (size_t i = 0; i < m->n_reached; i++) {
-        size_t column = m->reached[i];
-        if (m->settled[column]) {
-            continue;
-        }
-        if (nearest == NOBODY || m->distances[column] < m->distances[nearest] ||
-            (m->distances[column] == m->distances[nearest] && column < nearest)) {
-            nearest = column;
+    qsort(links, n_links, sizeof *links, compare_links);
+    for (size_t i = 0; i < n_nodes; i++) {
+        nodes[i] = (struct node){.best = NOBODY, .mate = NOBODY};
+    }
+    for (const struct link *link = links; link < links + n_links; link++) {
+        size_t gain = link->weight - nodes[link->child].gain;
+        if (gain >= nodes[link->parent].gain) {
+            nodes[link->parent].gain = gain;
+            nodes[link->parent].best = link->child;
         }
     }
-    return nearest;
-}
-
-/* Find a free column for the row, at the least cost of moving others. */
-static size_t find_free_column(struct matching *m, size_t row)
-{
-    int64_t walked = 0;
-    for (;;) {
-        for (size_t e = m->begins[row]; e < m->begins[row + 1]; e++) {
-            reach(m, row, m->columns[e], m->most - m->weights[e], walked);
+    for (size_t i = n_links; i-- > 0;) {
+        struct node *parent = &nodes[links[i].parent];
+        if (parent->mate == NOBODY && parent->best == links[i].child) {
+            parent->mate = links[i].child;
+            nodes[links[i].child].mate = links[i].parent;
         }
-        reach(m, row, m->n_new + row, m->most, walked);
-        size_t column = nearest_column(m);
-        if (m->mates[column] == NOBODY) {
-            return column;
-        }
-        m->settled[column] = true;
-        walked = m->distances[column];
-        row = m->mates[column];
     }
 }
 
-static void place_row(struct matching *m, size_t row)
-{
-    size_t column = find_free_column(m, row);
-    int64_t walked = m->distances[column];
-    m->row_potentials[row] += walked;
-    for (size_t i = 0; i < m->n_reached; i++) {
-        size_t other = m->reached[i];
-        if (m->settled[other]) {
-            m->row_potentials[m->mates[other]] += walked - m->distances[other];
-            m->column_potentials[other] -= walked - m->distances[other];
-        }
-    }
-    size_t moved;
-    do {
-        moved = m->via[column];
-        size_t left = m->places[moved];
-        m->mates[column] = moved;
-        m->places[moved] = column;
-        column = left;
-    } while (moved != row);
-    for (size_t i = 0; i < m->n_reached; i++) {
-        m->via[m->reached[i]] = NOBODY;
-        m->settled[m->reached[i]] = false;
-    }
-    m->n_reached = 0;
-}
-
-static enum ica_status match(struct matching *m, const struct overlap *o,
-                             struct ica_scratch *scratch)
-{
-    size_t n_columns = m->n_new + m->n_old;
-    m->begins = ica_scratch_array(scratch, m->n_old + 1, sizeof *m->begins);
-    m->columns = ica_scratch_array(scratch, o->n_rows, sizeof *m->columns);
-    m->weights = ica_scratch_array(scratch, o->n_rows, sizeof *m->weights);
-    m->row_potentials = ica_scratch_array(scratch, m->n_old, sizeof *m->row_potentials);
-    m->column_potentials = ica_scratch_array(scratch, n_columns, sizeof *m->column_potentials);
-    m->mates = ica_scratch_array(scratch, n_columns, sizeof *m->mates);
-    m->places = ica_scratch_array(scratch, m->n_old, sizeof *m->places);
-    m->distances = ica_scratch_array(scratch, n_columns, sizeof *m->distances);
-    m->via = ica_scratch_array(scratch, n_columns, sizeof *m->via);
-    m->settled = ica_scratch_array(scratch, n_columns, sizeof *m->settled);
-    m->reached = ica_scratch_array(scratch, n_columns, sizeof *m->reached);
-    if (scratch->failed) {
-        return ICA_ENOMEM;
-    }
-    list_edges(m, o);
-    for (size_t c = 0; c < n_columns; c++) {
-        m->mates[c] = NOBODY;
-        m->via[c] = NOBODY;
-    }
-    for (size_t row = 0; row < m->n_old; row++) {
-        m->places[row] = NOBODY;
-        place_row(m, row);
-    }
-    return ICA_OK;
-}
-
-static enum ica_status name_clusters(const struct matching *m, const struct overlap *o,
-                                     int64_t *next_id, int64_t *ids, struct ica_error *err)
+static enum ica_status name_clusters(const struct node nodes[], size_t n_new,
+                                     const struct overlap *o, int64_t *next_id, int64_t *ids,
+                                     struct ica_error *err)
 {
     int64_t next = *next_id;
-    for (size_t c = 0; c < m->n_new; c++) {
-        if (m->mates[c] != NOBODY) {
-            ids[c] = o->row_ids[m->mates[c]];
+    for (size_t c = 0; c < n_new; c++) {
+        if (nodes[c].mate != NOBODY) {
+            ids[c] = o->row_ids[nodes[c].mate - n_new];
         } else if (next < INT64_MAX) {
             ids[c] = next++;
         } else {
@@ -239,7 +153,7 @@ enum ica_status ica_cluster_ids_carry_over(const int64_t *old_ids, const int32_t
                                  i, old_ids[i], *next_id);
         }
     }
-    struct matching m = {.n_new = n_clusters};
+    size_t n_old = 0;
     struct ica_scratch scratch = {0};
     struct overlap o = {
         .old_ids = old_ids,
@@ -249,12 +163,16 @@ enum ica_status ica_cluster_ids_carry_over(const int64_t *old_ids, const int32_t
         .old_sizes = ica_scratch_array(&scratch, n, sizeof *o.old_sizes),
         .new_sizes = ica_scratch_array(&scratch, n_clusters, sizeof *o.new_sizes),
     };
-    enum ica_status status = ICA_ENOMEM;
-    if (!scratch.failed && sort_rows(&o, n, n_clusters, &m.n_old)) {
-        status = match(&m, &o, &scratch);
+    bool is_sorted = !scratch.failed && sort_rows(&o, n, n_clusters, &n_old);
+    size_t n_nodes = n_clusters + n_old;
+    struct link *links = ica_scratch_array(&scratch, n_nodes, sizeof *links); /* one per child */
+    struct node *nodes = ica_scratch_array(&scratch, n_nodes, sizeof *nodes);
+    enum ica_status status =
+        is_sorted && !scratch.failed ? ICA_OK : ica_error_nomem(err, "ids of clusters");
+    if (!status) {
+        match(links, list_links(&o, n_clusters, links), nodes, n_nodes);
+        status = name_clusters(nodes, n_clusters, &o, next_id, ids, err);
     }
-    status =
-        status ? ica_error_nomem(err, "ids of clusters") : name_clusters(&m, &o, next_id, ids, err);
     ica_scratch_clear(&scratch);
     return status;
 }

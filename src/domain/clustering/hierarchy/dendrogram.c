@@ -17,6 +17,7 @@
 
 #include "base/memory.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/hierarchy/ward_tree.h"
 #include "domain/clustering/index_sort.h"
 
@@ -189,23 +190,13 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows,
     return status;
 }
 
-/* The lowest row of the group that `row` is in; halves the path on the way. */
-static size_t find_lowest(size_t *lower, size_t row)
-{
-    while (lower[row] != row) {
-        lower[row] = lower[lower[row]];
-        row = lower[row];
-    }
-    return row;
-}
-
 size_t ica_dendrogram_cut(const struct ica_edge *edges, size_t n_merges, size_t n, size_t *groups)
 {
     size_t n_groups = 0;
     ica_index_fill(groups, n);
     for (size_t i = 0; i < n_merges; i++) {
-        size_t a = find_lowest(groups, edges[i].a);
-        size_t b = find_lowest(groups, edges[i].b);
+        size_t a = ica_forest_root(groups, edges[i].a);
+        size_t b = ica_forest_root(groups, edges[i].b);
         groups[a > b ? a : b] = a > b ? b : a;
     }
     for (size_t i = 0; i < n; i++) {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/index_sort.h"
 
 static int compare_edges(const void *context, size_t a, size_t b)
@@ -41,16 +42,6 @@ out:
     return !status ? ICA_OK : ica_error_nomem(err, "sorting edges");
 }
 
-/* The newest group that `node` is in; halves the path on the way. */
-static size_t find_group(size_t *parents, size_t node)
-{
-    while (parents[node] != node) {
-        parents[node] = parents[parents[node]];
-        node = parents[node];
-    }
-    return node;
-}
-
 enum ica_status ica_merge_tree_build(const struct ica_edge *edges, size_t n,
                                      struct ica_merge *merges, struct ica_error *err)
 {
@@ -60,8 +51,8 @@ enum ica_status ica_merge_tree_build(const struct ica_edge *edges, size_t n,
     }
     ica_index_fill(parents, 2 * n);
     for (size_t i = 0; i + 1 < n; i++) {
-        size_t left = find_group(parents, edges[i].a);
-        size_t right = find_group(parents, edges[i].b);
+        size_t left = ica_forest_root(parents, edges[i].a);
+        size_t right = ica_forest_root(parents, edges[i].b);
         merges[i] = (struct ica_merge){
             .left = left,
             .right = right,

@@ -44,22 +44,12 @@ struct kmeans {
     double inertia;                     /* the sum of distances there */
 };
 
-static bool are_equal(const struct ica_cosine_distance *rows, size_t a, size_t b)
-{
-    for (size_t k = 0; k < rows->dim; k++) {
-        if (rows->rows[a][k] != rows->rows[b][k]) {
-            return false;
-        }
-    }
-    return true;
-}
-
 /* Give each row that differs from the one before it a group of its own. Returns how many. */
 static size_t part_all(const struct ica_cosine_distance *rows, size_t *groups)
 {
     size_t n_groups = 0;
     for (size_t i = 0; i < rows->base.n; i++) {
-        n_groups += i == 0 || !are_equal(rows, i - 1, i);
+        n_groups += i == 0 || !ica_cosine_distance_same(rows, i - 1, i);
         groups[i] = n_groups - 1;
     }
     return n_groups;

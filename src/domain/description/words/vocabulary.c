@@ -5,18 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-size_t ica_vocabulary_find(const struct ica_vocabulary *vocabulary, const char *english,
-                           bool is_modifier)
-{
-    size_t end = is_modifier ? vocabulary->n : vocabulary->n_names;
-    for (size_t i = is_modifier ? vocabulary->n_names : 0; i < end; i++) {
-        if (strcmp(vocabulary->entries[i].english, english) == 0) {
-            return i;
-        }
-    }
-    return ICA_NO_ENTRY;
-}
-
 bool ica_vocabulary_fits(const struct ica_vocabulary *vocabulary, const struct ica_model *model)
 {
     return model->dim == vocabulary->dim &&

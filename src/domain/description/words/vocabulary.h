@@ -12,8 +12,6 @@
 #include "domain/model.h"
 #include "domain/weight_rows.h"
 
-#define ICA_NO_ENTRY SIZE_MAX
-
 enum ica_entry_kind {
     ICA_ENTRY_NAME, /* a row of everyday-names.tsv; the others are rows of modifiers.tsv */
     ICA_ENTRY_COLOUR,
@@ -52,11 +50,6 @@ struct ica_vocabulary {
     /* One row: from a SigLIP embedding, the log-odds that the image is of people. */
     struct ica_weight_rows people;
 };
-
-/* The entry of a kind other than ICA_ENTRY_NAME if `is_modifier`, else the name; or ICA_NO_ENTRY.
- * Takes linear time. */
-size_t ica_vocabulary_find(const struct ica_vocabulary *vocabulary, const char *english,
-                           bool is_modifier);
 
 /* Whether the model's own embeddings can be compared with the vocabulary's. */
 bool ica_vocabulary_fits(const struct ica_vocabulary *vocabulary, const struct ica_model *model);
