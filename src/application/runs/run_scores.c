@@ -220,12 +220,6 @@ enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self, struct ica
     return status;
 }
 
-static int compare_priorities(const void *context, size_t a, size_t b)
-{
-    const double *priorities = context;
-    return (priorities[a] > priorities[b]) - (priorities[a] < priorities[b]);
-}
-
 /* Groups are sampled in proportion to the root of their size, so small ones are checked too. Within
  * a group, members are taken evenly from its order by content. Lower priorities come first;
  * HUGE_VAL means never. */
@@ -250,7 +244,7 @@ static enum ica_status embed_by_priority(struct ica_run_scores *self, size_t ord
     size_t n = self->features->n;
     size_t n_embedded = ica_run_scores_count_seen(self);
     size_t n_chosen = 0;
-    if (!ica_index_sort(order, n, compare_priorities, priorities)) {
+    if (!ica_index_sort(order, n, ica_index_by_double, priorities)) {
         return ica_error_nomem(err, "the embeddings");
     }
     for (size_t i = 0; i < n && n_embedded + n_chosen < self->budget; i++) {

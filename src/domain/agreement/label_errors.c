@@ -32,12 +32,6 @@ struct search {
     double *fits; /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
 };
 
-static int compare_labels(const void *context, size_t a, size_t b)
-{
-    const int64_t *labels = context;
-    return (labels[a] > labels[b]) - (labels[a] < labels[b]);
-}
-
 /* Choose the rows in an order that does not depend on that of the input. */
 static enum ica_status choose_rows(struct search *search, const struct ica_features *images,
                                    const int64_t *labels, struct ica_scratch *memory,
@@ -50,7 +44,7 @@ static enum ica_status choose_rows(struct search *search, const struct ica_featu
     const float **rows = ica_scratch_array(memory, images->n, sizeof *rows);
     search->class_labels = ica_scratch_array(memory, images->n, sizeof *search->class_labels);
     if (memory->failed || !search->items || ica_canonical_order(&vectors, order, NULL) ||
-        !ica_index_sort(order, images->n, compare_labels, labels)) {
+        !ica_index_sort(order, images->n, ica_index_by_int64, labels)) {
         return ica_error_nomem(err, "the search for wrong labels");
     }
     size_t n = 0;

@@ -16,12 +16,6 @@ struct numbered {
     int64_t *groups;  /* owned, per image: its group from 0 on, or ICA_NO_CLUSTER */
 };
 
-static int compare_groups(const void *context, size_t a, size_t b)
-{
-    const int64_t *groups = context;
-    return (groups[a] > groups[b]) - (groups[a] < groups[b]);
-}
-
 /* False when out of memory. */
 static bool number_groups(struct numbered *numbered, const int64_t *groups, size_t n)
 {
@@ -31,7 +25,7 @@ static bool number_groups(struct numbered *numbered, const int64_t *groups, size
     bool done = order && numbered->numbers && numbered->groups;
     if (done) {
         ica_index_fill(order, n);
-        done = ica_index_sort(order, n, compare_groups, groups);
+        done = ica_index_sort(order, n, ica_index_by_int64, groups);
     }
     for (size_t i = 0; done && i < n; i++) {
         int64_t group = groups[order[i]];

@@ -26,14 +26,6 @@ struct arrangement {
     struct ica_cluster *clusters; /* of the result; borrowed */
 };
 
-static int compare_centrality(const void *context, size_t a, size_t b)
-{
-    const struct arrangement *arrangement = context;
-    double x = arrangement->distances[a];
-    double y = arrangement->distances[b];
-    return (x > y) - (x < y);
-}
-
 static size_t label_size(const struct arrangement *arrangement, size_t label)
 {
     return arrangement->begins[label + 1] - arrangement->begins[label];
@@ -109,8 +101,8 @@ static enum ica_status sort(struct arrangement *arrangement, struct ica_error *e
     for (size_t label = 0; label < n_labels; label++) {
         size_t *rows = arrangement->rows + begins[label];
         arrangement->firsts[label] = rows[0];
-        if (!ica_index_sort(rows, label_size(arrangement, label), compare_centrality,
-                            arrangement)) {
+        if (!ica_index_sort(rows, label_size(arrangement, label), ica_index_by_double,
+                            arrangement->distances)) {
             return ica_error_nomem(err, "sorting members");
         }
     }

@@ -2,10 +2,12 @@
 /* Bottom-up merge sort: O(n log n) comparisons always, n indices of extra memory. */
 #include "domain/clustering/index_sort.h"
 
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 
 static void merge(const size_t *from, size_t begin, size_t middle, size_t end, size_t *to,
                   ica_index_compare *compare, const void *context)
@@ -42,6 +44,32 @@ bool ica_index_sort(size_t *indices, size_t n, ica_index_compare *compare, const
     }
     free(scratch);
     return true;
+}
+
+int ica_index_by_double(const void *context, size_t a, size_t b)
+{
+    const double *numbers = context;
+    return ICA_ORDER(numbers[a], numbers[b]);
+}
+
+int ica_index_by_int64(const void *context, size_t a, size_t b)
+{
+    const int64_t *numbers = context;
+    return ICA_ORDER(numbers[a], numbers[b]);
+}
+
+void ica_index_group(const size_t groups[], size_t n, size_t n_groups, size_t begins[],
+                     size_t members[])
+{
+    for (size_t i = 0; i < n; i++) {
+        begins[groups[i]]++;
+    }
+    for (size_t g = 0; g < n_groups; g++) {
+        begins[g + 1] += begins[g];
+    }
+    for (size_t i = n; i-- > 0;) {
+        members[--begins[groups[i]]] = i;
+    }
 }
 
 void ica_index_fill(size_t *indices, size_t n)

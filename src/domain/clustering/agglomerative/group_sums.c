@@ -193,10 +193,8 @@ static void search(const struct ica_group_metric *base, const size_t *groups, si
 
 static void add_point(const struct ica_group_sums *self, size_t point, double *sum)
 {
-    const float *row = self->rows->rows[self->points[point]];
-    for (size_t k = 0; k < self->rows->dim; k++) {
-        sum[k] += (double)row[k] * self->groups[point].per_mean;
-    }
+    ica_add_scaled(sum, self->rows->rows[self->points[point]], self->groups[point].per_mean,
+                   self->rows->dim);
 }
 
 static void release(struct ica_group_sum *group)

@@ -86,25 +86,6 @@ static size_t join_equal(struct finder *f, size_t *points)
     return n_points;
 }
 
-/* Sort the rows by set (counting). Returns the number of sets, those of one row too. */
-static size_t sort_by_set(struct finder *f)
-{
-    size_t n = f->sets.n;
-    size_t n_sets = ica_disjoint_sets_number(&f->sets, f->numbers);
-    for (size_t i = 0; i < n; i++) {
-        f->begins[f->numbers[i] + 1]++;
-    }
-    for (size_t set = 0; set < n_sets; set++) {
-        f->begins[set + 1] += f->begins[set];
-    }
-    for (size_t i = 0; i < n; i++) {
-        f->by_set[f->begins[f->numbers[i]]++] = i;
-    }
-    memmove(f->begins + 1, f->begins, n_sets * sizeof *f->begins);
-    f->begins[0] = 0;
-    return n_sets;
-}
-
 static size_t set_size(const struct finder *f, size_t set)
 {
     return f->begins[set + 1] - f->begins[set];
@@ -186,7 +167,8 @@ static enum ica_status collect_sets(struct finder *f, struct ica_near_duplicates
     f->closeness = ica_scratch_array(&scratch, n, sizeof *f->closeness);
     f->sum = ica_scratch_array(&scratch, f->rows->dim, sizeof *f->sum);
     if (!scratch.failed) {
-        size_t n_sets = sort_by_set(f);
+        size_t n_sets = ica_disjoint_sets_number(&f->sets, f->numbers); /* also those of one row */
+        ica_index_group(f->numbers, n, n_sets, f->begins, f->by_set);
         ica_index_fill(sets, n_sets);
         if (ica_index_sort(sets, n_sets, compare_sets, f)) {
             status = fill_sets(f, sets, n_sets, out);

@@ -16,6 +16,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/hierarchy/ward_tree.h"
@@ -29,6 +30,7 @@ struct groups {
     size_t *numbers; /* per row: its group, in the order of the lowest rows */
     size_t *begins;  /* per group, and one more: where its rows begin in `members` */
     size_t *members; /* ascending within a group */
+    struct ica_scratch memory;
 };
 
 static void number_groups(struct groups *groups, const int32_t *labels, size_t n_labels,
@@ -47,48 +49,24 @@ static void number_groups(struct groups *groups, const int32_t *labels, size_t n
             known[labels[i]] = number;
         }
         groups->numbers[i] = number;
-        groups->begins[number + 1]++;
     }
 }
 
-static void sort_members(struct groups *groups, size_t *ends)
-{
-    for (size_t g = 0; g < groups->n_groups; g++) {
-        groups->begins[g + 1] += groups->begins[g];
-        ends[g] = groups->begins[g];
-    }
-    for (size_t i = 0; i < groups->n; i++) {
-        groups->members[ends[groups->numbers[i]]++] = i;
-    }
-}
-
-static void groups_clear(struct groups *groups)
-{
-    free(groups->numbers);
-    free(groups->begins);
-    free(groups->members);
-}
-
+/* Clear `groups->memory` even after a failure. */
 static enum ica_status groups_init(struct groups *groups, const int32_t *labels, size_t n,
                                    size_t n_labels, struct ica_error *err)
 {
-    *groups = (struct groups){
-        .n = n,
-        .numbers = ica_array_new(n, sizeof *groups->numbers),
-        .begins = ica_array_new(n + 1, sizeof *groups->begins),
-        .members = ica_array_new(n, sizeof *groups->members),
-    };
-    size_t *scratch = ica_array_new(n > n_labels ? n : n_labels, sizeof *scratch);
-    enum ica_status status = ICA_OK;
-    if (!groups->numbers || !groups->begins || !groups->members || !scratch) {
-        groups_clear(groups);
-        status = ica_error_nomem(err, "a dendrogram");
-    } else {
-        number_groups(groups, labels, n_labels, scratch);
-        sort_members(groups, scratch);
+    *groups = (struct groups){.n = n};
+    groups->numbers = ica_scratch_array(&groups->memory, n, sizeof *groups->numbers);
+    groups->begins = ica_scratch_array(&groups->memory, n + 1, sizeof *groups->begins);
+    groups->members = ica_scratch_array(&groups->memory, n, sizeof *groups->members);
+    size_t *known = ica_scratch_array(&groups->memory, n_labels, sizeof *known);
+    if (groups->memory.failed) {
+        return ica_error_nomem(err, "a dendrogram");
     }
-    free(scratch);
-    return status;
+    number_groups(groups, labels, n_labels, known);
+    ica_index_group(groups->numbers, n, groups->n_groups, groups->begins, groups->members);
+    return ICA_OK;
 }
 
 /* As many edges of a tree as the groups need join their rows exactly if none crosses groups. */
@@ -170,6 +148,7 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows,
     size_t n = rows->base.n;
     enum ica_status status = groups_init(&groups, partition->labels, n, partition->n_clusters, err);
     if (status) {
+        ica_scratch_clear(&groups.memory);
         return status;
     }
     *n_within = n - groups.n_groups;
@@ -186,7 +165,7 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows,
             edges[i].b = groups.members[groups.begins[edges[i].b]];
         }
     }
-    groups_clear(&groups);
+    ica_scratch_clear(&groups.memory);
     return status;
 }
 

@@ -88,9 +88,7 @@ static void sum_task(void *context, size_t task)
         double mass = d->means->weights[point] * d->means->lengths[point];
         double factor = squared > 0 ? mass / sqrt(squared) : 0;
         double *sum = d->sums + (d->sides[place] ? rows->dim : 0);
-        for (size_t k = first; k < end; k++) {
-            sum[k] += (double)rows->rows[point][k] * factor;
-        }
+        ica_add_scaled(sum + first, rows->rows[point] + first, factor, end - first);
     }
 }
 
@@ -174,17 +172,11 @@ static size_t count_second_side(const struct split *split)
     return count;
 }
 
-static int compare_products(const void *context, size_t a, size_t b)
-{
-    const double *products = context;
-    return (products[a] > products[b]) - (products[a] < products[b]);
-}
-
 static enum ica_status cut_at_median(const struct split *split, struct ica_error *err)
 {
     struct division *d = split->division;
     ica_index_fill(d->spare, split->n);
-    if (!ica_index_sort(d->spare, split->n, compare_products, d->products + split->begin)) {
+    if (!ica_index_sort(d->spare, split->n, ica_index_by_double, d->products + split->begin)) {
         return ica_error_nomem(err, "dividing images");
     }
     for (size_t rank = 0; rank < split->n; rank++) {

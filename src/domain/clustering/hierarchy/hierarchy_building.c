@@ -243,18 +243,12 @@ static enum ica_status collect_members(const struct building *b,
     return status;
 }
 
-static int compare_centrality(const void *context, size_t a, size_t b)
-{
-    const double *distances = context;
-    return (distances[a] > distances[b]) - (distances[a] < distances[b]);
-}
-
 /* The most central member first, as in a cluster. `ranking` is scratch. */
 static bool sort_members(const struct building *b, struct ica_hierarchy_node *node,
                          const double distances[], size_t ranking[])
 {
     ica_index_fill(ranking, node->size);
-    if (!ica_index_sort(ranking, node->size, compare_centrality, distances)) {
+    if (!ica_index_sort(ranking, node->size, ica_index_by_double, distances)) {
         return false;
     }
     for (size_t i = 0; i < node->size; i++) {

@@ -82,9 +82,7 @@ static void sum_columns(void *context, size_t task)
         double *sum = move->centres->vectors + move->nearest[i].centre * rows->dim;
         double squared = rows->squared_norms[i];
         double scale = squared > 0 ? 1 / sqrt(squared) : 0;
-        for (size_t k = first; k < end; k++) {
-            sum[k] += (double)rows->rows[i][k] * scale;
-        }
+        ica_add_scaled(sum + first, rows->rows[i] + first, scale, end - first);
     }
 }
 
