@@ -3,6 +3,7 @@
  * starting from rows of the sample. */
 #include "domain/vectors/principal_axes.h"
 
+#include <assert.h>
 #include <math.h>
 #include <string.h>
 
@@ -19,6 +20,7 @@ struct iteration {
 
 static size_t sample_row(const struct ica_axes_search *search, size_t i)
 {
+    assert(search->n_sample > 0);
     size_t at = i * search->n_points / search->n_sample;
     return search->points ? search->points[at] : at;
 }
