@@ -122,11 +122,10 @@ static json_t *concept_rows(const struct ica_own_concepts *all)
     json_t *rows = json_array();
     for (size_t i = 0; i < all->n; i++) {
         const struct ica_own_concept *concept = &all->items[i];
-        ica_listing_add(&rows,
-                        json_pack("{s:o, s:I, s:f, s:o}", "name", ica_listing_text(concept->name),
-                                  "examples", (json_int_t) concept->n_examples, "threshold",
-                                  (double)concept->threshold, "model",
-                                  ica_listing_text(concept->model_name)));
+        ica_json_add(&rows, json_pack("{s:o, s:I, s:f, s:o}", "name", ica_json_text(concept->name),
+                                      "examples", (json_int_t) concept->n_examples, "threshold",
+                                      (double)concept->threshold, "model",
+                                      ica_json_text(concept->model_name)));
     }
     return rows;
 }

@@ -10,9 +10,9 @@
 #include "cli/feed.h"
 #include "cli/interrupt.h"
 #include "cli/progress.h"
+#include "support/json/json_building.h"
 
-#define MAX_LINE_BYTES ((size_t)4 << 20) /* 65,536 numbers and a path */
-#define FLOAT_DIGITS   9                 /* bring the same float back */
+#define FLOAT_DIGITS 9 /* bring the same float back */
 
 struct job {
     const struct ica_settings *settings;
@@ -23,36 +23,16 @@ struct job {
     size_t n_embedded;
 };
 
-static json_t *vector_value(const float *vector, size_t dim)
-{
-    json_t *list = json_array();
-    for (size_t i = 0; i < dim && list; i++) {
-        if (json_array_append_new(list, json_real((double)vector[i]))) {
-            json_decref(list);
-            list = NULL;
-        }
-    }
-    return list;
-}
-
 /* Takes `value`, which may be NULL for lack of memory. */
 static enum ica_status print_line(json_t *value, struct ica_error *err)
 {
-    struct ica_buffer line;
-    ica_buffer_init(&line, MAX_LINE_BYTES);
-    char *text = value ? json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS)) : NULL;
-    enum ica_status status =
-        text ? ica_buffer_append_text(&line, text, err) : ica_error_nomem(err, "an embedding");
-    if (!status) {
-        status = ica_buffer_append_text(&line, "\n", err);
-    }
-    if (!status) {
-        status = ica_console_print_data(&line, err);
-    }
-    ica_buffer_clear(&line);
+    struct ica_writer *line = ICA_OUTPUT(err);
+    char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS));
+    ICA_WRITE_WITH(line, text ? ica_buffer_printf(line->buffer, err, "%s\n", text)
+                              : ica_error_nomem(err, "an embedding"));
     free(text);
     json_decref(value);
-    return status;
+    return ica_console_finish_data(line, ICA_OK);
 }
 
 static enum ica_status visit(void *context, const struct ica_run_finding *finding,
@@ -75,7 +55,7 @@ static enum ica_status visit(void *context, const struct ica_run_finding *findin
         line = json_pack("{s:s, s:s*, s:o, s:s, s:o}", "path", shown, "path_bytes", bytes, "model",
                          json_sprintf("%s@%s", model->name, model->version), "weights_sha256",
                          model->weights_sha256, "embedding",
-                         vector_value(finding->features->numbers, model->dim));
+                         ica_json_floats(finding->features->numbers, model->dim));
     } else {
         job->first_failure = job->first_failure.status ? job->first_failure : *finding->failure;
         line = json_pack("{s:s, s:s*, s:s}", "path", shown, "path_bytes", bytes, "error",

@@ -73,16 +73,12 @@ static json_t *key_rows(const struct ica_access_keys *keys)
     json_t *rows = json_array();
     for (size_t i = 0; i < keys->n; i++) {
         const struct ica_access_key *key = &keys->items[i];
-        char created[32] = "";
-        struct tm parts;
-        if (gmtime_r(&(time_t){(time_t)key->created_s}, &parts)) {
-            (void)strftime(created, sizeof created, "%Y-%m-%dT%H:%M:%SZ", &parts);
-        }
-        ica_listing_add(&rows, json_pack("{s:s, s:o, s:s, s:o, s:o, s:s}", "id", key->id, "name",
-                                         ica_listing_text(key->name), "rights",
-                                         ica_choice_name(ica_rights_names, (int)key->rights),
-                                         "rate", limit_json(key->max_requests), "quota",
-                                         limit_json(key->max_images), "created_at", created));
+        ica_json_add(&rows,
+                     json_pack("{s:s, s:o, s:s, s:o, s:o, s:o}", "id", key->id, "name",
+                               ica_json_text(key->name), "rights",
+                               ica_choice_name(ica_rights_names, (int)key->rights), "rate",
+                               limit_json(key->max_requests), "quota", limit_json(key->max_images),
+                               "created_at", ica_json_time(key->created_s)));
     }
     return rows;
 }

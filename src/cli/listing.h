@@ -8,6 +8,7 @@
 
 #include "base/writer.h"
 #include "cli/settings.h"
+#include "support/json/json_building.h"
 #include "support/json/listing_rows.h"
 
 #define ICA_TABLE_ONLY      "table"

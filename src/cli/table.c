@@ -199,7 +199,7 @@ void ica_table_append_merits(const struct ica_best_copy *best, struct ica_writer
     };
     const char *before = " (";
     for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        if (best->because[i]) {
+        if (best->because >> i & 1U) {
             ica_write(out, "%s%s", before, merits[i]);
             before = ", ";
         }

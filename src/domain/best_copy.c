@@ -433,7 +433,7 @@ struct ica_best_copy ica_best_copy(const struct ica_result *result, size_t s)
     for (size_t m = 0; m < set->n_members; m++) {
         enum ica_merit merit = compare(&images[best.row], &images[set->members[m]], &better);
         if (merit < ICA_N_MERITS && better) {
-            best.because[merit] = true;
+            best.because |= 1U << merit;
         }
     }
     return best;

@@ -62,8 +62,9 @@ enum ica_merit {
 };
 
 struct ica_best_copy {
-    size_t row;                 /* the image's row in the result */
-    bool because[ICA_N_MERITS]; /* where it beats other copies; none if all are equal */
+    size_t row; /* the image's row in the result */
+    unsigned
+        because; /* a bit for each merit in which it beats other copies; none if all are equal */
 };
 
 /* The names used in reports: "sharpness", ... */

@@ -98,7 +98,7 @@ static enum MHD_Result read_members(struct ica_http_request *request)
     }
     json_t *list = json_array();
     for (size_t i = 0; i < n_sizes; i++) {
-        list = ica_http_json_append(list, json_integer((json_int_t)sizes[i]));
+        ica_json_add(&list, json_integer((json_int_t)sizes[i]));
     }
     return ica_http_reply_made(request, MHD_HTTP_CREATED, "/v1/members/1",
                                json_pack("{s:I, s:f, s:b, s:i, s:o}", "size", (json_int_t)size,
@@ -158,7 +158,7 @@ static enum MHD_Result list_numbers(struct ica_http_request *request)
     }
     json_t *numbers = json_array();
     for (uint64_t i = 0; i < parameters.page.limit && last < N_NUMBERS; i++) {
-        numbers = ica_http_json_append(numbers, json_integer((json_int_t)++last));
+        ica_json_add(&numbers, json_integer((json_int_t)++last));
     }
     (void)snprintf(position, sizeof position, "%" PRIu64, last);
     return ica_http_reply_value(request,

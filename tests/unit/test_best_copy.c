@@ -31,7 +31,7 @@ static void assert_best(struct ica_result_image images[3], size_t row, const cha
     struct ica_best_copy best = ica_best_copy(&result, 0);
     char letters[ICA_N_MERITS + 1] = "";
     for (size_t i = 0, n = 0; i < ICA_N_MERITS; i++) {
-        if (best.because[i]) {
+        if (best.because >> i & 1U) {
             letters[n++] = "OHSRFCDMA"[i];
         }
     }

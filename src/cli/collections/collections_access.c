@@ -36,9 +36,9 @@ static void append_key(struct listing *listing, enum ica_role role, const char *
                        const char *remote_name)
 {
     const char *name = *id ? ica_collection_key_name(listing->keys, id, remote_name) : NULL;
-    ica_listing_add(&listing->rows, json_pack("{s:s, s:s?, s:o}", "role",
-                                              ica_choice_name(ica_role_names, (int)role), "id",
-                                              *id ? id : NULL, "name", ica_listing_text(name)));
+    ica_json_add(&listing->rows,
+                 json_pack("{s:s, s:s?, s:o}", "role", ica_choice_name(ica_role_names, (int)role),
+                           "id", *id ? id : NULL, "name", ica_json_text(name)));
     ica_write(listing->table, "%-5s  %-16s  ", ica_choice_name(ica_role_names, (int)role),
               *id ? id : "-");
     ica_write_line(listing->table, ica_collection_key_name(listing->keys, id, remote_name),

@@ -48,8 +48,8 @@ enum ica_status ica_collection_print_albums(const struct ica_collection_command 
         for (size_t i = 0; i < album->n; i++) {
             n += shown_image(snapshot, album->images[i]) != NULL;
         }
-        ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)album->id, "name",
-                                         ica_listing_text(album->name), "size", (json_int_t)n));
+        ica_json_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)album->id, "name",
+                                      ica_json_text(album->name), "size", (json_int_t)n));
         ica_write(table, "%6lld  %7zu  ", (long long)album->id, n);
         ica_write_line(table, album->name, SIZE_MAX);
     }

@@ -56,10 +56,10 @@ static json_t *tally_row(const char *section, struct ica_clean_up_tally tally, s
 static json_t *summary_rows(const struct ica_clean_up_summary *summary)
 {
     json_t *rows = json_array();
-    ica_listing_add(&rows, tally_row("aside", summary->aside, 0));
+    ica_json_add(&rows, tally_row("aside", summary->aside, 0));
     for (size_t i = 0; i < ICA_N_CLEAN_UP_SECTIONS; i++) {
-        ica_listing_add(&rows, tally_row(ica_clean_up_sections[i].name, summary->suggested[i],
-                                         summary->certain[i].n_images));
+        ica_json_add(&rows, tally_row(ica_clean_up_sections[i].name, summary->suggested[i],
+                                      summary->certain[i].n_images));
     }
     return rows;
 }

@@ -15,6 +15,7 @@
 #include "cli/interrupt.h"
 #include "cli/listing.h"
 #include "exports/copy_file.h"
+#include "support/json/json_members.h"
 #include "support/json/listing_rows.h"
 
 struct plan {
@@ -93,22 +94,16 @@ static enum ica_status fill_folders(const struct plan *plan, const struct ica_fo
 
 /* ---- Tables ---- */
 
-static const char *text_of(const json_t *row, const char *column)
-{
-    const char *text = json_string_value(json_object_get(row, column));
-    return text ? text : "";
-}
-
 static void append_changes(struct ica_writer *out, const json_t *rows)
 {
     size_t n = json_array_size(rows);
     for (size_t i = 0; i < n; i++) {
         const json_t *row = json_array_get(rows, i);
-        bool is_kept = *text_of(row, "target");
+        bool is_kept = *ica_member_string(row, "target");
         char line[2 * ICA_MAX_COLLECTION_PATH];
-        (void)snprintf(line, sizeof line, "%-10s  %s%s%s", text_of(row, "status"),
-                       text_of(row, "path"), is_kept ? " -> " : "",
-                       is_kept ? text_of(row, "label") : "");
+        (void)snprintf(line, sizeof line, "%-10s  %s%s%s", ica_member_string(row, "status"),
+                       ica_member_string(row, "path"), is_kept ? " -> " : "",
+                       is_kept ? ica_member_string(row, "label") : "");
         ica_write_line(out, line, SIZE_MAX);
     }
     ica_write(out, "%zu change%s\n", n, ica_plural(n));
@@ -119,7 +114,7 @@ static void append_leaks(struct ica_writer *out, const json_t *rows)
     size_t n_sets = 0;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        ica_write_line(out, text_of(row, "path"), SIZE_MAX);
+        ica_write_line(out, ica_member_string(row, "path"), SIZE_MAX);
         if (!json_equal(json_object_get(row, "duplicate_set"),
                         json_object_get(json_array_get(rows, i + 1), "duplicate_set"))) {
             n_sets++;
@@ -167,9 +162,10 @@ static void append_classes(struct ica_writer *out, const json_t *rows)
     bool lacks = false;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
-        const char *split = *text_of(row, "split") ? text_of(row, "split") : "images";
+        const char *split =
+            *ica_member_string(row, "split") ? ica_member_string(row, "split") : "images";
         if (!count(totals, split) ||
-            !count(get_or_insert(classes, text_of(row, "label"), json_object()), split)) {
+            !count(get_or_insert(classes, ica_member_string(row, "label"), json_object()), split)) {
             ICA_WRITE_WITH(out, ica_error_nomem(out->err, "the classes"));
         }
     }

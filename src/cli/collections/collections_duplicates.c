@@ -12,6 +12,7 @@
 #include "cli/progress.h"
 #include "cli/table.h"
 #include "exports/confined_path.h"
+#include "support/json/domain_json.h"
 
 /* Reasons for keeping a copy other than the best. */
 static const char *const reasons[ICA_COPY_SPARE + 1] = {
@@ -146,21 +147,9 @@ static json_t *copy_row(const struct ica_collection_result *made, size_t s, size
     };
     const struct ica_result_image *image = &made->result.images[row];
     enum ica_copy_verdict verdict = made->fates[row].verdict;
-    json_t *because = json_array();
-    if (verdict == ICA_COPY_BEST) {
-        const struct ica_best_copy best = ica_best_copy(&made->result, s);
-        for (size_t i = 0; i < ICA_N_MERITS; i++) {
-            if (best.because[i]) {
-                ica_listing_add(&because, json_string(ica_merit_names[i]));
-            }
-        }
-    }
-    json_t *differs = json_array();
-    for (const struct ica_choice *one = ica_copy_differences; one->name; one++) {
-        if (made->fates[row].differences & (unsigned)one->value) {
-            ica_listing_add(&differs, json_string(one->name));
-        }
-    }
+    json_t *because =
+        ica_json_merits(verdict == ICA_COPY_BEST ? ica_best_copy(&made->result, s).because : 0);
+    json_t *differs = ica_json_bit_names(ica_copy_differences, made->fates[row].differences);
     return json_pack("{s:s, s:I, s:b, s:s, s:o, s:I, s:s?, s:o}", "path", image->id, "set",
                      (json_int_t)s, "keep", verdict != ICA_COPY_SPARE, "verdict", verdicts[verdict],
                      "because", because, "size_bytes", (json_int_t)made->images[row]->size_bytes,
@@ -175,7 +164,7 @@ static json_t *copy_rows(const struct ica_collection_result *made, bool only_res
         for (size_t m = 0; m < found->sets[s].n_members; m++) {
             size_t row = found->sets[s].members[m];
             if (!only_rest || made->fates[row].verdict == ICA_COPY_SPARE) {
-                ica_listing_add(&rows, copy_row(made, s, row));
+                ica_json_add(&rows, copy_row(made, s, row));
             }
         }
     }

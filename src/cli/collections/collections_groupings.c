@@ -22,8 +22,8 @@ enum ica_status ica_collections_groupings_verb(const struct ica_collection_comma
         const struct ica_grouping *grouping = &snapshot->groupings->items[i];
         const char *name = ica_collection_grouping_name(grouping);
         size_t n = snapshot->groups[i].n_groups;
-        ica_listing_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)grouping->id, "name",
-                                         ica_listing_text(name), "groups", (json_int_t)n));
+        ica_json_add(&rows, json_pack("{s:I, s:o, s:I}", "id", (json_int_t)grouping->id, "name",
+                                      ica_json_text(name), "groups", (json_int_t)n));
         ica_write(table, "%8lld  %7zu  ", (long long)grouping->id, n);
         ica_write_line(table, name, SIZE_MAX);
     }
@@ -88,22 +88,17 @@ static enum ica_status print_comparison(const struct comparison *comparison, str
     return ica_console_finish(text, ICA_OK);
 }
 
-static json_t *id_json(int64_t id)
-{
-    return id < 0 ? json_null() : json_integer(id);
-}
-
 static json_t *name_json(const struct ica_decided_groups *groups, int64_t id)
 {
     const struct ica_decided_group *group = find_group(groups, id);
-    return ica_listing_text(group ? ica_snapshot_group_name(group) : NULL);
+    return ica_json_text(group ? ica_snapshot_group_name(group) : NULL);
 }
 
 static json_t *paths_json(const struct ica_snapshot *snapshot, const size_t images[], size_t n)
 {
     json_t *paths = json_array();
     for (size_t i = 0; i < n; i++) {
-        ica_listing_add(&paths, ica_listing_text(snapshot->images->items[images[i]].path));
+        ica_json_add(&paths, ica_json_text(snapshot->images->items[images[i]].path));
     }
     return paths;
 }
@@ -116,15 +111,15 @@ static json_t *comparison_json(const struct ica_snapshot *snapshot,
     json_t *rows = json_array();
     for (size_t i = 0; i < regrouped->n_matches; i++) {
         const struct ica_group_match *match = &regrouped->matches[i];
-        ica_listing_add(&rows,
-                        json_pack("{s:o, s:o, s:o, s:o, s:I, s:o, s:I}",                       //
-                                  "before", id_json(match->before),                            //
-                                  "before_name", name_json(comparison->before, match->before), //
-                                  "after", id_json(match->after),                              //
-                                  "after_name", name_json(comparison->after, match->after),    //
-                                  "images", (json_int_t)match->n_shared,                       //
-                                  "merged_into", id_json(match->merged_into),                  //
-                                  "merged_images", (json_int_t)match->n_merged));
+        ica_json_add(&rows,
+                     json_pack("{s:o, s:o, s:o, s:o, s:I, s:o, s:I}",                       //
+                               "before", ica_json_id(match->before),                        //
+                               "before_name", name_json(comparison->before, match->before), //
+                               "after", ica_json_id(match->after),                          //
+                               "after_name", name_json(comparison->after, match->after),    //
+                               "images", (json_int_t)match->n_shared,                       //
+                               "merged_into", ica_json_id(match->merged_into),              //
+                               "merged_images", (json_int_t)match->n_merged));
     }
     return json_pack("{s:o, s:o, s:o, s:o}", "agreement",
                      ica_json_agreement(&comparison->agreement), "groups", rows, "moved",

@@ -69,14 +69,12 @@ static json_t *hits_json(const struct ica_snapshot *snapshot,
     for (size_t i = 0; i < hits->n; i++) {
         size_t found = ica_snapshot_find_image(snapshot, hits->items[i].image);
         if (found != SIZE_MAX) {
-            const char *path = snapshot->images->items[found].path;
-            char *name = ica_text_copy_exact(path, strlen(path));
+            json_t *path = ica_json_text(snapshot->images->items[found].path);
             (void)json_array_append_new(
                 results,
-                json_pack("{s:s, s:f, s:s*, s:s*}", "image_id", name, "score", hits->items[i].score,
+                json_pack("{s:o, s:f, s:s*, s:s*}", "image_id", path, "score", hits->items[i].score,
                           "match", hits->matches ? ica_match_names[hits->matches[i]] : NULL, "line",
                           hits->lines ? hits->lines[i] : NULL));
-            free(name);
         }
     }
     for (size_t i = 0; i < hits->n_unknown_words; i++) {
@@ -239,12 +237,11 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
     json_t *rows = json_array();
     for (size_t i = 0; i < labels->doubts.n && (!settings->has_limit || i < settings->limit); i++) {
         const struct ica_label_error *doubt = &labels->doubts.items[i];
-        ica_listing_add(&rows,
-                        json_pack("{s:o, s:o, s:o, s:f}", "path",
-                                  ica_listing_text(snapshot->images->items[doubt->image].path),
-                                  "label", ica_listing_text(labels->classes.names[doubt->label]),
-                                  "likely", ica_listing_text(labels->classes.names[doubt->likely]),
-                                  "certainty", doubt->certainty));
+        ica_json_add(&rows, json_pack("{s:o, s:o, s:o, s:f}", "path",
+                                      ica_json_text(snapshot->images->items[doubt->image].path),
+                                      "label", ica_json_text(labels->classes.names[doubt->label]),
+                                      "likely", ica_json_text(labels->classes.names[doubt->likely]),
+                                      "certainty", doubt->certainty));
     }
     return json_pack("{s:I, s:o, s:o}", "labels", (json_int_t)labels->classes.n, "agreement",
                      labels->classes.n ? ica_json_agreement(&labels->agreement) : json_null(),

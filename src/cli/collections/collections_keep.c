@@ -96,12 +96,11 @@ static enum ica_status add_row(void *context, const struct ica_collection *colle
             ? ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name)
             : NULL;
     (void)err;
-    ica_listing_add(&listing->rows,
-                    json_pack("{s:s, s:o, s:I, s:o, s:o}", "id", collection->id, "name",
-                              ica_listing_text(collection->name), "images",
-                              (json_int_t)collection->n_images, "owner", ica_listing_text(owner),
-                              "folder",
-                              ica_listing_text(*collection->folder ? collection->folder : NULL)));
+    ica_json_add(&listing->rows,
+                 json_pack("{s:s, s:o, s:I, s:o, s:o}", "id", collection->id, "name",
+                           ica_json_text(collection->name), "images",
+                           (json_int_t)collection->n_images, "owner", ica_json_text(owner),
+                           "folder", ica_json_text_or_null(collection->folder)));
     return ICA_OK;
 }
 

@@ -125,11 +125,10 @@ static enum ica_status print_rows(const struct view *view, struct ica_error *err
     for (size_t p = 0; p < view->people.n; p++) {
         const struct ica_person *person = &view->people.items[p];
         if (is_listed(person)) {
-            ica_listing_add(&rows,
-                            json_pack("{s:I, s:o, s:I, s:b, s:o}", "id", (json_int_t)person->id,
-                                      "name", ica_listing_text(person->name), "images",
-                                      (json_int_t)person->n_images, "hidden", person->is_hidden,
-                                      "cover", ica_listing_text(path_of(view, person->cover))));
+            ica_json_add(&rows, json_pack("{s:I, s:o, s:I, s:b, s:o}", "id", (json_int_t)person->id,
+                                          "name", ica_json_text(person->name), "images",
+                                          (json_int_t)person->n_images, "hidden", person->is_hidden,
+                                          "cover", ica_json_text(path_of(view, person->cover))));
         }
     }
     return ica_listing_print(view->command->settings,

@@ -20,6 +20,7 @@
 #include "domain/collection/theme_list.h"
 #include "domain/themes/contents.h"
 #include "exports/collection_files.h"
+#include "support/json/domain_json.h"
 
 #define MIN_NAME_COLUMNS   36
 #define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
@@ -172,12 +173,12 @@ static json_t *group_rows(const struct ica_snapshot *snapshot, size_t grouping,
     for (size_t g = 0; g < groups->n_groups; g++) {
         const struct ica_decided_group *group = &groups->items[g];
         if (!before || !is_unchanged(before, grouping, group)) {
-            ica_listing_add(&rows, json_pack("{s:I, s:o, s:I, s:b, s:b, s:o}", "group",
-                                             (json_int_t)group->id, "name",
-                                             ica_listing_text(ica_snapshot_group_name(group)),
-                                             "images", (json_int_t)listed_size(snapshot, group),
-                                             "pinned", group->is_pinned, "hidden", group->is_hidden,
-                                             "theme", ica_listing_text(group->theme)));
+            ica_json_add(&rows,
+                         json_pack("{s:I, s:o, s:I, s:b, s:b, s:o}", "group", (json_int_t)group->id,
+                                   "name", ica_json_text(ica_snapshot_group_name(group)), "images",
+                                   (json_int_t)listed_size(snapshot, group), "pinned",
+                                   group->is_pinned, "hidden", group->is_hidden, "theme",
+                                   ica_json_text(group->theme)));
         }
     }
     return rows;
@@ -342,22 +343,6 @@ enum ica_status ica_collection_print_current(const struct ica_collection_command
 
 /* ---- The list of themes ---------------------------------------------------------------------- */
 
-static json_t *theme_rows(const struct ica_theme_list *themes)
-{
-    json_t *rows = json_array();
-    for (size_t t = 0; t < themes->n; t++) {
-        const struct ica_collection_theme *theme = &themes->items[t];
-        json_t *groups = json_array();
-        for (size_t g = 0; g < theme->n_groups; g++) {
-            ica_listing_add(&groups, json_integer(theme->groups[g]));
-        }
-        ica_listing_add(&rows,
-                        json_pack("{s:o, s:I, s:o}", "description", ica_listing_text(theme->name),
-                                  "n_images", (json_int_t)theme->n_images, "groups", groups));
-    }
-    return rows;
-}
-
 static enum ica_status print_themes(const struct ica_theme_list *themes, struct ica_error *err)
 {
     struct ica_writer *text = ICA_OUTPUT(err);
@@ -379,7 +364,7 @@ enum ica_status ica_collections_themes_verb(const struct ica_collection_command 
     enum ica_status status = list_themes(&themes, &snapshot->groups[command->grouping], false, err);
     if (!status) {
         status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print_rows(command->settings, theme_rows(&themes), "themes",
+                     ? ica_listing_print_rows(command->settings, ica_json_themes(&themes), "themes",
                                               "description,n_images,groups", err)
                      : print_themes(&themes, err);
     }
@@ -400,7 +385,7 @@ enum ica_status ica_collection_print_paths(const struct ica_collection_command *
         size_t found = ica_snapshot_find_image(snapshot, images->items[i]);
         if (found != SIZE_MAX) {
             const char *path = snapshot->images->items[found].path;
-            ica_listing_add(&rows, json_pack("{s:o}", "path", ica_listing_text(path)));
+            ica_json_add(&rows, json_pack("{s:o}", "path", ica_json_text(path)));
             ica_write_line(text, path, ICA_MAX_COLLECTION_PATH);
         }
     }

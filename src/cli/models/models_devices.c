@@ -8,8 +8,8 @@ static json_t *device_rows(const struct ica_device devices[], size_t n)
 {
     json_t *rows = json_array();
     for (size_t i = 0; i < n; i++) {
-        ica_listing_add(&rows, json_pack("{s:s, s:o}", "name", devices[i].name, "title",
-                                         ica_listing_text(devices[i].title)));
+        ica_json_add(&rows, json_pack("{s:s, s:o}", "name", devices[i].name, "title",
+                                      ica_json_text(devices[i].title)));
     }
     return rows;
 }

@@ -60,11 +60,7 @@ static json_t *make_item(const struct ica_models_command *command,
             : json_pack("{s:I, s:I, s:b}", "dimension", (json_int_t)model->dim, "classes",
                         (json_int_t)model->n_classes, "text", entry->package.tokenizer[0] != 0);
     json_t *item = make_common(command, entry);
-    if (json_object_update(item, more)) {
-        json_decref(item);
-        item = NULL;
-    }
-    json_decref(more);
+    ica_json_merge_into(&item, more);
     return item;
 }
 

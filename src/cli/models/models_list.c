@@ -120,7 +120,7 @@ static json_t *model_rows(const struct ica_models_command *command)
     for (size_t i = 0; i < catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
         const struct ica_model *model = &entry->model;
-        ica_listing_add(
+        ica_json_add(
             &rows,
             json_pack("{s:s, s:s, s:b, s:b, s:i, s:I, s:b, s:b, s:I, s:s}",                       //
                       "name", model->name,                                                        //

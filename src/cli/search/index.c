@@ -38,12 +38,11 @@ static enum ica_status append_generation(void *context, const char *folder,
     if (!shown) {
         return ica_error_nomem(err, "a path");
     }
-    ica_listing_add(&table->rows,
-                    json_pack("{s:o, s:s, s:s, s:I, s:I, s:b}", "folder", ica_listing_text(folder),
-                              "model", model->name, "version", model->version, "images",
-                              (json_int_t)generation->n_images, "failed",
-                              (json_int_t)generation->n_failed, "complete",
-                              generation->is_current));
+    ica_json_add(&table->rows,
+                 json_pack("{s:o, s:s, s:s, s:I, s:I, s:b}", "folder", ica_json_text(folder),
+                           "model", model->name, "version", model->version, "images",
+                           (json_int_t)generation->n_images, "failed",
+                           (json_int_t)generation->n_failed, "complete", generation->is_current));
     ica_write(table->text, "%-*s %8zu %6zu %8.1fM  ", MODEL_COLUMNS, name, generation->n_images,
               generation->n_failed, mebibytes);
     ica_write_cut(table->text, shown, table->columns);

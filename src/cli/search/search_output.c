@@ -191,8 +191,8 @@ static json_t *result_rows(const struct ica_search_answer *answer)
     json_t *rows = json_array();
     for (size_t i = 0; i < answer->n_results; i++) {
         const struct ica_search_result *result = &answer->results[i];
-        ica_listing_add(&rows, json_pack("{s:s, s:f, s:s?}", "image_id", result->image_id, "score",
-                                         result->score, "path_bytes", result->path_bytes));
+        ica_json_add(&rows, json_pack("{s:s, s:f, s:s?}", "image_id", result->image_id, "score",
+                                      result->score, "path_bytes", result->path_bytes));
     }
     return rows;
 }

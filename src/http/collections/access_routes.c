@@ -27,17 +27,14 @@ json_t *ica_http_add_access(const struct ica_http_request *request,
     for (size_t i = 0; i < collection->grants.n; i++) {
         const struct ica_grant *grant = &collection->grants.items[i];
         if (role == ICA_ROLE_OWNER || strcmp(grant->key, request->caller.key) == 0) {
-            shared = ica_http_json_append(shared, key_json(request, grant->key, grant->role));
+            ica_json_add(&shared, key_json(request, grant->key, grant->role));
         }
     }
     json_t *owner =
         *collection->owner ? key_json(request, collection->owner, ICA_ROLE_OWNER) : json_null();
-    if (json_object_update_new(json, json_pack("{s:s, s:o, s:o}", "role",
-                                               ica_choice_name(ica_role_names, (int)role), "owner",
-                                               owner, "shared_with", shared))) {
-        json_decref(json);
-        return NULL;
-    }
+    ica_json_merge_into(&json, json_pack("{s:s, s:o, s:o}", "role",
+                                         ica_choice_name(ica_role_names, (int)role), "owner", owner,
+                                         "shared_with", shared));
     return json;
 }
 

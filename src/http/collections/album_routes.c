@@ -72,7 +72,9 @@ enum MHD_Result ica_http_albums_reply(struct ica_http_request *request)
     for (size_t a = albums.n; a-- > 0 && !status;) {
         json_t *json = NULL;
         status = describe(request, queries, &albums.items[a], &json, &error);
-        list = json ? ica_http_json_append(list, json) : list;
+        if (json) {
+            ica_json_add(&list, json);
+        }
     }
     ica_user_albums_clear(&albums);
     return ica_http_reply_queried(request, queries, json_pack("{s:o}", "albums", list), status,
@@ -96,8 +98,7 @@ enum MHD_Result ica_http_album_reply(struct ica_http_request *request)
         ica_user_albums_find(&albums, ica_http_path_number(request, "album"));
     status = status || !album ? status : describe(request, queries, album, &json, &error);
     if (album && json) {
-        const struct ica_number_list images = {.items = album->images, .n = album->n};
-        (void)json_object_set_new(json, "images", ica_http_numbers_json(&images));
+        ica_json_set(&json, "images", ica_json_integers(album->images, album->n));
     } else if (!status) {
         status = ica_error_set(&error, ICA_ENOTFOUND, "Album not found in this collection.");
     }

@@ -10,9 +10,11 @@
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
 
-static json_t *append_if(json_t *numbers, bool condition, int64_t number)
+static void add_if(json_t **numbers, bool condition, int64_t number)
 {
-    return condition ? ica_http_json_append(numbers, json_integer(number)) : numbers;
+    if (condition) {
+        ica_json_add(numbers, json_integer(number));
+    }
 }
 
 static json_t *shots_json(const struct ica_burst_file *file, const struct ica_burst_file *end)
@@ -21,9 +23,9 @@ static json_t *shots_json(const struct ica_burst_file *file, const struct ica_bu
     while (file < end) {
         json_t *shot = json_array();
         do {
-            shot = ica_http_json_append(shot, json_integer(file++->image));
+            ica_json_add(&shot, json_integer(file++->image));
         } while (file < end && !file->begins_shot);
-        shots = ica_http_json_append(shots, shot);
+        ica_json_add(&shots, shot);
     }
     return shots;
 }
@@ -49,16 +51,16 @@ static json_t *burst_json(const struct ica_collections_config *config,
     json_t *changed = json_array();
     for (const struct ica_burst_file *file = best; file < end; file++) {
         best = file->is_best && file->begins_shot ? file : best;
-        images = ica_http_json_append(images, json_integer(file->image));
-        suggested = append_if(suggested, file->is_suggested, file->image);
-        kept = append_if(kept, is_decided && !ica_snapshot_mark(snapshot, file->image).is_aside,
-                         file->image);
-        changed = append_if(changed, is_changed(config, snapshot, file->image), file->image);
+        ica_json_add(&images, json_integer(file->image));
+        add_if(&suggested, file->is_suggested, file->image);
+        add_if(&kept, is_decided && !ica_snapshot_mark(snapshot, file->image).is_aside,
+               file->image);
+        add_if(&changed, is_changed(config, snapshot, file->image), file->image);
     }
     return json_pack("{s:o, s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "shots",
                      shots_json(&bursts->files[first], end), "best", (json_int_t)best->image,
-                     "because", ica_http_json_bit_names(ica_shot_merits, best->because),
-                     "suggested", suggested, "kept", kept, "changed", changed);
+                     "because", ica_json_bit_names(ica_shot_merits, best->because), "suggested",
+                     suggested, "kept", kept, "changed", changed);
 }
 
 static json_t *list_json(const struct ica_collections_config *config,
@@ -66,7 +68,7 @@ static json_t *list_json(const struct ica_collections_config *config,
 {
     json_t *list = json_array();
     for (size_t first = 0; first < bursts->n; first = ica_burst_end(bursts, first)) {
-        list = ica_http_json_append(list, burst_json(config, snapshot, bursts, first));
+        ica_json_add(&list, burst_json(config, snapshot, bursts, first));
     }
     return json_pack("{s:o}", "bursts", list);
 }

@@ -109,15 +109,15 @@ static json_t *number_json(const struct ica_snapshot *snapshot, size_t image)
 static json_t *reason_json(const struct ica_question *question)
 {
     if (question->section == ICA_CLEAN_UP_BURSTS) {
-        return ica_http_json_bit_names(ica_shot_merits, question->because);
+        return ica_json_bit_names(ica_shot_merits, question->because);
+    }
+    if (question->section == ICA_CLEAN_UP_DUPLICATES) {
+        return ica_json_merits(question->because);
     }
     json_t *names = json_array();
     for (unsigned bit = 0; question->because >> bit; bit++) {
         if (question->because >> bit & 1U) {
-            names =
-                ica_http_json_append(names, json_string(question->section == ICA_CLEAN_UP_DUPLICATES
-                                                            ? ica_merit_names[bit]
-                                                            : ica_faults[bit].name));
+            ica_json_add(&names, json_string(ica_faults[bit].name));
         }
     }
     return names;
@@ -137,13 +137,13 @@ static json_t *shots_json(const struct ica_clean_up *plan, const struct ica_ques
         do {
             is_changed |= file->is_changed;
             affects_album |= ica_clean_up_affects_album(plan, question, file);
-            images = ica_http_json_append(images, number_json(snapshot, file++->image));
+            ica_json_add(&images, number_json(snapshot, file++->image));
         } while (file < end && !file->begins_shot);
-        shots = ica_http_json_append(
-            shots, json_pack("{s:o, s:b, s:b, s:b, s:o, s:o}", "images", images, "keep", stays,
-                             "changed", is_changed, "album", affects_album, "traits",
-                             ica_http_json_bit_names(trait_names, first->traits), "differences",
-                             ica_http_json_bit_names(ica_copy_differences, first->differences)));
+        ica_json_add(&shots,
+                     json_pack("{s:o, s:b, s:b, s:b, s:o, s:o}", "images", images, "keep", stays,
+                               "changed", is_changed, "album", affects_album, "traits",
+                               ica_json_bit_names(trait_names, first->traits), "differences",
+                               ica_json_bit_names(ica_copy_differences, first->differences)));
     }
     return shots;
 }
@@ -154,12 +154,11 @@ static json_t *questions_json(const struct ica_clean_up *plan)
     for (size_t i = 0; i < plan->n_questions; i++) {
         const struct ica_question *question = &plan->questions[i];
         if (!question->is_hidden) {
-            list = ica_http_json_append(
-                list, json_pack("{s:s, s:o, s:o, s:o, s:b}", "section",
-                                ica_clean_up_sections[question->section].name, "shots",
-                                shots_json(plan, question), "best",
-                                number_json(plan->snapshot, question->best), "because",
-                                reason_json(question), "decided", question->is_decided));
+            ica_json_add(&list, json_pack("{s:s, s:o, s:o, s:o, s:b}", "section",
+                                          ica_clean_up_sections[question->section].name, "shots",
+                                          shots_json(plan, question), "best",
+                                          number_json(plan->snapshot, question->best), "because",
+                                          reason_json(question), "decided", question->is_decided));
         }
     }
     return list;
@@ -170,7 +169,7 @@ static json_t *suggested_json(const struct ica_clean_up *plan)
     json_t *list = json_array();
     for (size_t i = 0; i < plan->n_files; i++) {
         if (ica_question_file_goes(&plan->files[i])) {
-            list = ica_http_json_append(list, number_json(plan->snapshot, plan->files[i].image));
+            ica_json_add(&list, number_json(plan->snapshot, plan->files[i].image));
         }
     }
     return list;
@@ -192,9 +191,8 @@ static json_t *removable_json(const struct ica_clean_up *plan)
         if (snapshot->marks[image].is_aside &&
             !ica_clean_up_check_removal(plan, image, &keeper, NULL) && is_intact(plan, image) &&
             is_intact(plan, keeper)) {
-            list = ica_http_json_append(list, json_pack("{s:o, s:o}", "image",
-                                                        number_json(snapshot, image), "instead",
-                                                        number_json(snapshot, keeper)));
+            ica_json_add(&list, json_pack("{s:o, s:o}", "image", number_json(snapshot, image),
+                                          "instead", number_json(snapshot, keeper)));
         }
     }
     return list;

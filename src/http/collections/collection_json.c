@@ -21,32 +21,6 @@
 #define SECOND_MS        1000
 #define MAX_FACET_VALUES 200
 
-/* Untrusted text as a JSON string of valid UTF-8. */
-static json_t *clean_text(const char *text)
-{
-    char *clean = ica_text_copy_exact(text, strlen(text));
-    json_t *json = clean ? json_string(clean) : NULL;
-    free(clean);
-    return json;
-}
-
-static json_t *text_or_null(const char *text)
-{
-    return text && *text ? clean_text(text) : json_null();
-}
-
-/* "2024-05-01T10:20:30Z" */
-static json_t *time_json(int64_t seconds)
-{
-    char text[32] = "";
-    time_t moment = (time_t)seconds;
-    struct tm parts;
-    if (gmtime_r(&moment, &parts)) {
-        (void)strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts);
-    }
-    return json_string(text);
-}
-
 /* The user's keywords in a photo's metadata: ["birthday", "Anna"]. */
 static json_t *keywords_json(const char *notes)
 {
@@ -82,25 +56,17 @@ static json_t *place_json(const struct ica_photo_facts *facts, enum ica_language
                              "town_id", place_id_json(&location.town),     //
                              "region_id", place_id_json(&location.region), //
                              "country_id", place_id_json(&location.country));
-    if (json_object_update_new(json, ica_json_location(&location))) {
-        json_decref(json);
-        return NULL;
-    }
+    ica_json_merge_into(&json, ica_json_location(&location));
     return json;
-}
-
-json_t *ica_http_group_id(int64_t id)
-{
-    return id == ICA_NO_CLUSTER ? json_null() : json_integer(id);
 }
 
 json_t *ica_http_collection_json(const struct ica_collection *collection)
 {
-    return json_pack("{s:s, s:o, s:o, s:o, s:I, s:I}", "id", collection->id, "name",
-                     clean_text(collection->name), "folder", text_or_null(collection->folder),
-                     "created_at", time_json(collection->created_s), "images",
-                     (json_int_t)collection->n_images, "revision",
-                     (json_int_t)collection->revision);
+    return json_pack(
+        "{s:s, s:o, s:o, s:o, s:I, s:I}", "id", collection->id, "name",
+        ica_json_text(collection->name), "folder", ica_json_text_or_null(collection->folder),
+        "created_at", ica_json_time(collection->created_s), "images",
+        (json_int_t)collection->n_images, "revision", (json_int_t)collection->revision);
 }
 
 json_t *ica_http_background_json(const char *model, const struct ica_queue_progress *progress)
@@ -113,33 +79,26 @@ json_t *ica_http_grouping_json(const struct ica_grouping_summary *summary)
 {
     const struct ica_grouping *of = &summary->grouping;
     return json_pack("{s:I, s:o, s:o, s:o, s:b, s:I}", "id", (json_int_t)of->id, "name",
-                     text_or_null(of->name), "settings", ica_json_settings(of->settings), "reason",
-                     text_or_null(of->reason), "due", (int)of->is_due, "groups",
+                     ica_json_text_or_null(of->name), "settings", ica_json_settings(of->settings),
+                     "reason", ica_json_text_or_null(of->reason), "due", (int)of->is_due, "groups",
                      (json_int_t)summary->n_groups);
-}
-
-json_t *ica_http_numbers_json(const struct ica_number_list *numbers)
-{
-    json_t *list = json_array();
-    for (size_t i = 0; i < numbers->n; i++) {
-        list = ica_http_json_append(list, json_integer(numbers->items[i]));
-    }
-    return list;
 }
 
 json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members)
 {
     return json_pack("{s:I, s:o, s:b, s:o, s:o, s:I, s:I, s:I, s:b, s:b, s:o, s:b, s:o, s:o, s:o}",
                      "id", (json_int_t)group->id, "name",
-                     text_or_null(group->name ? group->name : group->text), "named_by_user",
-                     (int)(group->name != NULL), "description", text_or_null(group->description),
-                     "theme", text_or_null(group->theme), "images", (json_int_t)group->n_images,
+                     ica_json_text_or_null(group->name ? group->name : group->text),
+                     "named_by_user", (int)(group->name != NULL), "description",
+                     ica_json_text_or_null(group->description), "theme",
+                     ica_json_text_or_null(group->theme), "images", (json_int_t)group->n_images,
                      "flagged", (json_int_t)group->n_flagged, "cover", (json_int_t)group->cover,
                      "hidden", (int)group->is_hidden, "pinned", (int)group->is_pinned, "score",
                      group->text ? json_real(group->score) : json_null(), "broad",
                      (int)(group->is_broad && !group->name), "first_taken_at",
-                     text_or_null(group->first_taken_at), "last_taken_at",
-                     text_or_null(group->last_taken_at), "members", ica_http_numbers_json(members));
+                     ica_json_text_or_null(group->first_taken_at), "last_taken_at",
+                     ica_json_text_or_null(group->last_taken_at), "members",
+                     ica_json_integers(members->items, members->n));
 }
 
 static json_t *facet_json(const struct ica_facet *facet)
@@ -147,13 +106,13 @@ static json_t *facet_json(const struct ica_facet *facet)
     json_t *list = json_array();
     for (size_t i = 0; i < facet->n && i < MAX_FACET_VALUES; i++) {
         const struct ica_facet_value *value = &facet->values[i];
-        json_t *item = json_pack("{s:o, s:I}", "name", clean_text(value->text), "images",
+        json_t *item = json_pack("{s:o, s:I}", "name", ica_json_text(value->text), "images",
                                  (json_int_t)value->n_images);
         if (value->place) {
             (void)json_object_set_new(item, "id", json_integer(value->place));
             (void)json_object_set_new(item, "image", json_integer(value->image));
         }
-        list = ica_http_json_append(list, item);
+        ica_json_add(&list, item);
     }
     return list;
 }
@@ -163,10 +122,10 @@ json_t *ica_http_facets_json(const struct ica_facets *facets)
     json_t *places = json_array();
     for (size_t i = 0; i < facets->n_places; i++) {
         const struct ica_photo_place *place = &facets->places[i];
-        places = ica_http_json_append(
-            places, json_pack("{s:f, s:f, s:I, s:I}", "latitude", place->latitude, "longitude",
-                              place->longitude, "images", (json_int_t)place->n_images, "image",
-                              (json_int_t)place->image));
+        ica_json_add(&places,
+                     json_pack("{s:f, s:f, s:I, s:I}", "latitude", place->latitude, "longitude",
+                               place->longitude, "images", (json_int_t)place->n_images, "image",
+                               (json_int_t)place->image));
     }
     return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "tags", facet_json(&facets->tags),
                      "colours", facet_json(&facets->colours), "cameras",
@@ -205,7 +164,7 @@ static json_t *sidecar_json(const struct ica_collection_image *image)
 {
     char *path =
         *image->sidecar.sha256 ? ica_sidecar_path(image->path, image->sidecar.naming) : NULL;
-    json_t *json = text_or_null(path);
+    json_t *json = ica_json_text_or_null(path);
     free(path);
     return json;
 }
@@ -218,19 +177,16 @@ json_t *ica_http_image_json(const struct ica_collection_image *image,
     ica_image_date(&image->info, taken_at);
     json_t *derived = json_pack(
         "{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:o, s:o, s:o, s:o, s:s*, s:b, s:o*}", "taken_at",
-        text_or_null(taken_at), "place", place_json(&image->info.facts, language), "title",
+        ica_json_text_or_null(taken_at), "place", place_json(&image->info.facts, language), "title",
         title_json(image->notes), "keywords", keywords_json(image->notes), "tags",
-        tags_json(image->tags), "group", ica_http_group_id(assignment->group), "position",
+        tags_json(image->tags), "group", ica_json_id(assignment->group), "position",
         (json_int_t)assignment->position, "quality", ica_json_quality(&image->quality), "colours",
         colours_json(image->colours), "sidecar", sidecar_json(image), "modified_at",
-        time_json(image->mtime_ns / 1000000000), "date_precision",
+        ica_json_time(image->mtime_ns / 1000000000), "date_precision",
         ica_date_precision_name(image->info.taken_at), "hidden", (int)image->is_hidden,
         "inferred_date", ica_capture_is_dated(&capture) ? NULL : json_null());
     json_t *json = ica_json_image_fields(image);
-    if (json_object_update_new(json, derived)) {
-        json_decref(json);
-        return NULL;
-    }
+    ica_json_merge_into(&json, derived);
     return json;
 }
 
@@ -245,7 +201,7 @@ static enum ica_status fill_dates(void *images, const struct ica_photo_dates *da
             const struct ica_capture capture =
                 ica_photo_dates_find(dates, json_integer_value(json_object_get(image, "id")));
             ica_capture_write_date(&capture, date);
-            failed = json_object_set_new(image, "inferred_date", text_or_null(date)) != 0;
+            failed = json_object_set_new(image, "inferred_date", ica_json_text_or_null(date)) != 0;
         }
     }
     return failed ? ica_error_nomem(err, "the answer") : ICA_OK;
@@ -266,25 +222,20 @@ enum ica_status ica_http_infer_dates(const struct ica_http_service *service,
 
 json_t *ica_http_decision_json(const struct ica_decision *decision)
 {
-    json_t *images = json_array();
-    json_t *instead = decision->instead ? json_array() : NULL;
-    for (size_t i = 0; i < decision->n_images; i++) {
-        (void)json_array_append_new(images, json_integer(decision->images[i]));
-        if (decision->instead) {
-            (void)json_array_append_new(instead, json_integer(decision->instead[i]));
-        }
-    }
+    json_t *images = ica_json_integers(decision->images, decision->n_images);
+    json_t *instead =
+        decision->instead ? ica_json_integers(decision->instead, decision->n_images) : NULL;
     bool has_album = ica_decision_is_about_album(decision->kind);
     json_t *before = has_album && decision->n_witnesses ? json_integer(*decision->witnesses) : NULL;
     return json_pack("{s:I, s:s, s:o, s:o*, s:o*, s:o, s:o*, s:s*, s:o, s:o, s:b, s:b, s:b}", "id",
                      (json_int_t)decision->number, "kind",
                      ica_choice_name(ica_decision_kinds, (int)decision->kind), "group",
-                     ica_http_group_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
+                     ica_json_id(has_album ? ICA_NO_CLUSTER : decision->group), "album",
                      has_album ? json_integer(decision->group) : NULL, "before", before, "images",
                      images, "instead", instead, "theme", decision->theme, "text",
-                     text_or_null(decision->text), "decided_at", time_json(decision->decided_s),
-                     "undone", (int)decision->is_undone, "redoable",
-                     (int)(decision->is_undone && !decision->is_past), "holds",
+                     ica_json_text_or_null(decision->text), "decided_at",
+                     ica_json_time(decision->decided_s), "undone", (int)decision->is_undone,
+                     "redoable", (int)(decision->is_undone && !decision->is_past), "holds",
                      (int)decision->holds);
 }
 
@@ -294,8 +245,8 @@ json_t *ica_http_job_json(const struct ica_http_service *service, const struct i
     (void)ica_http_hide_paths(service, ICA_HTTP_HIDE_STORE, job->message, message);
     return json_pack("{s:s, s:s, s:s, s:o, s:I, s:I, s:o, s:o, s:o}", "id", job->id, "collection",
                      job->collection, "state", ica_choice_name(ica_job_states, (int)job->state),
-                     "stage", text_or_null(job->stage), "done", (json_int_t)job->done, "total",
-                     (json_int_t)job->total, "message", text_or_null(message), "created_at",
-                     time_json(job->created_ms / SECOND_MS), "changed_at",
-                     time_json(job->changed_ms / SECOND_MS));
+                     "stage", ica_json_text_or_null(job->stage), "done", (json_int_t)job->done,
+                     "total", (json_int_t)job->total, "message", ica_json_text_or_null(message),
+                     "created_at", ica_json_time(job->created_ms / SECOND_MS), "changed_at",
+                     ica_json_time(job->changed_ms / SECOND_MS));
 }

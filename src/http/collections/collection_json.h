@@ -17,13 +17,8 @@ json_t *ica_http_grouping_json(const struct ica_grouping_summary *summary);
 /* Includes the numbers of the group's first images. */
 json_t *ica_http_group_json(const struct ica_group *group, const struct ica_number_list *members);
 
-json_t *ica_http_numbers_json(const struct ica_number_list *numbers);
-
 /* The first 200 values of each facet, which must be sorted. */
 json_t *ica_http_facets_json(const struct ica_facets *facets);
-
-/* The number of a group; null for ICA_NO_CLUSTER. */
-json_t *ica_http_group_id(int64_t id);
 
 /* Place names are given in `language`. */
 json_t *ica_http_image_json(const struct ica_collection_image *image,

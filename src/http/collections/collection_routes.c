@@ -34,9 +34,8 @@ static enum ica_status append(void *context, const struct ica_collection *collec
     if (!ica_http_caller_role(listing->request->service, &listing->request->caller, collection)) {
         return ICA_OK;
     }
-    listing->collections = ica_http_json_append(
-        listing->collections,
-        ica_http_add_access(listing->request, collection, ica_http_collection_json(collection)));
+    ica_json_add(&listing->collections, ica_http_add_access(listing->request, collection,
+                                                            ica_http_collection_json(collection)));
     return listing->collections ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 

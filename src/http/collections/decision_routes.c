@@ -41,7 +41,7 @@ static enum ica_status append_decision(void *context, const struct ica_decision 
         shown.n_images = 0; /* they are faces */
         shown.text = list->sees_people ? shown.text : "";
     }
-    list->items = ica_http_json_append(list->items, ica_http_decision_json(&shown));
+    ica_json_add(&list->items, ica_http_decision_json(&shown));
     return list->items ? ICA_OK : ica_error_nomem(err, "the answer");
 }
 
@@ -222,8 +222,8 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
     }
     (void)ica_http_is_known(request, (uint64_t)collection.revision);
     json_t *json = json_pack("{s:I, s:o, s:o*}", "revision", (json_int_t)collection.revision,
-                             "group", group >= 0 && !is_album ? json_integer(group) : json_null(),
-                             "album", is_album ? json_integer(group) : NULL);
+                             "group", is_album ? json_null() : ica_json_id(group), "album",
+                             is_album ? json_integer(group) : NULL);
     return ica_http_reply_value(request, json);
 }
 

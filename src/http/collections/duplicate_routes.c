@@ -10,21 +10,13 @@
 #include "http/request/request.h"
 #include "http/request/validators.h"
 #include "http/routes/handlers.h"
+#include "support/json/domain_json.h"
 
-static json_t *merits_json(unsigned because)
+static void add_if(json_t **numbers, bool condition, int64_t number)
 {
-    json_t *names = json_array();
-    for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        if (because >> i & 1U) {
-            names = ica_http_json_append(names, json_string(ica_merit_names[i]));
-        }
+    if (condition) {
+        ica_json_add(numbers, json_integer(number));
     }
-    return names;
-}
-
-static json_t *append_if(json_t *numbers, bool condition, int64_t number)
-{
-    return condition ? ica_http_json_append(numbers, json_integer(number)) : numbers;
 }
 
 static json_t *set_json(const struct ica_listed_copy copies[], size_t n)
@@ -36,14 +28,14 @@ static json_t *set_json(const struct ica_listed_copy copies[], size_t n)
     json_t *changed = json_array();
     for (const struct ica_listed_copy *copy = copies; copy < copies + n; copy++) {
         best = copy->is_best ? copy : best;
-        images = ica_http_json_append(images, json_integer(copy->image));
-        kept = append_if(kept, copy->is_kept, copy->image);
-        suggested = append_if(suggested, copy->is_suggested, copy->image);
-        changed = append_if(changed, copy->is_changed, copy->image);
+        ica_json_add(&images, json_integer(copy->image));
+        add_if(&kept, copy->is_kept, copy->image);
+        add_if(&suggested, copy->is_suggested, copy->image);
+        add_if(&changed, copy->is_changed, copy->image);
     }
     return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o}", "images", images, "best",
-                     (json_int_t)best->image, "because", merits_json(best->because), "kept", kept,
-                     "suggested", suggested, "changed", changed);
+                     (json_int_t)best->image, "because", ica_json_merits(best->because), "kept",
+                     kept, "suggested", suggested, "changed", changed);
 }
 
 static json_t *list_json(const struct ica_duplicate_list *list)
@@ -52,7 +44,7 @@ static json_t *list_json(const struct ica_duplicate_list *list)
     size_t first = 0;
     for (size_t i = 1; i <= list->n; i++) {
         if (i == list->n || list->copies[i].begins_set) {
-            sets = ica_http_json_append(sets, set_json(list->copies + first, i - first));
+            ica_json_add(&sets, set_json(list->copies + first, i - first));
             first = i;
         }
     }

@@ -77,9 +77,9 @@ static json_t *url_of(const struct listing *listing, const struct ica_export_ent
 static json_t *group_of(const struct ica_result *result, const struct ica_planned_folder *folder)
 {
     size_t row = folder->files[0].row;
-    int64_t id = row == SIZE_MAX ? ICA_NO_CLUSTER
-                                 : result->group_ids[result->clustering.memberships[row].cluster];
-    return id < 0 ? json_null() : json_integer(id);
+    return row == SIZE_MAX
+               ? json_null()
+               : ica_json_id(result->group_ids[result->clustering.memberships[row].cluster]);
 }
 
 static enum ica_status add_entry(void *context, const struct ica_export_entry *entry,
@@ -105,8 +105,8 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
         (void)close(fd);
     }
     json_t *file = json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:I, s:I}", "kind", kind, "name",
-                             ica_listing_text(name), "target", ica_listing_text(entry->target),
-                             "url", url_of(listing, entry, image ? image->number : 0), "image",
+                             ica_json_text(name), "target", ica_json_text(entry->target), "url",
+                             url_of(listing, entry, image ? image->number : 0), "image",
                              image ? json_integer(image->number) : json_null(), "group",
                              group_of(&listing->outline->result, entry->folder), "size",
                              (json_int_t)st.st_size, "mtime", (json_int_t)st.st_mtime);
@@ -148,8 +148,8 @@ static enum ica_status visit_export(struct ica_http_request *request, ica_visit_
     status = status ? status : ica_folder_plan_make(&plan, &files.sources, &monitor, err);
     status = status ? status : ica_folder_plan_list(&plan, visit, listing, err);
     for (size_t i = 0; i < plan.strays.n && listing->screenshots; i++) {
-        ica_listing_add(&listing->screenshots,
-                        json_integer(files.outline.images[plan.strays.rows[i]]->number));
+        ica_json_add(&listing->screenshots,
+                     json_integer(files.outline.images[plan.strays.rows[i]]->number));
     }
     listing->outline = NULL;
     ica_folder_plan_clear(&plan);

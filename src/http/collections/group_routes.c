@@ -73,7 +73,7 @@ static enum ica_status add_to_page(void *context, const struct ica_group *group,
             ? ica_lookup_members(page->queries, page->grouping, group->id, limit, &members, err)
             : ica_lookup_visible_part(&page->hidden, &shown, limit, &members, err);
     if (shown.n_images > 0) {
-        page->items = ica_http_json_append(page->items, ica_http_group_json(&shown, &members));
+        ica_json_add(&page->items, ica_http_group_json(&shown, &members));
     }
     free(members.items);
     if (status || !page->items) {
@@ -94,7 +94,7 @@ static json_t *hidden_json(const struct ica_hidden_images *hidden)
 {
     json_t *numbers = json_array();
     for (size_t i = 0; i < hidden->n; i++) {
-        numbers = ica_http_json_append(numbers, json_integer(hidden->items[i].image));
+        ica_json_add(&numbers, json_integer(hidden->items[i].image));
     }
     return numbers;
 }
@@ -120,10 +120,10 @@ static enum ica_status list_groups(struct group_page *page, size_t n_groups, con
     enum ica_status status = fill_page(page, &groups, err);
     status = status ? status : ica_lookup_images(queries, &alone, &ungrouped, err);
     (void)snprintf(next, sizeof next, "%zu", first + page->n_visited);
-    *answer =
-        ica_http_page_end(json_pack("{s:I, s:o, s:o}", "total", (json_int_t)n_groups, "groups",
-                                    page->items, "ungrouped", ica_http_numbers_json(&ungrouped)),
-                          list, first + page->n_visited < n_groups ? next : NULL);
+    *answer = ica_http_page_end(json_pack("{s:I, s:o, s:o}", "total", (json_int_t)n_groups,
+                                          "groups", page->items, "ungrouped",
+                                          ica_json_integers(ungrouped.items, ungrouped.n)),
+                                list, first + page->n_visited < n_groups ? next : NULL);
     if (first == 0 && page->parameters->hidden) {
         (void)json_object_set_new(*answer, "hidden_images", hidden_json(&page->hidden));
     }
@@ -287,8 +287,8 @@ enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
     }
     json_t *list = json_array();
     for (size_t i = 0; i < images.n; i++) {
-        list = ica_http_json_append(list, json_pack("{s:I, s:s}", "id", (json_int_t)images.items[i],
-                                                    "description", descriptions[i].text));
+        ica_json_add(&list, json_pack("{s:I, s:s}", "id", (json_int_t)images.items[i],
+                                      "description", descriptions[i].text));
     }
     free(images.items);
     free(samples);
@@ -315,19 +315,6 @@ static enum ica_status add_to_theme(void *context, const struct ica_group *group
                : ica_theme_list_add(&themes->list, group->theme, group->id, shown.n_images, err);
 }
 
-static json_t *themes_json(const struct ica_theme_list *themes)
-{
-    json_t *list = json_array();
-    for (size_t i = 0; i < themes->n; i++) {
-        const struct ica_collection_theme *theme = &themes->items[i];
-        const struct ica_number_list groups = {.items = theme->groups, .n = theme->n_groups};
-        list = ica_http_json_append(list, json_pack("{s:s, s:I, s:o}", "description", theme->name,
-                                                    "n_images", (json_int_t)theme->n_images,
-                                                    "groups", ica_http_numbers_json(&groups)));
-    }
-    return json_pack("{s:o}", "themes", list);
-}
-
 enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
 {
     struct ica_found_grouping grouping;
@@ -346,7 +333,7 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
     json_t *answer = NULL;
     if (!status) {
         ica_theme_list_sort(&themes.list);
-        answer = themes_json(&themes.list);
+        answer = json_pack("{s:o}", "themes", ica_json_themes(&themes.list));
     }
     ica_theme_list_clear(&themes.list);
     free(themes.hidden.items);

@@ -75,8 +75,7 @@ static enum ica_status add_to_page(void *context, const struct ica_collection_im
     struct image_page *page = context;
     page->has_more = json_array_size(page->items) == page->limit;
     if (!page->has_more) {
-        page->items = ica_http_json_append(page->items,
-                                           ica_http_image_json(image, assignment, page->language));
+        ica_json_add(&page->items, ica_http_image_json(image, assignment, page->language));
         page->last = image->number;
     }
     return page->items ? ICA_OK : ica_error_nomem(err, "the answer");

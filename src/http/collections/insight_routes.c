@@ -40,7 +40,7 @@ static const struct ica_option labels_options[] = {
 
 static json_t *label_name(const struct ica_folder_labels *labels, int64_t label)
 {
-    return ica_listing_text(label < 0 ? NULL : labels->classes.names[label]);
+    return ica_json_text(label < 0 ? NULL : labels->classes.names[label]);
 }
 
 static json_t *classes_json(const struct ica_dataset *dataset)
@@ -49,7 +49,7 @@ static json_t *classes_json(const struct ica_dataset *dataset)
     json_t *names =
         ica_classes_find(&classes, dataset, ICA_CLASSES_ALL, NULL) ? NULL : json_array();
     for (size_t c = 0; c < classes.n; c++) {
-        ica_listing_add(&names, ica_listing_text(classes.names[c]));
+        ica_json_add(&names, ica_json_text(classes.names[c]));
     }
     ica_classes_clear(&classes);
     return names;
@@ -59,13 +59,13 @@ static json_t *label_error_json(const struct ica_folder_labels *labels,
                                 const struct ica_label_error *doubt)
 {
     const struct ica_sample *sample = &labels->dataset.samples[doubt->image];
-    return json_pack("{s:I, s:o, s:o, s:o, s:f, s:o, s:b}",                               //
-                     "image", (json_int_t)sample->image->number,                          //
-                     "path", ica_listing_text(sample->image->path),                       //
-                     "label", label_name(labels, doubt->label),                           //
-                     "likely", label_name(labels, doubt->likely),                         //
-                     "certainty", doubt->certainty,                                       //
-                     "decided", ica_listing_text(sample->verdict ? sample->label : NULL), //
+    return json_pack("{s:I, s:o, s:o, s:o, s:f, s:o, s:b}",                            //
+                     "image", (json_int_t)sample->image->number,                       //
+                     "path", ica_json_text(sample->image->path),                       //
+                     "label", label_name(labels, doubt->label),                        //
+                     "likely", label_name(labels, doubt->likely),                      //
+                     "certainty", doubt->certainty,                                    //
+                     "decided", ica_json_text(sample->verdict ? sample->label : NULL), //
                      "excluded", sample->omission == ICA_OMIT_EXCLUDED);
 }
 
@@ -79,11 +79,10 @@ static json_t *examples_json(const struct ica_folder_labels *labels,
         for (size_t i = 0; i < examples[label].n; i++) {
             const struct ica_sample *sample =
                 &labels->dataset.samples[examples[label].items[i].image];
-            images = ica_http_json_append(images, json_integer(sample->image->number));
+            ica_json_add(&images, json_integer(sample->image->number));
         }
-        list = ica_http_json_append(
-            list,
-            json_pack("{s:o, s:o}", "label", label_name(labels, (int64_t)label), "images", images));
+        ica_json_add(&list, json_pack("{s:o, s:o}", "label", label_name(labels, (int64_t)label),
+                                      "images", images));
     }
     return list;
 }
@@ -95,13 +94,13 @@ static json_t *labels_json(const struct ica_folder_labels *labels,
     json_t *doubts = json_array();
     for (size_t i = 0; i < labels->agreement.n_groups; i++) {
         const struct ica_group_purity *group = &labels->agreement.groups[i];
-        groups = ica_http_json_append(
-            groups, json_pack("{s:I, s:o, s:I, s:I}", "group", (json_int_t)group->group, "label",
-                              label_name(labels, group->label), "images",
-                              (json_int_t)group->n_images, "alike", (json_int_t)group->n_alike));
+        ica_json_add(&groups,
+                     json_pack("{s:I, s:o, s:I, s:I}", "group", (json_int_t)group->group, "label",
+                               label_name(labels, group->label), "images",
+                               (json_int_t)group->n_images, "alike", (json_int_t)group->n_alike));
     }
     for (size_t i = 0; i < labels->doubts.n && i < limit; i++) {
-        doubts = ica_http_json_append(doubts, label_error_json(labels, &labels->doubts.items[i]));
+        ica_json_add(&doubts, label_error_json(labels, &labels->doubts.items[i]));
     }
     return json_pack(
         "{s:I, s:o, s:o, s:I, s:o, s:o, s:b, s:o}", "labels", (json_int_t)labels->classes.n,
@@ -165,8 +164,7 @@ static json_t *image_numbers_json(const struct ica_snapshot *snapshot, const siz
     json_t *numbers = json_array();
     for (size_t i = 0; i < n; i++) {
         if (!snapshot->images->items[images[i]].is_hidden) {
-            numbers =
-                ica_http_json_append(numbers, json_integer(snapshot->images->numbers[images[i]]));
+            ica_json_add(&numbers, json_integer(snapshot->images->numbers[images[i]]));
         }
     }
     return numbers;
@@ -179,13 +177,12 @@ static json_t *comparison_json(const struct ica_snapshot *snapshot,
     json_t *matches = json_array();
     for (size_t i = 0; i < regrouped->n_matches; i++) {
         const struct ica_group_match *match = &regrouped->matches[i];
-        matches = ica_http_json_append(
-            matches, json_pack("{s:o, s:o, s:I, s:o, s:I}",                          //
-                               "before", ica_http_group_id(match->before),           //
-                               "after", ica_http_group_id(match->after),             //
-                               "images", (json_int_t)match->n_shared,                //
-                               "merged_into", ica_http_group_id(match->merged_into), //
-                               "merged_images", (json_int_t)match->n_merged));
+        ica_json_add(&matches, json_pack("{s:o, s:o, s:I, s:o, s:I}",                    //
+                                         "before", ica_json_id(match->before),           //
+                                         "after", ica_json_id(match->after),             //
+                                         "images", (json_int_t)match->n_shared,          //
+                                         "merged_into", ica_json_id(match->merged_into), //
+                                         "merged_images", (json_int_t)match->n_merged));
     }
     return json_pack("{s:o, s:o, s:o, s:o}", "agreement", ica_json_agreement(agreement), "groups",
                      matches, "moved",
@@ -250,9 +247,8 @@ static enum ica_status append_place(void *context, const struct ica_map_place *p
     if (image == SIZE_MAX || ica_is_hidden_image(&list->hidden, place->image)) {
         return ICA_OK;
     }
-    list->places = ica_http_json_append(
-        list->places, json_pack("[I, f, f, o]", (json_int_t)place->image, place->x, place->y,
-                                ica_http_group_id(list->groups.items[image])));
+    ica_json_add(&list->places, json_pack("[I, f, f, o]", (json_int_t)place->image, place->x,
+                                          place->y, ica_json_id(list->groups.items[image])));
     return list->places ? ICA_OK : ica_error_nomem(err, "the map");
 }
 

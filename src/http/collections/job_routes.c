@@ -42,8 +42,7 @@ static enum ica_status append(void *context, const struct ica_job *job, struct i
     struct listing *listing = context;
     json_int_t role = json_integer_value(json_object_get(listing->known, job->collection));
     if (role) {
-        listing->jobs = ica_http_json_append(
-            listing->jobs, job_json(listing->request, *job, role == ICA_ROLE_VIEW));
+        ica_json_add(&listing->jobs, job_json(listing->request, *job, role == ICA_ROLE_VIEW));
     }
     return listing->jobs ? ICA_OK : ica_error_nomem(err, "the answer");
 }

@@ -62,9 +62,8 @@ static bool read_order(struct ica_http_request *request, struct order *out)
 static void list_failure(void *failures, const char *path, const struct ica_error *failure)
 {
     if (json_array_size(failures) < MAX_LISTED_FAILURES) {
-        (void)json_array_append_new(failures,
-                                    json_pack("{s:o, s:o}", "path", ica_listing_text(path),
-                                              "reason", ica_listing_text(failure->text)));
+        (void)json_array_append_new(failures, json_pack("{s:o, s:o}", "path", ica_json_text(path),
+                                                        "reason", ica_json_text(failure->text)));
     }
 }
 

@@ -17,8 +17,7 @@ static json_t *person_json(const struct ica_people *people, const struct ica_per
     json_t *examples = json_array();
     size_t n = ica_size_min(person->n_faces, N_EXAMPLES);
     for (size_t i = 0; i < n; i++) {
-        examples = ica_http_json_append(
-            examples, json_integer(faces[person->faces[i * person->n_faces / n]].id));
+        ica_json_add(&examples, json_integer(faces[person->faces[i * person->n_faces / n]].id));
     }
     return json_pack("{s:I, s:s?, s:I, s:I, s:o, s:b}", "id", (json_int_t)person->id, "name",
                      person->name, "images", (json_int_t)person->n_images, "cover",
@@ -36,7 +35,7 @@ static json_t *people_json(const struct ica_people *people, bool with_hidden,
     for (size_t p = 0; p < people->n; p++) {
         const struct ica_person *person = &people->items[p];
         if (person->is_hidden ? with_hidden : !person->is_stranger) {
-            list = ica_http_json_append(list, person_json(people, person));
+            ica_json_add(&list, person_json(people, person));
         }
     }
     for (size_t i = 0; i < people->faces.n; i++) {
@@ -94,9 +93,9 @@ enum MHD_Result ica_http_people_questions_reply(struct ica_http_request *request
     enum ica_status status = ica_collection_people_load(queries, true, &people, &error);
     status = status ? status : ica_merge_questions_find(&people, questions, &n, &error);
     for (size_t i = 0; i < n; i++) {
-        list = ica_http_json_append(
-            list, json_pack("{s:o, s:o}", "person", person_json(&people, questions[i].person),
-                            "other", person_json(&people, questions[i].other)));
+        ica_json_add(&list,
+                     json_pack("{s:o, s:o}", "person", person_json(&people, questions[i].person),
+                               "other", person_json(&people, questions[i].other)));
     }
     ica_people_clear(&people);
     return ica_http_reply_queried(request, queries, json_pack("{s:o}", "questions", list), status,
@@ -161,7 +160,7 @@ enum MHD_Result ica_http_faces_reply(struct ica_http_request *request)
         if (person && (!wanted.person || person->id == (int64_t)wanted.person) &&
             (!wanted.images ||
              ica_number_find(images, n_images, ica_annotation_image(face->id)) != SIZE_MAX)) {
-            list = ica_http_json_append(list, face_json(face, person));
+            ica_json_add(&list, face_json(face, person));
         }
     }
     ica_people_clear(&people);

@@ -26,15 +26,6 @@ static const char bad_images[] =
 
 /* ---- Search results -------------------------------------------------------------------------- */
 
-/* Add the score to an image's JSON, which may be NULL. */
-static json_t *with_score(json_t *json, double score)
-{
-    if (json) {
-        (void)json_object_set_new(json, "score", json_real(score));
-    }
-    return json;
-}
-
 #define NUMBER_SIZE 24
 
 struct image_lookup {
@@ -75,21 +66,20 @@ static json_t *answer_json(const json_t *by_number, const struct ica_collection_
                            size_t first)
 {
     json_t *images = json_array();
-    json_t *unknown = json_array();
     for (size_t i = first; i < hits->n; i++) {
         char key[NUMBER_SIZE];
         (void)snprintf(key, sizeof key, "%lld", (long long)hits->items[i].image);
-        json_t *image =
-            with_score(json_incref(json_object_get(by_number, key)), hits->items[i].score);
+        json_t *image = json_incref(json_object_get(by_number, key));
+        (void)json_object_set_new(image, "score", json_real(hits->items[i].score));
         if (image && hits->matches) {
             (void)json_object_set_new(image, "match",
                                       json_string(ica_match_names[hits->matches[i]]));
         }
-        images = image ? ica_http_json_append(images, image) : images;
+        if (image) {
+            ica_json_add(&images, image);
+        }
     }
-    for (size_t i = 0; i < hits->n_unknown_words; i++) {
-        unknown = ica_http_json_append(unknown, json_string(hits->unknown_words[i]));
-    }
+    json_t *unknown = ica_json_words(hits->unknown_words, hits->n_unknown_words);
     json_t *answer = json_pack("{s:o, s:o, s:I, s:b, s:b}", "images", images, "unknown_words",
                                unknown, "pending", (json_int_t)hits->n_pending, "has_more",
                                hits->has_more, "has_weaker", hits->has_weaker);
@@ -328,14 +318,12 @@ static json_t *outliers_json(const struct ica_snapshot *snapshot, size_t groupin
         size_t at = outliers[i].image;
         const struct ica_assignment assignment = {.group = groups->groups[at],
                                                   .position = (uint32_t)groups->positions[at]};
-        json_t *image = with_score(
-            ica_http_image_json(&snapshot->images->items[at], &assignment, ICA_LANGUAGE_EN),
-            outliers[i].score);
-        if (image) {
-            (void)json_object_del(image, "inferred_date");
-            (void)json_object_set_new(image, "nearest", ica_http_group_id(outliers[i].nearest));
-        }
-        list = ica_http_json_append(list, image);
+        json_t *image =
+            ica_http_image_json(&snapshot->images->items[at], &assignment, ICA_LANGUAGE_EN);
+        (void)json_object_set_new(image, "score", json_real(outliers[i].score));
+        (void)json_object_del(image, "inferred_date");
+        ica_json_set(&image, "nearest", ica_json_id(outliers[i].nearest));
+        ica_json_add(&list, image);
     }
     return json_pack("{s:o}", "images", list);
 }

@@ -57,7 +57,7 @@ static json_t *lines_json(const char *text)
     json_t *lines = json_array();
     for (size_t size = 0; *text; text += size + (text[size] == '\n')) {
         size = strcspn(text, "\n");
-        lines = ica_http_json_append(lines, json_stringn(text, size));
+        ica_json_add(&lines, json_stringn(text, size));
     }
     return json_pack("{s:o}", "lines", lines);
 }

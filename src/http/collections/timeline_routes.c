@@ -69,7 +69,7 @@ static json_t *group_json(const struct dated_image images[], size_t n)
     for (size_t i = 0; i < n && group == ICA_NO_CLUSTER; i++) {
         group = images[from_middle(i, n)].group;
     }
-    return ica_http_group_id(group);
+    return ica_json_id(group);
 }
 
 static json_t *place_json(const struct dated_image images[], size_t n, enum ica_language language)
@@ -110,7 +110,7 @@ static json_t *periods_json(const struct dated_image images[], size_t n,
                 break;
             }
             if (end - begin < wanted->members) {
-                members = ica_http_json_append(members, json_integer(images[end].number));
+                ica_json_add(&members, json_integer(images[end].number));
             }
         }
         json_t *period =
@@ -119,7 +119,7 @@ static json_t *periods_json(const struct dated_image images[], size_t n,
                       "place_name",
                       place_json(images + begin, end - begin, (enum ica_language)wanted->language),
                       "members", members);
-        all = ica_http_json_append(all, period);
+        ica_json_add(&all, period);
     }
     return all;
 }

@@ -61,23 +61,3 @@ enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned s
     (void)snprintf(request->location, sizeof request->location, "%s", location);
     return ica_http_reply_value(request, json);
 }
-
-json_t *ica_http_json_append(json_t *list, json_t *value)
-{
-    if (json_array_append_new(list, value)) {
-        json_decref(list);
-        return NULL;
-    }
-    return list;
-}
-
-json_t *ica_http_json_bit_names(const struct ica_choice *choices, unsigned bits)
-{
-    json_t *names = json_array();
-    for (; choices->name; choices++) {
-        if (bits & (unsigned)choices->value) {
-            names = ica_http_json_append(names, json_string(choices->name));
-        }
-    }
-    return names;
-}

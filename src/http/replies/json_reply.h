@@ -5,8 +5,8 @@
 
 #include <jansson.h>
 
-#include "base/choice.h"
 #include "http/replies/reply.h"
+#include "support/json/json_building.h"
 
 /* Reply 200 with `json`, taking ownership of it. NULL is treated as out of memory. */
 enum MHD_Result ica_http_reply_value(struct ica_http_request *request, json_t *json);
@@ -21,12 +21,5 @@ enum MHD_Result ica_http_reply_revised_value(struct ica_http_request *request, j
 /* Reply 201 (Created) or 202 (Accepted) with a Location header. */
 enum MHD_Result ica_http_reply_made(struct ica_http_request *request, unsigned status,
                                     const char *location, json_t *json);
-
-/* Append `value` to `list`, taking ownership. If memory is short or either is NULL, releases the
- * list and returns NULL. */
-json_t *ica_http_json_append(json_t *list, json_t *value);
-
-/* The names of the choices whose values are bits of `bits`; NULL when memory is short. */
-json_t *ica_http_json_bit_names(const struct ica_choice *choices, unsigned bits);
 
 #endif

@@ -25,7 +25,7 @@ static json_t *choices(const struct ica_option *option)
         if (strcmp(choice->name, ICA_BY_PERSON) == 0) {
             continue; /* requests with it are refused, so clients must not offer it */
         }
-        list = ica_http_json_append(list, json_string(choice->name));
+        ica_json_add(&list, json_string(choice->name));
     }
     return list;
 }
@@ -35,7 +35,7 @@ static json_t *strategies(unsigned taking)
     json_t *list = json_array();
     for (int s = 0; taking >> s; s++) {
         if (taking >> s & 1) {
-            list = ica_http_json_append(list, json_string(ica_strategy_name((enum ica_strategy)s)));
+            ica_json_add(&list, json_string(ica_strategy_name((enum ica_strategy)s)));
         }
     }
     return list;
@@ -88,11 +88,9 @@ static json_t *type(const struct ica_option *option, const void *place)
 static json_t *schema(const struct ica_option *option, const struct ica_http_options *options)
 {
     json_t *whole = type(option, (const char *)options + option->offset);
-    if (json_object_set_new(whole, "description", description(option)) ||
-        (option->strategies &&
-         json_object_set_new(whole, "x-strategies", strategies(option->strategies)))) {
-        json_decref(whole);
-        return NULL;
+    ica_json_set(&whole, "description", description(option));
+    if (option->strategies) {
+        ica_json_set(&whole, "x-strategies", strategies(option->strategies));
     }
     return whole;
 }
@@ -107,10 +105,7 @@ json_t *ica_http_options_schema(const struct ica_grouping_options *defaults)
     for (size_t i = 0; all && (field = ica_http_field_at(i)); i++) {
         char name[ICA_MAX_OPTION_NAME];
         ica_option_field_name(field, name);
-        if (json_object_set_new(all, name, schema(field, &options))) {
-            json_decref(all);
-            all = NULL;
-        }
+        ica_json_set(&all, name, schema(field, &options));
     }
     return all;
 }

@@ -43,9 +43,6 @@ enum MHD_Result ica_http_library_update_reply(struct ica_http_request *request);
 
 /* ---- The models that a request may choose: routes/model_routes.c ----------------------------- */
 
-/* The JSON that identifies a model in replies. A new reference; NULL if out of memory. */
-json_t *ica_http_model_json(const struct ica_model *model);
-
 enum MHD_Result ica_http_models_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_model_reply(struct ica_http_request *request);
 

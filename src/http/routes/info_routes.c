@@ -9,11 +9,7 @@
 #include "http/routes/handlers.h"
 #include "http/server/store_monitor.h"
 #include "http/uploads/option_fields.h"
-
-static json_t *append(json_t *list, const char *name)
-{
-    return ica_http_json_append(list, json_string(name));
-}
+#include "support/json/domain_json.h"
 
 /* What the field of that name may be. */
 static json_t *choices(const char *field)
@@ -22,7 +18,7 @@ static json_t *choices(const char *field)
     for (const struct ica_choice *choice =
              ica_http_field_find((struct ica_slice){field, strlen(field)})->choices;
          choice->name; choice++) {
-        list = append(list, choice->name);
+        ica_json_add(&list, json_string(choice->name));
     }
     return list;
 }
@@ -31,16 +27,18 @@ static json_t *describers(const struct ica_engine *engine)
 {
     json_t *list = json_array();
     for (struct ica_describer *const *describer = engine->describers; *describer; describer++) {
-        list = append(list, (*describer)->ops->name);
+        ica_json_add(&list, json_string((*describer)->ops->name));
     }
-    return append(list, ICA_NO_DESCRIBER);
+    ica_json_add(&list, json_string(ICA_NO_DESCRIBER));
+    return list;
 }
 
 /* As the API's description has them, but with the describers that are here. */
 static json_t *options(const struct ica_http_service *service)
 {
     json_t *all = ica_http_options_schema(&service->config.grouping);
-    json_t *here = append(describers(&service->engine), ICA_AUTO_DESCRIBER);
+    json_t *here = describers(&service->engine);
+    ica_json_add(&here, json_string(ICA_AUTO_DESCRIBER));
     if (json_object_set_new(json_object_get(all, "describer"), "enum", here)) {
         json_decref(all);
         return NULL;
@@ -52,7 +50,9 @@ static json_t *formats(void)
 {
     json_t *list = json_array();
     for (const struct ica_format *format = ica_formats; format->name; format++) {
-        list = format->use == ICA_FORMAT_READ ? append(list, format->name) : list;
+        if (format->use == ICA_FORMAT_READ) {
+            ica_json_add(&list, json_string(format->name));
+        }
     }
     return list;
 }
@@ -62,7 +62,7 @@ static json_t *suffixes(const char *word)
     json_t *list = json_array();
     for (size_t length; *word; word += length + strspn(word + length, " ")) {
         length = strcspn(word, " ");
-        list = ica_http_json_append(list, json_stringn(word, length));
+        ica_json_add(&list, json_stringn(word, length));
     }
     return list;
 }
@@ -72,10 +72,10 @@ static json_t *file_types(void)
 {
     json_t *list = json_array();
     for (const struct ica_format *format = ica_formats; format->name; format++) {
-        list = ica_http_json_append(
-            list, json_pack("{s:s, s:s, s:o, s:b, s:b}", "format", format->name, "title",
-                            format->title, "suffixes", suffixes(format->suffixes), "read",
-                            format->use == ICA_FORMAT_READ, "foreign", (int)format->foreign));
+        ica_json_add(&list,
+                     json_pack("{s:s, s:s, s:o, s:b, s:b}", "format", format->name, "title",
+                               format->title, "suffixes", suffixes(format->suffixes), "read",
+                               format->use == ICA_FORMAT_READ, "foreign", (int)format->foreign));
     }
     return list;
 }
@@ -115,7 +115,7 @@ enum MHD_Result ica_http_info_reply(struct ica_http_request *request)
                   "name", "Image Cluster AI",                                     //
                   "version", service->config.version,                             //
                   "model",
-                  ica_http_model_json(&service->engine.embedder->model),             //
+                  ica_json_model(&service->engine.embedder->model),                  //
                   "limits", limits(service),                                         //
                   "strategies", choices("strategy"),                                 //
                   "noise", choices("noise"),                                         //

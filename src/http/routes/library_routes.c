@@ -13,6 +13,7 @@
 #include "http/request/parameters.h"
 #include "http/routes/handlers.h"
 #include "http/server/server_paths.h"
+#include "support/json/domain_json.h"
 
 #define MAX_ANSWER_BYTES ((size_t)256 << 20)
 
@@ -23,7 +24,7 @@ static const char no_library[] = "This server has no library. Start it with --li
 
 static json_t *model_or_null(bool has_model, const struct ica_model *model)
 {
-    return has_model ? ica_http_model_json(model) : json_null();
+    return has_model ? ica_json_model(model) : json_null();
 }
 
 static json_t *text_or_null(const char *text)

@@ -2,19 +2,13 @@
 /* In the form that clients of OpenAI's API know: an object "list" with "data", or one "model". */
 #include "http/replies/json_reply.h"
 #include "http/routes/handlers.h"
-
-json_t *ica_http_model_json(const struct ica_model *model)
-{
-    return json_pack("{s:o, s:s, s:s, s:s}", "id",
-                     json_sprintf("%s@%s", model->name, model->version), "name", model->name,
-                     "version", model->version, "weights_sha256", model->weights_sha256);
-}
+#include "support/json/domain_json.h"
 
 static json_t *describe(const struct ica_engine *engine, struct ica_embedder *embedder)
 {
     const struct ica_model *model = &embedder->model;
     bool is_loaded = engine->models && ica_model_set_is_loaded(engine->models, embedder);
-    json_t *json = ica_http_model_json(model);
+    json_t *json = ica_json_model(model);
     json_t *more =
         json_pack("{s:s, s:s, s:i, s:I, s:I, s:b, s:b, s:b}", "object", "model", //
                   "licence", model->licence,                                     //
@@ -23,25 +17,17 @@ static json_t *describe(const struct ica_engine *engine, struct ica_embedder *em
                   "classes", (json_int_t)(model->n_classes - model->n_everyday), //
                   "reads_words", (int)(*model->text.input != 0),                 //
                   "loaded", (int)is_loaded, "default", (int)(embedder == engine->embedder));
-    if (!json || !more || json_object_update(json, more)) {
-        json_decref(json);
-        json = NULL;
-    }
-    json_decref(more);
+    ica_json_merge_into(&json, more);
     return json;
 }
 
 static json_t *describe_captioner(const struct ica_model *model)
 {
-    json_t *json = ica_http_model_json(model);
+    json_t *json = ica_json_model(model);
     json_t *more =
         json_pack("{s:s, s:s, s:i, s:s}", "object", "model", "licence", model->licence,
                   "input_size", (int)model->crop.size, "architecture", model->caption.architecture);
-    if (!json || !more || json_object_update(json, more)) {
-        json_decref(json);
-        json = NULL;
-    }
-    json_decref(more);
+    ica_json_merge_into(&json, more);
     return json;
 }
 
@@ -49,10 +35,10 @@ static json_t *describe_captioner(const struct ica_model *model)
 static json_t *list(const struct ica_engine *engine)
 {
     struct ica_embedder *other = NULL;
-    json_t *models = ica_http_json_append(json_array(), describe(engine, engine->embedder));
+    json_t *models = json_pack("[o]", describe(engine, engine->embedder));
     for (size_t i = 0; engine->models && (other = ica_model_set_at(engine->models, i)); i++) {
         if (other != engine->embedder) {
-            models = ica_http_json_append(models, describe(engine, other));
+            ica_json_add(&models, describe(engine, other));
         }
     }
     return models;
@@ -64,7 +50,7 @@ static json_t *list_captioners(const struct ica_engine *engine)
     json_t *models = json_array();
     for (size_t i = 0; engine->models && (model = ica_model_set_captioner_at(engine->models, i));
          i++) {
-        models = ica_http_json_append(models, describe_captioner(model));
+        ica_json_add(&models, describe_captioner(model));
     }
     return models;
 }

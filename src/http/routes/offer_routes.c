@@ -39,7 +39,7 @@ static json_t *list_offers(const struct ica_http_service *service)
     for (size_t i = 0; i < catalogue->n_entries; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
         if (!is_in_use(service, entry) && ica_model_change_offers(entry)) {
-            offers = ica_http_json_append(offers, describe(entry));
+            ica_json_add(&offers, describe(entry));
         }
     }
     return offers;

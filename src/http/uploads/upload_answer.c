@@ -16,6 +16,7 @@
 #include "http/routes/handlers.h"
 #include "http/uploads/upload.h"
 #include "http/uploads/upload_state.h"
+#include "support/json/domain_json.h"
 
 /* ---- Images given by URL --------------------------------------------------------------------- */
 
@@ -137,7 +138,7 @@ static enum ica_status write_embeddings(struct ica_http_upload *upload, struct i
     if (ica_run_counts(upload->run).received == 0) {
         return ica_error_set(err, ICA_EINVALID, "No image was given: add at least one file.");
     }
-    enum ica_status status = write_value(answer, "{\"model\":", ica_http_model_json(model), err);
+    enum ica_status status = write_value(answer, "{\"model\":", ica_json_model(model), err);
     if (!status) {
         status = ica_buffer_append_text(answer, ",\"images\":[", err);
     }

@@ -8,14 +8,47 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "domain/best_copy.h"
+#include "support/json/json_building.h"
+#include "support/json/json_members.h"
 
-/* ---- Agreement ---- */
+/* ---- Results ---- */
 
 json_t *ica_json_agreement(const struct ica_agreement *agreement)
 {
     return json_pack("{s:f, s:f, s:f, s:f}", "rand_index", agreement->rand_index, "precision",
                      agreement->precision, "recall", agreement->recall, "purity",
                      agreement->purity);
+}
+
+json_t *ica_json_model(const struct ica_model *model)
+{
+    return json_pack("{s:o, s:s, s:s, s:s}", "id",
+                     json_sprintf("%s@%s", model->name, model->version), "name", model->name,
+                     "version", model->version, "weights_sha256", model->weights_sha256);
+}
+
+json_t *ica_json_merits(unsigned because)
+{
+    json_t *names = json_array();
+    for (size_t i = 0; i < ICA_N_MERITS; i++) {
+        if (because >> i & 1U) {
+            ica_json_add(&names, json_string(ica_merit_names[i]));
+        }
+    }
+    return names;
+}
+
+json_t *ica_json_themes(const struct ica_theme_list *themes)
+{
+    json_t *list = json_array();
+    for (size_t t = 0; t < themes->n; t++) {
+        const struct ica_collection_theme *theme = &themes->items[t];
+        ica_json_add(&list, json_pack("{s:o, s:I, s:o}", "description", ica_json_text(theme->name),
+                                      "n_images", (json_int_t)theme->n_images, "groups",
+                                      ica_json_integers(theme->groups, theme->n_groups)));
+    }
+    return list;
 }
 
 /* ---- A collection's image ---- */
@@ -36,13 +69,7 @@ static json_t *field_json(const struct ica_field *field, const struct ica_collec
         break;
     }
     const char *text = ica_field_text(field, image);
-    if (!text || (!*text && field->type != ICA_FIELD_HASH)) {
-        return json_null();
-    }
-    char *clean = ica_text_copy_exact(text, strlen(text));
-    json_t *json = clean ? json_string(clean) : NULL;
-    free(clean);
-    return json;
+    return field->type == ICA_FIELD_HASH ? ica_json_text(text) : ica_json_text_or_null(text);
 }
 
 json_t *ica_json_image_fields(const struct ica_collection_image *image)
@@ -50,10 +77,8 @@ json_t *ica_json_image_fields(const struct ica_collection_image *image)
     json_t *json = json_object();
     for (const struct ica_field *field = ica_image_fields; field->column && json; field++) {
         bool is_absent = field->type == ICA_FIELD_DURATION && !ica_field_integer(field, image);
-        if (field->json && !is_absent &&
-            json_object_set_new(json, field->json, field_json(field, image))) {
-            json_decref(json);
-            json = NULL;
+        if (field->json && !is_absent) {
+            ica_json_set(&json, field->json, field_json(field, image));
         }
     }
     return json;
@@ -116,16 +141,14 @@ json_t *ica_json_quality(const struct ica_quality *quality)
     }
     json_t *flags = json_array();
     json_t *scores = json_object();
-    json_t *json = json_pack("{s:o, s:o}", "flags", flags, "scores", scores);
-    for (enum ica_fault fault = 0; fault < ICA_N_FAULTS && json; fault++) {
+    for (enum ica_fault fault = 0; fault < ICA_N_FAULTS; fault++) {
         const char *name = ica_faults[fault].name;
-        if (json_object_set_new(scores, name, json_real(ica_quality_score(quality, fault))) ||
-            (ica_quality_has(quality, fault) && json_array_append_new(flags, json_string(name)))) {
-            json_decref(json);
-            json = NULL;
+        ica_json_set(&scores, name, json_real(ica_quality_score(quality, fault)));
+        if (ica_quality_has(quality, fault)) {
+            ica_json_add(&flags, json_string(name));
         }
     }
-    return json;
+    return json_pack("{s:o, s:o}", "flags", flags, "scores", scores);
 }
 
 struct ica_quality ica_json_read_quality(const json_t *json)
@@ -176,26 +199,16 @@ json_t *ica_json_with_search_filters(json_t *answer, const struct ica_search_fil
     json_t *list = json_array();
     for (size_t i = 0; i < filters->n; i++) {
         const struct ica_search_filter *filter = &filters->items[i];
-        (void)json_array_append_new(
-            list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "kind",
-                            ica_choice_name(ica_filter_kinds, (int)filter->kind), "text",
-                            filter->text, "label", filter->label, "images",
-                            (json_int_t)filter->n_images, "text_without", filter->text_without));
+        ica_json_add(&list,
+                     json_pack("{s:s, s:s, s:s, s:I, s:s}", "kind",
+                               ica_choice_name(ica_filter_kinds, (int)filter->kind), "text",
+                               filter->text, "label", filter->label, "images",
+                               (json_int_t)filter->n_images, "text_without", filter->text_without));
     }
-    bool is_complete = json_array_size(list) == filters->n;
     json_t *members = json_pack("{s:o, s:s, s:I}", "filters", list, "content", filters->content,
                                 "matching", (json_int_t)filters->n_passing);
-    if (json_object_update_new(answer, members) || !is_complete) {
-        json_decref(answer);
-        return NULL;
-    }
+    ica_json_merge_into(&answer, members);
     return answer;
-}
-
-static const char *text_of(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text ? text : "";
 }
 
 static size_t count_of(const json_t *object, const char *member)
@@ -207,20 +220,20 @@ static size_t count_of(const json_t *object, const char *member)
 bool ica_json_read_search_filters(const json_t *answer, struct ica_search_filters *out)
 {
     const json_t *list = json_object_get(answer, "filters");
-    out->content = ica_text_copy(text_of(answer, "content"));
+    out->content = ica_text_copy(ica_member_string(answer, "content"));
     out->n_passing = count_of(answer, "matching");
     bool has_memory = out->content != NULL;
     for (; out->n < json_array_size(list) && out->n < ICA_MAX_SEARCH_FILTERS; out->n++) {
         const json_t *json = json_array_get(list, out->n);
         int kind = ICA_FILTER_PLACE;
-        (void)ica_choice_find(ica_filter_kinds, text_of(json, "kind"), &kind);
+        (void)ica_choice_find(ica_filter_kinds, ica_member_string(json, "kind"), &kind);
         struct ica_search_filter *filter = &out->items[out->n];
-        *filter =
-            (struct ica_search_filter){.kind = (enum ica_filter_kind)kind,
-                                       .text = ica_text_copy(text_of(json, "text")),
-                                       .label = ica_text_copy(text_of(json, "label")),
-                                       .text_without = ica_text_copy(text_of(json, "text_without")),
-                                       .n_images = count_of(json, "images")};
+        *filter = (struct ica_search_filter){
+            .kind = (enum ica_filter_kind)kind,
+            .text = ica_text_copy(ica_member_string(json, "text")),
+            .label = ica_text_copy(ica_member_string(json, "label")),
+            .text_without = ica_text_copy(ica_member_string(json, "text_without")),
+            .n_images = count_of(json, "images")};
         has_memory &= filter->text && filter->label && filter->text_without;
     }
     return has_memory;
@@ -292,10 +305,7 @@ json_t *ica_json_suggestions(const struct ica_description *description)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < ICA_MAX_SUGGESTIONS && *description->suggestions[i]; i++) {
-        if (json_array_append_new(list, json_string(description->suggestions[i]))) {
-            json_decref(list);
-            return NULL;
-        }
+        ica_json_add(&list, json_string(description->suggestions[i]));
     }
     return list;
 }

@@ -10,19 +10,30 @@
 #include "domain/collection/decision.h"
 #include "domain/collection/image_fields.h"
 #include "domain/collection/settings_text.h"
+#include "domain/collection/theme_list.h"
 #include "domain/description/description.h"
 #include "domain/image/image.h"
+#include "domain/model.h"
 #include "domain/places/gazetteer.h"
 #include "domain/quality/quality.h"
 #include "domain/search/search_filters.h"
 
-/* ---- Agreement ---- */
+/* ---- Results ---- */
 
 /* {"rand_index", "precision", "recall", "purity"}. To be released; NULL when memory is short. */
 json_t *ica_json_agreement(const struct ica_agreement *agreement);
 
 /* The next best names, as an array; NULL when out of memory. */
 json_t *ica_json_suggestions(const struct ica_description *description);
+
+/* {"id", "name", "version", "weights_sha256"} */
+json_t *ica_json_model(const struct ica_model *model);
+
+/* The names of the merits that are bits of `because`: see struct ica_best_copy. */
+json_t *ica_json_merits(unsigned because);
+
+/* [{"description", "n_images", "groups"}, ...] */
+json_t *ica_json_themes(const struct ica_theme_list *themes);
 
 /* ---- A collection's image ---- */
 

@@ -143,3 +143,9 @@ enum ica_status ica_member_bool(const struct ica_json_document *document, const 
     *out = json_is_true(value);
     return ICA_OK;
 }
+
+const char *ica_member_string(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text ? text : "";
+}

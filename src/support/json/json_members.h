@@ -57,4 +57,7 @@ enum ica_status ica_member_format(const struct ica_json_document *document,
 enum ica_status ica_member_bool(const struct ica_json_document *document, const json_t *object,
                                 const char *member, bool *out) ICA_MUST_CHECK;
 
+/* An unchecked member; "" if it is not a string. */
+const char *ica_member_string(const json_t *object, const char *member);
+
 #endif

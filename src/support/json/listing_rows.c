@@ -9,30 +9,12 @@
 #include "base/csv_field.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "support/json/json_building.h"
 
 /* ---- Rows ---- */
 
 #define MAX_TEXT_BYTES  ((size_t)1 << 30)
 #define MAX_COLUMN_NAME 64
-
-json_t *ica_listing_text(const char *bytes)
-{
-    if (!bytes) {
-        return json_null();
-    }
-    char *text = ica_text_copy_exact(bytes, strlen(bytes));
-    json_t *value = json_string(text);
-    free(text);
-    return value;
-}
-
-void ica_listing_add(json_t **rows, json_t *row)
-{
-    if (json_array_append_new(*rows, row)) {
-        json_decref(*rows);
-        *rows = NULL;
-    }
-}
 
 static enum ica_status append_words(struct ica_buffer *out, const json_t *words,
                                     struct ica_error *err)
@@ -117,22 +99,17 @@ static int compare_sets(const void *a, const void *b)
     return left == right ? compare_paths(a, b) : (left > right) - (left < right);
 }
 
-static json_t *text_or_null(const char *text)
-{
-    return ica_listing_text(*text ? text : NULL);
-}
-
 static json_t *sample_json(const struct ica_sample *sample)
 {
     json_t *set =
         sample->duplicate_set ? json_integer((json_int_t)sample->duplicate_set) : json_null();
-    return json_pack("{s:I, s:o, s:o, s:o, s:o, s:s, s:o, s:s?}",            //
-                     "image", (json_int_t)sample->image->number,             //
-                     "path", ica_listing_text(sample->image->path),          //
-                     "split", text_or_null(sample->split),                   //
-                     "label", text_or_null(sample->label),                   //
-                     "original_label", text_or_null(sample->original_label), //
-                     "status", ica_sample_status(sample),                    //
+    return json_pack("{s:I, s:o, s:o, s:o, s:o, s:s, s:o, s:s?}",                     //
+                     "image", (json_int_t)sample->image->number,                      //
+                     "path", ica_json_text(sample->image->path),                      //
+                     "split", ica_json_text_or_null(sample->split),                   //
+                     "label", ica_json_text_or_null(sample->label),                   //
+                     "original_label", ica_json_text_or_null(sample->original_label), //
+                     "status", ica_sample_status(sample),                             //
                      "duplicate_set", set, "target", sample->target);
 }
 
@@ -152,7 +129,7 @@ json_t *ica_json_samples(const struct ica_dataset *dataset, const struct ica_dat
           query->rows == ICA_ROWS_LEAKS ? compare_sets : compare_paths);
     json_t *rows = json_array();
     for (size_t i = 0; i < n; i++) {
-        ica_listing_add(&rows, sample_json(selected[i]));
+        ica_json_add(&rows, sample_json(selected[i]));
     }
     free(selected);
     return rows;

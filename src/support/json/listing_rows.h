@@ -10,13 +10,6 @@
 
 /* ---- Rows ---- */
 
-/* A JSON string of any bytes, such as a path; null for NULL. */
-json_t *ica_listing_text(const char *bytes);
-
-/* Append `row` to the array `*rows`, which takes it over. If either is NULL or memory is short,
- * both are released and `*rows` becomes NULL: only the finished array needs to be checked. */
-void ica_listing_add(json_t **rows, json_t *row);
-
 /* `columns` is the CSV header, such as "path,score", and names the members to write; an array of
  * texts or integers is joined by spaces. Fails like the buffer. */
 enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *rows,

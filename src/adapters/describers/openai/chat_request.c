@@ -9,7 +9,9 @@
 
 #include "base/base64.h"
 #include "base/text.h"
+#include "base/writer.h"
 #include "domain/caption/caption_text.h"
+#include "support/json/json_building.h"
 
 #define MAX_URL_BYTES  (8u << 20)        /* of one picture */
 #define MAX_SAID_BYTES ((size_t)1 << 16) /* of the parts of an answer together */
@@ -76,67 +78,39 @@ static json_t *picture_part(const struct ica_buffer *jpeg)
     return part;
 }
 
-/* Append to the list, or release it and return NULL. Takes `item`. */
-static json_t *append(json_t *list, json_t *item)
-{
-    if (json_array_append_new(list, item)) {
-        json_decref(list);
-        return NULL;
-    }
-    return list;
-}
-
-/* Ollama and OpenAI know the one parameter, vLLM and older versions of llama.cpp the other. */
-static int forbid_thoughts(json_t *body)
-{
-    return json_object_set_new(body, "reasoning_effort", json_string("none")) |
-           json_object_set_new(body, "chat_template_kwargs",
-                               json_pack("{s:b}", "enable_thinking", 0));
-}
-
 static json_t *make_body(const struct ica_chat_request *request)
 {
     enum ica_chat_dialect dialect = request->dialect;
-    json_t *content =
-        append(json_array(), json_pack("{s:s, s:s}", "type", "text", "text", request->prompt));
+    json_t *content = json_pack("[{s:s, s:s}]", "type", "text", "text", request->prompt);
     for (size_t i = 0; i < request->n_pictures; i++) {
-        content = append(content, picture_part(&request->pictures[i]));
+        ica_json_add(&content, picture_part(&request->pictures[i]));
     }
     json_t *body =
         json_pack("{s:s*, s:[{s:s, s:o}], s:i, s:b}", "model",
                   *request->model ? request->model : NULL, "messages", "role", "user", "content",
                   content, dialects[dialect].limit, dialects[dialect].max_tokens, "stream", 0);
-    int failed = !body;
-    if (!failed && dialects[dialect].is_steady) {
-        failed = json_object_set_new(body, "temperature", json_integer(0));
+    if (dialects[dialect].is_steady) {
+        ica_json_set(&body, "temperature", json_integer(0));
     }
-    if (!failed && dialects[dialect].forbids_thoughts) {
-        failed = forbid_thoughts(body);
-    }
-    if (failed) {
-        json_decref(body);
-        body = NULL;
+    /* Ollama and OpenAI know the one parameter, vLLM and older versions of llama.cpp the other. */
+    if (dialects[dialect].forbids_thoughts) {
+        ica_json_set(&body, "reasoning_effort", json_string("none"));
+        ica_json_set(&body, "chat_template_kwargs", json_pack("{s:b}", "enable_thinking", 0));
     }
     return body;
 }
 
-struct writer {
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status;
-};
-
 static int write_bytes(const char *bytes, size_t size, void *context)
 {
-    struct writer *writer = context;
-    writer->status = ica_buffer_append(writer->out, bytes, size, writer->err);
+    struct ica_writer *writer = context;
+    ica_write_bytes(writer, bytes, size);
     return writer->status ? -1 : 0;
 }
 
 enum ica_status ica_chat_request_write(const struct ica_chat_request *request,
                                        struct ica_buffer *out, struct ica_error *err)
 {
-    struct writer writer = {.out = out, .err = err};
+    struct ica_writer writer = {.buffer = out, .err = err};
     json_t *body = make_body(request);
     if (!body) {
         return ica_error_nomem(err, "a request");

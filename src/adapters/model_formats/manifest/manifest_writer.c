@@ -4,6 +4,8 @@
 #include <jansson.h>
 #include <stdlib.h>
 
+#include "support/json/json_building.h"
+
 #define FLOAT_DIGITS 9 /* that tell any two floats apart */
 
 /* Add a text, unless it is empty. */
@@ -95,12 +97,9 @@ static int put_pixels(json_t *root, const struct ica_model *model)
 
 static int put_proof(json_t *root, const struct ica_model *model)
 {
-    json_t *list = model->has_proof ? json_array() : NULL;
-    int failed = list ? json_object_set_new(root, "proof", list) : model->has_proof;
-    for (size_t i = 0; list && !failed && i < ICA_PROOF_NUMBERS; i++) {
-        failed = json_array_append_new(list, json_real((double)model->proof[i]));
-    }
-    return failed;
+    return model->has_proof ? json_object_set_new(root, "proof",
+                                                  ica_json_floats(model->proof, ICA_PROOF_NUMBERS))
+                            : 0;
 }
 
 static int put_outputs(json_t *root, const struct ica_model *model,

@@ -15,6 +15,8 @@
 #include "domain/collection/job_state.h"
 #include "domain/stages.h"
 #include "support/json/domain_json.h"
+#include "support/json/json_building.h"
+#include "support/json/json_members.h"
 
 #define POLL_NS 200000000L /* interval for polling a job */
 
@@ -88,7 +90,7 @@ static enum ica_status create(struct ica_collection_client *self, const char *na
                              ica_json_settings(settings), "folder", folder);
     enum ica_status status =
         ica_remote_ask(api_of(self), "POST", "/v1/collections", body, 0, &answer, err);
-    (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", ica_remote_text(answer, "id"));
+    (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", ica_member_string(answer, "id"));
     json_decref(body);
     json_decref(answer);
     return status;
@@ -113,7 +115,7 @@ static enum ica_status remove_collection(struct ica_collection_client *self, con
 static int state_of(const json_t *job)
 {
     int state = ICA_JOB_UNSET;
-    (void)ica_choice_find(ica_job_states, ica_remote_text(job, "state"), &state);
+    (void)ica_choice_find(ica_job_states, ica_member_string(job, "state"), &state);
     return state;
 }
 
@@ -123,13 +125,13 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
 {
     const struct timespec pause = {.tv_nsec = POLL_NS};
     char path[ICA_MAX_REMOTE_ADDRESS];
-    if (!ica_monitor_step(monitor,
-                          *ica_remote_text(*job, "stage") ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING,
-                          (size_t)json_integer_value(json_object_get(*job, "done")),
-                          (size_t)json_integer_value(json_object_get(*job, "total")))) {
+    if (!ica_monitor_step(
+            monitor, *ica_member_string(*job, "stage") ? ICA_STAGE_EMBEDDING : ICA_STAGE_FINDING,
+            (size_t)json_integer_value(json_object_get(*job, "done")),
+            (size_t)json_integer_value(json_object_get(*job, "total")))) {
         return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
-    (void)snprintf(path, sizeof path, "/v1/jobs/%s", ica_remote_text(*job, "id"));
+    (void)snprintf(path, sizeof path, "/v1/jobs/%s", ica_member_string(*job, "id"));
     json_decref(*job);
     *job = NULL;
     (void)nanosleep(&pause, NULL);
@@ -150,7 +152,7 @@ static enum ica_status update(struct ica_collection_client *self, const char *id
         status = poll_job(self, &job, monitor, err);
     }
     if (!status && state_of(job) == ICA_JOB_FAILED) {
-        status = ica_error_set(err, ICA_EIO, "%s", ica_remote_text(job, "message"));
+        status = ica_error_set(err, ICA_EIO, "%s", ica_member_string(job, "message"));
     }
     json_decref(job);
     *n_missing = 0;
@@ -219,24 +221,15 @@ static enum ica_status share(struct ica_collection_client *self, const char *id,
     return send_command(self, id, command, NULL, err);
 }
 
-static json_t *numbers_json(const int64_t numbers[], size_t n)
-{
-    json_t *list = json_array();
-    for (size_t i = 0; i < n; i++) {
-        (void)json_array_append_new(list, json_integer(numbers[i]));
-    }
-    return list;
-}
-
 /* See docs/collections.md. */
 static json_t *edit_json(const struct ica_edit *edit)
 {
     const char *text = edit->text ? edit->text : "";
-    json_t *json =
-        json_pack("{s:s, s:I, s:o, s:o}", "kind",
-                  ica_choice_name(ica_decision_kinds, (int)edit->kind), "grouping",
-                  (json_int_t)edit->grouping, "images", numbers_json(edit->images, edit->n_images),
-                  "groups", numbers_json(edit->groups, edit->n_groups));
+    json_t *json = json_pack("{s:s, s:I, s:o, s:o}", "kind",
+                             ica_choice_name(ica_decision_kinds, (int)edit->kind), "grouping",
+                             (json_int_t)edit->grouping, "images",
+                             ica_json_integers(edit->images, edit->n_images), "groups",
+                             ica_json_integers(edit->groups, edit->n_groups));
     if (ica_decision_is_about_album(edit->kind)) {
         (void)json_object_del(json, "groups");
         json_t *target =
@@ -245,7 +238,8 @@ static json_t *edit_json(const struct ica_edit *edit)
         (void)json_object_update_new(json, target);
     }
     if (edit->instead) {
-        (void)json_object_set_new(json, "instead", numbers_json(edit->instead, edit->n_images));
+        (void)json_object_set_new(json, "instead",
+                                  ica_json_integers(edit->instead, edit->n_images));
     }
     if (edit->kind == ICA_DECISION_GATHER && edit->group < 0) {
         (void)json_object_set_new(json, "into",

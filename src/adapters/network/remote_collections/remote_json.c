@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "support/json/json_members.h"
 
 enum ica_status ica_remote_ask(struct ica_api_client *api, const char *method, const char *path,
                                json_t *body, int64_t revision, json_t **answer,
@@ -31,12 +32,6 @@ int64_t ica_remote_number(const json_t *json, const char *name)
     return json_is_integer(value) ? json_integer_value(value) : -1;
 }
 
-const char *ica_remote_text(const json_t *json, const char *name)
-{
-    const char *text = json_string_value(json_object_get(json, name));
-    return text ? text : "";
-}
-
 enum ica_status ica_remote_visit_pages(struct ica_api_client *api, const char *id, const char *rest,
                                        const char *list_name, ica_visit_remote *visit,
                                        void *context, struct ica_error *err)
@@ -52,7 +47,7 @@ enum ica_status ica_remote_visit_pages(struct ica_api_client *api, const char *i
         for (size_t i = 0; i < json_array_size(elements) && !status; i++) {
             status = visit(context, json_array_get(elements, i), err);
         }
-        (void)snprintf(cursor, sizeof cursor, "%s", ica_remote_text(answer, "next"));
+        (void)snprintf(cursor, sizeof cursor, "%s", ica_member_string(answer, "next"));
         json_decref(answer);
     } while (!status && *cursor);
     return status;
@@ -61,10 +56,10 @@ enum ica_status ica_remote_visit_pages(struct ica_api_client *api, const char *i
 static struct ica_grant read_grant(const json_t *json)
 {
     int role = ICA_ROLE_NONE;
-    (void)ica_choice_find(ica_role_names, ica_remote_text(json, "role"), &role);
+    (void)ica_choice_find(ica_role_names, ica_member_string(json, "role"), &role);
     struct ica_grant grant = {.role = (enum ica_role)role};
-    (void)snprintf(grant.key, sizeof grant.key, "%s", ica_remote_text(json, "id"));
-    (void)snprintf(grant.name, sizeof grant.name, "%s", ica_remote_text(json, "name"));
+    (void)snprintf(grant.key, sizeof grant.key, "%s", ica_member_string(json, "id"));
+    (void)snprintf(grant.name, sizeof grant.name, "%s", ica_member_string(json, "name"));
     return grant;
 }
 
@@ -85,8 +80,8 @@ void ica_remote_read_collection(const json_t *json, struct ica_collection *out)
 {
     *out = (struct ica_collection){.n_images = (size_t)ica_remote_number(json, "images"),
                                    .revision = ica_remote_number(json, "revision")};
-    (void)snprintf(out->id, sizeof out->id, "%s", ica_remote_text(json, "id"));
-    (void)snprintf(out->name, sizeof out->name, "%s", ica_remote_text(json, "name"));
-    (void)snprintf(out->folder, sizeof out->folder, "%s", ica_remote_text(json, "folder"));
+    (void)snprintf(out->id, sizeof out->id, "%s", ica_member_string(json, "id"));
+    (void)snprintf(out->name, sizeof out->name, "%s", ica_member_string(json, "name"));
+    (void)snprintf(out->folder, sizeof out->folder, "%s", ica_member_string(json, "folder"));
     read_access(json, out);
 }

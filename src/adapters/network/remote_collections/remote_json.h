@@ -27,9 +27,8 @@ enum ica_status ica_remote_visit_pages(struct ica_api_client *api, const char *i
                                        const char *list_name, ica_visit_remote *visit,
                                        void *context, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Get a member of a response: -1 if it is not an integer, "" if it is not a string. */
+/* Get a member of a response; -1 if it is not an integer. */
 int64_t ica_remote_number(const json_t *json, const char *name);
-const char *ica_remote_text(const json_t *json, const char *name);
 
 void ica_remote_read_collection(const json_t *json, struct ica_collection *out);
 

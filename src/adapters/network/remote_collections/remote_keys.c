@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "adapters/network/remote_collections/remote_json.h"
+#include "support/json/json_members.h"
 
 enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char *key, char *secret,
                                       size_t size, struct ica_error *err)
@@ -13,7 +14,7 @@ enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char 
         .method = "POST", .path = "/v1/keys/rotate", .body = json_pack("{s:s}", "key", key)};
     json_t *answer = NULL;
     enum ica_status status = ica_api_client_ask(client, &request, &answer, err);
-    (void)snprintf(secret, size, "%s", ica_remote_text(answer, "secret"));
+    (void)snprintf(secret, size, "%s", ica_member_string(answer, "secret"));
     json_decref(request.body);
     json_decref(answer);
     return status || *secret

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "domain/image/photo_date.h"
 #include "support/json/domain_json.h"
+#include "support/json/json_members.h"
 
 /* ---- Paginated lists ------------------------------------------------------------------------- */
 
@@ -52,8 +53,8 @@ static enum ica_status visit_image(void *context, const json_t *json, struct ica
         .tags = "",
     };
     ica_json_read_image_fields(json, &image);
-    const char *date = ica_remote_text(json, "taken_at");
-    const char *known = ica_remote_text(json, "date_precision");
+    const char *date = ica_member_string(json, "taken_at");
+    const char *known = ica_member_string(json, "date_precision");
     enum ica_date_precision partial =
         strcmp(known, "year") == 0 ? ICA_PRECISION_YEAR : ICA_PRECISION_MONTH;
     size_t length = strnlen(date, (size_t)ica_date_length(*known ? partial : ICA_PRECISION_FULL));
@@ -82,9 +83,9 @@ static enum ica_status groupings(struct ica_collection_reader *self, ica_visit_g
         struct ica_buffer settings;
         (void)ica_json_settings_text(json_object_get(json, "settings"), &settings);
         const struct ica_grouping grouping = {.id = ica_remote_number(json, "id"),
-                                              .name = ica_remote_text(json, "name"),
+                                              .name = ica_member_string(json, "name"),
                                               .settings = ica_buffer_text(&settings),
-                                              .reason = ica_remote_text(json, "reason"),
+                                              .reason = ica_member_string(json, "reason"),
                                               .is_due = json_is_true(json_object_get(json, "due"))};
         status = visit(context, &grouping, err);
         ica_buffer_clear(&settings);
@@ -111,9 +112,9 @@ static enum ica_status visit_group(void *context, const json_t *json, struct ica
         .is_pinned = json_is_true(json_object_get(json, "pinned")),
     };
     (void)snprintf(group.first_taken_at, sizeof group.first_taken_at, "%s",
-                   ica_remote_text(json, "first_taken_at"));
+                   ica_member_string(json, "first_taken_at"));
     (void)snprintf(group.last_taken_at, sizeof group.last_taken_at, "%s",
-                   ica_remote_text(json, "last_taken_at"));
+                   ica_member_string(json, "last_taken_at"));
     return visit->group(visit->context, &group, err);
 }
 
@@ -163,7 +164,7 @@ static enum ica_status visit_decision(void *context, const json_t *json, struct 
         numbers[n + i] = json_integer_value(json_array_get(instead, i));
     }
     int kind = ICA_DECISION_UNSET;
-    (void)ica_choice_find(ica_decision_kinds, ica_remote_text(json, "kind"), &kind);
+    (void)ica_choice_find(ica_decision_kinds, ica_member_string(json, "kind"), &kind);
     const int64_t before = ica_remote_number(json, "before");
     const struct ica_decision decision = {
         .number = ica_remote_number(json, "id"),
@@ -175,7 +176,7 @@ static enum ica_status visit_decision(void *context, const json_t *json, struct 
         .images = numbers,
         .n_images = n,
         .instead = kind == ICA_DECISION_CULL ? numbers + n : NULL,
-        .text = ica_remote_text(json, "text"),
+        .text = ica_member_string(json, "text"),
         .theme = json_string_value(json_object_get(json, "theme")),
         .holds = json_is_true(json_object_get(json, "holds")),
     };

@@ -4,6 +4,7 @@
 #include "adapters/reports/json/json_report.h"
 
 #include "adapters/reports/json/json_values.h"
+#include "support/json/domain_json.h"
 
 struct writer {
     const struct ica_result *result;

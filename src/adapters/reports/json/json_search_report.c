@@ -4,6 +4,7 @@
 
 #include "adapters/reports/json/json_values.h"
 #include "support/json/domain_json.h"
+#include "support/json/json_building.h"
 
 static json_t *result_value(const struct ica_search_answer *answer, size_t i)
 {
@@ -16,13 +17,7 @@ static json_t *result_value(const struct ica_search_answer *answer, size_t i)
 /* Add the members of a text search to `document`, which is NULL afterwards if memory is short. */
 static json_t *with_text_members(json_t *document, const struct ica_search_answer *answer)
 {
-    json_t *unknown = json_array();
-    for (size_t i = 0; i < answer->n_unknown_words && unknown; i++) {
-        if (json_array_append_new(unknown, json_string(answer->unknown_words[i]))) {
-            json_decref(unknown);
-            unknown = NULL;
-        }
-    }
+    json_t *unknown = ica_json_words(answer->unknown_words, answer->n_unknown_words);
     json_t *members =
         json_pack("{s:s, s:o, s:o, s:I, s:b, s:b}",                                           //
                   "english", answer->english,                                                 //
@@ -30,11 +25,7 @@ static json_t *with_text_members(json_t *document, const struct ica_search_answe
                   "refiner", answer->refiner ? ica_json_model(answer->refiner) : json_null(), //
                   "pending", (json_int_t)answer->n_pending,                                   //
                   "has_more", answer->has_more, "has_weaker", answer->has_weaker);
-    if (json_object_update(document, members)) {
-        json_decref(document);
-        document = NULL;
-    }
-    json_decref(members);
+    ica_json_merge_into(&document, members);
     return answer->filters ? ica_json_with_search_filters(document, answer->filters) : document;
 }
 
@@ -43,11 +34,8 @@ static enum ica_status write_json(const struct ica_search_answer *answer, struct
 {
     struct ica_writer *out = ICA_WRITER(buffer, err);
     json_t *results = json_array();
-    for (size_t i = 0; i < answer->n_results && results; i++) {
-        if (json_array_append_new(results, result_value(answer, i))) {
-            json_decref(results);
-            results = NULL;
-        }
+    for (size_t i = 0; i < answer->n_results; i++) {
+        ica_json_add(&results, result_value(answer, i));
     }
     json_t *query = json_pack("{s:s?, s:s?}", "text", answer->words, "image", answer->image);
     json_t *document = json_pack("{s:o, s:o, s:I, s:o}",                     //

@@ -15,6 +15,7 @@
 #include "domain/image/photo_notes.h"
 #include "domain/places/photo_place.h"
 #include "support/json/domain_json.h"
+#include "support/json/json_building.h"
 
 #define DIGITS        9 /* of real numbers */
 #define MAX_URL_BYTES ((size_t)1 << 20)
@@ -25,20 +26,9 @@ json_t *ica_json_real(double value)
     return number ? number : json_null();
 }
 
-static json_t *nearest_cluster(const struct ica_membership *membership)
-{
-    return membership->nearest == ICA_NOISE ? json_null() : json_integer(membership->nearest);
-}
-
 static json_t *margin(const struct ica_membership *membership)
 {
     return membership->nearest == ICA_NOISE ? json_null() : ica_json_real(membership->margin);
-}
-
-static json_t *duplicate_set(const struct ica_membership *membership)
-{
-    return membership->duplicate_set == ICA_NOISE ? json_null()
-                                                  : json_integer(membership->duplicate_set);
 }
 
 /* The date of an image; null without. */
@@ -46,18 +36,15 @@ static json_t *taken_at(const struct ica_image_info *info)
 {
     char date[ICA_TAKEN_AT_SIZE];
     ica_image_date(info, date);
-    return *date ? json_string(date) : json_null();
+    return ica_json_text_or_null(date);
 }
 
 /* The ids of some images. */
 static json_t *ids_of(const struct ica_result *result, const size_t *rows, size_t n)
 {
     json_t *ids = json_array();
-    for (size_t i = 0; i < n && ids; i++) {
-        if (json_array_append_new(ids, json_string(result->images[rows[i]].id))) {
-            json_decref(ids);
-            ids = NULL;
-        }
+    for (size_t i = 0; i < n; i++) {
+        ica_json_add(&ids, json_string(result->images[rows[i]].id));
     }
     return ids;
 }
@@ -65,31 +52,18 @@ static json_t *ids_of(const struct ica_result *result, const size_t *rows, size_
 static json_t *evidence_list(const struct ica_description *description)
 {
     json_t *list = json_array();
-    for (size_t i = 0; i < description->n_evidence && list; i++) {
+    for (size_t i = 0; i < description->n_evidence; i++) {
         const struct ica_evidence *evidence = &description->evidence[i];
         json_t *item = json_pack("{s:s, s:o}", "concept", evidence->concept, "weight",
                                  ica_json_real(evidence->weight));
-        if (json_array_append_new(list, item)) {
-            json_decref(list);
-            list = NULL;
-        }
+        ica_json_add(&list, item);
     }
     return list;
 }
 
-/* `json` with one more member; NULL, and `json` released, when memory is short. Takes `value`. */
-static json_t *with_member(json_t *json, const char *name, json_t *value)
-{
-    if (json_object_set_new(json, name, value)) { /* releases the value if there is no json */
-        json_decref(json);
-        return NULL;
-    }
-    return json;
-}
-
 /* Add the date range of an event; null for the undated images. */
-static json_t *with_dates(json_t *json, const struct ica_capture captures[],
-                          const struct ica_cluster *cluster)
+static void add_dates(json_t **json, const struct ica_capture captures[],
+                      const struct ica_cluster *cluster)
 {
     struct ica_period period;
     char first[ICA_TAKEN_AT_SIZE] = "";
@@ -99,28 +73,23 @@ static json_t *with_dates(json_t *json, const struct ica_capture captures[],
         ica_clock_write(period.start_s, true, first);
         ica_clock_write(period.end_s, true, last);
     }
-    json = with_member(json, "first_taken_at", *first ? json_string(first) : json_null());
-    return with_member(json, "last_taken_at", *last ? json_string(last) : json_null());
+    ica_json_set(json, "first_taken_at", ica_json_text_or_null(first));
+    ica_json_set(json, "last_taken_at", ica_json_text_or_null(last));
 }
 
 /* In a collection, add the id of the group that is cluster `c`. */
-static json_t *with_group(json_t *json, const struct ica_result *result, size_t c)
+static void add_group(json_t **json, const struct ica_result *result, size_t c)
 {
-    if (!result->group_ids) {
-        return json;
+    if (result->group_ids) {
+        ica_json_set(json, "group_id", ica_json_id(result->group_ids[c]));
     }
-    int64_t id = result->group_ids[c];
-    return with_member(json, "group_id", id < 0 ? json_null() : json_integer(id));
 }
 
 json_t *ica_json_theme(const struct ica_listed_theme *theme)
 {
     json_t *clusters = json_array();
-    for (size_t i = 0; i < theme->n_clusters && clusters; i++) {
-        if (json_array_append_new(clusters, json_integer((json_int_t)theme->clusters[i]))) {
-            json_decref(clusters);
-            clusters = NULL;
-        }
+    for (size_t i = 0; i < theme->n_clusters; i++) {
+        ica_json_add(&clusters, json_integer((json_int_t)theme->clusters[i]));
     }
     return json_pack("{s:s, s:o}", "description", theme->name, "clusters", clusters);
 }
@@ -148,10 +117,12 @@ json_t *ica_json_cluster(const struct ica_result *result, const struct ica_captu
         "score", ica_json_real(description->score),                                              //
         "broad", description->is_broad,                                                          //
         "evidence", evidence_list(description));
-    json = with_member(json, "suggestions", ica_json_suggestions(description));
-    json = with_group(json, result, c);
-    return ica_clustering_has_events(&result->clustering) ? with_dates(json, captures, cluster)
-                                                          : json;
+    ica_json_set(&json, "suggestions", ica_json_suggestions(description));
+    add_group(&json, result, c);
+    if (ica_clustering_has_events(&result->clustering)) {
+        add_dates(&json, captures, cluster);
+    }
+    return json;
 }
 
 static json_t *data_url(const struct ica_buffer *jpeg)
@@ -173,10 +144,7 @@ static json_t *tags_of(const struct ica_result *result, size_t i)
         const struct ica_image_tag *tag = &result->tags[i].items[t];
         json_t *item = json_pack("{s:s, s:o}", "name", tag->name, "certainty",
                                  ica_json_real((double)tag->certainty));
-        if (json_array_append_new(list, item)) {
-            json_decref(list);
-            list = NULL;
-        }
+        ica_json_add(&list, item);
     }
     return list;
 }
@@ -189,28 +157,24 @@ static json_t *with_facts(json_t *json, const struct ica_result_image *image,
     struct ica_note note = ica_notes_title(image->notes);
     json_t *keywords = json_array();
     if (*facts->camera) {
-        json = with_member(json, "camera", json_string(facts->camera));
+        ica_json_set(&json, "camera", json_string(facts->camera));
     }
     if (facts->has_place) {
-        json = with_member(json, "latitude", ica_json_real(facts->latitude));
-        json = with_member(json, "longitude", ica_json_real(facts->longitude));
+        ica_json_set(&json, "latitude", ica_json_real(facts->latitude));
+        ica_json_set(&json, "longitude", ica_json_real(facts->longitude));
     }
     struct ica_location location;
     if (ica_photo_locate(facts, language, &location)) {
-        json = with_member(json, "place", ica_json_location(&location));
+        ica_json_set(&json, "place", ica_json_location(&location));
     }
     if (note.size) {
-        json = with_member(json, "title", json_stringn(note.text, note.size));
+        ica_json_set(&json, "title", json_stringn(note.text, note.size));
     }
     while ((note = ica_notes_next(note)).text) {
-        if (json_array_append_new(keywords, json_stringn(note.text, note.size))) {
-            json_decref(keywords);
-            json_decref(json);
-            return NULL;
-        }
+        ica_json_add(&keywords, json_stringn(note.text, note.size));
     }
-    if (json_array_size(keywords)) {
-        return with_member(json, "keywords", keywords);
+    if (!keywords || json_array_size(keywords) > 0) {
+        ica_json_set(&json, "keywords", json_incref(keywords));
     }
     json_decref(keywords);
     return json;
@@ -228,36 +192,36 @@ json_t *ica_json_image(const struct ica_result *result, const struct ica_capture
                   "cluster", (json_int_t)membership->cluster,                                //
                   "probability", ica_json_real(membership->probability),                     //
                   "outlier_score", ica_json_real(membership->outlier_score),                 //
-                  "nearest_cluster", nearest_cluster(membership),                            //
+                  "nearest_cluster", ica_json_id(membership->nearest),                       //
                   "margin", margin(membership),                                              //
                   "noise", membership->noise,                                                //
                   "format", image->info.format,                                              //
                   "width", (json_int_t)image->info.width,                                    //
                   "height", (json_int_t)image->info.height,                                  //
                   "taken_at", taken_at(&image->info),                                        //
-                  "duplicate_set", duplicate_set(membership), "sha256", image->sha256);
-    json = with_group(json, result, (size_t)membership->cluster);
-    json = with_member(json, "tags", tags_of(result, i));
-    json = with_member(json, "quality", ica_json_quality(&image->quality));
+                  "duplicate_set", ica_json_id(membership->duplicate_set), "sha256", image->sha256);
+    add_group(&json, result, (size_t)membership->cluster);
+    ica_json_set(&json, "tags", tags_of(result, i));
+    ica_json_set(&json, "quality", ica_json_quality(&image->quality));
     json = with_facts(json, image, result->language);
     const struct ica_capture own = ica_capture_of(&image->info);
     const char *precision = ica_date_precision_name(image->info.taken_at);
     if (precision) {
-        json = with_member(json, "date_precision", json_string(precision));
+        ica_json_set(&json, "date_precision", json_string(precision));
     }
     if (captures[i].has_date && !ica_capture_is_dated(&own)) {
         char date[ICA_TAKEN_AT_SIZE];
         ica_capture_write_date(&captures[i], date);
-        json = with_member(json, "inferred_date", json_string(date));
+        ica_json_set(&json, "inferred_date", json_string(date));
     }
     if (image->info.duration_ms) {
-        json = with_member(json, "duration", json_real(image->info.duration_ms / 1000.0));
+        ica_json_set(&json, "duration", json_real(image->info.duration_ms / 1000.0));
     }
     if (image->info.incomplete) {
-        json = with_member(json, "note", json_string(ICA_INCOMPLETE_NOTE));
+        ica_json_set(&json, "note", json_string(ICA_INCOMPLETE_NOTE));
     }
     if (thumbnail && image->thumbnail.size) {
-        json = with_member(json, "thumbnail", data_url(&image->thumbnail));
+        ica_json_set(&json, "thumbnail", data_url(&image->thumbnail));
     }
     return json;
 }
@@ -266,18 +230,6 @@ json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s)
 {
     const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
     return ids_of(result, set->members, set->n_members);
-}
-
-static json_t *merits_of(const struct ica_best_copy *best)
-{
-    json_t *because = json_array();
-    for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        if (best->because[i] && json_array_append_new(because, json_string(ica_merit_names[i]))) {
-            json_decref(because);
-            return NULL;
-        }
-    }
-    return because;
 }
 
 json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
@@ -296,11 +248,10 @@ json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
                 also[n++] = set->members[m];
             }
         }
-        json =
-            json_pack("{s:s, s:o}", "id", result->images[best.row].id, "because", merits_of(&best));
-        if (json && n > 0 && json_object_set_new(json, "also_keep", ids_of(result, also, n))) {
-            json_decref(json);
-            json = NULL;
+        json = json_pack("{s:s, s:o}", "id", result->images[best.row].id, "because",
+                         ica_json_merits(best.because));
+        if (n > 0) {
+            ica_json_set(&json, "also_keep", ids_of(result, also, n));
         }
     }
     free(fates);
@@ -347,15 +298,6 @@ json_t *ica_json_node(const struct ica_result *result, size_t i)
                      "node", (json_int_t)node->node,                //
                      "medoid", result->images[node->members[0]].id, //
                      "description", result->node_descriptions[i].text);
-}
-
-json_t *ica_json_model(const struct ica_model *model)
-{
-    return json_pack("{s:o, s:s, s:s, s:s}",                                   //
-                     "id", json_sprintf("%s@%s", model->name, model->version), //
-                     "name", model->name,                                      //
-                     "version", model->version,                                //
-                     "weights_sha256", model->weights_sha256);
 }
 
 json_t *ica_json_timings(const struct ica_timings *timings)

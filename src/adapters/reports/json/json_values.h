@@ -44,9 +44,6 @@ json_t *ica_json_merge(const struct ica_result *result, size_t m);
 /* {"node", "medoid", "description"} of node `i` of the hierarchy. */
 json_t *ica_json_node(const struct ica_result *result, size_t i);
 
-/* {"id", "name", "version", "weights_sha256"} */
-json_t *ica_json_model(const struct ica_model *model);
-
 json_t *ica_json_timings(const struct ica_timings *timings);
 
 /* A number; null for NaN and infinity. */

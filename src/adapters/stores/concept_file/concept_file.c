@@ -17,6 +17,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "support/json/json_building.h"
 
 #define MAX_FILE_BYTES ((size_t)256 << 20)
 #define FORMAT_NAME    "image-cluster-ai own concepts "
@@ -151,13 +152,7 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
 
 static json_t *write_concept(const struct ica_own_concept *concept)
 {
-    json_t *prototype = json_array();
-    for (size_t k = 0; k < concept->dim + concept->n_classes; k++) {
-        if (json_array_append_new(prototype, json_real((double)concept->prototype[k]))) {
-            json_decref(prototype);
-            return NULL;
-        }
-    }
+    json_t *prototype = ica_json_floats(concept->prototype, concept->dim + concept->n_classes);
     return json_pack("{s:s, s:s, s:s, s:I, s:f, s:I, s:o}",        //
                      "name", concept->name,                        //
                      "model", concept->model_name,                 //
@@ -173,14 +168,12 @@ static enum ica_status save(struct ica_concept_store *self, const struct ica_own
 {
     const struct concept_file *file = (const struct concept_file *)self;
     json_t *list = json_array();
+    for (size_t i = 0; i < concepts->n; i++) {
+        ica_json_add(&list, write_concept(&concepts->items[i]));
+    }
     json_t *root = json_pack("{s:o, s:o}", "format", json_sprintf("%s%d", FORMAT_NAME, FORMAT),
                              "concepts", list);
-    bool complete = root != NULL;
-    for (size_t i = 0; i < concepts->n && complete; i++) {
-        complete = json_array_append_new(list, write_concept(&concepts->items[i])) == 0;
-    }
-    char *text =
-        complete ? json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS)) : NULL;
+    char *text = json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(FLOAT_DIGITS));
     json_decref(root);
     if (!text) {
         return ica_error_nomem(err, "the custom concepts");

@@ -15,6 +15,7 @@
 #include "base/file_io.h"
 #include "base/log.h"
 #include "base/text.h"
+#include "support/json/json_building.h"
 #include "support/json/json_members.h"
 
 #define FORMAT         1
@@ -187,12 +188,11 @@ static enum ica_status save(const struct key_file *file, const struct ica_access
                             struct ica_error *err)
 {
     json_t *list = json_array();
-    json_t *root = json_pack("{s:i, s:o}", "format", FORMAT, "keys", list);
-    bool complete = root != NULL;
-    for (size_t i = 0; i < keys->n && complete; i++) {
-        complete = json_array_append_new(list, key_json(&keys->items[i])) == 0;
+    for (size_t i = 0; i < keys->n; i++) {
+        ica_json_add(&list, key_json(&keys->items[i]));
     }
-    char *text = complete ? json_dumps(root, JSON_INDENT(2)) : NULL;
+    json_t *root = json_pack("{s:i, s:o}", "format", FORMAT, "keys", list);
+    char *text = json_dumps(root, JSON_INDENT(2));
     json_decref(root);
     if (!text) {
         return ica_error_nomem(err, "the API keys");

@@ -106,10 +106,6 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_snapshot *
 {
     const struct ica_duplicate_set *set = &made->result.clustering.near_duplicates.sets[s];
     const struct ica_best_copy best = ica_best_copy(&made->result, s);
-    unsigned because = 0;
-    for (size_t i = 0; i < ICA_N_MERITS; i++) {
-        because |= (unsigned)best.because[i] << i;
-    }
     ica_copy_fates(&made->result, s, false, suggested);
     ica_copy_fates_keep_albums(&made->result, s, suggested);
     for (size_t m = 0; m < set->n_members; m++) {
@@ -121,7 +117,7 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_snapshot *
             .instead = made->fates[row].verdict == ICA_COPY_SPARE
                            ? made->images[made->fates[row].instead]->number
                            : 0,
-            .because = row == best.row ? (uint16_t)because : 0,
+            .because = row == best.row ? (uint16_t)best.because : 0,
             .differences = suggested[m].differences,
             .begins_set = m == 0,
             .is_best = row == best.row,
