@@ -62,8 +62,7 @@ enum MHD_Result ica_http_session_begin_reply(struct ica_http_request *request)
     /* Another server may have rotated the key. If the refresh fails, use the cached keys. */
     (void)!ica_http_keyring_refresh(request->service->keyring, NULL);
     if (!ica_http_keyring_find(request->service->keyring, secret, &key)) {
-        ica_http_refuse(request, MHD_HTTP_UNAUTHORIZED, 0, "Invalid API key.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_UNAUTHORIZED, "Invalid API key.");
     }
     if (ica_http_sessions_begin(request->service->config.state.logins, key.sha256, token, &error)) {
         return ica_http_reply_failure(request, &error);

@@ -38,16 +38,11 @@ json_t *ica_http_add_access(const struct ica_http_request *request,
     return json;
 }
 
-static struct ica_collection_store *store_of(const struct ica_http_request *request)
-{
-    return ica_collections_config(request->service->config.collections)->store;
-}
-
 static enum MHD_Result reply_access(struct ica_http_request *request, const char *id)
 {
     struct ica_collection collection;
     struct ica_error error = {0};
-    return ica_collection_read(store_of(request), id, &collection, &error)
+    return ica_collection_read(ica_http_stores(request)->store, id, &collection, &error)
                ? ica_http_reply_collection_failure(request, &error)
                : ica_http_reply_value(request,
                                       ica_http_add_access(request, &collection, json_object()));
@@ -66,7 +61,8 @@ static bool may_share(struct ica_http_request *request, const char *id)
 {
     struct ica_collection collection;
     if (ica_http_knows_collection(request, id) && request->caller.rights != ICA_RIGHTS_ADMIN &&
-        (ica_collection_read(store_of(request), id, &collection, NULL) || !*collection.owner)) {
+        (ica_collection_read(ica_http_stores(request)->store, id, &collection, NULL) ||
+         !*collection.owner)) {
         ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0,
                         "This collection has no owner, so sharing it requires admin rights.");
     }
@@ -90,7 +86,8 @@ enum MHD_Result ica_http_access_change_reply(struct ica_http_request *request)
     }
     enum ica_status status = ica_http_keyring_copy(request->service->keyring, &keys, &error);
     if (!status) {
-        status = ica_access_share(store_of(request), id, &keys, key, (enum ica_role)role, &error);
+        status = ica_access_share(ica_http_stores(request)->store, id, &keys, key,
+                                  (enum ica_role)role, &error);
     }
     ica_access_keys_clear(&keys);
     if (status) {

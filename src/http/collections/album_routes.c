@@ -59,11 +59,8 @@ static enum ica_status describe(const struct ica_http_request *request,
 enum MHD_Result ica_http_albums_reply(struct ica_http_request *request)
 {
     struct ica_collection_queries *queries = ica_http_open_queries(request);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     struct ica_error error = {0};
     struct ica_user_albums albums = {0};
@@ -84,11 +81,8 @@ enum MHD_Result ica_http_albums_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_album_reply(struct ica_http_request *request)
 {
     struct ica_collection_queries *queries = ica_http_open_queries(request);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     struct ica_error error = {0};
     struct ica_user_albums albums = {0};

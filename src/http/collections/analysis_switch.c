@@ -67,8 +67,7 @@ ica_http_analysis_switch_reply(struct ica_http_request *request,
         (enum ica_analysis_state)state, request->caller.rights >= ICA_RIGHTS_ADMIN, &monitor,
         &error);
     if (status == ICA_EUNAVAILABLE) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, error.text);
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, error.text);
     }
     return status ? ica_http_reply_collection_failure(request, &error) : reply(request);
 }

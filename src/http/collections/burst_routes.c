@@ -78,20 +78,17 @@ enum MHD_Result ica_http_bursts_reply(struct ica_http_request *request)
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_collections *collections = request->service->config.collections;
     struct ica_collection collection;
-    struct ica_snapshot *snapshot = NULL;
     struct ica_bursts bursts = {0};
     struct ica_error error = {0};
     if (!ica_http_find_collection(request, &collection)) {
         return ica_http_reply_problem(request);
     }
     enum ica_status status =
-        ica_collections_snapshot(collections, collection.id, &snapshot, &error);
-    status = status ? status : ica_burst_list_get(&bursts, collections, snapshot, &monitor, &error);
-    enum MHD_Result answer =
-        status ? ica_http_reply_collection_failure(request, &error)
-               : ica_http_reply_value(
-                     request, list_json(ica_collections_config(collections), snapshot, &bursts));
+        ica_collections_snapshot(collections, collection.id, &request->snapshot, &error);
+    status = status ? status
+                    : ica_burst_list_get(&bursts, collections, request->snapshot, &monitor, &error);
+    json_t *answer =
+        status ? NULL : list_json(ica_http_stores(request), request->snapshot, &bursts);
     free(bursts.files);
-    ica_snapshot_release(snapshot);
-    return answer;
+    return ica_http_reply_outcome(request, answer, status, &error);
 }

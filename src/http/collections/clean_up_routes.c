@@ -25,7 +25,6 @@ static const struct ica_choice trait_names[] = {
 
 /* The state of one request. */
 struct job {
-    struct ica_snapshot *snapshot;
     struct ica_clean_up plan;
     struct ica_clean_up rechecked;
     struct ica_error error;
@@ -37,10 +36,11 @@ static enum ica_status start(struct job *job, struct ica_http_request *request, 
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     struct ica_collections *collections = request->service->config.collections;
     *job = (struct job){0};
-    enum ica_status status = ica_collections_snapshot(collections, id, &job->snapshot, &job->error);
-    status = status
-                 ? status
-                 : ica_clean_up_plan(&job->plan, collections, job->snapshot, &monitor, &job->error);
+    enum ica_status status =
+        ica_collections_snapshot(collections, id, &request->snapshot, &job->error);
+    status = status ? status
+                    : ica_clean_up_plan(&job->plan, collections, request->snapshot, &monitor,
+                                        &job->error);
     return status || !verifies ? status : ica_clean_up_verify(&job->plan, &monitor, &job->error);
 }
 
@@ -50,9 +50,7 @@ static enum MHD_Result finish(struct job *job, struct ica_http_request *request,
 {
     ica_clean_up_clear(&job->plan);
     ica_clean_up_clear(&job->rechecked);
-    ica_snapshot_release(job->snapshot);
-    return status ? ica_http_reply_collection_failure(request, &job->error)
-                  : ica_http_reply_value(request, body);
+    return ica_http_reply_outcome(request, body, status, &job->error);
 }
 
 static enum MHD_Result reply_summary(struct ica_http_request *request, const char *id)
@@ -90,9 +88,10 @@ enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request)
     enum ica_status status = start(&job, request, collection.id, true);
     status =
         status ? status : ica_clean_up_accept(&job.plan, whole_sections, &is_decided, &job.error);
-    status = status ? status
-                    : ica_collection_read(ica_collections_config(job.plan.collections)->store,
-                                          job.snapshot->collection.id, &collection, &job.error);
+    status = status
+                 ? status
+                 : ica_collection_read(ica_collections_config(job.plan.collections)->store,
+                                       request->snapshot->collection.id, &collection, &job.error);
     return finish(
         &job, request, status,
         status ? NULL
@@ -208,7 +207,7 @@ enum MHD_Result ica_http_clean_up_review_reply(struct ica_http_request *request)
     enum ica_status status = start(&job, request, collection.id, false);
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     status = status ? status
-                    : ica_clean_up_recheck(&job.rechecked, job.plan.collections, job.snapshot,
+                    : ica_clean_up_recheck(&job.rechecked, job.plan.collections, request->snapshot,
                                            &monitor, &job.error);
     return finish(&job, request, status,
                   status ? NULL

@@ -34,8 +34,8 @@ static enum ica_status look_up(struct ica_http_request *request, const char *id,
                                struct ica_error *err)
 {
     struct ica_collection collection;
-    enum ica_status status = ica_collection_read(
-        ica_collections_config(request->service->config.collections)->store, id, &collection, err);
+    enum ica_status status =
+        ica_collection_read(ica_http_stores(request)->store, id, &collection, err);
     if (status) {
         return status;
     }
@@ -160,11 +160,15 @@ bool ica_http_close_if_unchanged(struct ica_http_request *request,
     return is_known;
 }
 
-enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
-                                       struct ica_collection_queries *queries, json_t *answer,
+enum MHD_Result ica_http_reply_early(struct ica_http_request *request)
+{
+    return request->problem.status ? ica_http_reply_problem(request)
+                                   : ica_http_reply_unchanged(request);
+}
+
+enum MHD_Result ica_http_reply_outcome(struct ica_http_request *request, json_t *answer,
                                        enum ica_status status, const struct ica_error *error)
 {
-    ica_collection_queries_close(queries);
     if (status) {
         json_decref(answer);
         return ica_http_reply_collection_failure(request, error);
@@ -172,20 +176,29 @@ enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
     return ica_http_reply_value(request, answer);
 }
 
-struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request)
+enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
+                                       struct ica_collection_queries *queries, json_t *answer,
+                                       enum ica_status status, const struct ica_error *error)
 {
-    struct ica_snapshot *snapshot = NULL;
-    struct ica_error error = {0};
-    struct ica_collection_queries *queries = ica_http_open_queries(request);
-    if (queries && ica_snapshot_load(&snapshot, &queries->reader, &error)) {
-        ica_http_refuse_failure(request, &error);
-    }
-    return snapshot;
+    ica_collection_queries_close(queries);
+    return ica_http_reply_outcome(request, answer, status, error);
 }
 
-struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
-                                             const struct ica_option table[], size_t n,
-                                             void *parameters)
+const struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request)
+{
+    struct ica_error error = {0};
+    ica_snapshot_release(request->snapshot);
+    request->snapshot = NULL;
+    struct ica_collection_queries *queries = ica_http_open_queries(request);
+    if (queries && ica_snapshot_load(&request->snapshot, &queries->reader, &error)) {
+        ica_http_refuse_failure(request, &error);
+    }
+    return request->snapshot;
+}
+
+const struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
+                                                   const struct ica_option table[], size_t n,
+                                                   void *parameters)
 {
     return ica_http_parameters_read(request, table, n, parameters) ? ica_http_find_snapshot(request)
                                                                    : NULL;
@@ -213,12 +226,6 @@ bool ica_http_read_images(const char *list, int64_t numbers[ICA_MAX_HTTP_IMAGES]
         list += length + (list[length] == ',');
     }
     return *n > 0 && !*list;
-}
-
-enum MHD_Result ica_http_reply_not_found(struct ica_http_request *request, const char *text)
-{
-    ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, text);
-    return ica_http_reply_problem(request);
 }
 
 bool ica_http_may_change_collection(struct ica_http_request *request,

@@ -5,10 +5,17 @@
 
 #include <jansson.h>
 
+#include "application/collections/collections.h"
 #include "application/collections/lookups.h"
 #include "application/jobs/jobs.h"
 #include "base/option.h"
 #include "http/replies/reply.h"
+
+static inline const struct ica_collections_config *
+ica_http_stores(const struct ica_http_request *request)
+{
+    return ica_collections_config(request->service->config.collections);
+}
 
 /* Whether collections are available to this caller; if not, refuses the request. Never blocks. */
 bool ica_http_has_collections(struct ica_http_request *request);
@@ -36,19 +43,26 @@ struct ica_collection_queries *ica_http_open_grouping(struct ica_http_request *r
 bool ica_http_close_if_unchanged(struct ica_http_request *request,
                                  struct ica_collection_queries *queries);
 
-/* Close the queries, and reply with `answer` or with the error. Takes ownership of `answer`. */
+/* Reply with the problem if the request was refused, and else with 304. */
+enum MHD_Result ica_http_reply_early(struct ica_http_request *request);
+
+/* Reply with `answer`, or with the error unless `status` is ICA_OK. Takes ownership of `answer`. */
+enum MHD_Result ica_http_reply_outcome(struct ica_http_request *request, json_t *answer,
+                                       enum ica_status status, const struct ica_error *error);
+
+/* Close the queries, and call ica_http_reply_outcome(). */
 enum MHD_Result ica_http_reply_queried(struct ica_http_request *request,
                                        struct ica_collection_queries *queries, json_t *answer,
                                        enum ica_status status, const struct ica_error *error);
 
-/* Load the whole collection; meant for long computations only. The caller releases it. NULL if the
- * request is refused: reply with its problem then. */
-struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request);
+/* Load the whole collection; meant for long computations only. The request owns the snapshot,
+ * which lasts until the next call. NULL if the request is refused. */
+const struct ica_snapshot *ica_http_find_snapshot(struct ica_http_request *request);
 
 /* Parse the query parameters (request/parameters.h), then call ica_http_find_snapshot(). */
-struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
-                                             const struct ica_option table[], size_t n,
-                                             void *parameters);
+const struct ica_snapshot *ica_http_begin_snapshot(struct ica_http_request *request,
+                                                   const struct ica_option table[], size_t n,
+                                                   void *parameters);
 
 /* The path parameter `name` as an integer; -1 if it is not one. */
 int64_t ica_http_path_number(const struct ica_http_request *request, const char *name);
@@ -61,9 +75,6 @@ bool ica_http_read_images(const char *list, int64_t numbers[ICA_MAX_HTTP_IMAGES]
 /* Reply with `error` as a problem document. A conflict with a concurrent change gets 412. */
 enum MHD_Result ica_http_reply_collection_failure(struct ica_http_request *request,
                                                   const struct ica_error *error);
-
-/* Reply with 404 and the message `text`. */
-enum MHD_Result ica_http_reply_not_found(struct ica_http_request *request, const char *text);
 
 /* Check If-Match like ica_http_check_if_match(), but ignore revisions that only added generated
  * text. */

@@ -114,8 +114,7 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     struct listing listing = {.request = request, .collections = json_array()};
-    struct ica_collection_store *store =
-        ica_collections_config(request->service->config.collections)->store;
+    struct ica_collection_store *store = ica_http_stores(request)->store;
     if (store->ops->list(store, NULL, append, &listing, &error)) {
         json_decref(listing.collections);
         return ica_http_reply_failure(request, &error);
@@ -223,8 +222,7 @@ static enum ica_status append_model(void *list, const char *name, const char *ve
 static enum ica_status add_models(const struct ica_http_request *request, const char *id,
                                   json_t *json, struct ica_error *err)
 {
-    struct ica_vector_store *vectors =
-        ica_collections_config(request->service->config.collections)->store->vectors;
+    struct ica_vector_store *vectors = ica_http_stores(request)->store->vectors;
     json_t *models = json_array();
     enum ica_status status = vectors->ops->models(vectors, id, append_model, models, err);
     (void)json_object_set_new(json, "models", models);
@@ -251,8 +249,7 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_collections_config *config =
-        ica_collections_config(request->service->config.collections);
+    const struct ica_collections_config *config = ica_http_stores(request);
     uint64_t revision = (uint64_t)queries->reader.collection.revision;
     json_t *json = ica_http_collection_json(&queries->reader.collection);
     json_t *groupings = json_array();

@@ -72,7 +72,7 @@ static enum MHD_Result reply_as(struct ica_http_request *request, int format,
 enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
 {
     struct parameters wanted = {0};
-    struct ica_snapshot *snapshot =
+    const struct ica_snapshot *snapshot =
         ica_http_begin_snapshot(request, options, ICA_ARRAY_LEN(options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
@@ -90,6 +90,5 @@ enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request)
         status ? ica_http_reply_collection_failure(request, &error)
                : reply_as(request, wanted.format, &dataset, &query, snapshot->collection.folder);
     ica_dataset_clear(&dataset);
-    ica_snapshot_release(snapshot);
     return answer;
 }

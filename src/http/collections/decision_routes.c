@@ -49,11 +49,8 @@ enum MHD_Result ica_http_decisions_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
     struct ica_collection_queries *queries = ica_http_open_queries(request);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     struct decision_list list = {json_array(), ica_http_sees_people(request, queries),
                                  request->is_viewer};
@@ -216,8 +213,7 @@ static enum MHD_Result reply_revision(struct ica_http_request *request, const ch
 {
     struct ica_collection collection;
     struct ica_error error = {0};
-    if (ica_collection_read(ica_collections_config(request->service->config.collections)->store, id,
-                            &collection, &error)) {
+    if (ica_collection_read(ica_http_stores(request)->store, id, &collection, &error)) {
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)ica_http_is_known(request, (uint64_t)collection.revision);
@@ -293,8 +289,7 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     }
     ica_group_counts_clear(&before);
     if (status == ICA_EWITHHELD) {
-        ica_http_refuse(request, MHD_HTTP_FORBIDDEN, 0, error.text);
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_FORBIDDEN, error.text);
     }
     return status ? ica_http_reply_collection_failure(request, &error)
                   : reply_revision(request, ica_http_path_part(&request->parts, "id"),

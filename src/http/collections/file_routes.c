@@ -122,19 +122,18 @@ static enum ica_status visit_export(struct ica_http_request *request, ica_visit_
     const struct parameters *wanted = &listing->wanted;
     struct ica_collections *collections = request->service->config.collections;
     const struct ica_monitor monitor = ica_http_client_monitor(request);
-    struct ica_snapshot *snapshot = NULL;
     enum ica_status status = ica_collections_snapshot(
-        collections, ica_http_path_part(&request->parts, "id"), &snapshot, err);
+        collections, ica_http_path_part(&request->parts, "id"), &request->snapshot, err);
     if (status) {
         return status;
     }
+    const struct ica_snapshot *snapshot = request->snapshot;
     const struct ica_result_options result_options = {
         .grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted->grouping),
         .with_aside = wanted->all,
         .with_hidden = wanted->all && !request->is_viewer,
         .monitor = &monitor};
     if (result_options.grouping == SIZE_MAX) {
-        ica_snapshot_release(snapshot);
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping not found in this collection.");
     }
     struct ica_collection_files files = {0};
@@ -154,7 +153,6 @@ static enum ica_status visit_export(struct ica_http_request *request, ica_visit_
     listing->outline = NULL;
     ica_folder_plan_clear(&plan);
     ica_collection_files_clear(&files);
-    ica_snapshot_release(snapshot);
     return status;
 }
 
@@ -170,17 +168,12 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
     listing.files = json_array();
     listing.screenshots = json_array();
     enum ica_status status = visit_export(request, add_entry, &listing, &error);
-    if (status) {
-        json_decref(listing.files);
-        json_decref(listing.screenshots);
-        return ica_http_reply_collection_failure(request, &error);
-    }
     const bool has_any = json_array_size(listing.screenshots) > 0;
     json_t *reply = json_pack("{s:o, s:O*, s:s*}", "files", listing.files, "screenshots",
                               has_any ? listing.screenshots : NULL, "warning",
                               has_any && !listing.wanted.skip_screenshots ? HAS_SCREENSHOTS : NULL);
     json_decref(listing.screenshots);
-    return ica_http_reply_value(request, reply);
+    return ica_http_reply_outcome(request, reply, status, &error);
 }
 
 static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,
@@ -254,5 +247,6 @@ enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request)
                ? ica_http_reply_file(request, listing.fd, (uint64_t)listing.facts.st_size,
                                      "application/octet-stream")
            : status ? ica_http_reply_collection_failure(request, &error)
-                    : ica_http_reply_not_found(request, "File not found in this collection.");
+                    : ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                             "File not found in this collection.");
 }

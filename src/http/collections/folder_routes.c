@@ -59,6 +59,5 @@ enum MHD_Result ica_http_folders_reply(struct ica_http_request *request)
         (void)ica_error_nomem(&error, "the answer");
         return ica_http_reply_failure(request, &error);
     }
-    ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, error.text);
-    return ica_http_reply_problem(request);
+    return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, error.text);
 }

@@ -151,11 +151,8 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
         ica_http_page_begin(request, &parameters.page, list, position)
             ? ica_http_open_grouping(request, parameters.grouping, &grouping)
             : NULL;
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     (void)ica_text_parse_uint(position, 0, SIZE_MAX, &first);
     struct group_page page = {queries, grouping.id, &parameters, .items = json_array()};
@@ -191,7 +188,7 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     json_decref(page.items);
     if (!status && !group) {
         ica_collection_queries_close(queries);
-        return ica_http_reply_not_found(request, no_group);
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, no_group);
     }
     if (!status && ica_http_close_if_unchanged(request, queries)) {
         json_decref(group);
@@ -253,9 +250,9 @@ enum MHD_Result ica_http_suggestions_reply(struct ica_http_request *request)
     ica_description_rename(&description, ica_buffer_text(&name));
     ica_buffer_clear(&name);
     free(members.items);
-    return ica_http_reply_queried(
-        request, NULL, json_pack("{s:o}", "suggestions", ica_json_suggestions(&description)),
-        status, &error);
+    return ica_http_reply_outcome(
+        request, json_pack("{s:o}", "suggestions", ica_json_suggestions(&description)), status,
+        &error);
 }
 
 enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
@@ -293,8 +290,7 @@ enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
     free(images.items);
     free(samples);
     free(descriptions);
-    return ica_http_reply_queried(request, NULL, json_pack("{s:o}", "images", list), status,
-                                  &error);
+    return ica_http_reply_outcome(request, json_pack("{s:o}", "images", list), status, &error);
 }
 
 /* ---- GET /v1/collections/{id}/themes --------------------------------------------------------- */
@@ -320,11 +316,8 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
     struct ica_found_grouping grouping;
     struct ica_error error = {0};
     struct ica_collection_queries *queries = open_grouping(request, &grouping);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     const struct ica_group_query all = {.grouping = grouping.id};
     struct visible_themes themes = {0};

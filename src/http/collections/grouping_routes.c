@@ -85,9 +85,8 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
     struct ica_grouping_import *import = NULL;
     struct ica_error error = {0};
     int64_t grouping = 0;
-    struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    const struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
     if (!snapshot || !ica_http_may_change_collection(request, &snapshot->collection, false)) {
-        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     enum ica_status status = ica_grouping_import_open(&import, snapshot, &error);
@@ -99,9 +98,7 @@ static enum MHD_Result create_with_groups(struct ica_http_request *request, cons
                                           &grouping, &error);
     }
     ica_grouping_import_close(import);
-    enum MHD_Result answer = reply(request, snapshot->collection.id, grouping, status, &error);
-    ica_snapshot_release(snapshot);
-    return answer;
+    return reply(request, snapshot->collection.id, grouping, status, &error);
 }
 
 /* {"name": "boots", "theme": "Shoes", "score": 0.8, "images": [12, 15]} */
@@ -163,10 +160,9 @@ static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t 
     ica_http_members_require(&members, "settings");
     (void)ica_http_member_settings(&members, &settings);
     (void)ica_http_member_text(&members, "reason", reason, sizeof reason);
-    struct ica_snapshot *snapshot =
+    const struct ica_snapshot *snapshot =
         ica_http_members_end(&members) ? ica_http_find_snapshot(request) : NULL;
     if (!snapshot || !ica_http_may_change_collection(request, &snapshot->collection, true)) {
-        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     const struct ica_adopted_groups groups = {.settings = settings, .reason = reason};
@@ -174,16 +170,13 @@ static enum MHD_Result replace_groups(struct ica_http_request *request, int64_t 
     enum ica_status status = adopt(collections, snapshot, grouping, list, groups, &error);
     for (int i = 0; i < MAX_RETRIES && status == ICA_ECONFLICT && ica_http_matches_any(request);
          i++) {
-        ica_snapshot_release(snapshot);
         snapshot = ica_http_find_snapshot(request);
         if (!snapshot) {
             return ica_http_reply_problem(request);
         }
         status = adopt(collections, snapshot, grouping, list, groups, &error);
     }
-    enum MHD_Result answer = reply(request, snapshot->collection.id, grouping, status, &error);
-    ica_snapshot_release(snapshot);
-    return answer;
+    return reply(request, snapshot->collection.id, grouping, status, &error);
 }
 
 /* ---- The routes ------------------------------------------------------------------------------ */
@@ -206,7 +199,7 @@ enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 {
     int64_t grouping = ica_http_path_number(request, "grouping");
     if (grouping <= 0) {
-        return ica_http_reply_not_found(request, no_grouping);
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, no_grouping);
     }
     return json_object_get(request->json, "groups") ? replace_groups(request, grouping)
                                                     : put_grouping(request, grouping);

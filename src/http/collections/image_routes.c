@@ -146,11 +146,8 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     bool is_valid = ica_http_page_begin(request, page, list, position);
     struct ica_collection_queries *queries =
         is_valid ? ica_http_open_grouping(request, wanted->grouping, &grouping) : NULL;
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     (void)ica_text_parse_uint(position, 0, INT64_MAX, &after);
     struct ica_number_list fine = {0};
@@ -251,7 +248,7 @@ enum MHD_Result ica_http_image_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     return one.json ? ica_http_reply_value(request, one.json)
-                    : ica_http_reply_not_found(request, no_image);
+                    : ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, no_image);
 }
 
 /* An image with its path, but without its other texts. */
@@ -300,6 +297,16 @@ static struct ica_collection_queries *find_file(struct ica_http_request *request
     }
     ica_collection_queries_close(queries);
     return NULL;
+}
+
+/* Find the URL's image like find_file(), for a caller that needs no queries. */
+static bool find_path_file(struct ica_http_request *request, struct image_file *file)
+{
+    struct ica_collection_queries *queries =
+        find_file(request, ica_http_path_number(request, "image"), file);
+    bool is_found = queries != NULL;
+    ica_collection_queries_close(queries);
+    return is_found;
 }
 
 /* Whether the client's cached copy is current. The ETag derives from the file's SHA-256. */
@@ -369,13 +376,13 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
         ica_buffer_clear(&larger);
     }
     bool is_unchanged = is_not_modified(request, &file.image);
-    struct ica_blob_store *blobs =
-        ica_collections_config(request->service->config.collections)->blobs;
+    struct ica_blob_store *blobs = ica_http_stores(request)->blobs;
     status = status ? status : ica_preview_resolve(blobs, &jpeg, &error);
     if (status || jpeg.size == 0) {
         ica_buffer_clear(&jpeg);
         return status ? ica_http_reply_collection_failure(request, &error)
-                      : ica_http_reply_not_found(request, "There is no preview of the image yet.");
+                      : ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                               "There is no preview of the image yet.");
     }
     if (is_unchanged) {
         size_t size = jpeg.size;
@@ -407,12 +414,9 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
     struct image_file file;
     struct ica_media_file media = {0};
     struct ica_error error = {0};
-    struct ica_collection_queries *queries =
-        find_file(request, ica_http_path_number(request, "image"), &file);
-    if (!queries) {
+    if (!find_path_file(request, &file)) {
         return ica_http_reply_problem(request);
     }
-    ica_collection_queries_close(queries);
     const struct ica_collection_image *of = &file.image;
     const char *type = media_type(of->info.format);
     if (is_not_modified(request, of)) {
@@ -430,17 +434,13 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 
 enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
 {
-    struct ica_blob_store *blobs =
-        ica_collections_config(request->service->config.collections)->blobs;
+    struct ica_blob_store *blobs = ica_http_stores(request)->blobs;
     struct image_file file;
     struct ica_buffer content;
     struct ica_error error = {0};
-    struct ica_collection_queries *queries =
-        find_file(request, ica_http_path_number(request, "image"), &file);
-    if (!queries) {
+    if (!find_path_file(request, &file)) {
         return ica_http_reply_problem(request);
     }
-    ica_collection_queries_close(queries);
     const char *sha256 = file.image.sidecar.sha256;
     ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
@@ -459,10 +459,7 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
 /* False if the request is refused. */
 static bool find_video(struct ica_http_request *request, struct image_file *file)
 {
-    struct ica_collection_queries *queries =
-        find_file(request, ica_http_path_number(request, "image"), file);
-    bool is_found = queries != NULL;
-    ica_collection_queries_close(queries);
+    bool is_found = find_path_file(request, file);
     if (is_found && (!file->image.info.duration_ms || file->image.problem)) {
         ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "The image is not a video.");
         return false;
@@ -555,7 +552,8 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
             : ICA_OK;
     ica_collection_queries_close(queries);
     if (!status && face.annotation.box.width <= 0) {
-        return ica_http_reply_not_found(request, "Face not found in this collection.");
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                      "Face not found in this collection.");
     }
     if (!status && is_not_modified(request, &file.image)) {
         return ica_http_reply_unchanged(request);

@@ -232,8 +232,7 @@ static enum ica_status store_image(struct ica_http_image_upload *upload, const c
 
 static enum ica_status store_sidecar(struct ica_http_image_upload *upload, struct ica_error *err)
 {
-    struct ica_blob_store *blobs =
-        ica_collections_config(upload->request->service->config.collections)->blobs;
+    struct ica_blob_store *blobs = ica_http_stores(upload->request)->blobs;
     const char *name = ica_buffer_text(&upload->name);
     upload->sidecar = (struct ica_sent_sidecar){.naming = ica_sidecar_naming_of(name)};
     return upload->is_too_large

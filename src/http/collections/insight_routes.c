@@ -114,15 +114,14 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     struct labels_parameters wanted = {0};
     struct ica_folder_labels labels = {0};
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot =
+    const struct ica_snapshot *snapshot =
         ica_http_begin_snapshot(request, labels_options, ICA_ARRAY_LEN(labels_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
     }
     size_t grouping = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.grouping);
     if (grouping == SIZE_MAX) {
-        ica_snapshot_release(snapshot);
-        return ica_http_reply_not_found(request, no_grouping);
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, no_grouping);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
     enum ica_status status = ica_folder_labels_find(&labels, request->service->config.collections,
@@ -135,9 +134,7 @@ enum MHD_Result ica_http_labels_reply(struct ica_http_request *request)
     json_t *answer = status ? NULL : labels_json(&labels, examples, (size_t)wanted.limit);
     free(examples);
     ica_folder_labels_clear(&labels);
-    ica_snapshot_release(snapshot);
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : ica_http_reply_value(request, answer);
+    return ica_http_reply_outcome(request, answer, status, &error);
 }
 
 /* ---- GET /v1/collections/{id}/comparison ----------------------------------------------------- */
@@ -196,7 +193,7 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     struct ica_agreement agreement = {0};
     struct ica_regrouped regrouped = {0};
     struct ica_error error = {0};
-    struct ica_snapshot *snapshot = ica_http_begin_snapshot(
+    const struct ica_snapshot *snapshot = ica_http_begin_snapshot(
         request, comparison_options, ICA_ARRAY_LEN(comparison_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
@@ -204,8 +201,7 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     size_t before = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.before);
     size_t after = ica_snapshot_find_grouping(snapshot, (int64_t)wanted.after);
     if (before == SIZE_MAX || after == SIZE_MAX) {
-        ica_snapshot_release(snapshot);
-        return ica_http_reply_not_found(request, no_grouping);
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND, no_grouping);
     }
     const int64_t *from = snapshot->groups[before].groups;
     const int64_t *to = snapshot->groups[after].groups;
@@ -216,9 +212,7 @@ enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request)
     json_t *answer = status ? NULL : comparison_json(snapshot, &agreement, &regrouped);
     ica_agreement_clear(&agreement);
     ica_regrouped_clear(&regrouped);
-    ica_snapshot_release(snapshot);
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : ica_http_reply_value(request, answer);
+    return ica_http_reply_outcome(request, answer, status, &error);
 }
 
 /* ---- GET /v1/collections/{id}/map ------------------------------------------------------------ */
@@ -264,14 +258,10 @@ enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
         ica_http_parameters_read(request, &map_option, 1, &wanted)
             ? ica_http_open_grouping(request, wanted, &grouping)
             : NULL;
-    if (!queries) {
-        return ica_http_reply_problem(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
-    }
-    struct ica_collection_store *store =
-        ica_collections_config(request->service->config.collections)->store;
+    struct ica_collection_store *store = ica_http_stores(request)->store;
     struct ica_collection_reader *reader = &queries->reader;
     struct map_list list = {.places = json_array()};
     enum ica_status status =

@@ -64,11 +64,8 @@ enum MHD_Result ica_http_jobs_reply(struct ica_http_request *request)
         status = ica_jobs_list(config->jobs, collection, append, &listing, &error);
     }
     json_decref(listing.known);
-    if (status) {
-        json_decref(listing.jobs);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return ica_http_reply_value(request, json_pack("{s:o}", "jobs", listing.jobs));
+    return ica_http_reply_outcome(request, json_pack("{s:o}", "jobs", listing.jobs), status,
+                                  &error);
 }
 
 enum MHD_Result ica_http_job_reply(struct ica_http_request *request)

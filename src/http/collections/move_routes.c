@@ -91,10 +91,9 @@ static enum ica_status move(struct ica_photo_moves *moves, const struct order *o
 enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
 {
     struct order order = {0};
-    struct ica_snapshot *snapshot =
+    const struct ica_snapshot *snapshot =
         read_order(request, &order) ? ica_http_find_snapshot(request) : NULL;
     if (!snapshot || !ica_http_may_change_collection(request, &snapshot->collection, true)) {
-        ica_snapshot_release(snapshot);
         return ica_http_reply_problem(request);
     }
     const struct ica_monitor monitor = ica_http_client_monitor(request);
@@ -116,14 +115,12 @@ enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
     bool updates =
         moves.n_photos > 0 && !ica_jobs_request(request->service->config.jobs,
                                                 snapshot->collection.id, false, &job, &ignored);
-    ica_snapshot_release(snapshot);
     if (status) {
         json_decref(failures);
         if (status == ICA_ENOMEM || status == ICA_ECANCELLED) {
             return ica_http_reply_failure(request, &error);
         }
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, error.text);
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, error.text);
     }
     return ica_http_reply_value(request, json_pack("{s:I, s:I, s:o, s:s?}", "photos",
                                                    (json_int_t)moves.n_photos, "failed",

@@ -79,11 +79,8 @@ enum MHD_Result ica_http_people_switch_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_people_questions_reply(struct ica_http_request *request)
 {
     struct ica_collection_queries *queries = ica_http_open_people(request);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     struct ica_merge_question questions[ICA_MAX_MERGE_QUESTIONS];
     struct ica_people people = {0};
@@ -143,11 +140,8 @@ enum MHD_Result ica_http_faces_reply(struct ica_http_request *request)
     }
     struct ica_collection_queries *queries =
         request->problem.status ? NULL : ica_http_open_people(request);
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     struct ica_people people = {0};
     struct ica_error error = {0};

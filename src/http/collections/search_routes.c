@@ -213,16 +213,16 @@ enum MHD_Result ica_http_collection_search_reply(struct ica_http_request *reques
     bool can_list = wanted.shared.is_favourite || wanted.shared.filter.media;
     if ((wanted.query.words ? wanted.images != NULL : !wanted.images && !can_list) ||
         (wanted.images && !ica_http_read_images(wanted.images, images, &wanted.query.n_images))) {
-        ica_http_refuse_field(request, "images",
-                              "Give either \"text\" for a text search, or \"images\" with up to "
-                              "100 image numbers, such as 12,15, to find similar images.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_bad_field(
+            request, "images",
+            "Give either \"text\" for a text search, or \"images\" with up to "
+            "100 image numbers, such as 12,15, to find similar images.");
     }
     if (!wanted.images && wanted.query.filter) {
-        ica_http_refuse_field(request, "filter",
-                              "\"filter\" goes with \"images\". In a text search, put dates and "
-                              "places into \"text\".");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_bad_field(
+            request, "filter",
+            "\"filter\" goes with \"images\". In a text search, put dates and "
+            "places into \"text\".");
     }
     return reply_hits(request, collection.id, &wanted);
 }
@@ -233,7 +233,8 @@ enum MHD_Result ica_http_album_suggestions_reply(struct ica_http_request *reques
     struct ica_collection collection;
     wanted.query.album = ica_http_path_number(request, "album");
     if (wanted.query.album <= 0) {
-        return ica_http_reply_not_found(request, "Album not found in this collection.");
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                      "Album not found in this collection.");
     }
     return ica_http_image_parameters_read(request, search_options, N_RANGE_OPTIONS,
                                           &wanted.shared) &&
@@ -334,7 +335,7 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
     int64_t images[ICA_MAX_HTTP_IMAGES];
     struct ica_error error = {0};
     size_t n = 0;
-    struct ica_snapshot *snapshot =
+    const struct ica_snapshot *snapshot =
         ica_http_begin_snapshot(request, outlier_options, ICA_ARRAY_LEN(outlier_options), &wanted);
     if (!snapshot) {
         return ica_http_reply_problem(request);
@@ -347,13 +348,11 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
         .images = wanted.images ? images : NULL,
         .limit = (size_t)wanted.limit};
     if (wanted.images && !ica_http_read_images(wanted.images, images, &query.n_images)) {
-        ica_http_refuse_field(request, "images", bad_images);
-    } else if (query.grouping == SIZE_MAX) {
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0, "Grouping not found in this collection.");
+        return ica_http_reply_bad_field(request, "images", bad_images);
     }
-    if (request->problem.status) {
-        ica_snapshot_release(snapshot);
-        return ica_http_reply_problem(request);
+    if (query.grouping == SIZE_MAX) {
+        return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                      "Grouping not found in this collection.");
     }
     struct ica_outlier *outliers = ica_array_new(query.limit, sizeof *outliers);
     enum ica_status status = outliers ? ica_outliers_find(request->service->config.collections,
@@ -361,7 +360,5 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request)
                                       : ica_error_nomem(&error, "the answer");
     json_t *answer = status ? NULL : outliers_json(snapshot, query.grouping, outliers, n);
     free(outliers);
-    ica_snapshot_release(snapshot);
-    return status ? ica_http_reply_collection_failure(request, &error)
-                  : ica_http_reply_value(request, answer);
+    return ica_http_reply_outcome(request, answer, status, &error);
 }

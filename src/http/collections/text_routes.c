@@ -18,15 +18,12 @@ enum MHD_Result ica_http_text_reply(struct ica_http_request *request)
                                 &text)) {
         return ica_http_reply_problem(request);
     }
-    const struct ica_choice *mode = text.analyser->plan->modes;
-    while (mode->name && mode->value != (int)text.state) {
-        mode++;
-    }
+    const char *mode = ica_choice_name(text.analyser->plan->modes, (int)text.state);
     bool is_available = !text.analyser->prepare(text.analyser, false, NULL, NULL);
     json_t *answer =
-        json_pack("{s:s, s:b, s:I, s:I}", "mode", mode->name, "available", (int)is_available,
-                  "done", (json_int_t)text.progress.done, "total", (json_int_t)text.progress.total);
-    return ica_http_reply_queried(request, NULL, answer, ICA_OK, NULL);
+        json_pack("{s:s, s:b, s:I, s:I}", "mode", mode, "available", (int)is_available, "done",
+                  (json_int_t)text.progress.done, "total", (json_int_t)text.progress.total);
+    return ica_http_reply_value(request, answer);
 }
 
 enum MHD_Result ica_http_text_switch_reply(struct ica_http_request *request)

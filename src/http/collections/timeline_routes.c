@@ -191,11 +191,8 @@ enum MHD_Result ica_http_timeline_reply(struct ica_http_request *request)
                                  &wanted)
             ? ica_http_open_grouping(request, wanted.grouping, &grouping)
             : NULL;
-    if (!queries) {
-        return ica_http_reply_problem(request);
-    }
-    if (ica_http_close_if_unchanged(request, queries)) {
-        return ica_http_reply_unchanged(request);
+    if (!queries || ica_http_close_if_unchanged(request, queries)) {
+        return ica_http_reply_early(request);
     }
     const struct ica_image_query all = {.grouping = grouping.id, .limit = SIZE_MAX};
     struct timeline timeline = {.wanted = &wanted};

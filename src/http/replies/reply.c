@@ -226,3 +226,17 @@ enum MHD_Result ica_http_reply_problem(struct ica_http_request *request)
     }
     return ica_http_reply(request, problem->status, response);
 }
+
+enum MHD_Result ica_http_reply_refusal(struct ica_http_request *request, unsigned status,
+                                       const char *text)
+{
+    ica_http_refuse(request, status, 0, text);
+    return ica_http_reply_problem(request);
+}
+
+enum MHD_Result ica_http_reply_bad_field(struct ica_http_request *request, const char *name,
+                                         const char *text)
+{
+    ica_http_refuse_field(request, name, text);
+    return ica_http_reply_problem(request);
+}

@@ -48,4 +48,10 @@ void ica_http_release_backend(struct ica_http_request *request);
  * does this itself. */
 void ica_http_free_key(struct ica_http_request *request);
 
+/* Refuse like ica_http_refuse() or ica_http_refuse_field(), and send the problem at once. */
+enum MHD_Result ica_http_reply_refusal(struct ica_http_request *request, unsigned status,
+                                       const char *text);
+enum MHD_Result ica_http_reply_bad_field(struct ica_http_request *request, const char *name,
+                                         const char *text);
+
 #endif

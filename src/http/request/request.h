@@ -32,6 +32,7 @@
 struct ica_http_image_upload;
 struct ica_http_request;
 struct ica_http_upload;
+struct ica_snapshot;
 
 /* Whether a route takes a JSON body. */
 enum ica_http_json_use {
@@ -138,6 +139,7 @@ struct ica_http_request {
     json_t *json;                         /* owned: the parsed body, an object; NULL = none */
     size_t json_bytes;                    /* its share of the service's `json_bytes` */
     struct ica_buffer settings;           /* its member "settings" as text, once that is read */
+    struct ica_snapshot *snapshot;        /* owned until the handler returns; NULL = none */
     bool wants_events;                    /* reply with server-sent events instead of a document */
     struct ica_http_event_source events;  /* owned; all zero = the reply has none */
     struct ica_http_problem problem;

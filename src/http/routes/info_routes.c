@@ -129,9 +129,8 @@ enum MHD_Result ica_http_info_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_health_reply(struct ica_http_request *request)
 {
     if (atomic_load(&request->service->model_fails)) {
-        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0,
-                        "The model failed on the last request.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_SERVICE_UNAVAILABLE,
+                                      "The model failed on the last request.");
     }
     return ica_http_reply_value(request, json_pack("{s:s}", "status", "ok"));
 }
@@ -144,13 +143,13 @@ enum MHD_Result ica_http_live_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_ready_reply(struct ica_http_request *request)
 {
     if (atomic_load(&request->service->shared->is_leaving)) {
-        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The server is shutting down.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_SERVICE_UNAVAILABLE,
+                                      "The server is shutting down.");
     }
     const struct ica_http_store_state store = ica_http_store_state(request->service);
     if (store.is_down) {
-        ica_http_refuse(request, MHD_HTTP_SERVICE_UNAVAILABLE, 0, "The database is unavailable.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_SERVICE_UNAVAILABLE,
+                                      "The database is unavailable.");
     }
     /* All servers share the bucket, so failing here would also end the reads that still work. */
     if (store.are_blobs_down && !atomic_load(&request->service->model_fails)) {

@@ -86,8 +86,7 @@ enum MHD_Result ica_http_library_update_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     if (!request->service->config.library) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, no_library);
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, no_library);
     }
     ica_library_request_update(request->service->config.library, forgets || is_asked);
     return ica_http_library_reply(request);
@@ -131,8 +130,6 @@ static const struct ica_option for_an_image[] = {
     LIMIT_AND_THRESHOLD,
 };
 /* clang-format on */
-
-#define N_ROWS(table) (sizeof(table) / sizeof *(table))
 
 static enum MHD_Result reply_hits(struct ica_http_request *request,
                                   const struct ica_library_query *query,
@@ -202,8 +199,7 @@ static enum MHD_Result search(struct ica_http_request *request,
     struct ica_library_answer answer = {0};
     struct ica_error error = {0};
     if (!request->service->config.library) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, no_library);
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT, no_library);
     }
     enum ica_status status =
         ica_library_search(request->service->config.library, &query, &options, &answer, &error);
@@ -214,26 +210,19 @@ static enum MHD_Result search(struct ica_http_request *request,
     return result;
 }
 
-static enum MHD_Result refuse_parameter(struct ica_http_request *request, const char *name,
-                                        const char *text)
-{
-    ica_http_refuse_field(request, name, text);
-    return ica_http_reply_problem(request);
-}
-
 static const char nothing_to_look_for[] = "The search query is required.";
 
 enum MHD_Result ica_http_search_reply(struct ica_http_request *request)
 {
     struct search_parameters parameters = {0};
-    if (!ica_http_parameters_read(request, for_words, N_ROWS(for_words), &parameters)) {
+    if (!ica_http_parameters_read(request, for_words, ICA_ARRAY_LEN(for_words), &parameters)) {
         return ica_http_reply_problem(request);
     }
     if (!parameters.text) {
-        return refuse_parameter(request, "text", nothing_to_look_for);
+        return ica_http_reply_bad_field(request, "text", nothing_to_look_for);
     }
     if (!ica_text_is_utf8(parameters.text, strlen(parameters.text))) {
-        return refuse_parameter(request, "text", "The value must be valid UTF-8.");
+        return ica_http_reply_bad_field(request, "text", "The value must be valid UTF-8.");
     }
     return search(request, &parameters);
 }
@@ -241,9 +230,10 @@ enum MHD_Result ica_http_search_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_similar_reply(struct ica_http_request *request)
 {
     struct search_parameters parameters = {0};
-    if (!ica_http_parameters_read(request, for_an_image, N_ROWS(for_an_image), &parameters)) {
+    if (!ica_http_parameters_read(request, for_an_image, ICA_ARRAY_LEN(for_an_image),
+                                  &parameters)) {
         return ica_http_reply_problem(request);
     }
     return parameters.image_id ? search(request, &parameters)
-                               : refuse_parameter(request, "image_id", nothing_to_look_for);
+                               : ica_http_reply_bad_field(request, "image_id", nothing_to_look_for);
 }

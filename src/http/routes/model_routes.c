@@ -85,9 +85,9 @@ enum MHD_Result ica_http_model_reply(struct ica_http_request *request)
         engine->models ? ica_model_set_embedder(engine->models, name) : NULL;
     const struct ica_model *captioner = embedder ? NULL : find_captioner(engine, name);
     if (!embedder && !captioner) {
-        ica_http_refuse(request, MHD_HTTP_NOT_FOUND, 0,
-                        "Model not installed. GET /v1/models lists the installed models.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(
+            request, MHD_HTTP_NOT_FOUND,
+            "Model not installed. GET /v1/models lists the installed models.");
     }
     return ica_http_reply_value(request, embedder ? describe(engine, embedder)
                                                   : describe_captioner(captioner));

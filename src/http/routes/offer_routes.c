@@ -91,12 +91,12 @@ static enum MHD_Result begin_change(struct ica_http_request *request, bool only_
     const struct ica_catalogue_entry *entry =
         ica_catalogue_find(ica_model_change_catalogue(change), name);
     if (entry && is_in_use(request->service, entry)) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "The server already uses this model.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT,
+                                      "The server already uses this model.");
     }
     if (entry && entry->installed && only_installs) {
-        ica_http_refuse(request, MHD_HTTP_CONFLICT, 0, "This model is already installed.");
-        return ica_http_reply_problem(request);
+        return ica_http_reply_refusal(request, MHD_HTTP_CONFLICT,
+                                      "This model is already installed.");
     }
     return ica_model_change_begin(change, name, only_installs, &error)
                ? ica_http_reply_failure(request, &error)

@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "application/collections/snapshot.h"
 #include "base/log.h"
 #include "http/access/caller.h"
 #include "http/access/same_origin.h"
@@ -93,6 +94,7 @@ static void work(void *context)
         make_reply(request);
     }
     ica_http_json_release(request);
+    ica_snapshot_release(request->snapshot);
     ica_trace_enter(NULL);
     release(request);
 }
