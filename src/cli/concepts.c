@@ -135,25 +135,20 @@ static enum ica_status list(struct ica_concept_store *store, const struct ica_se
 {
     struct ica_own_concepts all = {0};
     struct ica_writer *table = ICA_OUTPUT(err);
-    enum ica_status status = ica_concept_store_load(store, &all, err);
-    if (!status && ica_listing_is_wanted(settings)) {
-        json_t *rows = concept_rows(&all);
-        ica_own_concepts_clear(&all);
-        return ica_listing_print_rows(settings, rows, "concepts", "name,examples,threshold,model",
-                                      err);
-    }
-    if (!status && all.n == 0) {
+    ICA_WRITE_WITH(table, ica_concept_store_load(store, &all, err));
+    if (all.n == 0) {
         ica_write_text(table, "There are no custom concepts yet. Create one from a folder of "
                               "examples:\n  image-cluster-ai concepts add NAME DIR\n");
-    } else if (!status) {
+    } else {
         ica_write(table, "%-*s  %8s  %9s  %s\n", NAME_COLUMNS, "concept", "examples", "threshold",
                   "model");
     }
-    for (size_t i = 0; i < all.n && !status; i++) {
+    for (size_t i = 0; i < all.n; i++) {
         append_concept(&all.items[i], table);
     }
+    json_t *rows = concept_rows(&all);
     ica_own_concepts_clear(&all);
-    return ica_console_finish(table, status);
+    return ica_listing_finish(settings, table, rows, "concepts", "name,examples,threshold,model");
 }
 
 static enum ica_status remove_named(struct ica_concept_store *store, const char *name,

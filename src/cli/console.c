@@ -157,7 +157,7 @@ void ica_note_search_filters(const struct ica_search_filters *filters)
         const struct ica_search_filter *filter = &filters->items[i];
         ica_complain(
             "%s filter: %s (%zu image%s)%s", kinds[filter->kind], filter->label, filter->n_images,
-            filter->n_images == 1 ? "" : "s",
+            ica_plural(filter->n_images),
             filter->n_images ? "" : ". Put words in double quotes to search for them literally.");
     }
 }

@@ -80,5 +80,5 @@ enum ica_status ica_command_doctor(struct ica_program *program, const struct ica
     free(checkup);
     return status || n_problems == 0 ? status
                                      : ica_error_set(err, ICA_EUNFIT, "Found %zu problem%s.",
-                                                     n_problems, n_problems == 1 ? "" : "s");
+                                                     n_problems, ica_plural(n_problems));
 }

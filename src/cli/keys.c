@@ -88,25 +88,21 @@ static enum ica_status list(struct ica_key_store *store, const struct ica_settin
 {
     struct ica_access_keys keys = {0};
     struct ica_writer *table = ICA_OUTPUT(err);
-    enum ica_status status = store->ops->load(store, &keys, err);
-    if (!status && ica_listing_is_wanted(settings)) {
-        json_t *rows = key_rows(&keys);
-        ica_access_keys_clear(&keys);
-        return ica_listing_print_rows(settings, rows, "keys",
-                                      "id,name,rights,rate,quota,created_at", err);
-    }
-    if (!status && keys.n == 0) {
+    ICA_WRITE_WITH(table, store->ops->load(store, &keys, err));
+    if (keys.n == 0) {
         ica_write_text(table,
                        "There are no API keys. Create one:\n  image-cluster-ai keys create NAME\n");
-    } else if (!status) {
+    } else {
         ica_write(table, "%-*s  %-16s  %-6s  %12s  %10s  %s\n", NAME_COLUMNS, "name", "id",
                   "rights", "requests/min", "images/day", "created");
     }
-    for (size_t i = 0; i < keys.n && !status; i++) {
+    for (size_t i = 0; i < keys.n; i++) {
         append_key(&keys.items[i], table);
     }
+    json_t *rows = key_rows(&keys);
     ica_access_keys_clear(&keys);
-    return ica_console_finish(table, status);
+    return ica_listing_finish(settings, table, rows, "keys",
+                              "id,name,rights,rate,quota,created_at");
 }
 
 /* `given` is an id, or a name that only one key has. */

@@ -67,15 +67,23 @@ enum ica_status ica_listing_print_rows(const struct ica_settings *settings, json
     return ica_listing_print(settings, json_pack("{s:o}", member, rows), member, columns, err);
 }
 
-enum ica_status ica_listing_finish(const struct ica_settings *settings, struct ica_writer *table,
-                                   json_t *rows, const char *member, const char *columns)
+enum ica_status ica_listing_finish_document(const struct ica_settings *settings,
+                                            struct ica_writer *table, json_t *document,
+                                            const char *member, const char *columns)
 {
     if (table->status || !ica_listing_is_wanted(settings)) {
-        json_decref(rows);
+        json_decref(document);
         return ica_console_finish(table, ICA_OK);
     }
     ica_buffer_clear(table->buffer);
-    return ica_listing_print_rows(settings, rows, member, columns, table->err);
+    return ica_listing_print(settings, document, member, columns, table->err);
+}
+
+enum ica_status ica_listing_finish(const struct ica_settings *settings, struct ica_writer *table,
+                                   json_t *rows, const char *member, const char *columns)
+{
+    return ica_listing_finish_document(settings, table, json_pack("{s:o}", member, rows), member,
+                                       columns);
 }
 
 enum ica_status ica_json_text_append(json_t *root, struct ica_buffer *out, struct ica_error *err)

@@ -42,6 +42,11 @@ enum ica_status ica_listing_finish(const struct ica_settings *settings, struct i
                                    json_t *rows, const char *member,
                                    const char *columns) ICA_MUST_CHECK;
 
+/* The same for a document like that of ica_listing_print(). */
+enum ica_status ica_listing_finish_document(const struct ica_settings *settings,
+                                            struct ica_writer *table, json_t *document,
+                                            const char *member, const char *columns) ICA_MUST_CHECK;
+
 /* Append the document as indented text with a line end, and release it. ICA_ENOMEM, also if `root`
  * is NULL. */
 enum ica_status ica_json_text_append(json_t *root, struct ica_buffer *out,

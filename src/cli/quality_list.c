@@ -173,7 +173,7 @@ static void print_summary(const struct ica_quality_row rows[], size_t n, size_t 
             break;
         }
     }
-    ica_complain("%zu of %zu image%s flagged%s", n, n_checked, n_checked == 1 ? "" : "s",
+    ica_complain("%zu of %zu image%s flagged%s", n, n_checked, ica_plural(n_checked),
                  ica_buffer_text(&counts));
     ica_buffer_clear(&counts);
 }

@@ -135,24 +135,17 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
     return status ? status : ica_snapshot_load(snapshot, reader, err);
 }
 
-enum ica_status ica_collection_load_argument(const struct ica_collection_command *command,
-                                             struct ica_snapshot **snapshot, size_t *grouping,
+enum ica_status ica_collection_load_argument(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
     enum ica_status status = ica_collection_find(command, command->arguments[0], id, err);
-    if (!status) {
-        status = ica_collection_load(command, id, snapshot, err);
-    }
-    if (status) {
-        return status;
-    }
-    status =
-        ica_collection_find_grouping(*snapshot, command->settings->grouping_name, grouping, err);
-    if (status) {
-        ica_snapshot_release(*snapshot);
-    }
-    return status;
+    status = status ? status : ica_collection_load(command, id, &command->loaded, err);
+    command->snapshot = command->loaded;
+    return status
+               ? status
+               : ica_collection_find_grouping(command->snapshot, command->settings->grouping_name,
+                                              &command->grouping, err);
 }
 
 /* ---- Groupings and groups -------------------------------------------------------------------- */

@@ -17,13 +17,13 @@ struct ica_collection_command {
     const struct ica_group_list *group_list;
     char *const *arguments;
     size_t n_arguments;
-    /* The first argument's collection and the index of --grouping in it, if the table of verbs asks
-     * for them. */
+    /* The first argument's collection and the index of --grouping in it, once they are loaded. */
     const struct ica_snapshot *snapshot;
     size_t grouping;
+    struct ica_snapshot *loaded; /* the same snapshot, for the dispatcher to release */
 };
 
-typedef enum ica_status ica_collection_verb(const struct ica_collection_command *command,
+typedef enum ica_status ica_collection_verb(struct ica_collection_command *command,
                                             struct ica_error *err);
 
 /* Find a collection by name, folder or id. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
@@ -48,9 +48,9 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
                                     struct ica_snapshot **snapshot,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* The snapshot of the collection that the first argument names; to be released. */
-enum ica_status ica_collection_load_argument(const struct ica_collection_command *command,
-                                             struct ica_snapshot **snapshot, size_t *grouping,
+/* Set the command's `snapshot` and `grouping`. Verbs that check their options first call this
+ * themselves. The dispatcher releases the snapshot. */
+enum ica_status ica_collection_load_argument(struct ica_collection_command *command,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
 /* A grouping's display name: its own name, or else its strategy's. */

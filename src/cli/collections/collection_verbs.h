@@ -43,8 +43,8 @@ enum ica_status ica_collection_fill_folders(const struct ica_collection_command 
 /* Search for `wanted`, a text or the path of an image, or if that is NULL for images that fit
  * `album`. The confident hits are appended to `found`, or printed if that is NULL. */
 enum ica_status ica_collection_search_for(const struct ica_collection_command *command,
-                                          const struct ica_snapshot *snapshot, const char *wanted,
-                                          int64_t album, struct ica_number_list *found,
+                                          const char *wanted, int64_t album,
+                                          struct ica_number_list *found,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
 /* Bring a collection up to date, with a progress line, and say if most images are gone. */

@@ -140,15 +140,10 @@ enum ica_status ica_command_collections(struct ica_program *program,
         status =
             program->open_collections(program, settings, verb->needs & MODELS, &command.tools, err);
     }
-    struct ica_snapshot *snapshot = NULL;
     if (!status && verb->needs & SNAPSHOT) {
-        status = ica_collection_load_argument(&command, &snapshot, &command.grouping, err);
+        status = ica_collection_load_argument(&command, err);
     }
-    if (status) {
-        return status;
-    }
-    command.snapshot = snapshot;
-    status = verb->run(&command, err);
-    ica_snapshot_release(snapshot);
+    status = status ? status : verb->run(&command, err);
+    ica_snapshot_release(command.loaded);
     return status;
 }

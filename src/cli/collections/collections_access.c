@@ -93,7 +93,7 @@ static enum ica_status set_role(const struct ica_collection_command *command, en
     return status;
 }
 
-enum ica_status ica_collections_share_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_share_verb(struct ica_collection_command *command,
                                            struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
@@ -111,13 +111,13 @@ enum ica_status ica_collections_share_verb(const struct ica_collection_command *
     return status;
 }
 
-enum ica_status ica_collections_unshare_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_unshare_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return set_role(command, ICA_ROLE_NONE, err);
 }
 
-enum ica_status ica_collections_transfer_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_transfer_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
     if (command->settings->read_only || command->settings->view_only) {

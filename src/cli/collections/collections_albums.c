@@ -20,7 +20,6 @@
 struct view {
     const struct ica_collection_command *command;
     const struct ica_snapshot *snapshot;
-    size_t grouping;
     const struct ica_user_album *album; /* NULL if it is yet to be made */
 };
 
@@ -121,8 +120,7 @@ static enum ica_status suggest(const struct view *view, struct ica_number_list *
                                struct ica_error *err)
 {
     (void)images;
-    return ica_collection_search_for(view->command, view->snapshot, NULL, view->album->id, NULL,
-                                     err);
+    return ica_collection_search_for(view->command, NULL, view->album->id, NULL, err);
 }
 
 /* ---- The images of an edit ---- */
@@ -170,9 +168,9 @@ static enum ica_status list_group(const struct view *view, struct ica_number_lis
     const struct ica_snapshot *snapshot = view->snapshot;
     int64_t id = 0;
     enum ica_status status = ica_collection_find_group(
-        snapshot, view->grouping, view->command->arguments[FIRST_OPERAND], &id, err);
+        snapshot, view->command->grouping, view->command->arguments[FIRST_OPERAND], &id, err);
     for (size_t i = 0; i < snapshot->images->n && !status; i++) {
-        if (snapshot->groups[view->grouping].groups[i] == id) {
+        if (snapshot->groups[view->command->grouping].groups[i] == id) {
             status = ica_number_list_add(images, snapshot->images->numbers[i], err);
         }
     }
@@ -193,8 +191,8 @@ static enum ica_status list_person(const struct view *view, struct ica_number_li
 static enum ica_status list_hits(const struct view *view, struct ica_number_list *images,
                                  struct ica_error *err)
 {
-    return ica_collection_search_for(view->command, view->snapshot,
-                                     view->command->arguments[FIRST_OPERAND], 0, images, err);
+    return ica_collection_search_for(view->command, view->command->arguments[FIRST_OPERAND], 0,
+                                     images, err);
 }
 
 /* ---- Actions ---- */
@@ -296,7 +294,7 @@ static enum ica_status act(struct view *view, struct ica_error *err)
     return status;
 }
 
-enum ica_status ica_collections_albums_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_albums_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
@@ -307,14 +305,10 @@ enum ica_status ica_collections_albums_verb(const struct ica_collection_command 
                              "To export an album, use the action show with --gallery, --copy-to or "
                              "--link-to.");
     }
-    struct ica_snapshot *snapshot = NULL;
-    struct view view = {.command = command};
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &view.grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, err);
     if (status) {
         return status;
     }
-    view.snapshot = snapshot;
-    status = acts ? act(&view, err) : ica_collection_print_albums(command, snapshot, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    struct view view = {.command = command, .snapshot = command->snapshot};
+    return acts ? act(&view, err) : ica_collection_print_albums(command, view.snapshot, err);
 }

@@ -36,13 +36,13 @@ static enum ica_status copy(const struct ica_collection_command *command, bool i
     return status;
 }
 
-enum ica_status ica_collections_backup_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_backup_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     return copy(command, false, err);
 }
 
-enum ica_status ica_collections_restore_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_restore_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return copy(command, true, err);
@@ -62,7 +62,7 @@ static void print_migration(const struct ica_migration_summary *summary)
                  size, summary->n_keys, ica_plural(summary->n_keys));
 }
 
-enum ica_status ica_collections_migrate_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_migrate_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;

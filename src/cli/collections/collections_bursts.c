@@ -11,12 +11,9 @@
 #include "cli/listing.h"
 #include "cli/progress.h"
 
-#define MAX_TEXT_BYTES ((size_t)512 << 20)
-
 struct listing {
     const struct ica_snapshot *snapshot;
     struct ica_bursts bursts;
-    struct ica_buffer text;
 };
 
 /* One file's row of output. */
@@ -103,43 +100,33 @@ static enum ica_status write_line(void *context, const struct row *row, struct i
     return out->status;
 }
 
-static enum ica_status write_table(struct listing *listing, struct ica_error *err)
+static enum ica_status print_table(const struct listing *listing, struct ica_error *err)
 {
     size_t n = 0;
     for (size_t i = 0; i < listing->bursts.n; i++) {
         n += listing->bursts.files[i].begins_burst;
     }
-    enum ica_status status = visit_rows(listing, write_line, &listing->text, err);
-    return status ? status
-                  : ica_buffer_printf(&listing->text, err, "%zu burst%s\n", n, n == 1 ? "" : "s");
+    struct ica_writer *table = ICA_OUTPUT(err);
+    enum ica_status status = visit_rows(listing, write_line, table->buffer, err);
+    ica_write(table, "%zu burst%s\n", n, ica_plural(n));
+    return ica_console_finish(table, status);
 }
 
 /* ---- CSV ---- */
 
-static enum ica_status write_record(void *context, const struct row *row, struct ica_error *err)
+static enum ica_status add_record(void *records, const struct row *row, struct ica_error *err)
 {
-    struct ica_writer *out = ICA_WRITER(context, err);
-    const char *separator = "";
-    const char *decision = row->is_aside ? "aside" : row->is_decided ? "kept" : "";
-    ica_write_csv_field(out, row->path);
-    ica_write(out, ",%zu,%zu,%llu,%s,%s,%s,", row->burst, row->shot,
-              (unsigned long long)row->size_bytes, row->file->is_best ? "true" : "false",
-              row->file->is_suggested ? "true" : "false", decision);
-    for (const struct ica_choice *merit = ica_shot_merits; merit->name; merit++) {
-        if (row->file->because & (unsigned)merit->value) {
-            ica_write(out, "%s%s", separator, merit->name);
-            separator = " ";
-        }
-    }
-    ica_write_text(out, "\r\n");
-    return out->status;
-}
-
-static enum ica_status write_csv(struct listing *listing, struct ica_error *err)
-{
-    enum ica_status status = ica_buffer_append_text(
-        &listing->text, "path,burst,shot,size_bytes,best,suggested,decision,because\r\n", err);
-    return status ? status : visit_rows(listing, write_record, &listing->text, err);
+    (void)err;
+    ica_json_add(records,
+                 json_pack("{s:s, s:I, s:I, s:I, s:b, s:b, s:s, s:o}", "path", row->path, "burst",
+                           (json_int_t)row->burst, "shot", (json_int_t)row->shot, "size_bytes",
+                           (json_int_t)row->size_bytes, "best", row->file->is_best, "suggested",
+                           row->file->is_suggested, "decision",
+                           row->is_aside     ? "aside"
+                           : row->is_decided ? "kept"
+                                             : "",
+                           "because", ica_json_bit_names(ica_shot_merits, row->file->because)));
+    return ICA_OK;
 }
 
 /* ---- JSON: as the API's, with paths in place of numbers ---- */
@@ -170,50 +157,48 @@ static enum ica_status add_to_json(void *context, const struct row *row, struct 
            add_if(json_object_get(burst, "suggested"), file->is_suggested, row->path) &&
            add_if(json_object_get(burst, "kept"), row->is_decided && !row->is_aside, row->path);
     if (good && file->is_best && file->begins_shot) {
-        good = !json_object_set_new(burst, "best", json_string(row->path));
-        for (const struct ica_choice *merit = ica_shot_merits; merit->name && good; merit++) {
-            good = add_if(json_object_get(burst, "because"), file->because & (unsigned)merit->value,
-                          merit->name);
-        }
+        good = !json_object_set_new(burst, "best", json_string(row->path)) &&
+               !json_object_set_new(burst, "because",
+                                    ica_json_bit_names(ica_shot_merits, file->because));
     }
     return good ? ICA_OK : ica_error_nomem(err, "the bursts");
 }
 
-static enum ica_status write_json(struct listing *listing, struct ica_error *err)
+static enum ica_status print_list(const struct listing *listing,
+                                  const struct ica_settings *settings, struct ica_error *err)
 {
-    json_t *bursts = json_array();
-    enum ica_status status = visit_rows(listing, add_to_json, bursts, err);
-    if (!status) {
-        status = ica_json_text_append(json_pack("{s:O}", "bursts", bursts), &listing->text, err);
+    json_t *list = json_array();
+    enum ica_status status = strcmp(settings->format, "json") == 0
+                                 ? visit_rows(listing, add_to_json, list, err)
+                                 : visit_rows(listing, add_record, &list, err);
+    if (status) {
+        json_decref(list);
+        return status;
     }
-    json_decref(bursts);
-    return status;
+    return ica_listing_print_rows(settings, list, "bursts",
+                                  "path,burst,shot,size_bytes,best,suggested,decision,because",
+                                  err);
 }
 
 /* ---- The subcommand -------------------------------------------------------------------------- */
 
-enum ica_status ica_collections_bursts_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_bursts_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    bool is_table = !ica_listing_is_wanted(command->settings);
-    bool is_json = strcmp(command->settings->format, "json") == 0;
     struct ica_collection_client *client = command->tools.client;
     const struct ica_snapshot *snapshot = command->snapshot;
     struct listing listing = {.snapshot = snapshot};
     struct ica_progress progress;
-    ica_buffer_init(&listing.text, MAX_TEXT_BYTES);
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n,
                       command->settings->quiet);
     enum ica_status status = client->ops->bursts(client, snapshot->collection.id, &progress.monitor,
                                                  &listing.bursts, err);
     ica_progress_erase(&progress);
-    status = status ? status
-                    : (is_table  ? write_table
-                       : is_json ? write_json
-                                 : write_csv)(&listing, err);
-    status = status ? status
-                    : (is_table ? ica_console_print : ica_console_print_data)(&listing.text, err);
-    ica_buffer_clear(&listing.text);
+    if (!status) {
+        status = ica_listing_is_wanted(command->settings)
+                     ? print_list(&listing, command->settings, err)
+                     : print_table(&listing, err);
+    }
     free(listing.bursts.files);
     return status;
 }

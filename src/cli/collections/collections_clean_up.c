@@ -185,22 +185,19 @@ static enum ica_status check_options(const struct ica_settings *settings, unsign
                                "bursts and bad_shots.");
 }
 
-enum ica_status ica_collections_clean_up_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_clean_up_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    struct ica_snapshot *snapshot = NULL;
-    size_t grouping;
     unsigned accepted = 0;
     enum ica_status status = check_options(settings, &accepted, err);
-    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
+    status = status ? status : ica_collection_load_argument(command, err);
     if (status) {
         return status;
     }
-    status = accepted               ? accept_suggestions(command, snapshot, accepted, err)
-             : *settings->move_to   ? move_aside(command, snapshot, err)
-             : *settings->move_back ? ica_moves_undo(command, snapshot, err)
-                                    : summarize(command, snapshot, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    const struct ica_snapshot *snapshot = command->snapshot;
+    return accepted               ? accept_suggestions(command, snapshot, accepted, err)
+           : *settings->move_to   ? move_aside(command, snapshot, err)
+           : *settings->move_back ? ica_moves_undo(command, snapshot, err)
+                                  : summarize(command, snapshot, err);
 }

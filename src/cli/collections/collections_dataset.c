@@ -20,7 +20,6 @@
 
 struct plan {
     const struct ica_collection_command *command;
-    struct ica_snapshot *snapshot;
     struct ica_dataset_query query;
     struct ica_dataset dataset;
 };
@@ -51,7 +50,7 @@ static enum ica_status put_file(const char *source, const struct ica_folders *fo
 static enum ica_status put_sample(const struct plan *plan, const struct ica_folders *folders,
                                   const struct ica_sample *sample, struct ica_error *err)
 {
-    const char *root = plan->snapshot->collection.folder;
+    const char *root = plan->command->snapshot->collection.folder;
     if (*root) {
         char *source = ica_file_path(root, sample->image->path);
         enum ica_status status = source ? put_file(source, folders, sample->target, err)
@@ -73,7 +72,8 @@ static enum ica_status put_sample(const struct plan *plan, const struct ica_fold
 static enum ica_status fill_folders(const struct plan *plan, const struct ica_folders *folders,
                                     struct ica_error *err)
 {
-    enum ica_status status = ica_collection_check_copies(plan->command, plan->snapshot, err);
+    enum ica_status status =
+        ica_collection_check_copies(plan->command, plan->command->snapshot, err);
     status = status ? status : ica_folders_prepare_empty(folders->path, err);
     for (size_t i = 0; i < plan->dataset.n && !status; i++) {
         const struct ica_sample *sample = &plan->dataset.samples[i];
@@ -200,7 +200,8 @@ static enum ica_status print(const struct plan *plan, struct ica_error *err)
         const struct ica_report *report = ica_report_find(plan->command->reports, settings->format);
         return ica_console_finish_data(
             text, ica_dataset_export_report(&plan->dataset, &plan->query, report,
-                                            plan->snapshot->collection.folder, text->buffer, err));
+                                            plan->command->snapshot->collection.folder,
+                                            text->buffer, err));
     }
     json_t *rows = ica_json_samples(&plan->dataset, &plan->query);
     if (!rows) {
@@ -247,7 +248,7 @@ static void warn_of_leaks(const struct plan *plan)
     }
 }
 
-static enum ica_status run(const struct ica_collection_command *command, enum ica_dataset_rows rows,
+static enum ica_status run(struct ica_collection_command *command, enum ica_dataset_rows rows,
                            struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
@@ -257,14 +258,13 @@ static enum ica_status run(const struct ica_collection_command *command, enum ic
                                   .drops_leaks = settings->drop_leaks,
                                   .drops_duplicates = settings->drop_duplicates}};
     struct ica_progress progress;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &plan.snapshot, &grouping, err);
+    enum ica_status status = ica_collection_load_argument(command, err);
     if (status) {
         return status;
     }
     ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
     const struct ica_folders folders = ica_folders_wanted(settings, &progress);
-    status = ica_dataset_export_plan(&plan.dataset, command->tools.collections, plan.snapshot,
+    status = ica_dataset_export_plan(&plan.dataset, command->tools.collections, command->snapshot,
                                      &plan.query, &progress.monitor, err);
     if (!status && rows == ICA_ROWS_KEPT && *folders.path) {
         status = fill_folders(&plan, &folders, err);
@@ -276,11 +276,10 @@ static enum ica_status run(const struct ica_collection_command *command, enum ic
         warn_of_leaks(&plan);
     }
     ica_dataset_clear(&plan.dataset);
-    ica_snapshot_release(plan.snapshot);
     return status;
 }
 
-enum ica_status ica_collections_export_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_export_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     if (*command->settings->grouping_name) {
@@ -293,13 +292,13 @@ enum ica_status ica_collections_export_verb(const struct ica_collection_command 
     return status ? status : run(command, ICA_ROWS_KEPT, err);
 }
 
-enum ica_status ica_collections_changes_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_changes_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return run(command, ICA_ROWS_CHANGES, err);
 }
 
-enum ica_status ica_collections_leaks_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_leaks_verb(struct ica_collection_command *command,
                                            struct ica_error *err)
 {
     return run(command, ICA_ROWS_LEAKS, err);

@@ -292,7 +292,7 @@ static enum ica_status check_options(const struct ica_collection_command *comman
                                      settings->move_rest, err);
 }
 
-enum ica_status ica_collections_duplicates_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_duplicates_verb(struct ica_collection_command *command,
                                                 struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;

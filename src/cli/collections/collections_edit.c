@@ -72,25 +72,25 @@ static enum ica_status set_text(const struct ica_collection_command *command,
     return status ? status : apply(command, &edit, err);
 }
 
-enum ica_status ica_collections_rename_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_rename_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     return set_text(command, ICA_DECISION_NAME, NULL, err);
 }
 
-enum ica_status ica_collections_rename_theme_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_rename_theme_verb(struct ica_collection_command *command,
                                                   struct ica_error *err)
 {
     return set_text(command, ICA_DECISION_THEME, command->arguments[1], err);
 }
 
-enum ica_status ica_collections_set_theme_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_set_theme_verb(struct ica_collection_command *command,
                                                struct ica_error *err)
 {
     return set_text(command, ICA_DECISION_THEME, NULL, err);
 }
 
-enum ica_status ica_collections_merge_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_merge_verb(struct ica_collection_command *command,
                                            struct ica_error *err)
 {
     size_t n = command->n_arguments - 1;
@@ -129,13 +129,13 @@ static enum ica_status move_to_group(const struct ica_collection_command *comman
     return status;
 }
 
-enum ica_status ica_collections_move_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_move_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     return move_to_group(command, 2, err);
 }
 
-enum ica_status ica_collections_split_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_split_verb(struct ica_collection_command *command,
                                            struct ica_error *err)
 {
     return move_to_group(command, 1, err);
@@ -199,19 +199,19 @@ static enum ica_status correct(const struct ica_collection_command *command,
     return status;
 }
 
-enum ica_status ica_collections_relabel_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_relabel_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return correct(command, RELABEL, err);
 }
 
-enum ica_status ica_collections_exclude_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_exclude_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return correct(command, EXCLUDE, err);
 }
 
-enum ica_status ica_collections_include_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_include_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     return correct(command, INCLUDE, err);
@@ -283,13 +283,13 @@ static enum ica_status set_date_or_place(const struct ica_collection_command *co
     return status;
 }
 
-enum ica_status ica_collections_set_date_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_set_date_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
     return set_date_or_place(command, ICA_DECISION_DATE, err);
 }
 
-enum ica_status ica_collections_set_place_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_set_place_verb(struct ica_collection_command *command,
                                                struct ica_error *err)
 {
     return set_date_or_place(command, ICA_DECISION_PLACE, err);
@@ -365,13 +365,13 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     return status;
 }
 
-enum ica_status ica_collections_undo_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_undo_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     return undo_or_redo(command, false, err);
 }
 
-enum ica_status ica_collections_redo_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_redo_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     return undo_or_redo(command, true, err);

@@ -11,7 +11,7 @@
 
 /* ---- groupings ---- */
 
-enum ica_status ica_collections_groupings_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_groupings_verb(struct ica_collection_command *command,
                                                struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;
@@ -80,7 +80,7 @@ static enum ica_status print_comparison(const struct comparison *comparison, str
     ica_write(text,
               "Adjusted Rand index %.3f; %zu group%s merged; %zu of %zu images moved "
               "individually.\n images  groups\n",
-              comparison->agreement.rand_index, n_merges, n_merges == 1 ? "" : "s",
+              comparison->agreement.rand_index, n_merges, ica_plural(n_merges),
               regrouped->n_moved - regrouped->n_merged, comparison->before->n);
     for (size_t i = 0; i < regrouped->n_matches; i++) {
         append_match(text, comparison, &regrouped->matches[i]);
@@ -150,7 +150,7 @@ static enum ica_status compare(const struct ica_settings *settings,
     return status;
 }
 
-enum ica_status ica_collections_compare_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_compare_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;

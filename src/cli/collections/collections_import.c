@@ -365,7 +365,7 @@ static enum ica_status summarize(const struct listing *listing, struct ica_error
     }
     if (n_unknown > 0) {
         ica_complain("%zu image%s of the list %s not in the collection", n_unknown,
-                     n_unknown == 1 ? "" : "s", n_unknown == 1 ? "is" : "are");
+                     ica_plural(n_unknown), n_unknown == 1 ? "is" : "are");
     }
     if (listing->n_ambiguous > MAX_WARNINGS || listing->n_relabelled > MAX_WARNINGS) {
         ica_complain("in total, %zu names match several images and %zu images have several labels",
@@ -408,7 +408,7 @@ static void name_from_path(const char *path, char out[ICA_MAX_COLLECTION_NAME])
     (void)snprintf(out, ICA_MAX_COLLECTION_NAME, "%.*s", (int)length, file);
 }
 
-enum ica_status ica_collections_import_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_import_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     const char *list = command->n_arguments > 1 ? command->arguments[1] : NULL;

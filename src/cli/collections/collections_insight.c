@@ -95,7 +95,7 @@ static void print_notes(const struct ica_collection_query *query,
     if (hits->n_pending > 0) {
         ica_complain("the server is still checking %zu candidate%s with SigLIP: search again "
                      "shortly for better results",
-                     hits->n_pending, hits->n_pending == 1 ? "" : "s");
+                     hits->n_pending, ica_plural(hits->n_pending));
     } else if (query->n_images == 0 && hits->n == 0) {
         ica_complain("no results");
     } else if (hits->n < hits->filters.n_passing && !*hits->filters.content) {
@@ -109,10 +109,10 @@ static void print_notes(const struct ica_collection_query *query,
 }
 
 enum ica_status ica_collection_search_for(const struct ica_collection_command *command,
-                                          const struct ica_snapshot *snapshot, const char *wanted,
-                                          int64_t album, struct ica_number_list *found,
-                                          struct ica_error *err)
+                                          const char *wanted, int64_t album,
+                                          struct ica_number_list *found, struct ica_error *err)
 {
+    const struct ica_snapshot *snapshot = command->snapshot;
     int64_t image;
     struct ica_collection_hits hits = {0};
     struct ica_progress progress;
@@ -148,22 +148,15 @@ enum ica_status ica_collection_search_for(const struct ica_collection_command *c
     return status;
 }
 
-enum ica_status ica_collections_search_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_search_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     const char *wanted = command->n_arguments > 1 ? command->arguments[1] : NULL;
     if (!wanted && !command->settings->favourite && !command->settings->media) {
         return ica_error_set(err, ICA_EINVALID, "collections search takes " ICA_SEARCH_TAKES ".");
     }
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    status = ica_collection_search_for(command, snapshot, wanted, 0, NULL, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    enum ica_status status = ica_collection_load_argument(command, err);
+    return status ? status : ica_collection_search_for(command, wanted, 0, NULL, err);
 }
 
 /* ---- labels ---------------------------------------------------------------------------------- */
@@ -248,7 +241,7 @@ static json_t *labels_json(const struct ica_snapshot *snapshot,
                      "images", rows);
 }
 
-enum ica_status ica_collections_labels_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_labels_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;

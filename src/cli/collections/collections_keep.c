@@ -118,7 +118,7 @@ static enum ica_status print_rows(const struct ica_collection_command *command,
                                   "id,name,images,owner,folder", err);
 }
 
-enum ica_status ica_collections_list_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_list_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
@@ -171,7 +171,6 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
     return status;
 }
 
-/* Bring a collection up to date and print its groups. */
 /* Check that --faces and --read-text can be obeyed before anything changes. */
 static enum ica_status prepare_analysers(const struct ica_collection_command *command,
                                          struct ica_error *err)
@@ -198,6 +197,7 @@ static enum ica_status switch_analysers(const struct ica_collection_command *com
                                      (enum ica_analysis_state)mode, false, NULL, err);
 }
 
+/* Bring a collection up to date and print its groups. */
 static enum ica_status refresh_and_print(const struct ica_collection_command *command,
                                          const char *id, int64_t wanted, struct ica_error *err)
 {
@@ -231,7 +231,7 @@ static void report_skipped_videos(const struct ica_collection_command *command, 
     }
 }
 
-enum ica_status ica_collections_update_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_update_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     enum ica_status status = prepare_analysers(command, err);
@@ -282,7 +282,7 @@ static enum ica_status refuse_taken_name(void *context, const struct ica_collect
                          wanted->name, collection->id);
 }
 
-enum ica_status ica_collections_relocate_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_relocate_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];
@@ -320,7 +320,7 @@ static void report_skipped(const struct ica_collection_command *command, char *f
     ica_found_list_clear(&found);
 }
 
-enum ica_status ica_collections_add_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_add_verb(struct ica_collection_command *command,
                                          struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
@@ -384,7 +384,7 @@ static enum ica_status inherit(const char *old, const struct ica_grouping_option
     return status;
 }
 
-enum ica_status ica_collections_regroup_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_regroup_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     struct ica_buffer options;
@@ -412,7 +412,7 @@ enum ica_status ica_collections_regroup_verb(const struct ica_collection_command
     return status;
 }
 
-enum ica_status ica_collections_remove_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_remove_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     char id[ICA_COLLECTION_ID_SIZE];

@@ -102,9 +102,10 @@ static void append_person(struct ica_writer *out, const struct view *view,
     ica_write_line(out, path_of(view, person->cover), ICA_MAX_COLLECTION_PATH);
 }
 
-static enum ica_status print_table(const struct view *view, struct ica_error *err)
+static enum ica_status print(const struct view *view, struct ica_error *err)
 {
     struct ica_writer *text = ICA_OUTPUT(err);
+    json_t *rows = json_array();
     if (view->is_on) {
         ica_write(text, "    person    images  %-*s  cover\n", NAME_COLUMNS, "name");
     } else {
@@ -114,26 +115,16 @@ static enum ica_status print_table(const struct view *view, struct ica_error *er
         const struct ica_person *person = &view->people.items[p];
         if (is_listed(person)) {
             append_person(text, view, person);
-        }
-    }
-    return ica_console_finish(text, ICA_OK);
-}
-
-static enum ica_status print_rows(const struct view *view, struct ica_error *err)
-{
-    json_t *rows = json_array();
-    for (size_t p = 0; p < view->people.n; p++) {
-        const struct ica_person *person = &view->people.items[p];
-        if (is_listed(person)) {
             ica_json_add(&rows, json_pack("{s:I, s:o, s:I, s:b, s:o}", "id", (json_int_t)person->id,
                                           "name", ica_json_text(person->name), "images",
                                           (json_int_t)person->n_images, "hidden", person->is_hidden,
                                           "cover", ica_json_text(path_of(view, person->cover))));
         }
     }
-    return ica_listing_print(view->command->settings,
-                             json_pack("{s:b, s:o}", "enabled", view->is_on, "people", rows),
-                             "people", "id,name,images,hidden,cover", err);
+    return ica_listing_finish_document(
+        view->command->settings, text,
+        json_pack("{s:b, s:o}", "enabled", view->is_on, "people", rows), "people",
+        "id,name,images,hidden,cover");
 }
 
 enum ica_status ica_collection_print_people(const struct ica_collection_command *command,
@@ -143,10 +134,7 @@ enum ica_status ica_collection_print_people(const struct ica_collection_command 
     struct view view = {.command = command, .snapshot = snapshot};
     enum ica_status status = ica_collection_read_people(command, snapshot->collection.id,
                                                         &view.is_on, &view.people, err);
-    if (!status) {
-        status = ica_listing_is_wanted(command->settings) ? print_rows(&view, err)
-                                                          : print_table(&view, err);
-    }
+    status = status ? status : print(&view, err);
     ica_people_clear(&view.people);
     return status;
 }
@@ -240,15 +228,22 @@ static enum ica_status find_person(const struct ica_people *people, const char *
                                   name, n ? "is ambiguous" : "not found");
 }
 
+static enum ica_status read_people_if_on(const struct ica_collection_command *command,
+                                         const char *id, struct ica_people *out,
+                                         struct ica_error *err)
+{
+    bool is_on = false;
+    enum ica_status status = ica_collection_read_people(command, id, &is_on, out, err);
+    return status || is_on ? status : ica_error_set(err, ICA_EINVALID, FACES_ARE_OFF, id);
+}
+
 enum ica_status ica_collection_person_images(const struct ica_collection_command *command,
                                              const char *id, const char *name,
                                              struct ica_number_list *out, struct ica_error *err)
 {
     struct ica_people people = {0};
-    bool is_on = false;
     int64_t person = 0;
-    enum ica_status status = ica_collection_read_people(command, id, &is_on, &people, err);
-    status = status || is_on ? status : ica_error_set(err, ICA_EINVALID, FACES_ARE_OFF, id);
+    enum ica_status status = read_people_if_on(command, id, &people, err);
     status = status ? status : find_person(&people, name, &person, err);
     status = status ? status : list_images(&people, person, out, err);
     ica_people_clear(&people);
@@ -353,7 +348,7 @@ static enum ica_status act(const struct view *view, struct ica_error *err)
     return status;
 }
 
-enum ica_status ica_collections_people_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_people_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     bool copies = *ica_folders_wanted(command->settings, NULL).path != 0;
@@ -367,23 +362,13 @@ enum ica_status ica_collections_people_verb(const struct ica_collection_command 
         return ica_error_set(err, ICA_EINVALID,
                              "--copy-to and --link-to export all people, and take no action.");
     }
-    struct ica_snapshot *snapshot;
-    size_t grouping;
-    enum ica_status status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
+    enum ica_status status = ica_collection_load_argument(command, err);
+    if (status || !(copies || acts)) {
+        return status ? status : ica_collection_print_people(command, command->snapshot, err);
     }
-    struct view view = {.command = command, .snapshot = snapshot};
-    const char *id = snapshot->collection.id;
-    if (copies || acts) {
-        status = ica_collection_read_people(command, id, &view.is_on, &view.people, err);
-        status =
-            status || view.is_on ? status : ica_error_set(err, ICA_EINVALID, FACES_ARE_OFF, id);
-        status = status ? status : (acts ? act : fill_folders)(&view, err);
-    } else {
-        status = ica_collection_print_people(command, snapshot, err);
-    }
+    struct view view = {.command = command, .snapshot = command->snapshot};
+    status = read_people_if_on(command, command->snapshot->collection.id, &view.people, err);
+    status = status ? status : (acts ? act : fill_folders)(&view, err);
     ica_people_clear(&view.people);
-    ica_snapshot_release(snapshot);
     return status;
 }

@@ -38,20 +38,13 @@ static enum ica_status print_issues(const struct ica_settings *settings,
     return status;
 }
 
-enum ica_status ica_collections_issues_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_issues_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    struct ica_snapshot *snapshot = NULL;
-    size_t grouping;
     unsigned flags;
     enum ica_status status = ica_quality_list_check(command->settings, &flags, err);
-    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    status = print_issues(command->settings, snapshot, flags, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    status = status ? status : ica_collection_load_argument(command, err);
+    return status ? status : print_issues(command->settings, command->snapshot, flags, err);
 }
 
 static const char *title_of(const struct ica_decided_groups *groups, int64_t id)
@@ -92,20 +85,13 @@ static enum ica_status print_outliers(const struct ica_collection_command *comma
     return status;
 }
 
-enum ica_status ica_collections_outliers_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_outliers_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
-    struct ica_snapshot *snapshot = NULL;
-    size_t grouping;
     enum ica_status status =
         *command->settings->flag
             ? ica_error_set(err, ICA_EINVALID, "--flag is for `collections issues`.")
             : ICA_OK;
-    status = status ? status : ica_collection_load_argument(command, &snapshot, &grouping, err);
-    if (status) {
-        return status;
-    }
-    status = print_outliers(command, snapshot, grouping, err);
-    ica_snapshot_release(snapshot);
-    return status;
+    status = status ? status : ica_collection_load_argument(command, err);
+    return status ? status : print_outliers(command, command->snapshot, command->grouping, err);
 }

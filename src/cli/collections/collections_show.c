@@ -122,10 +122,10 @@ static void append_tally(struct ica_writer *out, const struct ica_snapshot *snap
         }
     }
     size_t n = snapshot->images->n - n_unreadable;
-    ica_write(out, "%zu image%s in %zu group%s, %zu ungrouped", n, n == 1 ? "" : "s",
-              groups->n_groups, groups->n_groups == 1 ? "" : "s", n - n_grouped);
+    ica_write(out, "%zu image%s in %zu group%s, %zu ungrouped", n, ica_plural(n), groups->n_groups,
+              ica_plural(groups->n_groups), n - n_grouped);
     if (n_unreadable > 0) {
-        ica_write(out, "; %zu file%s cannot be read", n_unreadable, n_unreadable == 1 ? "" : "s");
+        ica_write(out, "; %zu file%s cannot be read", n_unreadable, ica_plural(n_unreadable));
     }
     ica_write_text(out, "\n");
 }
@@ -155,14 +155,10 @@ static bool is_in_theme(const struct ica_decided_group *group, const char *theme
 static bool is_unchanged(const struct ica_snapshot *before, size_t grouping,
                          const struct ica_decided_group *group)
 {
-    const struct ica_decided_groups *groups = &before->groups[grouping];
-    size_t g = 0;
-    while (g < groups->n_groups && groups->items[g].id != group->id) {
-        g++;
-    }
-    return g < groups->n_groups && groups->items[g].n_members == group->n_members &&
-           is_in_theme(&groups->items[g], group->theme) &&
-           strcmp(ica_snapshot_group_name(&groups->items[g]), ica_snapshot_group_name(group)) == 0;
+    const struct ica_decided_group *old =
+        ica_decided_groups_find(&before->groups[grouping], group->id);
+    return old && old->n_members == group->n_members && is_in_theme(old, group->theme) &&
+           strcmp(ica_snapshot_group_name(old), ica_snapshot_group_name(group)) == 0;
 }
 
 static json_t *group_rows(const struct ica_snapshot *snapshot, size_t grouping,
@@ -343,33 +339,23 @@ enum ica_status ica_collection_print_current(const struct ica_collection_command
 
 /* ---- The list of themes ---------------------------------------------------------------------- */
 
-static enum ica_status print_themes(const struct ica_theme_list *themes, struct ica_error *err)
-{
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write_text(text,
-                   themes->n > 0 ? " images  groups  theme\n" : "This grouping has no themes.\n");
-    for (size_t t = 0; t < themes->n; t++) {
-        const struct ica_collection_theme *theme = &themes->items[t];
-        ica_write(text, "%7zu  %6zu  ", theme->n_images, theme->n_groups);
-        ica_write_line(text, theme->name, ICA_MAX_THEME);
-    }
-    return ica_console_finish(text, ICA_OK);
-}
-
-enum ica_status ica_collections_themes_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_themes_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_theme_list themes = {0};
-    enum ica_status status = list_themes(&themes, &snapshot->groups[command->grouping], false, err);
-    if (!status) {
-        status = ica_listing_is_wanted(command->settings)
-                     ? ica_listing_print_rows(command->settings, ica_json_themes(&themes), "themes",
-                                              "description,n_images,groups", err)
-                     : print_themes(&themes, err);
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ICA_WRITE_WITH(text, list_themes(&themes, &snapshot->groups[command->grouping], false, err));
+    ica_write_text(text,
+                   themes.n > 0 ? " images  groups  theme\n" : "This grouping has no themes.\n");
+    for (size_t t = 0; t < themes.n; t++) {
+        ica_write(text, "%7zu  %6zu  ", themes.items[t].n_images, themes.items[t].n_groups);
+        ica_write_line(text, themes.items[t].name, ICA_MAX_THEME);
     }
+    json_t *rows = ica_json_themes(&themes);
     ica_theme_list_clear(&themes);
-    return status;
+    return ica_listing_finish(command->settings, text, rows, "themes",
+                              "description,n_images,groups");
 }
 
 /* ---- Lists of images ------------------------------------------------------------------------- */
@@ -486,7 +472,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     return status;
 }
 
-enum ica_status ica_collections_show_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_show_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
@@ -497,19 +483,15 @@ enum ica_status ica_collections_show_verb(const struct ica_collection_command *c
             err, ICA_EINVALID,
             "--drop-leaks, --drop-duplicates and --split are for `collections export`.");
     }
-    struct ica_snapshot *snapshot;
-    size_t grouping;
     enum ica_status status =
         is_table ? ICA_OK : ica_collection_require_local(command, "show with a report", err);
-    if (!status) {
-        status = ica_collection_load_argument(command, &snapshot, &grouping, err);
-    }
+    status = status ? status : ica_collection_load_argument(command, err);
     if (status) {
         return status;
     }
-    status = is_table ? ica_collection_print_groups(command, snapshot, grouping, NULL, err)
-                      : write_result(command, snapshot, grouping, err);
-    report_unreadable(snapshot, settings);
-    ica_snapshot_release(snapshot);
+    status = is_table ? ica_collection_print_groups(command, command->snapshot, command->grouping,
+                                                    NULL, err)
+                      : write_result(command, command->snapshot, command->grouping, err);
+    report_unreadable(command->snapshot, settings);
     return status;
 }

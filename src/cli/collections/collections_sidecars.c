@@ -458,14 +458,13 @@ static enum ica_status export_all(struct exporter *exporter, const char *const g
     if (ica_interrupted()) {
         return ica_error_set(err, ICA_ECANCELLED, "The export was cancelled.");
     }
-    return exporter->n_failed
-               ? ica_error_set(err, exporter->first_failure,
-                               "Could not write a sidecar for %zu photo%s.", exporter->n_failed,
-                               exporter->n_failed == 1 ? "" : "s")
-               : ICA_OK;
+    return exporter->n_failed ? ica_error_set(err, exporter->first_failure,
+                                              "Could not write a sidecar for %zu photo%s.",
+                                              exporter->n_failed, ica_plural(exporter->n_failed))
+                              : ICA_OK;
 }
 
-enum ica_status ica_collections_sidecars_verb(const struct ica_collection_command *command,
+enum ica_status ica_collections_sidecars_verb(struct ica_collection_command *command,
                                               struct ica_error *err)
 {
     const struct ica_snapshot *snapshot = command->snapshot;

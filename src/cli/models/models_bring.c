@@ -177,7 +177,7 @@ static void tell_whole(const struct ica_catalogue_entry *entry)
     char size[32];
     ica_file_size_format(size, sizeof size, &whole);
     tell("\n", "%s: %zu file%s, %s, licence %s", entry->model.name, package->n_files,
-         package->n_files == 1 ? "" : "s", size, entry->model.licence);
+         ica_plural(package->n_files), size, entry->model.licence);
 }
 
 static void begin_file(void *context, const struct ica_model_file *file)
