@@ -8,6 +8,7 @@
 
 #include "base/error.h"
 
+/* Begins as {.max_bytes = ...}. */
 struct ica_buffer {
     uint8_t *data;    /* owned; always followed by one 0 byte once anything was appended */
     size_t size;      /* bytes in use */

@@ -44,9 +44,8 @@ static bool locate(const char *cache_dir, const char *path, struct record *recor
 
 static bool read_record(const struct record *record, char sha256[ICA_SHA256_TEXT_SIZE])
 {
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = MAX_STAMP + HASH_DIGITS};
     size_t n = strlen(record->stamp);
-    ica_buffer_init(&content, MAX_STAMP + HASH_DIGITS);
     bool is_valid = ica_file_read(record->path, &content, NULL) == ICA_OK &&
                     content.size == n + HASH_DIGITS &&
                     memcmp(content.data, record->stamp, n) == 0 &&

@@ -83,8 +83,7 @@ static bool append_member(struct ica_buffer *line, const char *name, const char 
 static void write_json(const struct event *event)
 {
     const struct ica_trace *trace = ica_trace_current();
-    struct ica_buffer line;
-    ica_buffer_init(&line, MAX_LINE_BYTES);
+    struct ica_buffer line = {.max_bytes = MAX_LINE_BYTES};
     bool good = !ica_buffer_printf(&line, NULL, "{\"time\":\"%s\"", event->time) &&
                 append_member(&line, "level", level_names[event->level]) &&
                 append_member(&line, "area", event->area) &&

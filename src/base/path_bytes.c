@@ -14,8 +14,7 @@ enum ica_status ica_path_bytes(const char *shown, const char *path, size_t size,
     if (size == 0 || (strlen(shown) == size && memcmp(shown, path, size) == 0)) {
         return ICA_OK;
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, SIZE_MAX);
+    struct ica_buffer text = {.max_bytes = SIZE_MAX};
     enum ica_status status = ica_base64_append(&text, (const uint8_t *)path, size, err);
     *out = (char *)text.data; /* ends with 0 */
     return status;

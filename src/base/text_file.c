@@ -62,8 +62,7 @@ static size_t encode(uint32_t c, uint8_t out[4])
 static enum ica_status convert_to_utf8(struct ica_buffer *text, enum encoding encoding,
                                        struct ica_error *err)
 {
-    struct ica_buffer out;
-    ica_buffer_init(&out, text->max_bytes);
+    struct ica_buffer out = {.max_bytes = text->max_bytes};
     enum ica_status status = ICA_OK;
     for (size_t at = 0; at < text->size && !status;) {
         uint8_t bytes[4];

@@ -36,10 +36,8 @@ static enum ica_status export_finding(void *context, const struct ica_run_findin
         const struct icai_features failed = {.error = finding->failure->text};
         return call_visitor(visitor, finding->file, &failed, err);
     }
-    struct ica_buffer details;
-    struct ica_buffer miniature;
-    ica_buffer_init(&details, MAX_STORED_BYTES);
-    ica_buffer_init(&miniature, MAX_STORED_BYTES);
+    struct ica_buffer details = {.max_bytes = MAX_STORED_BYTES};
+    struct ica_buffer miniature = {.max_bytes = MAX_STORED_BYTES};
     enum ica_status status = ica_details_pack(found, visitor->model, &details, err);
     status = status ? status : ica_miniature_pack(&found->miniature, &miniature, err);
     struct icai_features features = {

@@ -51,8 +51,7 @@ int icai_result_write(const struct icai_result *result, const char *format, char
     const struct ica_report_options options = {.hierarchy = true};
     const struct ica_report *report = ica_report_find(ica_reports, format);
     struct ica_error reason = {0};
-    struct ica_buffer out;
-    ica_buffer_init(&out, MAX_REPORT_BYTES);
+    struct ica_buffer out = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status =
         report ? report->write(&result->base, &options, &out, &reason)
                : ica_error_set(&reason, ICA_EINVALID, "Unknown format \"%.80s\".", format);

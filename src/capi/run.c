@@ -116,8 +116,7 @@ int icai_run_add_image(struct icai_run *run, const char *name, const void *conte
                        struct icai_error *err)
 {
     struct ica_error reason = {0};
-    struct ica_buffer file;
-    ica_buffer_init(&file, (size_t)run->settings.base.max_file_size_bytes);
+    struct ica_buffer file = {.max_bytes = (size_t)run->settings.base.max_file_size_bytes};
     enum ica_status status = ica_buffer_append(&file, content, size, &reason);
     if (!status) {
         status = ica_run_add(run->run, name, strlen(name), &file, &reason);

@@ -25,9 +25,8 @@ static enum ica_status read_language(const char *code, enum ica_language *out,
 static enum ica_status list_unknown(const struct ica_text_query *query, char **out,
                                     struct ica_error *err)
 {
-    struct ica_buffer list;
+    struct ica_buffer list = {.max_bytes = MAX_UNKNOWN_BYTES};
     enum ica_status status = ICA_OK;
-    ica_buffer_init(&list, MAX_UNKNOWN_BYTES);
     for (size_t i = 0; i < query->n_unknown_words && !status; i++) {
         status = ica_buffer_printf(&list, err, "%s%s", i > 0 ? " " : "", query->unknown_words[i]);
     }

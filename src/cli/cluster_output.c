@@ -154,8 +154,7 @@ static enum ica_status write_gallery(const struct ica_output *output,
     }
     const char *path = output->settings->gallery;
     const struct ica_report_options options = {.videos = videos};
-    struct ica_buffer page;
-    ica_buffer_init(&page, MAX_REPORT_BYTES);
+    struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = write_report(output, output->gallery, result, options, &page, err);
     if (!status) {
         status = ica_file_replace(path, page.data, page.size, err);
@@ -207,8 +206,7 @@ static enum ica_status print(const struct ica_output *output, const struct ica_r
         .videos = videos,
     };
     const struct ica_console console = ica_console_of(stdout);
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_REPORT_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status =
         output->report
             ? write_report(output, output->report, result, options, &text, err)
@@ -228,8 +226,7 @@ enum ica_status ica_output_write(const struct ica_output *output, const struct i
     const struct ica_folders folders = ica_folders_wanted(output->settings, progress);
     struct ica_folder_plan plan = {0};
     struct ica_error not_filled = {0};
-    struct ica_buffer videos;
-    ica_buffer_init(&videos, MAX_REPORT_BYTES);
+    struct ica_buffer videos = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = ica_output_has_files(output->settings)
                                  ? ica_folder_plan_make(&plan, sources, &ica_interrupt_monitor, err)
                                  : ICA_OK;

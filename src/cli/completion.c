@@ -24,8 +24,7 @@ enum ica_status ica_command_completion(const struct ica_settings *settings, stru
     if (!script) {
         return ica_error_set(err, ICA_EINVALID, "completion takes bash, zsh or fish.");
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_BYTES};
     return print(&text, ica_buffer_append_text(&text, script, err), err);
 }
 
@@ -90,8 +89,7 @@ static enum ica_command command_of(const char *line)
 enum ica_status ica_command_complete(struct ica_program *program,
                                      const struct ica_settings *settings, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_BYTES};
     enum ica_status status = ica_complete(settings->paths, settings->n_paths, &text, err);
     const char *found = ica_buffer_text(&text);
     bool wants_models = strcmp(found, ICA_COMPLETE_MODELS "\n") == 0;

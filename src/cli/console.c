@@ -142,8 +142,7 @@ void ica_complain(const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    struct ica_buffer line;
-    ica_buffer_init(&line, MAX_COMPLAINT * sizeof REPLACEMENT);
+    struct ica_buffer line = {.max_bytes = MAX_COMPLAINT * sizeof REPLACEMENT};
     if (ica_console_append(&line, text, SIZE_MAX, NULL) == ICA_OK) {
         (void)fprintf(stderr, "image-cluster-ai: %s\n", ica_buffer_text(&line));
     }
@@ -164,9 +163,8 @@ void ica_note_search_filters(const struct ica_search_filters *filters)
 
 void ica_warn_of_unknown_words(char *const words[], size_t n)
 {
-    struct ica_buffer list;
+    struct ica_buffer list = {.max_bytes = MAX_COMPLAINT};
     enum ica_status status = ICA_OK;
-    ica_buffer_init(&list, MAX_COMPLAINT);
     for (size_t i = 0; i < n && !status; i++) {
         status = ica_buffer_printf(&list, NULL, "%s\"%.*s\"", i > 0 ? ", " : "",
                                    (int)ica_text_cut(words[i], MAX_SHOWN_WORD), words[i]);
@@ -215,8 +213,7 @@ enum ica_status ica_console_print_data(const struct ica_buffer *text, struct ica
     if (!ica_console_of(stdout).is_terminal) {
         return ica_console_print(text, err);
     }
-    struct ica_buffer lines;
-    ica_buffer_init(&lines, SIZE_MAX);
+    struct ica_buffer lines = {.max_bytes = SIZE_MAX};
     enum ica_status status = append_lines(&lines, ica_buffer_text(text), err);
     if (!status) {
         status = ica_console_print(&lines, err);

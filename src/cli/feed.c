@@ -105,8 +105,7 @@ static enum ica_status look_at(struct ica_feed *feed, const struct ica_engine *e
                                struct ica_error *failure, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    struct ica_buffer head;
-    ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
+    struct ica_buffer head = {.max_bytes = ICA_CODEC_SNIFF_BYTES};
     if (ica_file_read_head(found->path, ICA_CODEC_SNIFF_BYTES, &head, NULL) == ICA_OK &&
         ica_is_no_image(engine, (const uint8_t *)ica_buffer_text(&head), head.size, failure) &&
         !found->named) {

@@ -48,8 +48,7 @@ enum ica_status ica_listing_print(const struct ica_settings *settings, json_t *d
     if (!document) {
         return ica_error_nomem(err, "the list");
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_TEXT_BYTES};
     enum ica_status status =
         strcmp(settings->format, "csv") == 0
             ? ica_listing_append_csv(&text, json_object_get(document, member), columns, err)

@@ -161,8 +161,7 @@ static int compare_worst_first(const void *a, const void *b)
 /* "3 of 250 images flagged: 2 blurred, 1 dark" */
 static void print_summary(const struct ica_quality_row rows[], size_t n, size_t n_checked)
 {
-    struct ica_buffer counts;
-    ica_buffer_init(&counts, MAX_SUMMARY_BYTES);
+    struct ica_buffer counts = {.max_bytes = MAX_SUMMARY_BYTES};
     for (enum ica_fault fault = 0; fault < ICA_N_FAULTS; fault++) {
         size_t count = 0;
         for (size_t i = 0; i < n; i++) {

@@ -281,8 +281,7 @@ static enum ica_status read_names_file(struct ica_settings *settings, struct ica
     if (!is_names_file(path)) {
         return ICA_OK;
     }
-    struct ica_buffer names;
-    ica_buffer_init(&names, MAX_CONFIG_BYTES);
+    struct ica_buffer names = {.max_bytes = MAX_CONFIG_BYTES};
     enum ica_status status = ica_file_read(path, &names, err);
     status = status ? status : ica_class_list_decode(&names, err);
     status = status ? ica_error_prefix(err, status, "--into %.200s: ", path)

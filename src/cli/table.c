@@ -114,8 +114,7 @@ static void line(struct table *table, size_t c)
 
 static void head(struct table *table)
 {
-    struct ica_buffer title;
-    ica_buffer_init(&title, table->prefix + MAX_TITLE);
+    struct ica_buffer title = {.max_bytes = table->prefix + MAX_TITLE};
     style(table, ICA_CONSOLE_DIM);
     ica_write_text(table->out, "group   images  ");
     ica_write_cell(table->out, "description", table->description_columns);
@@ -166,8 +165,7 @@ static void near_duplicates(struct table *table)
     if (n_images == 0) {
         return;
     }
-    struct ica_buffer names;
-    ica_buffer_init(&names, SIZE_MAX);
+    struct ica_buffer names = {.max_bytes = SIZE_MAX};
     for (size_t s = 0; s < found->n_sets && names.size < MAX_NAMES_BYTES && !table->out->status;
          s++) {
         const struct ica_duplicate_set *set = &found->sets[s];
@@ -236,8 +234,7 @@ static enum ica_status append_kept(const struct table *table, size_t s, struct i
 static void best_copies(struct table *table)
 {
     size_t n_sets = table->result->clustering.near_duplicates.n_sets;
-    struct ica_buffer names;
-    ica_buffer_init(&names, SIZE_MAX);
+    struct ica_buffer names = {.max_bytes = SIZE_MAX};
     for (size_t s = 0; s < n_sets && names.size < MAX_NAMES_BYTES && !table->out->status; s++) {
         table->out->status = append_kept(table, s, &names);
     }

@@ -177,8 +177,7 @@ static bool has_title_of(const char *json, const char *photo, size_t title_bytes
     if (title_bytes == 0) {
         return true;
     }
-    struct ica_buffer content;
-    ica_buffer_init(&content, ICA_MAX_TAKEOUT_BYTES);
+    struct ica_buffer content = {.max_bytes = ICA_MAX_TAKEOUT_BYTES};
     json_t *root = ica_file_read(json, &content, NULL)
                        ? NULL
                        : json_loadb(ica_buffer_text(&content), content.size, 0, NULL);

@@ -59,8 +59,7 @@ static const char *quote_for_glob(char out[2 * PATH_MAX], const char *path, size
 /* A list that is too long or cannot be read may mention any image. */
 static bool may_mention(const char *list, const char *name)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_LIST_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_LIST_BYTES};
     bool found =
         ica_file_read(list, &text, NULL) || memmem(text.data, text.size, name, strlen(name));
     ica_buffer_clear(&text);
@@ -192,8 +191,7 @@ static int64_t settings_time_ns(const char *photo)
 
 static unsigned unseen_in(const char *path)
 {
-    struct ica_buffer file;
-    ica_buffer_init(&file, MAX_FILE_BYTES);
+    struct ica_buffer file = {.max_bytes = MAX_FILE_BYTES};
     unsigned unseen = ica_file_read(path, &file, NULL) ? ICA_UNSEEN_MORE
                                                        : ica_unseen_content(file.data, file.size);
     ica_buffer_clear(&file);
@@ -247,8 +245,7 @@ static unsigned traits_from_sidecar(const struct ica_fact_readers *readers, cons
     bool is_xmp = strcasecmp(suffix, ".xmp") == 0;
     unsigned traits = ICA_TRAIT_EDITED;
     struct ica_takeout_facts takeout;
-    struct ica_buffer content;
-    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
+    struct ica_buffer content = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
     bool is_read =
         (is_xmp || strcasecmp(suffix, ".json") == 0) && !ica_file_read(path, &content, NULL);
     if (is_read && is_xmp) {

@@ -46,13 +46,12 @@ static enum ica_status download(const struct ica_upload *upload, const char *sha
                                 struct ica_error *err)
 {
     const char *folder;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = SIZE_MAX};
     const struct timespec date = {.tv_sec = upload->image->mtime_ns / NS_PER_S};
     *fd = ica_temporary_file_open(&folder);
     if (*fd < 0) {
         return ica_error_prefix(err, ica_error_set_errno(err, errno), "%.300s: ", folder);
     }
-    ica_buffer_init(&content, SIZE_MAX);
     enum ica_status status = upload->blobs->ops->read(upload->blobs, sha256, &content, err);
     status = status ? status : ica_file_write_all(*fd, content.data, content.size, err);
     (void)futimens(*fd, (struct timespec[]){date, date});

@@ -410,8 +410,7 @@ enum ica_status ica_program_probe_blobs(const char *place, struct ica_error *err
         status = markers->ops->put(markers, text, strlen(text), sha256, err);
     }
     if (!status) {
-        struct ica_buffer content;
-        ica_buffer_init(&content, sizeof text);
+        struct ica_buffer content = {.max_bytes = sizeof text};
         status = markers->ops->read(markers, sha256, &content, err);
         ica_buffer_clear(&content);
         enum ica_status removal =

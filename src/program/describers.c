@@ -116,8 +116,7 @@ enum ica_status ica_program_open_describers(struct program *program,
 static enum ica_status read_phrases(const char *path, struct ica_phrases *phrases,
                                     struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_PHRASE_FILE);
+    struct ica_buffer text = {.max_bytes = MAX_PHRASE_FILE};
     enum ica_status status = ica_text_file_read(path, &text, err);
     if (!status) {
         char none[] = "";

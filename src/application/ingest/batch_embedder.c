@@ -27,8 +27,7 @@ bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_fold
     if (file->is_ignored) {
         return true;
     }
-    struct ica_buffer head;
-    ica_buffer_init(&head, ICA_CODEC_SNIFF_BYTES);
+    struct ica_buffer head = {.max_bytes = ICA_CODEC_SNIFF_BYTES};
     bool is_read = !file->named && !file->failure &&
                    !ica_image_folder_read(folder, file->path, ICA_CODEC_SNIFF_BYTES, &head, NULL);
     const uint8_t *bytes = (const uint8_t *)ica_buffer_text(&head);

@@ -73,8 +73,7 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
     if (!ica_monitor_step(reader->monitor, ICA_STAGE_CLUSTERING, index, categories->n)) {
         return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
-    struct ica_buffer prompt;
-    ica_buffer_init(&prompt, ICA_MAX_TOKEN_TEXT);
+    struct ica_buffer prompt = {.max_bytes = ICA_MAX_TOKEN_TEXT};
     enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of ", err)
                                        : ica_error_nomem(err, "the categories");
     if (!status) {
@@ -184,8 +183,7 @@ static enum ica_status read_names(const struct reader *reader, struct ica_catego
                                   struct ica_error *err)
 {
     const char *list = reader->options->into;
-    struct ica_buffer lines;
-    ica_buffer_init(&lines, 2 * (size_t)ICA_MAX_OPTION_LIST);
+    struct ica_buffer lines = {.max_bytes = 2 * (size_t)ICA_MAX_OPTION_LIST};
     enum ica_status status = strchr(list, '\n') ? ica_buffer_append_text(&lines, list, err)
                                                 : ica_class_list_read(list, &lines, err);
     list = ica_buffer_text(&lines);

@@ -47,8 +47,7 @@ static void make_one(void *context, size_t i)
     const struct ica_decode_request request = {.crop = all->engine->embedder->model.crop,
                                                .thumbnail_side = batch->side};
     struct ica_decoded decoded = {0};
-    struct ica_buffer jpeg;
-    ica_buffer_init(&jpeg, SIZE_MAX);
+    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
     batch->has_failed[i] =
         ica_run_file_decode(all->engine, all->files, image->source, request, &decoded, NULL) ||
         encode(batch, &decoded.thumbnail, &jpeg);

@@ -45,9 +45,9 @@ static bool is_read_as_before(const char *format)
 static bool decode(const struct ica_index_update *update, const char *path, size_t max_bytes,
                    bool header_only, struct ica_decoded *out)
 {
-    struct ica_buffer content;
     ica_decoded_clear(out);
-    ica_buffer_init(&content, max_bytes ? max_bytes : update->folder->max_file_bytes);
+    struct ica_buffer content = {.max_bytes =
+                                     max_bytes ? max_bytes : update->folder->max_file_bytes};
     bool ok = ica_image_folder_read(update->folder, path, max_bytes, &content, NULL) == ICA_OK;
     if (ok) {
         const struct ica_decode_request request = {

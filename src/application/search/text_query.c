@@ -147,8 +147,7 @@ static enum ica_status append_wanted(const struct ica_text_query *query, struct 
 static enum ica_status translate(const struct builder *builder, struct ica_error *err)
 {
     struct ica_text_query *query = builder->query;
-    struct ica_buffer english;
-    ica_buffer_init(&english, 2 * ICA_MAX_TOKEN_TEXT);
+    struct ica_buffer english = {.max_bytes = 2 * ICA_MAX_TOKEN_TEXT};
     enum ica_status status =
         needs_translation(query)
             ? ica_query_write_english(&query->scoring->parsed, builder->vocabulary, &english, err)

@@ -378,12 +378,11 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
                                  const struct ica_snapshot *snapshot,
                                  struct ica_grouping_import *import, struct ica_error *err)
 {
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = MAX_LIST_BYTES};
     struct listing listing = {.import = import};
     struct ica_error warning = {0};
     const struct ica_list_reading reading = {
         command->settings->path_column, command->settings->label_column, visit, &listing, &warning};
-    ica_buffer_init(&text, MAX_LIST_BYTES);
     enum ica_status status = image_names_init(&listing.names, snapshot, false, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->group_list->read(&text, &reading, err);

@@ -324,8 +324,7 @@ enum ica_status ica_collections_add_verb(struct ica_collection_command *command,
                                          struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
-    struct ica_buffer options;
-    ica_buffer_init(&options, ICA_MAX_GROUPING_SETTINGS);
+    struct ica_buffer options = {.max_bytes = ICA_MAX_GROUPING_SETTINGS};
     struct ica_collection_client *client = command->tools.client;
     char *found = realpath(command->arguments[0], NULL);
     const char *name = *settings->name ? settings->name
@@ -387,8 +386,7 @@ static enum ica_status inherit(const char *old, const struct ica_grouping_option
 enum ica_status ica_collections_regroup_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
-    struct ica_buffer options;
-    ica_buffer_init(&options, ICA_MAX_GROUPING_SETTINGS);
+    struct ica_buffer options = {.max_bytes = ICA_MAX_GROUPING_SETTINGS};
     const struct ica_snapshot *snapshot = command->snapshot;
     const char *name = *command->settings->name ? command->settings->name : NULL;
     int64_t grouping =

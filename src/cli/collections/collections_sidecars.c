@@ -143,8 +143,7 @@ static enum ica_status sources_read_photo(const struct ica_collection_command *c
                                           const struct ica_collection_image *image,
                                           struct sources *sources, struct ica_error *err)
 {
-    struct ica_buffer photo;
-    ica_buffer_init(&photo, (size_t)command->settings->max_file_size_bytes);
+    struct ica_buffer photo = {.max_bytes = (size_t)command->settings->max_file_size_bytes};
     ica_buffer_init(&sources->iptc, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
         *collection->folder
@@ -272,8 +271,7 @@ static enum ica_status compose(const struct exporter *exporter,
     const struct ica_buffer *same = &sources->sidecars[naming];
     const struct ica_buffer *other = &sources->sidecars[ICA_N_SIDECAR_NAMINGS - 1 - naming];
     const struct ica_buffer *base = same->size ? same : other;
-    struct ica_buffer earlier;
-    ica_buffer_init(&earlier, ICA_MAX_SIDECAR_BYTES);
+    struct ica_buffer earlier = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
     const struct corrections corrections = corrections_of(exporter, image);
     enum ica_status status =
         base->size || corrections.has_undone ? ICA_ENOTFOUND : ica_file_read(target, &earlier, err);
@@ -320,8 +318,7 @@ static enum ica_status write_sidecar(struct exporter *exporter,
                                      struct sources *sources, enum ica_sidecar_naming naming,
                                      const char *target, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, 2 * ICA_MAX_SIDECAR_BYTES);
+    struct ica_buffer text = {.max_bytes = 2 * ICA_MAX_SIDECAR_BYTES};
     enum ica_status status =
         sources_read_photo(exporter->command, &exporter->snapshot->collection, image, sources, err);
     status = status ? status : compose(exporter, image, group, sources, naming, target, &text, err);
@@ -409,8 +406,7 @@ static enum ica_status load_people(struct exporter *exporter, struct ica_error *
                                           err);
     }
     char path[128];
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_SIDECAR_BYTES);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
     (void)snprintf(path, sizeof path, "/v1/collections/%s/people", id);
     json_t *answer = command->tools.fetch(command->program, path, &text, NULL)
                          ? NULL

@@ -62,10 +62,9 @@ static enum ica_status save(const struct gallery *self, const char *name,
 static enum ica_status save_clip(struct gallery *self, const struct ica_collection_image *video,
                                  struct ica_shown_photo *photo, struct ica_error *err)
 {
-    struct ica_buffer clip;
+    struct ica_buffer clip = {.max_bytes = ICA_MAX_CLIP_BYTES};
     struct ica_error failure = {0};
     enum ica_status status = ICA_OK;
-    ica_buffer_init(&clip, ICA_MAX_CLIP_BYTES);
     if (!ica_collection_video_clip(self->command->tools.collections, self->collection, video, &clip,
                                    &failure)) {
         (void)snprintf(photo->clip, sizeof photo->clip, "media/%04zu.mp4", self->n_photos);
@@ -160,8 +159,7 @@ static enum ica_status write_page(struct gallery *self, const char *title, struc
     const struct ica_photo_page photos = {title, self->outline.result.language, self->photos,
                                           self->n_photos};
     const char *name = is_folder(self->command->settings->gallery) ? "index.html" : "";
-    struct ica_buffer page;
-    ica_buffer_init(&page, SIZE_MAX);
+    struct ica_buffer page = {.max_bytes = SIZE_MAX};
     enum ica_status status =
         ica_report_find(self->command->reports, "html")->write_photos(&photos, &page, err);
     status = status ? status : save(self, name, &page, err);

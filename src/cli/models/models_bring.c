@@ -25,12 +25,11 @@ static void tell(const char *end, const char *format, ...) __attribute__((format
 static void tell(const char *end, const char *format, ...)
 {
     char said[MAX_SAID];
-    struct ica_buffer clean;
     va_list args;
     va_start(args, format);
     (void)vsnprintf(said, sizeof said, format, args);
     va_end(args);
-    ica_buffer_init(&clean, sizeof said * 3);
+    struct ica_buffer clean = {.max_bytes = sizeof said * 3};
     if (ica_console_append(&clean, said, SIZE_MAX, NULL) == ICA_OK) {
         (void)fprintf(stderr, "%s%s", ica_buffer_text(&clean), end);
     }

@@ -81,8 +81,7 @@ static enum ica_status make_query(struct job *job, struct ica_error *err)
         const struct ica_text_search search = text_search_of(job);
         return ica_text_search_check(&search, &job->found.text, err);
     }
-    struct ica_buffer content;
-    ica_buffer_init(&content, (size_t)job->settings->max_file_size_bytes);
+    struct ica_buffer content = {.max_bytes = (size_t)job->settings->max_file_size_bytes};
     enum ica_status status = ica_file_read(image, &content, err);
     status = status ? ica_error_prefix(err, status, "--image %.200s: ", image)
                     : ica_search_query_image(&job->query, &job->engine, image, &content, err);

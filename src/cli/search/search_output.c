@@ -222,8 +222,7 @@ static enum ica_status write_gallery(const struct ica_search_output *output,
         return ICA_OK;
     }
     const char *path = output->settings->gallery;
-    struct ica_buffer page;
-    ica_buffer_init(&page, MAX_REPORT_BYTES);
+    struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = output->gallery->write(answer, &page, err);
     if (!status) {
         status = ica_file_replace(path, page.data, page.size, err);

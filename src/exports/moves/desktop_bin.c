@@ -42,8 +42,7 @@ enum ica_status ica_desktop_bin_prepare(struct ica_desktop_bin *bin,
     if (localtime_r(&now, &local)) {
         (void)strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S", &local);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_RECORD_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_RECORD_BYTES};
     enum ica_status status = ica_buffer_append_text(&text, "[Trash Info]\nPath=", err);
     status = status ? status : ica_percent_encode(&text, collection->folder, true, err);
     status =

@@ -95,8 +95,7 @@ static enum ica_status append_moves(struct ica_buffer *out, const struct ica_mov
 enum ica_status ica_move_journal_add(struct ica_move_journal *journal,
                                      const struct ica_move moves[], size_t n, struct ica_error *err)
 {
-    struct ica_buffer lines;
-    ica_buffer_init(&lines, MAX_BYTES);
+    struct ica_buffer lines = {.max_bytes = MAX_BYTES};
     enum ica_status status = append_moves(&lines, moves, n, err);
     if (!status) {
         status = ica_file_write_all(journal->fd, lines.data, lines.size, err);
@@ -115,8 +114,7 @@ enum ica_status ica_move_journal_replace(const char *folder, const struct ica_mo
     if (!path) {
         return ica_error_nomem(err, "a path");
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_BYTES};
     enum ica_status status = ica_buffer_append_text(&text, HEADER, err);
     status = status ? status : append_moves(&text, moves, n, err);
     if (!status && n > 0) {

@@ -48,9 +48,8 @@ static enum MHD_Result reply_as(struct ica_http_request *request, int format,
                                     json_pack("{s:o}", "images", ica_json_samples(dataset, query)));
     }
     struct ica_error error = {0};
-    struct ica_buffer body;
+    struct ica_buffer body = {.max_bytes = MAX_REPLY_BYTES};
     enum ica_status status;
-    ica_buffer_init(&body, MAX_REPLY_BYTES);
     if (format == CSV) {
         json_t *rows = ica_json_samples(dataset, query);
         status = rows ? ica_listing_append_csv(&body, rows, ICA_DATASET_COLUMNS, &error)

@@ -232,8 +232,7 @@ enum MHD_Result ica_http_suggestions_reply(struct ica_http_request *request)
     struct ica_error error = {0};
     struct ica_number_list members = {0};
     struct ica_description description = {0};
-    struct ica_buffer name;
-    ica_buffer_init(&name, SIZE_MAX);
+    struct ica_buffer name = {.max_bytes = SIZE_MAX};
     enum ica_status status =
         id < 0 ? ICA_OK : ica_lookup_members(queries, grouping.id, id, SIZE_MAX, &members, &error);
     status = status ? status : queries->ops->groups(queries, &query, copy_name, &name, &error);

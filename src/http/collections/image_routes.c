@@ -345,7 +345,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
                                                   .max = ICA_MAX_THUMBNAIL_SIDE};
     uint64_t side = ICA_PREVIEW_SIDE;
     struct image_file file;
-    struct ica_buffer jpeg;
+    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
     struct ica_error error = {0};
     struct ica_collection_queries *queries =
         ica_http_parameter_read(request, &size_option, &side)
@@ -354,7 +354,6 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     if (!queries) {
         return ica_http_reply_problem(request);
     }
-    ica_buffer_init(&jpeg, SIZE_MAX);
     enum ica_status status = queries->ops->preview(queries, file.image.number, &jpeg, &error);
     ica_collection_queries_close(queries);
     /* If the file is out of reach, the stored preview stands in under its own ETag. */
@@ -366,8 +365,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
             return ica_http_reply_unchanged(request);
         }
         struct ica_error ignored = {0};
-        struct ica_buffer larger;
-        ica_buffer_init(&larger, SIZE_MAX);
+        struct ica_buffer larger = {.max_bytes = SIZE_MAX};
         if (!ica_preview_render(file.gate.collections, &file.collection, of, (uint32_t)side,
                                 &larger, &ignored)) {
             ica_buffer_clear(&jpeg);
@@ -436,13 +434,12 @@ enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request)
 {
     struct ica_blob_store *blobs = ica_http_stores(request)->blobs;
     struct image_file file;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
     struct ica_error error = {0};
     if (!find_path_file(request, &file)) {
         return ica_http_reply_problem(request);
     }
     const char *sha256 = file.image.sidecar.sha256;
-    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status =
         *sha256 ? blobs->ops->read(blobs, sha256, &content, &error)
                 : ica_error_set(&error, ICA_ENOTFOUND, "No XMP file was sent with this image.");
@@ -476,7 +473,7 @@ static enum MHD_Result reply_converted(struct ica_http_request *request, convert
                                        const char *type)
 {
     struct image_file file;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = ICA_MAX_CLIP_BYTES};
     struct ica_error error = {0};
     if (!find_video(request, &file)) {
         return ica_http_reply_problem(request);
@@ -484,7 +481,6 @@ static enum MHD_Result reply_converted(struct ica_http_request *request, convert
     if (is_not_modified(request, &file.image)) {
         return ica_http_reply_unchanged(request);
     }
-    ica_buffer_init(&content, ICA_MAX_CLIP_BYTES);
     if (convert(file.gate.collections, &file.collection, &file.image, &content, &error)) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);
@@ -558,8 +554,7 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
     if (!status && is_not_modified(request, &file.image)) {
         return ica_http_reply_unchanged(request);
     }
-    struct ica_buffer jpeg;
-    ica_buffer_init(&jpeg, SIZE_MAX);
+    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
     if (status || ica_collection_face_portrait(file.gate.collections, &file.collection, &file.image,
                                                &face.annotation, &jpeg, &error)) {
         ica_buffer_clear(&jpeg);

@@ -75,8 +75,7 @@ enum MHD_Result ica_http_image_text_reply(struct ica_http_request *request)
     struct admission admission = {
         .gate = {request->service->config.collections, &queries->reader.collection, with_hidden}};
     struct ica_error error = {0};
-    struct ica_buffer text;
-    ica_buffer_init(&text, SIZE_MAX);
+    struct ica_buffer text = {.max_bytes = SIZE_MAX};
     enum ica_status status = queries->ops->images(queries, &query, admit, &admission, &error);
     if (!status && !admission.is_admitted) {
         status = ica_error_set(&error, ICA_ENOTFOUND, "The collection has no such image.");

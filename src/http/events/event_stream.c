@@ -76,8 +76,7 @@ static enum ica_status write_preview(void *context, const struct ica_buffer *jso
                                      struct ica_error *err)
 {
     struct ica_http_stream *stream = context;
-    struct ica_buffer event;
-    ica_buffer_init(&event, ICA_MAX_HTTP_ANSWER_BYTES);
+    struct ica_buffer event = {.max_bytes = ICA_MAX_HTTP_ANSWER_BYTES};
     enum ica_status status =
         ica_buffer_printf(&event, err, "event: preview\ndata: %s\n", ica_buffer_text(json));
     if (status) {

@@ -181,8 +181,7 @@ static bool parse(struct ica_http_request *request, const struct ica_buffer *tex
 
 bool ica_http_json_read(struct ica_http_request *request)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, max_bytes(request));
+    struct ica_buffer text = {.max_bytes = max_bytes(request)};
     const uint8_t *bytes;
     size_t size;
     enum ica_status status = ICA_OK;

@@ -143,8 +143,7 @@ static enum MHD_Result reply_events(struct ica_http_request *request)
 
 static enum MHD_Result reply_document(struct ica_http_request *request)
 {
-    struct ica_buffer answer;
-    ica_buffer_init(&answer, ICA_MAX_HTTP_ANSWER_BYTES);
+    struct ica_buffer answer = {.max_bytes = ICA_MAX_HTTP_ANSWER_BYTES};
     struct ica_error error = {0};
     enum ica_status status = ica_http_upload_finish(request->upload, NULL, &answer, &error);
     if (status) {

@@ -140,8 +140,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
     struct ica_error error = {0};
     char **ids = ica_array_new(hits->n_items, sizeof *ids);
     struct ica_search_result *results = ica_array_new(hits->n_items, sizeof *results);
-    struct ica_buffer body;
-    ica_buffer_init(&body, MAX_ANSWER_BYTES);
+    struct ica_buffer body = {.max_bytes = MAX_ANSWER_BYTES};
     char **bytes = ica_array_new(hits->n_items, sizeof *bytes);
     char *like = query->like ? ica_text_copy_exact(query->like, strlen(query->like)) : NULL;
     enum ica_status status = ids && bytes && results && (like || !query->like)

@@ -25,8 +25,7 @@ enum ica_status ica_multipart_init(struct ica_multipart *parser, struct ica_slic
                                    struct ica_error *err)
 {
     *parser = (struct ica_multipart){.events = events, .context = context};
-    struct ica_buffer boundary;
-    ica_buffer_init(&boundary, ICA_MAX_MULTIPART_HEADER_BYTES);
+    struct ica_buffer boundary = {.max_bytes = ICA_MAX_MULTIPART_HEADER_BYTES};
     bool found;
     enum ica_status status = ica_header_param(content_type, "boundary", &boundary, &found, err);
     if (!status && (!found || boundary.size == 0)) {
@@ -137,10 +136,8 @@ static struct ica_slice find_header(struct ica_slice headers, const char *name)
 static enum ica_status begin_part(struct ica_multipart *parser, struct ica_error *err)
 {
     struct ica_slice disposition = find_header(buffer_slice(&parser->line), "content-disposition");
-    struct ica_buffer field;
-    struct ica_buffer file_name;
-    ica_buffer_init(&field, ICA_MAX_MULTIPART_HEADER_BYTES);
-    ica_buffer_init(&file_name, ICA_MAX_MULTIPART_HEADER_BYTES);
+    struct ica_buffer field = {.max_bytes = ICA_MAX_MULTIPART_HEADER_BYTES};
+    struct ica_buffer file_name = {.max_bytes = ICA_MAX_MULTIPART_HEADER_BYTES};
     bool found;
     enum ica_status status = ica_header_param(disposition, "name", &field, &found, err);
     if (!status) {

@@ -207,8 +207,7 @@ static enum ica_status show_preview(void *context, const struct ica_result *resu
                                     struct ica_error *err)
 {
     struct ica_http_upload *upload = context;
-    struct ica_buffer json;
-    ica_buffer_init(&json, ICA_MAX_HTTP_ANSWER_BYTES);
+    struct ica_buffer json = {.max_bytes = ICA_MAX_HTTP_ANSWER_BYTES};
     enum ica_status status = write_answer(upload, result, &json, err);
     status = status ? status : upload->preview.take(upload->preview.context, &json, err);
     ica_buffer_clear(&json);

@@ -66,8 +66,7 @@ static enum ica_status check_references(const struct ica_database *database,
 {
     const struct ica_sql sql = {
         .text = ica_database_choose(database, ALL_HASHES(SQLITE), ALL_HASHES(POSTGRES))};
-    struct ica_buffer buffer;
-    ica_buffer_init(&buffer, SIZE_MAX);
+    struct ica_buffer buffer = {.max_bytes = SIZE_MAX};
     enum ica_status status = ica_sql_stream(database, &sql, add_reference, &buffer, err);
     const struct reference *references = (const struct reference *)buffer.data;
     const size_t n = buffer.size / sizeof *references;

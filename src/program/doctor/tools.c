@@ -32,8 +32,7 @@ static enum ica_status decode_clip(const char *path, struct ica_error *err)
 /* A PGM file ends with its grey pixels. */
 static enum ica_status load_word(const char *path, struct ica_pixels *out, struct ica_error *err)
 {
-    struct ica_buffer file;
-    ica_buffer_init(&file, 2 * WORD_PIXELS);
+    struct ica_buffer file = {.max_bytes = 2 * WORD_PIXELS};
     bool is_read = !ica_file_read(path, &file, NULL) && file.size >= WORD_PIXELS;
     enum ica_status status =
         is_read ? ica_pixels_init(out, WORD_WIDTH, WORD_HEIGHT, ICA_PIXELS_RGB, err)

@@ -50,8 +50,7 @@ bool ica_video_has_content(int fd)
 static enum ica_pairing pair_with_head(const struct ica_mp4_facts *video, const char *photo,
                                        size_t size)
 {
-    struct ica_buffer head;
-    ica_buffer_init(&head, size);
+    struct ica_buffer head = {.max_bytes = size};
     enum ica_pairing pairing = ica_file_read_head(photo, size, &head, NULL) || head.size == 0
                                    ? ICA_PAIRING_UNKNOWN
                                    : ica_live_photo_pairing(video, head.data, head.size);

@@ -291,9 +291,9 @@ bool ica_json_settings_text(const json_t *object, struct ica_buffer *settings)
     ica_buffer_init(settings, ICA_MAX_GROUPING_SETTINGS);
     json_object_foreach((json_t *)(uintptr_t)object, name, value)
     {
-        struct ica_buffer text;
         bool is_short = json_is_array(value) && strcmp(name, "into") == 0;
-        ica_buffer_init(&text, is_short ? ICA_MAX_OPTION_LIST - 1 : ICA_MAX_VOCABULARY_BYTES);
+        struct ica_buffer text = {.max_bytes = is_short ? ICA_MAX_OPTION_LIST - 1
+                                                        : ICA_MAX_VOCABULARY_BYTES};
         is_valid = is_valid && write_value(name, value, &text) &&
                    !ica_settings_text_add(settings, name, ica_buffer_text(&text), NULL);
         ica_buffer_clear(&text);

@@ -19,8 +19,7 @@
 static enum ica_status append_words(struct ica_buffer *out, const json_t *words,
                                     struct ica_error *err)
 {
-    struct ica_buffer joined;
-    ica_buffer_init(&joined, MAX_TEXT_BYTES);
+    struct ica_buffer joined = {.max_bytes = MAX_TEXT_BYTES};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < json_array_size(words) && !status; i++) {
         const json_t *word = json_array_get(words, i);

@@ -38,8 +38,7 @@ enum ica_status ica_lookup_prepare(const struct ica_database *database, const st
     if (ica_database_dialect(database) == ICA_SQL_SQLITE) {
         return ica_sql_prepare(database, sql, &out->statement, err);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_TEXT_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_TEXT_BYTES};
     enum ica_status status = append_for_each(&text, sql->text, parameter, err);
     if (!status) {
         struct ica_sql batched = *sql;
@@ -54,8 +53,7 @@ static enum ica_status visit_batch(const struct ica_lookup *lookup, const int64_
                                    size_t n, ica_visit_row *visit, void *context,
                                    struct ica_error *err)
 {
-    struct ica_buffer array;
-    ica_buffer_init(&array, MAX_TEXT_BYTES);
+    struct ica_buffer array = {.max_bytes = MAX_TEXT_BYTES};
     enum ica_status status = ica_buffer_append_text(&array, "{", err);
     for (size_t i = 0; i < n && !status; i++) {
         status = ica_buffer_printf(&array, err, "%" PRId64 "%c", numbers[i], i + 1 < n ? ',' : '}');

@@ -204,11 +204,10 @@ enum ica_status ica_iptc_to_xmp(const uint8_t *bytes, size_t size, struct ica_bu
 {
     static const char png_profile[] = "Raw profile type iptc";
     const struct span file = {bytes, size};
-    struct ica_buffer resources;
     if (begins_with(file, "\x89PNG", 4) && memmem(bytes, size, png_profile, sizeof png_profile)) {
         return ica_error_set(err, ICA_EUNAVAILABLE, "IPTC data in PNG files is not supported.");
     }
-    ica_buffer_init(&resources, size);
+    struct ica_buffer resources = {.max_bytes = size};
     enum ica_status status =
         begins_with(file, "\xff\xd8", 2) ? join_jpeg_resources(file, &resources, err) : ICA_OK;
     struct span datasets = resources.size

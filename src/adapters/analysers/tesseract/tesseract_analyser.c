@@ -95,10 +95,9 @@ static enum ica_status prepare(struct ica_analyser *base, bool downloads,
 {
     struct tesseract *self = (struct tesseract *)base;
     char path[PATH_MAX];
-    struct ica_buffer list;
+    struct ica_buffer list = {.max_bytes = MAX_TEXT_BYTES};
     (void)downloads;
     (void)monitor;
-    ica_buffer_init(&list, MAX_TEXT_BYTES);
     enum ica_status status = ICA_OK;
     (void)pthread_mutex_lock(&self->mutex);
     if (!*self->languages && ica_tool_find("tesseract", path)) {
@@ -208,10 +207,8 @@ static enum ica_status read_turn(const struct tesseract *self, const struct ica_
                                      NULL};
     struct ica_pixels turned = {0};
     const struct ica_pixels *pixels = n_turns ? &turned : given;
-    struct ica_buffer picture;
-    struct ica_buffer output;
-    ica_buffer_init(&picture, SIZE_MAX);
-    ica_buffer_init(&output, MAX_TABLE_BYTES);
+    struct ica_buffer picture = {.max_bytes = SIZE_MAX};
+    struct ica_buffer output = {.max_bytes = MAX_TABLE_BYTES};
     enum ica_status status = n_turns ? ica_pixels_turn(given, n_turns, &turned, err) : ICA_OK;
     status =
         status ? status

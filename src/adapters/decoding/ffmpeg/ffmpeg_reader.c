@@ -154,8 +154,7 @@ static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_e
     static const char *const arguments[] = {"ffprobe",      "-of",           "json",
                                             "-show_format", "-show_streams", "-select_streams",
                                             "V:0",          INPUT,           NULL};
-    struct ica_buffer output;
-    ica_buffer_init(&output, MAX_PROBE_BYTES);
+    struct ica_buffer output = {.max_bytes = MAX_PROBE_BYTES};
     enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
     json_t *json = status ? NULL : json_loadb(ica_buffer_text(&output), output.size, 0, NULL);
     ica_video_read_date(file, &out->info);

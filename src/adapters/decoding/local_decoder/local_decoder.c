@@ -251,8 +251,7 @@ static bool has_samsung_video(const uint8_t *bytes, size_t size)
 static void read_metadata(const struct ica_codec *codec, const uint8_t *bytes, size_t size,
                           struct ica_decoded *out)
 {
-    struct ica_buffer packet;
-    ica_buffer_init(&packet, ICA_MAX_XMP_BYTES);
+    struct ica_buffer packet = {.max_bytes = ICA_MAX_XMP_BYTES};
     if (codec->find_xmp) {
         codec->find_xmp(bytes, size, &packet);
     }

@@ -157,10 +157,9 @@ static bool run_helper(const struct ica_decode_worker *worker,
                        const struct ica_sandbox_config *config,
                        const struct ica_decode_request *request, const char *name)
 {
-    struct ica_buffer made;
     struct ica_error err = {0};
     struct ica_helper_result result = {0};
-    ica_buffer_init(&made, (size_t)config->limits.max_decode_bytes);
+    struct ica_buffer made = {.max_bytes = (size_t)config->limits.max_decode_bytes};
     result.status = ica_helper_run(name, request->bytes, request->size_bytes, &made, &err);
     result.size = result.status ? 0 : made.size;
     memcpy(result.text, err.text, sizeof result.text);

@@ -26,12 +26,11 @@ static enum ica_status read_vocabulary(struct blip_model *model, struct ica_erro
 {
     const struct ica_captioner_config *config = model->config;
     const struct ica_caption_decoder *shape = &config->model->caption;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = MAX_VOCABULARY_FILE};
     char *path = ica_file_path(config->folder, config->package->tokenizer);
     if (!path) {
         return ica_error_nomem(err, "the vocabulary");
     }
-    ica_buffer_init(&content, MAX_VOCABULARY_FILE);
     enum ica_status status = ica_file_read(path, &content, err);
     if (!status) {
         status = ica_token_list_init(&model->vocabulary, ica_buffer_text(&content), content.size,

@@ -86,7 +86,6 @@ static enum ica_status unpack(struct ica_weight_rows *rows, size_t i, const stru
 static enum ica_status unpack_all(struct ica_weight_rows *rows, const struct weight_row *packed,
                                   size_t n, struct ica_error *err)
 {
-    struct ica_buffer bytes;
     if (n == 0 || n > ICA_MAX_WEIGHT_ROWS) {
         return ica_error_set(err, ICA_EMODEL, "The table has %zu rows; expected 1 to %d.", n,
                              ICA_MAX_WEIGHT_ROWS);
@@ -98,7 +97,7 @@ static enum ica_status unpack_all(struct ica_weight_rows *rows, const struct wei
         return ica_error_nomem(err, "the weights");
     }
     rows->n = n;
-    ica_buffer_init(&bytes, rows->dim + 2);
+    struct ica_buffer bytes = {.max_bytes = rows->dim + 2};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
         status = unpack(rows, i, &packed[i], &bytes, err);

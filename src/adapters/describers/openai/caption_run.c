@@ -212,8 +212,7 @@ static enum ica_status get_pictures(struct run *run, const struct ica_cluster *c
 static enum ica_status write_body(const struct run *run, const struct pictures *pictures,
                                   struct slot *slot, struct ica_error *err)
 {
-    struct ica_buffer question;
-    ica_buffer_init(&question, MAX_QUESTION_BYTES);
+    struct ica_buffer question = {.max_bytes = MAX_QUESTION_BYTES};
     slot->dialect = run->dialect;
     ica_buffer_clear(&slot->call.body);
     enum ica_status status = ica_chat_prompt(run->settings->config.prompt, run->request->language,

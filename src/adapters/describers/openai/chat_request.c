@@ -67,8 +67,7 @@ enum ica_status ica_chat_prompt(const char *template, enum ica_language language
 /* NULL when memory is short or the picture is far too large. */
 static json_t *picture_part(const struct ica_buffer *jpeg)
 {
-    struct ica_buffer url;
-    ica_buffer_init(&url, MAX_URL_BYTES);
+    struct ica_buffer url = {.max_bytes = MAX_URL_BYTES};
     json_t *part = NULL;
     if (!ica_base64_append_url(&url, "image/jpeg", jpeg->data, jpeg->size, NULL)) {
         part = json_pack("{s:s, s:{s:s}}", "type", "image_url", "image_url", "url",
@@ -138,8 +137,7 @@ static void clean(const json_t *string, char out[ICA_MAX_DESCRIPTION])
 /* The texts of all parts, one after another. */
 static void clean_parts(const json_t *parts, char out[ICA_MAX_DESCRIPTION])
 {
-    struct ica_buffer said;
-    ica_buffer_init(&said, MAX_SAID_BYTES);
+    struct ica_buffer said = {.max_bytes = MAX_SAID_BYTES};
     bool fits = true;
     for (size_t i = 0; i < json_array_size(parts) && fits; i++) {
         const json_t *part = json_array_get(parts, i);

@@ -57,11 +57,9 @@ static struct ica_network *load(const struct ica_network_config *config)
         !find_constants(config->int8_graph_path, constants_path)) {
         return NULL;
     }
-    struct ica_buffer xml;
-    struct ica_buffer constants;
+    struct ica_buffer xml = {.max_bytes = MAX_XML_BYTES};
+    struct ica_buffer constants = {.max_bytes = MAX_CONSTANT_BYTES};
     struct ica_ir_graph graph = {0};
-    ica_buffer_init(&xml, MAX_XML_BYTES);
-    ica_buffer_init(&constants, MAX_CONSTANT_BYTES);
     bool is_read = read_file(config, config->int8_graph_path, &xml) &&
                    read_file(config, constants_path, &constants) &&
                    ica_ir_graph_read(&graph, &xml, &constants);

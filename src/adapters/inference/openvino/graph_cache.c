@@ -80,8 +80,7 @@ enum ica_status ica_graph_files_check(const struct ica_network_config *config,
     if (!package) {
         return ICA_OK;
     }
-    struct ica_buffer content;
-    ica_buffer_init(&content, SMALL_FILE_BYTES);
+    struct ica_buffer content = {.max_bytes = SMALL_FILE_BYTES};
     bool is_read = ica_file_read(config->graph_path, &content, NULL) == ICA_OK;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < package->n_files && !status; i++) {
@@ -160,8 +159,7 @@ static bool hash_graph(const struct ica_graph_cache *cache, char text[ICA_SHA256
 static bool is_sealed(const struct ica_graph_cache *cache)
 {
     char found[ICA_SHA256_TEXT_SIZE];
-    struct ica_buffer seal;
-    ica_buffer_init(&seal, ICA_SHA256_TEXT_SIZE);
+    struct ica_buffer seal = {.max_bytes = ICA_SHA256_TEXT_SIZE};
     char *path = ica_file_path(cache->folder, SEAL);
     bool is_whole = path && !ica_file_read(path, &seal, NULL) && hash_graph(cache, found) &&
                     strcmp(ica_buffer_text(&seal), found) == 0;

@@ -219,8 +219,7 @@ static enum ica_status extend_list(struct ica_buffer *packet,
                    : ica_error_set(err, ICA_EUNAVAILABLE, "The XMP property %s is not a list.",
                                    elements[list].name);
     }
-    struct ica_buffer description;
-    ica_buffer_init(&description, ICA_MAX_XMP_BYTES);
+    struct ica_buffer description = {.max_bytes = ICA_MAX_XMP_BYTES};
     status = append_description(&description, properties, info, list, items, err);
     status = status ? status : insert(packet, people.packet.insert_at, &description, err);
     if (!status && old.range.end) { /* an empty list */

@@ -433,8 +433,7 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
                              const struct ica_keyword_change *change, struct ica_buffer *out,
                              struct ica_error *err)
 {
-    struct ica_buffer made;
-    ica_buffer_init(&made, ICA_MAX_XMP_BYTES);
+    struct ica_buffer made = {.max_bytes = ICA_MAX_XMP_BYTES};
     enum ica_status status = size ? ICA_OK : make_blank(image, &made, err);
     if (size && change->faces) { /* earlier faces of ours would keep a source's from being copied */
         status = ica_buffer_append(&made, bytes, size, err);
@@ -443,8 +442,7 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
     struct sidecar sidecar =
         made.size ? new_sidecar(made.data, made.size) : new_sidecar(bytes, size);
     status = status ? status : open_sidecar(&sidecar, change->top, err);
-    struct ica_buffer erased;
-    ica_buffer_init(&erased, ICA_MAX_XMP_BYTES);
+    struct ica_buffer erased = {.max_bytes = ICA_MAX_XMP_BYTES};
     if (!status && change->corrected) {
         status = write_corrections(&sidecar.properties,
                                    (struct ica_xmp_bytes){sidecar.bytes, sidecar.size},

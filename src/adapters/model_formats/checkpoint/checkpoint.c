@@ -21,9 +21,8 @@
 enum ica_status ica_checkpoint_read_json(const char *folder, const char *name, json_t **out,
                                          struct ica_error *err)
 {
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = MAX_CONFIG_BYTES};
     json_error_t syntax;
-    ica_buffer_init(&text, MAX_CONFIG_BYTES);
     char *path = ica_file_path(folder, name);
     enum ica_status status =
         path ? ica_text_file_read(path, &text, err) : ica_error_nomem(err, "a path");

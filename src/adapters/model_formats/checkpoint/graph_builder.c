@@ -32,8 +32,7 @@ enum { SHAPE_DIM = 1, DIM_VALUE = 1 };
 
 static struct ica_buffer new_message(void)
 {
-    struct ica_buffer message;
-    ica_buffer_init(&message, MAX_GRAPH_BYTES);
+    struct ica_buffer message = {.max_bytes = MAX_GRAPH_BYTES};
     return message;
 }
 

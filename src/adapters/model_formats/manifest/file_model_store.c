@@ -265,8 +265,7 @@ static enum ica_status commit(struct ica_model_store *self, struct ica_staging *
                               const struct ica_model_package *package, struct ica_error *err)
 {
     struct file_store *store = (struct file_store *)self;
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MANIFEST_BYTES);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_MANIFEST_BYTES};
     char *path = ica_file_path(staging->folder, ICA_STORE_MANIFEST);
     enum ica_status status =
         path ? ica_manifest_write(model, package, &text, err) : ica_error_nomem(err, "a path");
@@ -368,13 +367,12 @@ static enum ica_status load_default(struct ica_model_store *self, char name[ICA_
                                     struct ica_error *err)
 {
     struct file_store *store = (struct file_store *)self;
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = ICA_MAX_MODEL_NAME + 1};
     char *path = store_path(store, "", DEFAULT_FILE);
     name[0] = 0;
     if (!path) {
         return ica_error_nomem(err, "a path");
     }
-    ica_buffer_init(&text, ICA_MAX_MODEL_NAME + 1);
     enum ica_status status = exists(path) ? ica_text_file_read(path, &text, err) : ICA_OK;
     const char *line = ica_buffer_text(&text);
     size_t length = strcspn(line, "\n");

@@ -483,8 +483,7 @@ static enum ica_status read_whole(const struct ica_json_document *manifest, stru
 enum ica_status ica_manifest_read(const char *path, struct ica_model *model,
                                   struct ica_model_package *package, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_MANIFEST_BYTES);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_MANIFEST_BYTES};
     enum ica_status status = ica_text_file_read(path, &text, err);
     if (status) {
         ica_buffer_clear(&text);

@@ -278,9 +278,8 @@ static enum ica_status append(struct ica_buffer *out, struct ica_onnx_span span,
 
 static enum ica_status append_graph(const struct cut *cut, struct ica_buffer *out)
 {
-    struct ica_buffer graph;
     enum ica_status status = ICA_OK;
-    ica_buffer_init(&graph, out->max_bytes);
+    struct ica_buffer graph = {.max_bytes = out->max_bytes};
     for (size_t i = 0; i < cut->n_items && !status; i++) {
         const struct ica_onnx_field *field = &cut->items[i].field;
         if (cut->items[i].is_kept) {

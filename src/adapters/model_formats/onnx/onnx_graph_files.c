@@ -154,11 +154,9 @@ static enum ica_status cut(struct ica_graph_reader *self, const char *path,
                            const struct ica_graph_part *part, const char *out,
                            struct ica_error *err)
 {
-    struct ica_buffer whole;
-    struct ica_buffer kept;
+    struct ica_buffer whole = {.max_bytes = MAX_CUT_BYTES};
+    struct ica_buffer kept = {.max_bytes = MAX_CUT_BYTES};
     (void)self;
-    ica_buffer_init(&whole, MAX_CUT_BYTES);
-    ica_buffer_init(&kept, MAX_CUT_BYTES);
     enum ica_status status = ica_file_read(path, &whole, err);
     status = status ? status : ica_onnx_cut(&whole, part, &kept, err);
     status = status ? ica_error_prefix(err, status, "%.200s: ", path) : ICA_OK;

@@ -34,8 +34,7 @@ struct writer {
 static enum ica_status add_name(struct ica_buffer *node, unsigned number, struct name name,
                                 struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_NODE_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_NODE_BYTES};
     enum ica_status status =
         ica_buffer_append(&text, name.of.at, (size_t)(name.of.end - name.of.at), err);
     status = status ? status : ica_buffer_append(&text, name.mark, strlen(name.mark), err);
@@ -49,8 +48,7 @@ static void write_node(struct writer *writer, const char *type, struct name outp
                        struct name b, const char *attribute, size_t size)
 {
     const struct name inputs[] = {a, b};
-    struct ica_buffer node;
-    ica_buffer_init(&node, MAX_NODE_BYTES);
+    struct ica_buffer node = {.max_bytes = MAX_NODE_BYTES};
     enum ica_status status = writer->status;
     for (size_t i = 0; i < 2 && !status; i++) {
         status =

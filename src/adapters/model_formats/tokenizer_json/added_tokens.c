@@ -71,8 +71,7 @@ static enum ica_status read_token(struct ica_added_tokens *plain,
     if (status || !is_normalised) {
         return status ? status : add(plain, reader, content, strlen(content), token);
     }
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_NORMALISED_BYTES);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_NORMALISED_BYTES};
     status = ica_normaliser_apply(normaliser, &text, content, strlen(content), reader->err);
     status = status ? status : add(normalised, reader, ica_buffer_text(&text), text.size, token);
     ica_buffer_clear(&text);

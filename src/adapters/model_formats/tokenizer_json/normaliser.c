@@ -52,8 +52,7 @@ static bool split(struct charsmap *map, const struct ica_buffer *file)
 static enum ica_status charsmap_read(struct charsmap *map, const char *base64, size_t size,
                                      struct ica_error *err)
 {
-    struct ica_buffer file;
-    ica_buffer_init(&file, ICA_MAX_CHARSMAP_BYTES);
+    struct ica_buffer file = {.max_bytes = ICA_MAX_CHARSMAP_BYTES};
     enum ica_status status = ica_base64_read(&file, base64, size, err);
     if (!status && (file.size < 4 || !split(map, &file))) {
         status =
@@ -364,8 +363,7 @@ enum ica_status ica_normaliser_apply(const struct ica_normaliser *normaliser,
                                      struct ica_buffer *out, const char *text, size_t size,
                                      struct ica_error *err)
 {
-    struct ica_buffer before;
-    ica_buffer_init(&before, out->max_bytes);
+    struct ica_buffer before = {.max_bytes = out->max_bytes};
     ica_buffer_clear(out);
     enum ica_status status = ica_buffer_append(out, text, size, err);
     for (size_t i = 0; i < normaliser->n_steps && !status; i++) {

@@ -117,11 +117,10 @@ static enum ica_status encode(struct ica_tokenizer *self, const char *text, size
                              ICA_MAX_TOKEN_TEXT);
     }
     max_ids = ica_size_min(max_ids, tokenizer->max_ids);
-    struct ica_buffer valid;
+    struct ica_buffer valid = {.max_bytes = ICA_MAX_NORMALISED_BYTES};
     struct run run = {.tokenizer = tokenizer, .err = err};
     run.ids = (struct ica_token_ids){.ids = ids + marks->n_before,
                                      .max = max_ids - marks->n_before - marks->n_after};
-    ica_buffer_init(&valid, ICA_MAX_NORMALISED_BYTES);
     ica_buffer_init(&run.normalised, ICA_MAX_NORMALISED_BYTES);
     ica_pieces_init(&run.pieces, 2 * ICA_MAX_NORMALISED_BYTES);
     enum ica_status status = ica_unicode_read(&valid, text, size, err);
@@ -160,15 +159,13 @@ static enum ica_status decode(struct ica_tokenizer *self, const uint32_t ids[], 
 {
     const struct tokenizer *tokenizer = (const struct tokenizer *)self;
     const struct ica_token_table *table = &tokenizer->byte_pairs.vocabulary.table;
-    struct ica_buffer bytes;
-    struct ica_buffer valid;
+    struct ica_buffer valid = {.max_bytes = ICA_MAX_NORMALISED_BYTES};
     text[0] = 0;
     if (tokenizer->is_unigram || !tokenizer->pre_tokenizer.is_of_bytes) {
         return ica_error_set(err, ICA_EUNAVAILABLE,
                              "The tokenizer cannot decode ids to text: it is not byte-level.");
     }
-    ica_buffer_init(&bytes, n_ids * ICA_MAX_TOKEN_SIZE);
-    ica_buffer_init(&valid, ICA_MAX_NORMALISED_BYTES);
+    struct ica_buffer bytes = {.max_bytes = n_ids * ICA_MAX_TOKEN_SIZE};
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n_ids && !status; i++) {
         const struct ica_token_entry *token = find_token(table, ids[i]);
@@ -324,8 +321,7 @@ static enum ica_status read_root(struct tokenizer *tokenizer,
 static enum ica_status read_file(struct tokenizer *tokenizer, const char *path,
                                  const struct ica_text_tower *tower, struct ica_error *err)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_TOKENIZER_FILE_BYTES);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_TOKENIZER_FILE_BYTES};
     enum ica_status status = ica_file_read(path, &text, err);
     if (status) {
         ica_buffer_clear(&text);

@@ -65,9 +65,8 @@ static void read_token(struct ica_hub *hub, const char *home)
         return;
     }
     char path[PATH_MAX];
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = ICA_HUB_MAX_TOKEN};
     choose_path(path, get_env("HF_TOKEN_PATH", NULL), home, "token");
-    ica_buffer_init(&text, ICA_HUB_MAX_TOKEN);
     if (ica_file_read(path, &text, NULL) == ICA_OK) {
         set_token(hub, ica_buffer_text(&text), "The Hugging Face token file");
     }

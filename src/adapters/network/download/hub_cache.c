@@ -31,8 +31,7 @@ static bool find_commit(const struct ica_hub *hub, const struct ica_hub_file *pa
                         char commit[COMMIT_SIZE])
 {
     char path[PATH_MAX];
-    struct ica_buffer text;
-    ica_buffer_init(&text, COMMIT_SIZE);
+    struct ica_buffer text = {.max_bytes = COMMIT_SIZE};
     commit[0] = 0;
     if (ica_hub_is_hash(parts->revision, ICA_HUB_COMMIT_DIGITS)) {
         memcpy(commit, parts->revision, COMMIT_SIZE);

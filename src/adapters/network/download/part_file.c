@@ -26,8 +26,7 @@ static enum ica_status failed(const struct ica_part_file *part, int error_number
 
 static void read_etag(struct ica_part_file *part)
 {
-    struct ica_buffer text;
-    ica_buffer_init(&text, ICA_MAX_ETAG - 1);
+    struct ica_buffer text = {.max_bytes = ICA_MAX_ETAG - 1};
     if (ica_file_read(part->etag_path, &text, NULL) == ICA_OK) {
         (void)snprintf(part->etag, sizeof part->etag, "%s", ica_buffer_text(&text));
     }

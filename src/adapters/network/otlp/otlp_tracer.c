@@ -80,8 +80,7 @@ static char *otlp_head(const struct ica_otlp_config *config)
                 (!*config->service || add_attribute(attributes, "service.name", config->service));
     char *text = good ? json_dumps(attributes, JSON_COMPACT) : NULL;
     json_decref(attributes);
-    struct ica_buffer head;
-    ica_buffer_init(&head, MAX_OTLP_BYTES);
+    struct ica_buffer head = {.max_bytes = MAX_OTLP_BYTES};
     if (!text || ica_buffer_printf(&head, NULL,
                                    "{\"resourceSpans\":[{\"resource\":{\"attributes\":%s},"
                                    "\"scopeSpans\":[{\"scope\":{\"name\":\"image-cluster-ai\"},"
@@ -263,8 +262,7 @@ static CURLcode post_with_retries(struct otlp_tracer *self, const struct ica_buf
 static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint32_t timeout_ms)
 {
     static atomic_long last_warning;
-    struct ica_buffer body;
-    ica_buffer_init(&body, 2 * MAX_OTLP_BYTES);
+    struct ica_buffer body = {.max_bytes = 2 * MAX_OTLP_BYTES};
     spans->size--; /* the last comma */
     CURLcode code = ica_buffer_printf(&body, NULL, "%s%.*s" OTLP_END, self->head, (int)spans->size,
                                       ica_buffer_text(spans))
@@ -281,8 +279,7 @@ static void send_spans(struct otlp_tracer *self, struct ica_buffer *spans, uint3
 static void *sender_main(void *argument)
 {
     struct otlp_tracer *self = argument;
-    struct ica_buffer spans;
-    ica_buffer_init(&spans, MAX_OTLP_BYTES);
+    struct ica_buffer spans = {.max_bytes = MAX_OTLP_BYTES};
     (void)pthread_mutex_lock(&self->mutex);
     for (bool is_last = false; !is_last;) {
         const struct timespec deadline = ica_deadline_after(self->delay_ms);
@@ -306,8 +303,7 @@ static void *sender_main(void *argument)
 static bool add_header(void *context, const char *name, const char *value)
 {
     struct curl_slist **headers = context;
-    struct ica_buffer line;
-    ica_buffer_init(&line, 8192);
+    struct ica_buffer line = {.max_bytes = 8192};
     bool good =
         !value[strcspn(value, "\r\n")] && !ica_buffer_printf(&line, NULL, "%s: %s", name, value);
     struct curl_slist *longer = good ? curl_slist_append(*headers, ica_buffer_text(&line)) : NULL;

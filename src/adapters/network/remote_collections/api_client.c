@@ -135,8 +135,7 @@ enum ica_status ica_api_client_ask(struct ica_api_client *client,
                                    const struct ica_api_request *request, json_t **json,
                                    struct ica_error *err)
 {
-    struct ica_buffer answer;
-    ica_buffer_init(&answer, MAX_RESPONSE_BYTES);
+    struct ica_buffer answer = {.max_bytes = MAX_RESPONSE_BYTES};
     enum ica_status status = perform(client, request, &answer, err);
     if (!status && json) {
         *json = json_loadb(ica_buffer_text(&answer), answer.size, 0, NULL);

@@ -382,9 +382,8 @@ enum ica_status ica_remote_search(struct ica_api_client *api, const char *id,
                                   const struct ica_collection_query *query,
                                   struct ica_collection_hits *hits, struct ica_error *err)
 {
-    struct ica_buffer path;
+    struct ica_buffer path = {.max_bytes = MAX_PATH_BYTES};
     json_t *answer = NULL;
-    ica_buffer_init(&path, MAX_PATH_BYTES);
     enum ica_status status = write_path(&path, id, query, err);
     if (!status) {
         status = ica_remote_ask(api, "GET", ica_buffer_text(&path), NULL, 0, &answer, err);

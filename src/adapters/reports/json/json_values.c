@@ -127,8 +127,7 @@ json_t *ica_json_cluster(const struct ica_result *result, const struct ica_captu
 
 static json_t *data_url(const struct ica_buffer *jpeg)
 {
-    struct ica_buffer url;
-    ica_buffer_init(&url, MAX_URL_BYTES);
+    struct ica_buffer url = {.max_bytes = MAX_URL_BYTES};
     json_t *json = ica_base64_append_url(&url, "image/jpeg", jpeg->data, jpeg->size, NULL)
                        ? NULL
                        : json_stringn(ica_buffer_text(&url), url.size);

@@ -124,8 +124,7 @@ static enum ica_status load(struct ica_concept_store *self, struct ica_own_conce
                             struct ica_error *err)
 {
     const struct concept_file *file = (const struct concept_file *)self;
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_FILE_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_FILE_BYTES};
     enum ica_status status = ica_text_file_read(file->path, &text, err);
     if (status) {
         ica_buffer_clear(&text);

@@ -137,9 +137,8 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
                             struct ica_error *err)
 {
     const struct key_file *file = (const struct key_file *)self;
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = MAX_FILE_BYTES};
     json_error_t fault;
-    ica_buffer_init(&text, MAX_FILE_BYTES);
     enum ica_status status = ica_file_read(file->path, &text, err);
     if (status) {
         ica_buffer_clear(&text);

@@ -127,8 +127,7 @@ static bool write_url(struct ica_buffer *url, const struct ica_s3_address *addre
 
 static bool add_header(struct curl_slist **headers, const char *name, const char *value)
 {
-    struct ica_buffer line;
-    ica_buffer_init(&line, MAX_HEADER_BYTES);
+    struct ica_buffer line = {.max_bytes = MAX_HEADER_BYTES};
     struct curl_slist *longer = ica_buffer_printf(&line, NULL, "%s: %s", name, value)
                                     ? NULL
                                     : curl_slist_append(*headers, ica_buffer_text(&line));
@@ -142,11 +141,10 @@ static bool add_md5(struct curl_slist **headers, const struct request *request)
 {
     struct md5_ctx md5;
     uint8_t digest[MD5_DIGEST_SIZE];
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = MAX_HEADER_BYTES};
     md5_init(&md5);
     md5_update(&md5, request->size, request->bytes);
     md5_digest(&md5, sizeof digest, digest);
-    ica_buffer_init(&text, MAX_HEADER_BYTES);
     bool is_added = !ica_base64_append(&text, digest, sizeof digest, NULL) &&
                     add_header(headers, "Content-MD5", ica_buffer_text(&text));
     ica_buffer_clear(&text);
@@ -294,10 +292,9 @@ static enum ica_status try_with_retries(struct ica_s3_client *client, CURL *curl
 static enum ica_status send_signed(struct ica_s3_client *client, const struct ica_s3_key *key,
                                    const struct request *request, struct ica_error *err)
 {
-    struct ica_buffer url;
+    struct ica_buffer url = {.max_bytes = MAX_URL_BYTES};
     struct curl_slist *headers = NULL;
     CURL *curl = acquire_handle(client);
-    ica_buffer_init(&url, MAX_URL_BYTES);
     bool is_ready = write_url(&url, &client->address, request) &&
                     write_headers(&headers, key->token, request) &&
                     !set_up(curl, client, key, request, ica_buffer_text(&url), headers);

@@ -100,8 +100,7 @@ static enum ica_status copy_upload(struct copy *copy, struct ica_statement *row,
 {
     char sha256[ICA_SHA256_TEXT_SIZE] = "";
     struct ica_error failure = {.text = "The database has an invalid hash for it."};
-    struct ica_buffer content;
-    ica_buffer_init(&content, copy->to_files ? SIZE_MAX : 0);
+    struct ica_buffer content = {.max_bytes = copy->to_files ? SIZE_MAX : 0};
     bool is_hash = ica_column_text(row, 0, sha256, sizeof sha256) &&
                    strspn(sha256, "0123456789abcdef") == sizeof sha256 - 1;
     enum ica_status status = is_hash ? read_upload(copy, sha256, &content, &failure) : ICA_ECORRUPT;
@@ -249,8 +248,7 @@ static enum ica_status report_missing(const struct ica_backup_summary *summary, 
  * (sqlite.org/fileformat.html, 1.3.3). */
 static bool is_unused_backup(const char *path)
 {
-    struct ica_buffer header;
-    ica_buffer_init(&header, WRITE_VERSION_AT + 1);
+    struct ica_buffer header = {.max_bytes = WRITE_VERSION_AT + 1};
     bool is_unused = !ica_file_read_head(path, header.max_bytes, &header, NULL) &&
                      header.size == header.max_bytes && header.data[WRITE_VERSION_AT] == 1;
     ica_buffer_clear(&header);

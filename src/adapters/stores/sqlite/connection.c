@@ -41,8 +41,7 @@ static enum ica_status open_as(struct ica_database *database, const char *name, 
 static enum ica_status open_immutable(struct ica_database *database, schema_step *begin,
                                       struct ica_error *err)
 {
-    struct ica_buffer name;
-    ica_buffer_init(&name, MAX_NAME_BYTES);
+    struct ica_buffer name = {.max_bytes = MAX_NAME_BYTES};
     enum ica_status status = ica_buffer_append_text(&name, "file:", err);
     for (const char *c = database->path; *c && !status; c++) {
         bool is_plain = (unsigned char)*c < 0x80 && !strchr("%?# ", *c);

@@ -120,12 +120,11 @@ enum ica_status ica_store_folder_verify(const struct ica_store_folder *folder,
 {
     char path[ICA_MAX_COLLECTION_PATH];
     char line[CHECKSUM_SIZE];
-    struct ica_buffer recorded;
+    struct ica_buffer recorded = {.max_bytes = CHECKSUM_SIZE};
     if (!ica_store_folder_has(folder, ICA_STORE_CHECKSUM)) {
         return ICA_OK;
     }
     join(folder, ICA_STORE_CHECKSUM, path);
-    ica_buffer_init(&recorded, CHECKSUM_SIZE);
     enum ica_status status = make_checksum(folder, ICA_STORE_DATABASE, line, err);
     if (!status && (ica_file_read(path, &recorded, NULL) ||
                     strncmp(ica_buffer_text(&recorded), line, ICA_SHA256_TEXT_SIZE - 1) != 0)) {

@@ -89,10 +89,9 @@ static bool search_file(const char *folder, int number, const struct ica_text_ro
                         size_t *n_found)
 {
     char path[PATH_MAX];
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = MAX_FILE_BYTES};
     struct table table;
     bool lacks_texts = false;
-    ica_buffer_init(&content, MAX_FILE_BYTES);
     bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s-%d.i8", folder, KEY_DIGITS,
                            request->weights_sha256, number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;

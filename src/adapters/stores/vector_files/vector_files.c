@@ -56,10 +56,9 @@ static enum ica_status load(struct ica_vector_cache *self, const char key[ICA_SH
 {
     const struct vector_files *files = (const struct vector_files *)self;
     char *path = files->folder ? path_of(files, key) : NULL;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = ICA_MAX_VECTOR_FILE_BYTES};
     struct head expected;
     size_t rows_bytes = 0;
-    ica_buffer_init(&content, ICA_MAX_VECTOR_FILE_BYTES);
     enum ica_status status = path ? ica_file_read(path, &content, NULL) : ICA_ENOMEM;
     free(path);
     bool fits = !status && content.size > sizeof expected &&
@@ -79,7 +78,7 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
                             size_t n, size_t dim, const float *rows, struct ica_error *err)
 {
     const struct vector_files *files = (const struct vector_files *)self;
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = ICA_MAX_VECTOR_FILE_BYTES};
     struct head head;
     size_t rows_bytes = 0;
     if (!files->folder) {
@@ -88,7 +87,6 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
     if (!make_head(n, dim, rows, &head, &rows_bytes)) {
         return ica_error_set(err, ICA_ETOOLARGE, "Too many embeddings for the cache.");
     }
-    ica_buffer_init(&content, ICA_MAX_VECTOR_FILE_BYTES);
     char *path = path_of(files, key);
     enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "the cache");
     if (!status) {

@@ -20,8 +20,7 @@ static bool has_content(const char *path, const char *sha256)
 static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256,
                                    struct ica_error *err)
 {
-    struct ica_buffer content;
-    ica_buffer_init(&content, SIZE_MAX);
+    struct ica_buffer content = {.max_bytes = SIZE_MAX};
     enum ica_status status = blobs ? blobs->ops->read(blobs, sha256, &content, err) : ICA_ENOTFOUND;
     ica_buffer_clear(&content);
     return status;

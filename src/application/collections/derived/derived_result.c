@@ -68,8 +68,7 @@ enum ica_status ica_derived_result_load(const struct ica_derived_result *result,
 {
     char inputs[ICA_SHA256_TEXT_SIZE];
     const struct ica_derived_key key = key_of(result, inputs);
-    struct ica_buffer bytes;
-    ica_buffer_init(&bytes, MAX_BYTES);
+    struct ica_buffer bytes = {.max_bytes = MAX_BYTES};
     enum ica_status status =
         result->store ? result->store->ops->get(result->store, &key, &bytes, err) : ICA_OK;
     if (status || bytes.size % item_size != 0) {

@@ -154,8 +154,7 @@ static enum ica_status compute(struct ica_duplicate_list *out, struct ica_collec
                                                       .trusts_stamps = true,
                                                       .monitor = monitor};
     struct ica_collection_result made = {0};
-    struct ica_buffer paths;
-    ica_buffer_init(&paths, MAX_PATH_BYTES);
+    struct ica_buffer paths = {.max_bytes = MAX_PATH_BYTES};
     enum ica_status status = list_paths(&paths, collections, snapshot, monitor, err);
     /* Read sizes and times first: a file that changes during the work then invalidates the list. */
     const struct ica_derived_result list =

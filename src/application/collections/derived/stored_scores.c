@@ -105,10 +105,9 @@ void ica_stored_scores_save(const struct ica_derived_result *stored,
                             .n_clusters = clustering->n_clusters,
                             .n_sets = clustering->near_duplicates.n_sets,
                             .has_tags = result->tags != NULL};
-    struct ica_buffer out;
+    struct ica_buffer out = {.max_bytes = SIZE_MAX};
     memcpy(header.strategy, clustering->strategy, sizeof clustering->strategy);
     memcpy(header.describer, result->describer, sizeof header.describer);
-    ica_buffer_init(&out, SIZE_MAX);
     bool ok = write_bytes(&out, &header, sizeof header) && write_groups(&out, result) &&
               write_images(&out, result);
     char checksum[ICA_SHA256_TEXT_SIZE];

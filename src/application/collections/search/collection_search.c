@@ -223,9 +223,8 @@ static enum ica_status convert_hits(const struct ica_collection_source *source,
 static enum ica_status find_line(struct ica_collection_queries *queries, int64_t image,
                                  const char *words, char **out, struct ica_error *err)
 {
-    struct ica_buffer text;
+    struct ica_buffer text = {.max_bytes = SIZE_MAX};
     size_t size = 0;
-    ica_buffer_init(&text, SIZE_MAX);
     enum ica_status status = ica_lookup_text(queries, image, &text, err);
     const char *line = ica_text_best_line(ica_buffer_text(&text), words, &size);
     *out = size > 0 ? ica_text_copy_exact(line, size) : NULL;

@@ -102,9 +102,8 @@ static enum ica_status read_uploaded_sidecar(const struct chunk *chunk, struct s
     if (!*sha256 || !config->sidecar) {
         return ICA_OK;
     }
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
     struct ica_error failure = {0};
-    ica_buffer_init(&content, ICA_MAX_SIDECAR_BYTES);
     enum ica_status status = config->blobs->ops->read(config->blobs, sha256, &content, &failure);
     if (!status) {
         ica_outside_facts_take_xmp(config->sidecar, &content, info, &slot->features.notes);

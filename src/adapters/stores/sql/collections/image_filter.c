@@ -87,8 +87,7 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
 
 bool ica_image_filter_is_empty(const struct ica_image_filter *filter)
 {
-    struct ica_buffer sql;
-    ica_buffer_init(&sql, MAX_SQL_BYTES);
+    struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
     bool is_empty = !append_conditions(&sql, ICA_SQL_SQLITE, filter, NULL) && sql.size == 0;
     ica_buffer_clear(&sql);
     return is_empty && filter->n_except == 0 && !filter->name;
@@ -197,8 +196,7 @@ static enum ica_status run_query(const struct ica_database *database, const char
     struct page page = {visit, context, ica_size_min(query->limit, INT64_MAX), false};
     struct ica_lookup lookup = {0};
     char dates[2][ICA_TAKEN_AT_SIZE]; /* bound to the statement */
-    struct ica_buffer text;
-    ica_buffer_init(&text, MAX_SQL_BYTES);
+    struct ica_buffer text = {.max_bytes = MAX_SQL_BYTES};
 
     enum ica_status status = ica_buffer_printf(&text, err, "%s WHERE %s AND" ICA_SQL_IS_SHOWN,
                                                select, page_range(database, filter));

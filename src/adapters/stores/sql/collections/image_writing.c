@@ -62,8 +62,7 @@ static enum ica_status prepare_insert(const struct ica_database *database, bool 
     static const char *const stays[] = {[ICA_CORRECTED_NONE] = "FALSE",
                                         [ICA_CORRECTED_DATE] = "images.own_taken_at IS NOT NULL",
                                         [ICA_CORRECTED_PLACE] = "images.is_placed"};
-    struct ica_buffer sql;
-    ica_buffer_init(&sql, MAX_STATEMENT_BYTES);
+    struct ica_buffer sql = {.max_bytes = MAX_STATEMENT_BYTES};
     enum ica_status status =
         ica_buffer_append_text(&sql,
                                "INSERT INTO images (" ICA_IMAGE_FIELDS(

@@ -65,10 +65,9 @@ static enum ica_status copy_file(void *context, struct ica_statement *row, struc
     const struct file_copy *copy = context;
     char sha256[ICA_SHA256_TEXT_SIZE];
     struct ica_error failure = {0};
-    struct ica_buffer content;
+    struct ica_buffer content = {.max_bytes = SIZE_MAX};
     bool is_missing = false;
     ica_offloaded_hash(row, 0, sha256);
-    ica_buffer_init(&content, SIZE_MAX);
     enum ica_status status = read_file(copy->target, sha256, &content, &failure);
     if (is_lost(status)) {
         status = read_source(copy, row, sha256, &content, &failure);

@@ -130,8 +130,7 @@ static enum ica_status prepare_select(const struct ica_database *database, const
                                       const struct columns *columns, const char *order,
                                       struct ica_statement **out, struct ica_error *err)
 {
-    struct ica_buffer sql;
-    ica_buffer_init(&sql, MAX_SQL_BYTES);
+    struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
     enum ica_status status = ica_buffer_append_text(&sql, "SELECT ", err);
     status = status ? status : append_names(&sql, columns, err);
     status = status ? status
@@ -151,8 +150,7 @@ static enum ica_status prepare_insert(const struct ica_table_pair *pair,
 {
     const char *values =
         ica_database_choose(pair->target, ") VALUES (", ") OVERRIDING SYSTEM VALUE VALUES (");
-    struct ica_buffer sql;
-    ica_buffer_init(&sql, MAX_SQL_BYTES);
+    struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
     enum ica_status status = ica_buffer_printf(&sql, err, "INSERT INTO %s (", pair->target_name);
     status = status ? status : append_names(&sql, columns, err);
     for (size_t i = 0; i < columns->n && !status; i++) {
