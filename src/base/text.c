@@ -267,3 +267,16 @@ size_t ica_text_distance(const char *a, const char *b)
     }
     return row[length];
 }
+
+const char *ica_path_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash ? slash + 1 : path;
+}
+
+size_t ica_path_stem_length(const char *path)
+{
+    const char *name = ica_path_name(path);
+    const char *dot = strrchr(name, '.');
+    return dot && dot != name ? (size_t)(dot - path) : strlen(path);
+}

@@ -52,6 +52,12 @@ bool ica_text_parse_double(const char *text, double min, double max, double *out
 /* Parse a size in bytes: a number with an optional suffix K, M or G (powers of 1024). */
 bool ica_text_parse_size(const char *text, uint64_t max, uint64_t *out);
 
+/* What follows the last slash of `path`; all of it if there is none. */
+const char *ica_path_name(const char *path);
+
+/* The length of `path` without the suffix of its name. A name's leading dot begins no suffix. */
+size_t ica_path_stem_length(const char *path);
+
 /* Make the first letter a capital, in place. Only for ASCII and Latin-1 letters, which are all that
  * our languages begin a word with. */
 void ica_text_capitalise(char *text);

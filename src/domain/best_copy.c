@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/events/albums.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/photo_notes.h"
@@ -241,7 +242,7 @@ static unsigned picture_differences(const struct ica_result_image *a,
 
 static bool share_folder(const char *a, const char *b)
 {
-    size_t length = (size_t)(ica_photo_name(a) - a);
+    size_t length = (size_t)(ica_path_name(a) - a);
     return strncmp(a, b, length) == 0 && !strchr(b + length, '/');
 }
 

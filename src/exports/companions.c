@@ -22,14 +22,6 @@
 #include "ports/sidecar.h"
 #include "support/files/video_facts.h"
 
-/* Bytes up to the last dot of the name, if that is not its first character. */
-static size_t stem_of(const char *path)
-{
-    const char *name = ica_photo_name(path);
-    const char *dot = strrchr(name, '.');
-    return dot && dot != name ? (size_t)(dot - path) : strlen(path);
-}
-
 bool ica_suffix_is_of_sidecar(const char *suffix)
 {
     static const char *const known[] = {".xmp", ".aae",  ".json",   ".pp3", ".dop", ".on1",
@@ -45,15 +37,15 @@ bool ica_suffix_is_of_sidecar(const char *suffix)
 
 bool ica_companion_is_video(const char *path)
 {
-    return strcasecmp(path + stem_of(path), ".mp") == 0 || ica_is_motion_name(path);
+    return strcasecmp(path + ica_path_stem_length(path), ".mp") == 0 || ica_is_motion_name(path);
 }
 
 /* Whether a file can belong to a photo, by its name. */
 static bool may_belong(const char *path)
 {
     const struct ica_format *format = ica_format_by_suffix(path);
-    return ica_suffix_is_of_sidecar(path + stem_of(path)) || ica_companion_is_video(path) ||
-           (format && strcmp(format->name, "raw") == 0);
+    return ica_suffix_is_of_sidecar(path + ica_path_stem_length(path)) ||
+           ica_companion_is_video(path) || (format && strcmp(format->name, "raw") == 0);
 }
 
 /* Takes ownership of `path`, which is NULL if its allocation failed. */
@@ -101,7 +93,7 @@ static enum ica_status add_folders(struct ica_companions *companions, const char
     char **folders = ica_array_new(n, sizeof *folders);
     enum ica_status status = folders ? ICA_OK : ica_error_nomem(err, "the list of folders");
     for (size_t i = 0; i < n && !status; i++) {
-        folders[i] = strndup(paths[i], (size_t)(ica_photo_name(paths[i]) - paths[i]));
+        folders[i] = strndup(paths[i], (size_t)(ica_path_name(paths[i]) - paths[i]));
         status = folders[i] ? ICA_OK : ica_error_nomem(err, "the list of folders");
     }
     if (!status && n > 0) {
@@ -192,11 +184,12 @@ static bool has_title_of(const char *json, const char *photo, size_t title_bytes
 static void match_json(struct ica_companions *companions)
 {
     struct ica_beside *items = companions->items;
+    const size_t n = companions->n;
     bool has_json = false;
-    for (size_t i = 0; i < companions->n && !has_json; i++) {
-        has_json = strcasecmp(items[i].path + stem_of(items[i].path), ".json") == 0;
+    for (size_t i = 0; i < n && !has_json; i++) {
+        has_json = strcasecmp(items[i].path + ica_path_stem_length(items[i].path), ".json") == 0;
     }
-    for (size_t i = 0; i < companions->n && has_json; i++) {
+    for (size_t i = 0; i < n && has_json; i++) {
         if (items[i].is_image) {
             const struct ica_takeout_match match = ica_takeout_find_json(
                 (struct ica_file_lookup){find_file, companions}, items[i].path);
@@ -250,7 +243,7 @@ static bool is_version_sidecar(const struct ica_photo_set *set, const char *path
     size_t n_digits = strspn(number, "0123456789");
     size_t length = strlen(set->suffixes[0]);
     char photo[PATH_MAX];
-    (void)snprintf(photo, sizeof photo, "%.*s", (int)stem_of(path), path);
+    (void)snprintf(photo, sizeof photo, "%.*s", (int)ica_path_stem_length(path), path);
     return n_digits == 2 && strncasecmp(number + 2, set->suffixes[0], length) == 0 &&
            strcasecmp(number + 2 + length, ".xmp") == 0 && access(photo, F_OK) != 0;
 }
@@ -309,7 +302,7 @@ static void add_with_stem(const struct ica_companions *companions, struct ica_ph
 /* Add IMG_O0001.AAE for IMG_0001.HEIC. */
 static void add_apple_original(const struct ica_companions *companions, struct ica_photo_set *set)
 {
-    const char *name = ica_photo_name(set->name);
+    const char *name = ica_path_name(set->name);
     size_t before = (size_t)(name - set->name) + strlen("IMG_");
     char wanted[PATH_MAX];
     if (strncmp(name, "IMG_", strlen("IMG_")) != 0 || set->n > ICA_MAX_COMPANIONS ||
@@ -340,12 +333,12 @@ static void add_json(const struct ica_companions *companions, struct ica_photo_s
             return;
         }
     }
-    add_to_set(set, json->path, json->path + stem_of(json->path));
+    add_to_set(set, json->path, json->path + ica_path_stem_length(json->path));
 }
 
 struct ica_photo_set ica_related_files_of(const struct ica_companions *companions, const char *path)
 {
-    struct ica_photo_set set = {.name = path, .stem = stem_of(path)};
+    struct ica_photo_set set = {.name = path, .stem = ica_path_stem_length(path)};
     add_to_set(&set, path, path + set.stem);
     add_with_stem(companions, &set, '.');
     add_with_stem(companions, &set, '_');
@@ -384,7 +377,7 @@ struct ica_photo_set ica_companions_of(const struct ica_companions *companions, 
 struct ica_photo_set ica_photo_set_of_upload(const char *name, const char *file,
                                              const char *sidecar_name, const char *sidecar)
 {
-    struct ica_photo_set set = {.name = name, .stem = stem_of(name)};
+    struct ica_photo_set set = {.name = name, .stem = ica_path_stem_length(name)};
     add_to_set(&set, file, name + set.stem);
     if (sidecar) {
         add_to_set(&set, sidecar, sidecar_name + set.stem);

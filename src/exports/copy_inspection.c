@@ -17,6 +17,7 @@
 #include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"
@@ -93,7 +94,7 @@ static void note_times(glob_t files, const char *name, int64_t *latest_ns)
 static void note_namesakes(const char *folder, const char *rest, const char *suffixes,
                            int64_t *latest_ns)
 {
-    const char *dot = strrchr(ica_photo_name(rest), '.');
+    const char *dot = strrchr(ica_path_name(rest), '.');
     for (const char *slash = rest; slash; rest = slash ? slash + 1 : rest) {
         char path[PATH_MAX];
         if (snprintf(path, sizeof path, "%s%s", folder, rest) < PATH_MAX) {
@@ -109,7 +110,7 @@ static void note_namesakes(const char *folder, const char *rest, const char *suf
  * epoch); 0 if it has none. */
 static int64_t annotation_time_ns(const char *path)
 {
-    const char *name = ica_photo_name(path);
+    const char *name = ica_path_name(path);
     char folder[PATH_MAX];
     int64_t latest_ns = 0;
     (void)snprintf(folder, sizeof folder, "%.*s", (int)(name - path), path);
@@ -171,7 +172,7 @@ static enum ica_status hash_companions(const struct ica_photo_set *set, struct i
  * the ctime of such a file, or 0. */
 static int64_t settings_time_ns(const char *photo)
 {
-    const char *name = ica_photo_name(photo);
+    const char *name = ica_path_name(photo);
     int n_folder = (int)(name - photo);
     char path[PATH_MAX];
     (void)snprintf(path, sizeof path, "%.*sNKSC_PARAM/%s.nksc", n_folder, photo, name);

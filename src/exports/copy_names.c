@@ -35,8 +35,7 @@ static void add_suffix(struct parts *parts, size_t i, const char *suffix)
 
 static void split(const struct ica_photo_set *set, struct parts *parts)
 {
-    const char *slash = strrchr(set->name, '/');
-    const char *name = slash ? slash + 1 : set->name;
+    const char *name = ica_path_name(set->name);
     size_t length = set->stem - (size_t)(name - set->name);
     parts->longest = 0;
     for (size_t i = 0; i < set->n; i++) {

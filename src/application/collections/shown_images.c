@@ -10,6 +10,7 @@
 #include "application/collections/derived/folder_labels.h"
 #include "application/collections/grouping_import.h"
 #include "base/memory.h"
+#include "base/text.h"
 
 static enum ica_status find_shown(struct ica_shown_images *shown,
                                   struct ica_collections *collections,
@@ -116,8 +117,7 @@ static void move_shown(struct ica_shown_images *shown, size_t to, size_t from)
 /* Bytes of the path up to the first dot of its file name. */
 static size_t stem_length(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     return (size_t)(name - path) + strcspn(name, ".");
 }
 

@@ -11,6 +11,7 @@
 
 #include "base/memory.h"
 #include "base/sha256.h"
+#include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
 #include "domain/image/photo_name.h"
@@ -89,9 +90,7 @@ struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, con
     if (index->n == 0 || length >= PATH_MAX) {
         return found;
     }
-    const char *name = ica_photo_name(path);
-    const char *dot = strrchr(name, '.');
-    size_t stem = dot && dot != name ? (size_t)(dot - path) : length;
+    size_t stem = ica_path_stem_length(path);
     found.xmp[0] = find_with(index, path, stem, stem, ".xmp");
     found.xmp[1] = find_with(index, path, stem, length, ".xmp");
     if (ica_is_video_name(path)) {

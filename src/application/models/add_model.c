@@ -7,6 +7,7 @@
 
 #include "application/models/install_model.h"
 #include "base/file_io.h"
+#include "base/text.h"
 #include "domain/model_preset.h"
 
 #define MAX_LISTED 200
@@ -20,12 +21,6 @@ struct adding {
     struct ica_model_package *package;
     struct ica_error *err;
 };
-
-static const char *file_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
-}
 
 /* ---- What is not said -------------------------------------------------------------------------
  */
@@ -43,14 +38,14 @@ static enum ica_status choose_preset(const struct ica_add_request *request,
                                     "Unknown preset \"%.80s\"; expected one of %s.",
                                     request->preset, listed);
     }
-    *out = ica_model_preset_guess(file_name(request->graph));
+    *out = ica_model_preset_guess(ica_path_name(request->graph));
     *out = *out || !*request->name ? *out : ica_model_preset_guess(request->name);
     *out = *out ? *out : ica_model_preset_guess(request->graph);
     return *out ? ICA_OK
                 : ica_error_set(err, ICA_EINVALID,
                                 "Cannot infer the preprocessing from the name %.100s: set --preset "
                                 "to one of %s.",
-                                file_name(request->graph), listed);
+                                ica_path_name(request->graph), listed);
 }
 
 /* "vision_model.onnx" says nothing; its folder may. */
@@ -70,7 +65,7 @@ static bool is_generic(const char *name, size_t length)
 static void make_name(const char *path, bool is_file, char name[ICA_MAX_MODEL_NAME])
 {
     const char *end = path + strlen(path);
-    const char *from = file_name(path);
+    const char *from = ica_path_name(path);
     const char *dot = is_file ? strrchr(from, '.') : NULL;
     end = dot ? dot : end;
     while (is_generic(from, (size_t)(end - from)) && from > path) {
@@ -149,7 +144,7 @@ enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struc
 static enum ica_status put_file(const struct adding *adding, const char *path, bool may_be_there)
 {
     struct ica_model_package *package = adding->package;
-    const char *name = file_name(path);
+    const char *name = ica_path_name(path);
     if (!ica_model_file_name_is_plain(name)) {
         return ica_error_set(adding->err, ICA_EINVALID,
                              "The file name %.200s cannot be used in a model: rename the file.",
@@ -180,7 +175,7 @@ static enum ica_status put_graph(const struct adding *adding, const char *path, 
     if (!status) {
         status = put_file(adding, path, false);
     }
-    const char *name = file_name(path);
+    const char *name = ica_path_name(path);
     for (size_t i = 0; i < files.n_names && !status; i++) {
         size_t length = (size_t)(name - path);
         char *folder = strndup(length ? path : ".", length ? length : 1);
@@ -209,7 +204,7 @@ static enum ica_status put_all(const struct adding *adding)
     if (!status && *request->tokenizer) {
         status = put_file(adding, request->tokenizer, false);
         (void)snprintf(package->tokenizer, sizeof package->tokenizer, "%s",
-                       file_name(request->tokenizer));
+                       ica_path_name(request->tokenizer));
     }
     return status;
 }
@@ -255,7 +250,7 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
                                   .staging = staging,
                                   .package = package,
                                   .err = err};
-    (void)snprintf(package->source, sizeof package->source, "%s", file_name(request->graph));
+    (void)snprintf(package->source, sizeof package->source, "%s", ica_path_name(request->graph));
     (void)snprintf(package->preset, sizeof package->preset, "%s", preset->name);
     status = put_all(&adding);
     if (!status) {

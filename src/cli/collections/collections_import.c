@@ -71,14 +71,6 @@ static char *make_key(const char *path, bool as_upload)
     return key;
 }
 
-static size_t stem_length(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    const char *file = slash ? slash + 1 : path;
-    const char *dot = strrchr(file, '.');
-    return dot && dot != file ? (size_t)(dot - path) : strlen(path);
-}
-
 /* The byte `i` from the end. The start of a path, then a slash, sort before all others. */
 static int byte_from_end(const struct image_name *name, size_t i)
 {
@@ -120,8 +112,8 @@ static enum ica_status image_names_init(struct image_names *names,
         if (key) {
             names->items[names->n++] = (struct image_name){key, strlen(key), i, false};
         }
-        if (key && key[stem_length(key)]) {
-            names->items[names->n++] = (struct image_name){key, stem_length(key), i, true};
+        if (key && key[ica_path_stem_length(key)]) {
+            names->items[names->n++] = (struct image_name){key, ica_path_stem_length(key), i, true};
         }
     }
     if (!is_whole) {
@@ -174,7 +166,7 @@ static struct named_images find_end(const struct image_names *names, const char 
 /* Whether `name` ends as the image's path does, byte for byte, with or without its suffix. */
 static bool has_exact_spelling(const char *path, const char *name)
 {
-    const size_t lengths[] = {strlen(path), stem_length(path)};
+    const size_t lengths[] = {strlen(path), ica_path_stem_length(path)};
     size_t length = strlen(name);
     bool is_alike = false;
     for (size_t i = 0; i < 2; i++) {
@@ -193,7 +185,7 @@ static void choose_spelling(const struct ica_snapshot *snapshot, const char *nam
     bool has_variants = false;
     for (size_t i = 0; i < found->n; i++) {
         const char *path = snapshot->images->items[found->items[i]].path;
-        has_variants |= strncmp(path, first, stem_length(first)) != 0;
+        has_variants |= strncmp(path, first, ica_path_stem_length(first)) != 0;
         if (has_exact_spelling(path, name)) {
             exact.items[exact.n++] = found->items[i];
         }
@@ -288,8 +280,7 @@ static char *path_of_url(char *url)
 static const char *name_of_upload(const char *path)
 {
     const size_t n_digits = 8;
-    const char *slash = strrchr(path, '/');
-    const char *file = slash ? slash + 1 : path;
+    const char *file = ica_path_name(path);
     bool has_prefix = strspn(file, "0123456789abcdef") == n_digits && file[n_digits] == '-';
     return has_prefix ? file + n_digits + 1 : NULL;
 }
@@ -400,11 +391,8 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
 /* "lists/labels.csv" -> "labels" */
 static void name_from_path(const char *path, char out[ICA_MAX_COLLECTION_NAME])
 {
-    const char *slash = strrchr(path, '/');
-    const char *file = slash ? slash + 1 : path;
-    const char *dot = strrchr(file, '.');
-    size_t length = dot && dot != file ? (size_t)(dot - file) : strlen(file);
-    (void)snprintf(out, ICA_MAX_COLLECTION_NAME, "%.*s", (int)length, file);
+    const char *file = ica_path_name(path);
+    (void)snprintf(out, ICA_MAX_COLLECTION_NAME, "%.*s", (int)ica_path_stem_length(file), file);
 }
 
 enum ica_status ica_collections_import_verb(struct ica_collection_command *command,

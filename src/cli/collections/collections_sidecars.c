@@ -14,6 +14,7 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/scratch.h"
+#include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
 #include "cli/console.h"
@@ -292,9 +293,8 @@ static enum ica_status compose(const struct exporter *exporter,
         .n_faces = exporter->n_faces,
         .info = &image->info,
     };
-    const char *slash = strrchr(image->path, '/');
     if (!status || status == ICA_ENOTFOUND) {
-        status = exporter->command->sidecar->write(slash ? slash + 1 : image->path, base->data,
+        status = exporter->command->sidecar->write(ica_path_name(image->path), base->data,
                                                    base->size, &change, out, err);
     }
     ica_buffer_clear(&earlier);

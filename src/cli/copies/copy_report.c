@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "cli/console.h"
 
 #define MAX_LISTED     10 /* files listed by name */
@@ -26,8 +27,7 @@ void ica_copy_report_clear(struct ica_copy_report *report)
 enum ica_status ica_copy_report_name(struct ica_copy_report *report, const char *path,
                                      const char *folder, const char *name, struct ica_error *err)
 {
-    const char *slash = strrchr(path, '/');
-    if (strcmp(slash ? slash + 1 : path, name) == 0 || report->n_renamed++ >= MAX_LISTED) {
+    if (strcmp(ica_path_name(path), name) == 0 || report->n_renamed++ >= MAX_LISTED) {
         return ICA_OK;
     }
     return ica_buffer_printf(&report->renamed, err, "%s -> %s%s%s%c", path, folder,

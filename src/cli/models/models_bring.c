@@ -9,6 +9,7 @@
 #include "application/models/add_model.h"
 #include "application/models/pull_model.h"
 #include "base/file_io.h"
+#include "base/text.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
@@ -78,8 +79,7 @@ static bool has_file(const char *folder, const char *name)
  * is something else. A folder with a manifest is described by that. */
 static char *find_checkpoint(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     bool is_weights = strcmp(name, ICA_CHECKPOINT_WEIGHTS) == 0;
     char *given = NULL;
     if (asprintf(&given, "%.*s%s", (int)(is_weights ? (size_t)(name - path) : strlen(path)), path,

@@ -15,6 +15,7 @@
 
 #include "base/memory.h"
 #include "base/scratch.h"
+#include "base/text.h"
 #include "domain/bursts/frames.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/image/photo_name.h"
@@ -57,7 +58,7 @@ static int compare_frames(const void *left, const void *right)
     const struct ica_frame *b = right;
     int order = strcmp(a->info->facts.camera, b->info->facts.camera);
     order = order ? order : (a->clock_s > b->clock_s) - (a->clock_s < b->clock_s);
-    order = order ? order : strcmp(ica_photo_name(a->path), ica_photo_name(b->path));
+    order = order ? order : strcmp(ica_path_name(a->path), ica_path_name(b->path));
     order = order ? order : strcmp(a->path, b->path);
     return order ? order : strcmp(a->sha256, b->sha256);
 }

@@ -385,8 +385,7 @@ static void make_part(char out[ICA_NAME_SIZE], const char *text, size_t length)
 static enum ica_status name_target(struct ica_sample *sample, const char *folder,
                                    struct ica_taken_names *taken, struct ica_error *err)
 {
-    const char *slash = strrchr(sample->image->path, '/');
-    const char *name = slash ? slash + 1 : sample->image->path;
+    const char *name = ica_path_name(sample->image->path);
     const char *dot = strrchr(name, '.');
     const char *end = dot && strlen(dot) <= MAX_EXTENSION_BYTES ? dot : name + strlen(name);
     char stem[ICA_NAME_SIZE];

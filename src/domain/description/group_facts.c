@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/events/albums.h"
 #include "domain/events/period.h"
 #include "domain/image/photo_notes.h"
@@ -58,8 +59,7 @@ static void add_title(struct phrases *phrases, const char *name, size_t size)
 /* The nearest folders, the file name up to its first digit, and the keywords. */
 static void read_phrases(const struct ica_result_image *image, struct phrases *out)
 {
-    const char *slash = strrchr(image->id, '/');
-    const char *file = slash ? slash + 1 : image->id;
+    const char *file = ica_path_name(image->id);
     const char *start = file;
     out->n = 0;
     for (size_t i = 0; i < MAX_FOLDERS && start > image->id; i++) {

@@ -68,9 +68,7 @@ void ica_image_ids_clear(struct ica_image_ids *ids)
  * component, if that dot is not its first character. Owned. */
 static char *numbered(const char *name, size_t number)
 {
-    const char *slash = strrchr(name, '/');
-    const char *dot = strrchr(slash ? slash + 1 : name, '.');
-    size_t stem = dot && dot != (slash ? slash + 1 : name) ? (size_t)(dot - name) : strlen(name);
+    size_t stem = ica_path_stem_length(name);
     size_t size = strlen(name) + 32;
     char *text = malloc(size);
     if (text) {

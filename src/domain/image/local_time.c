@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/image/exif.h"
 
 /* ---- Time zones ---- */
@@ -221,8 +222,7 @@ static void parse_milliseconds(struct ica_image_info *info, const char *name)
 
 void ica_photo_take_name_date(struct ica_image_info *info, const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     if (!*info->taken_at) {
         parse_milliseconds(info, name);
     }

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/image/format.h"
 
 /* ---- Related photos ---- */
@@ -25,7 +26,7 @@ bool ica_is_motion_name(const char *path)
 size_t ica_photo_stem_length(const char *path)
 {
     static const char icloud[] = "_HEVC.MOV";
-    const char *dot = strrchr(ica_photo_name(path), '.');
+    const char *dot = strrchr(ica_path_name(path), '.');
     size_t length = strlen(path);
     if (length >= strlen(icloud) && strcasecmp(path + length - strlen(icloud), icloud) == 0) {
         return length - strlen(icloud);
@@ -63,19 +64,13 @@ static bool is_device_version(const char *name)
            (contains(name, "~#.") && !strstr(name, "~1.")); /* DOS's short names end in ~1 */
 }
 
-const char *ica_photo_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash ? slash + 1 : path;
-}
-
 bool ica_photo_name_is_edit(const char *path)
 {
     /* Beginnings of words, as Google Photos, Lightroom and people write them. */
     static const char *const words[] = {"edit",     "bearbeitet", "modifi",  "bewerkt",
                                         "redigera", "edytowane",  "effects", "crop",
                                         "retouch",  "enhanced",   "bokeh",   "編集済み"};
-    const char *name = ica_photo_name(path);
+    const char *name = ica_path_name(path);
     for (const char *at = name; (at = strpbrk(at, SEPARATORS)) != NULL;) {
         at++;
         for (size_t i = 0; i < ICA_ARRAY_LEN(words); i++) {
@@ -90,7 +85,7 @@ bool ica_photo_name_is_edit(const char *path)
 /* The name without its extension, and without the prefix that Apple changes in an edit. */
 static const char *stem_of(const char *path, size_t *length)
 {
-    const char *name = ica_photo_name(path);
+    const char *name = ica_path_name(path);
     name += is_apple_edit(name) ? 5 : strncasecmp(name, "IMG_", 4) == 0 ? 4 : 0;
     const char *dot = strrchr(name, '.');
     *length = dot ? (size_t)(dot - name) : strlen(name);
@@ -110,17 +105,16 @@ static bool is_version_of(const char *version, const char *original)
 
 bool ica_photo_names_are_versions(const char *a, const char *b)
 {
-    const char *name =
-        ica_photo_name(a); /* a Pixel's files of one shot agree up to the first dot */
+    const char *name = ica_path_name(a); /* a Pixel's files of one shot agree up to the first dot */
     bool is_pixel_shot = strncmp(name, "PXL_", 4) == 0 &&
-                         strncmp(name, ica_photo_name(b), strcspn(name, ".") + 1) == 0;
+                         strncmp(name, ica_path_name(b), strcspn(name, ".") + 1) == 0;
     return is_pixel_shot || is_version_of(a, b) || is_version_of(b, a);
 }
 
 bool ica_photo_names_are_serial(const char *a, const char *b)
 {
-    const char *x = ica_photo_name(a);
-    const char *y = ica_photo_name(b);
+    const char *x = ica_path_name(a);
+    const char *y = ica_path_name(b);
     bool differ = strcmp(x, y) != 0;
     while (*x && *y) {
         size_t n_x = strspn(x, DIGITS);
@@ -139,12 +133,7 @@ bool ica_photo_names_are_serial(const char *a, const char *b)
 char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming)
 {
     static const char suffix[] = ".xmp";
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
-    const char *dot = strrchr(name, '.');
-    bool has_suffix = dot && dot != name;
-    size_t length =
-        naming == ICA_SIDECAR_OF_NAME && has_suffix ? (size_t)(dot - path) : strlen(path);
+    size_t length = naming == ICA_SIDECAR_OF_NAME ? ica_path_stem_length(path) : strlen(path);
     char *sidecar = malloc(length + sizeof suffix);
     if (sidecar) {
         memcpy(sidecar, path, length);

@@ -9,9 +9,6 @@
 /* ---- Related photos ----
  * Infers from file names how photos are related. Folders in a path are ignored. */
 
-/* What follows the last slash. */
-const char *ica_photo_name(const char *path);
-
 /* Whether the suffix is one that the video of a Live Photo or motion photo has. */
 bool ica_is_motion_name(const char *path);
 

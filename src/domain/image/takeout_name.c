@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/image/photo_name.h"
 
 #define SUPPLEMENT          ".supplemental-metadata"
@@ -30,9 +31,8 @@ struct parts {
 
 static struct parts split(const char *path)
 {
-    const char *name = ica_photo_name(path);
-    const char *dot = strrchr(name, '.');
-    const char *end = dot && dot != name ? dot : name + strlen(name);
+    const char *name = ica_path_name(path);
+    const char *end = name + ica_path_stem_length(name);
     const char *open = memrchr(name, '(', (size_t)(end - name));
     size_t digits = open ? strspn(open + 1, "0123456789") : 0;
     bool is_counted = digits > 0 && digits < 8 && open + digits + 2 == end && end[-1] == ')';
@@ -107,7 +107,7 @@ struct ica_takeout_match ica_takeout_find_json(struct ica_file_lookup lookup, co
 /* Takeout writes "_" in file names for characters that file systems refuse. */
 bool ica_takeout_title_fits(const char *title, const char *path, size_t title_bytes)
 {
-    const char *name = ica_photo_name(path);
+    const char *name = ica_path_name(path);
     for (size_t i = 0; i < title_bytes && *title; i++) {
         if (!title[i] || (title[i] != name[i] && name[i] != '_')) {
             return false;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/events/period.h"
 #include "domain/search/query_words.h"
 
@@ -22,8 +23,7 @@
 static void find_counter(const char *path, struct ica_searched_photo *photo)
 {
     const size_t size = sizeof photo->counter - 1;
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     const char *number = name + strcspn(name, DIGITS);
     if (strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ_" DIGITS) >= 2 * size &&
         strspn(name + size, DIGITS) == size) {

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/memory.h"
+#include "base/text.h"
 
 static const char *const names[] = {
     /* Thumbnails of Synology, QNAP and Android */
@@ -114,7 +115,5 @@ bool ica_is_no_media_folder(const char *path)
 
 bool ica_is_library_folder(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    return matches(slash ? slash + 1 : path, LIBRARIES) ||
-           has_mark(path, ".ocdata|.ncdata|.immich");
+    return matches(ica_path_name(path), LIBRARIES) || has_mark(path, ".ocdata|.ncdata|.immich");
 }

@@ -57,8 +57,7 @@ static bool has_database(const char *path, int length)
  * that a restore has replaced. Other entries of the same folder are the user's. */
 static bool is_store_entry(const char *path)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     return (starts_with(name, DATABASE) || strcmp(name, "files") == 0 ||
             starts_with(name, "replaced-")) &&
            has_database(path, (int)(name - path));

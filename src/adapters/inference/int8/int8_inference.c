@@ -13,6 +13,7 @@
 #include "base/file_io.h"
 #include "base/hash_cache.h"
 #include "base/log.h"
+#include "base/text.h"
 
 #define MAX_XML_BYTES      ((size_t)4 << 20)
 #define MAX_CONSTANT_BYTES ((size_t)64 << 20)
@@ -25,9 +26,8 @@ struct int8_inference {
 static bool matches_manifest(const struct ica_network_config *config, const char *path)
 {
     char found[ICA_SHA256_TEXT_SIZE];
-    const char *slash = strrchr(path, '/');
     const struct ica_model_file *file =
-        ica_model_package_find(config->package, slash ? slash + 1 : path);
+        ica_model_package_find(config->package, ica_path_name(path));
     return file && !ica_hash_cache_get(config->cache_dir, path, found, NULL) &&
            strcmp(found, file->sha256) == 0;
 }

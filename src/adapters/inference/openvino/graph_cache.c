@@ -17,6 +17,7 @@
 #include "base/hash_cache.h"
 #include "base/log.h"
 #include "base/sha256.h"
+#include "base/text.h"
 
 /* ---- Verifying file hashes ------------------------------------------------------------------- */
 
@@ -49,9 +50,8 @@ static bool needs_check(const struct ica_network_config *config, const struct ic
     if (file->is_optional && config->precision != ICA_PRECISION_INT8) {
         return false; /* optional files belong to the quantized graphs */
     }
-    const char *slash = strrchr(config->graph_path, '/');
     return (!file->is_optional && file->size_bytes <= SMALL_FILE_BYTES) ||
-           may_read(slash ? slash + 1 : config->graph_path, content, file->name);
+           may_read(ica_path_name(config->graph_path), content, file->name);
 }
 
 static enum ica_status check_file(const struct ica_network_config *config,
@@ -132,8 +132,7 @@ static int is_file(const struct dirent *file)
 
 static int is_graph(const struct dirent *file)
 {
-    const char *dot = strrchr(file->d_name, '.');
-    return dot && strcmp(dot, ".blob") == 0;
+    return strcmp(suffix_of(file->d_name), ".blob") == 0;
 }
 
 static void free_names(struct dirent **names, int n)

@@ -11,6 +11,7 @@
 
 #include "adapters/model_formats/onnx/onnx_graph.h"
 #include "base/file_io.h"
+#include "base/text.h"
 
 #define MAX_CUT_BYTES ((size_t)1 << 31) /* what one ONNX file may hold */
 
@@ -124,8 +125,7 @@ static enum ica_status list_onnx(const char *path, struct ica_graph_files *out,
 /* The weights of model.xml are in model.bin. */
 static enum ica_status list_ir(const char *path, struct ica_graph_files *out, struct ica_error *err)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash ? slash + 1 : path;
+    const char *name = ica_path_name(path);
     char weights[ICA_MAX_MODEL_FILE_NAME];
     int length = snprintf(weights, sizeof weights, "%.*s.bin", (int)(strlen(name) - 4), name);
     if (length < 0 || (size_t)length >= sizeof weights) {

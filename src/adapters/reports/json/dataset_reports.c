@@ -10,6 +10,7 @@
 #include "adapters/reports/json/json_values.h"
 #include "base/file_io.h"
 #include "base/log.h"
+#include "base/text.h"
 #include "domain/image/exif.h"
 #include "domain/places/photo_place.h"
 #include "support/json/domain_json.h"
@@ -127,19 +128,10 @@ const struct ica_report ica_coco_report = {.name = "coco", .write = write_coco};
 /* FiftyOne finds an image by its path without the suffix, among all files of the folder, sidecars
  * included. Where that is ambiguous, it takes an absolute path as it is. */
 
-/* Length without the suffix: that of "shop/boot" for "shop/boot.jpg". */
-static size_t stem_length(const char *name)
-{
-    const char *dot = strrchr(name, '.');
-    const char *slash = strrchr(name, '/');
-    bool has_suffix = dot && dot != name && (!slash || dot > slash + 1);
-    return has_suffix ? (size_t)(dot - name) : strlen(name);
-}
-
 /* `stems` maps a stem to its only file, or to true if there are several. */
 static void index_file(json_t *stems, const char *name)
 {
-    char *stem = strndup(name, stem_length(name));
+    char *stem = strndup(name, ica_path_stem_length(name));
     const json_t *known = stem ? json_object_get(stems, stem) : NULL;
     bool is_other =
         known && (!json_is_string(known) || strcmp(json_string_value(known), name) != 0);
@@ -189,7 +181,7 @@ static json_t *find_stems(const struct writer *writer)
 static json_t *key_of(const struct writer *writer, const json_t *stems, size_t image, bool warns)
 {
     const char *name = name_of(writer, image);
-    json_t *stem = json_stringn(name, stem_length(name));
+    json_t *stem = json_stringn(name, ica_path_stem_length(name));
     if (*name != '/' && (!stem || !json_is_true(json_object_get(stems, json_string_value(stem))))) {
         return stem;
     }

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/text.h"
 #include "domain/best_copy.h"
 #include "domain/image/photo_name.h"
 
@@ -40,7 +41,7 @@ static bool is_repeated_in_folder(const struct ica_snapshot *snapshot,
                                   const struct ica_question *question,
                                   const struct ica_collection_image *image)
 {
-    size_t length = (size_t)(ica_photo_name(image->path) - image->path);
+    size_t length = (size_t)(ica_path_name(image->path) - image->path);
     for (size_t i = 0; i < question->n_files; i++) {
         const struct ica_collection_image *other =
             &snapshot->images->items[question->files[i].image];
