@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_MEDIA_MEDIA_FILE_H
 #define ICA_APPLICATION_MEDIA_MEDIA_FILE_H
 
-#include "application/runs/cluster_images.h"
+#include "application/engine.h"
 #include "base/sha256.h"
 #include "ports/image_folder.h"
 #include "ports/media.h"

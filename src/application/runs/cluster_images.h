@@ -16,8 +16,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "application/describing/second_embeddings.h"
-#include "application/models/model_set.h"
+#include "application/engine.h"
 #include "application/runs/grouping_options.h"
 #include "base/buffer.h"
 #include "base/error.h"
@@ -25,46 +24,8 @@
 #include "domain/clustering/clustering.h"
 #include "domain/description/concepts/own_concepts.h"
 #include "domain/result.h"
-#include "ports/analyser.h"
-#include "ports/clock.h"
-#include "ports/codec.h"
-#include "ports/concept_store.h"
-#include "ports/decoder.h"
-#include "ports/describer.h"
-#include "ports/description_cache.h"
-#include "ports/embedder.h"
-#include "ports/executor.h"
-#include "ports/feature_cache.h"
 #include "ports/media.h"
 #include "ports/pictures.h"
-#include "ports/vector_cache.h"
-#include "ports/video_reader.h"
-#include "ports/vocabulary.h"
-
-/* The ports that runs work with; all borrowed, all thread-safe. */
-struct ica_engine {
-    struct ica_decoder *decoder;
-    const struct ica_video_reader *videos; /* NULL: none */
-    struct ica_embedder *embedder;         /* the default model */
-    struct ica_model_set *models;          /* models that a run may choose; NULL: none */
-    struct ica_executor *executor;
-    struct ica_clock *clock;
-    const struct ica_encoder *encoder;
-    /* NULL-terminated. The first needs no pixels, and is the fallback for the others. */
-    struct ica_describer *const *describers;
-    /* Classifies images for models without classes; NULL: they are described by their colours. */
-    struct ica_embedder *classifier;
-    struct ica_description_cache *descriptions; /* NULL: no caching */
-    struct ica_concept_store *own_concepts;   /* the user's few-shot concepts; NULL: unsupported */
-    struct ica_feature_cache *features;       /* NULL: no caching */
-    struct ica_vocabulary_source *vocabulary; /* NULL: none */
-    struct ica_vector_cache *text_vectors;    /* NULL: no caching */
-    struct ica_second_embedder *siglip;       /* NULL: it is not installed */
-    struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
-    /* Clients wait for its runs and may time out; its collections catch up in the background. */
-    bool is_server;
-    bool has_siglip_stage; /* monitors get the stages of SigLIP, which the APIs do not have */
-};
 
 #define ICA_MAX_IMAGES 1000000
 
@@ -125,11 +86,6 @@ enum ica_status ica_engine_find_describer(const struct ica_engine *engine,
 
 /* The engine's analyser of that name, whether or not its models are installed; else NULL. */
 struct ica_analyser *ica_engine_analyser(const struct ica_engine *engine, const char *name);
-
-static inline bool ica_engine_reads_videos(const struct ica_engine *engine)
-{
-    return engine->videos && engine->videos->is_installed();
-}
 
 /* Whether SigLIP is installed, with the weights that the vocabulary was made for. */
 bool ica_engine_has_siglip(const struct ica_engine *engine);
