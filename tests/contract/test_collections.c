@@ -310,12 +310,10 @@ static void test_files_that_nobody_needs(void **state)
     assert_int_equal(ica_maintenance_sweep(f->collections, time(NULL) - 60, NULL, &room, &f->err),
                      ICA_OK);
     assert_int_equal(room.n, 2);
-    assert_int_equal(room.unused_bytes, 5);
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(
             ica_maintenance_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err), ICA_OK);
         assert_int_equal(room.n, 1);
-        assert_int_equal(room.n_unused, 0);
     }
     assert_int_equal(ica_collections_remove(f->collections, collection.id, &f->err), ICA_OK);
     assert_int_equal(ica_maintenance_sweep(f->collections, time(NULL) + 1, NULL, &room, &f->err),

@@ -77,7 +77,6 @@ static void test_a_location_in_three_languages(void **state)
     }
     struct ica_location belem = locate(38.6916, -9.2160, ICA_LANGUAGE_EN);
     assert_int_equal(belem.town.id, LISBON);
-    assert_true(belem.town_km > 7 && belem.town_km < 8.5);
 }
 
 static void test_remote_positions(void **state)

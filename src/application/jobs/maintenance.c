@@ -44,13 +44,11 @@ static enum ica_status sweep_file(void *context, const char *sha256, uint64_t si
             if (status != ICA_EBUSY || sweep->n_failed > MAX_FAILED_REMOVALS) {
                 return status;
             }
-            status = ICA_OK; /* The store has logged the cause, and the file counts as unused. */
+            status = ICA_OK; /* The store has logged the cause, and the file still takes space. */
         }
     }
     sweep->usage->n++;
     sweep->usage->bytes += size_bytes;
-    sweep->usage->n_unused += !used;
-    sweep->usage->unused_bytes += used ? 0 : size_bytes;
     return status;
 }
 

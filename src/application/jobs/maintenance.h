@@ -13,8 +13,6 @@
 struct ica_blob_usage {
     size_t n;
     uint64_t bytes;
-    size_t n_unused; /* files that no image refers to */
-    uint64_t unused_bytes;
 };
 
 /* Measure the files, and remove those that no image needs, unless they were uploaded or their

@@ -211,7 +211,6 @@ bool ica_gazetteer_locate(double latitude, double longitude, enum ica_language l
         const struct ica_town_row *town =
             search.best->id ? search.best : &ica_town_rows[search.best->name];
         out->town = ica_place_of_town(town, language);
-        out->town_km = distance_km(&search, town);
     } else if (!search.country) {
         return false;
     } else if (search.area == search.country) {

@@ -41,7 +41,6 @@ struct ica_location {
     struct ica_place country;
     struct ica_place destination;    /* the smallest one here, if any */
     uint32_t ids[ICA_MAX_PLACES_AT]; /* every place here, the country first; 0 is unused */
-    double town_km;                  /* distance from the town's centre; 0 without a town */
 };
 
 /* Reverse geocoding. False on the open sea and for an invalid position; `out` then holds no
