@@ -2,7 +2,6 @@
 /* The C API's access to a clustering result: labels, thumbnails and reports. */
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "capi/capi.h"
 #include "program/reports.h"

@@ -9,7 +9,6 @@
 #include "capi/stored_features.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <zlib.h>
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Text search over embeddings that the caller holds. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "application/search/text_query.h"

@@ -2,7 +2,6 @@
 /* The files that the arguments name, on their way into a run. */
 #include "cli/feed.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

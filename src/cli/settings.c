@@ -12,7 +12,6 @@
 
 #include "application/runs/user_vocabulary.h"
 #include "base/file_io.h"
-#include "base/text.h"
 #include "base/text_file.h"
 #include "cli/command_table.h"
 #include "cli/option.h"

@@ -18,8 +18,6 @@
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/image/format.h"
-#include "domain/image/photo_name.h"
 #include "domain/image/unseen_content.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads the files of a collection's images: originals and previews. */
 #include "application/collections/collection_images.h"
-#include "base/file_io.h"
 
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdio.h>
 #include <string.h>
 
 /* ---- Originals, from the folder or the blob store -------------------------------------------- */

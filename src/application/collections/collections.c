@@ -13,7 +13,6 @@
 #include "application/collections/search/catalogue_cache.h"
 #include "application/runs/categories.h"
 #include "application/runs/user_vocabulary.h"
-#include "base/memory.h"
 #include "base/random_id.h"
 #include "base/text.h"
 

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "base/text.h"
 

@@ -6,7 +6,6 @@
 
 #include "base/memory.h"
 #include "domain/collection/decision.h"
-#include "domain/image/exif.h"
 #include "domain/search/query_words.h"
 #include "domain/search/text_match.h"
 

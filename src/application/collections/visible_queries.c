@@ -8,7 +8,6 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
-#include "domain/image/photo_date.h"
 
 struct visible_queries {
     struct ica_collection_queries base;

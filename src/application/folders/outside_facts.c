@@ -14,7 +14,6 @@
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/image/local_time.h"
-#include "domain/image/photo_name.h"
 #include "domain/image/takeout_name.h"
 #include "domain/video/camcorder_date.h"
 

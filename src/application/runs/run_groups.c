@@ -2,7 +2,6 @@
 /* Finds a run's groups and themes (parent categories). */
 #include "application/runs/run_steps.h"
 
-#include "application/runs/run_features.h"
 #include "domain/themes/contents.h"
 #include "domain/themes/continuum.h"
 #include "domain/themes/theme_branches.h"

@@ -6,7 +6,6 @@
 
 #include "application/collections/lookups.h"
 #include "base/memory.h"
-#include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
 #include "cli/console.h"

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Lists a collection's groupings (its alternative clusterings), and compares two of them. */
-#include <string.h>
 
-#include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/listing.h"

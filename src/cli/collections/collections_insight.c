@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `collections search`, and `collections labels`, which lists images that may be mislabelled. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/collections/derived/folder_labels.h"
 #include "application/collections/derived/outliers.h"
-#include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"

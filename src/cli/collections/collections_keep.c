@@ -7,7 +7,6 @@
 #include "application/collections/grouping_settings.h"
 #include "application/jobs/maintenance.h"
 #include "application/media/collection_videos.h"
-#include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"

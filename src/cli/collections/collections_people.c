@@ -15,7 +15,6 @@
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
-#include "exports/collection_files.h"
 
 #define NAME_COLUMNS 28
 #define FACES_ARE_OFF                                                                              \

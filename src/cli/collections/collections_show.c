@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints a collection's groups or themes, as a table or in any output format of `cluster`. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
-#include "application/collections/grouping_settings.h"
 #include "application/collections/naming/group_names.h"
 #include "base/memory.h"
-#include "base/text.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/photo_gallery.h"

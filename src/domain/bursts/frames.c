@@ -4,7 +4,6 @@
 #include "domain/bursts/frames.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"

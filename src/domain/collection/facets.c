@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
 

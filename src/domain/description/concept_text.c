@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/description/draft.h"

@@ -8,7 +8,6 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/image/photo_name.h"
 
 #define SUPPLEMENT          ".supplemental-metadata"
 #define MIN_TRUNCATED_BYTES 46 /* Takeout cuts names to 51 characters with ".json" */

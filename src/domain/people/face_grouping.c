@@ -3,10 +3,8 @@
  * dot product of their mean vectors, so no matrix of distances is needed, and only clusters that
  * are near neighbours are compared. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/disjoint_sets.h"
 #include "domain/clustering/index_sort.h"

@@ -12,7 +12,6 @@
 #include "domain/quality/measurements.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #define TILE_SIDE    32 /* pixels of the finest band */
 #define MIN_TILES    4

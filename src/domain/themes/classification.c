@@ -14,7 +14,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/description/zero_shot/estimator.h"

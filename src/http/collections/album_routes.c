@@ -3,10 +3,8 @@
 #include <string.h>
 
 #include "application/collections/date_cache.h"
-#include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
-#include "http/request/validators.h"
 #include "http/routes/handlers.h"
 
 struct summary {

@@ -8,7 +8,6 @@
 #include <time.h>
 
 #include "application/collections/date_cache.h"
-#include "base/text.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/exif.h"
 #include "domain/image/photo_date.h"

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "application/collections/analysis/analysis.h"
-#include "application/collections/grouping_settings.h"
 #include "application/jobs/jobs.h"
 #include "application/jobs/maintenance.h"
 #include "application/media/collection_videos.h"

@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "application/collections/derived/duplicate_list.h"
-#include "domain/best_copy.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/request.h"

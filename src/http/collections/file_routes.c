@@ -15,7 +15,6 @@
 #include "http/request/parameters.h"
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "support/json/listing_rows.h"
 
 #define NS_PER_S 1000000000
 #define HAS_SCREENSHOTS                                                                            \

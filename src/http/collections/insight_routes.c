@@ -1,20 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Analysis routes of a collection: label errors, comparison of groupings, and the 2D map. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/collections/derived/folder_labels.h"
 #include "base/memory.h"
 #include "domain/agreement/agreement.h"
-#include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
-#include "http/request/validators.h"
 #include "http/routes/handlers.h"
 #include "support/json/domain_json.h"
-#include "support/json/listing_rows.h"
 
 #define MAX_GROUPING 1000000
 

@@ -12,7 +12,6 @@
 #include "http/request/parameters.h"
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
-#include "support/json/listing_rows.h"
 
 #define MAX_LISTED_FAILURES 100
 

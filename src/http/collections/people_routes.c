@@ -6,7 +6,6 @@
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
 #include "http/request/request.h"
-#include "http/request/validators.h"
 #include "http/routes/handlers.h"
 
 #define N_EXAMPLES 6

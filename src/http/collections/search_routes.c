@@ -12,7 +12,6 @@
 #include "http/collections/image_parameters.h"
 #include "http/replies/json_reply.h"
 #include "http/request/body_members.h"
-#include "http/request/parameters.h"
 #include "http/request/request.h"
 #include "http/routes/handlers.h"
 #include "support/json/domain_json.h"

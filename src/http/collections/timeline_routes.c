@@ -7,11 +7,9 @@
 #include "base/memory.h"
 #include "domain/events/photo_dates.h"
 #include "domain/places/gazetteer.h"
-#include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/parameters.h"
-#include "http/request/validators.h"
 #include "http/routes/handlers.h"
 
 struct timeline_parameters {

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/search/folder_search.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
 #include "base/text.h"

@@ -8,7 +8,6 @@
 
 #include "base/csv_field.h"
 #include "base/memory.h"
-#include "base/text.h"
 #include "support/json/json_building.h"
 
 /* ---- Rows ---- */

@@ -12,7 +12,6 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/cicp_profile.h"
-#include "domain/image/image.h"
 #include "domain/image/pixels.h"
 
 #define MAX_DECODING_THREADS 0 /* decode on the calling thread: callers bring the parallelism */

@@ -4,7 +4,6 @@
  * each chroma block of a 4:2:0 file. Where chroma has fewer pixels than luma, they are repeated. */
 #include "adapters/codecs/jpeg/small_scale.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

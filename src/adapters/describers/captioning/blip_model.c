@@ -2,7 +2,6 @@
 /* BLIP (Li et al. 2022, "BLIP: Bootstrapping Language-Image Pre-training for Unified
  * Vision-Language Understanding and Generation", arXiv 2201.12086) as tools/export_blip.py writes
  * it. */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "adapters/describers/captioning/blip_graphs.h"

@@ -6,7 +6,6 @@
  *
  * The vision graph and the text graphs are loaded in turn for each batch. That takes less time than
  * one more picture, nearly halves peak memory, and holds none between batches. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

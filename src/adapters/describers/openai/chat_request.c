@@ -4,7 +4,6 @@
 #include "adapters/describers/openai/chat_request.h"
 
 #include <jansson.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/base64.h"

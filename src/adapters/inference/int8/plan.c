@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "adapters/inference/int8/convolution.h"
-#include "base/memory.h"
 
 #define RGB          3
 #define MAX_SIDE     1024

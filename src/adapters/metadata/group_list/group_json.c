@@ -2,7 +2,6 @@
 /* Reads image-to-group lists from JSON. The format is detected from the document's members. */
 #include <jansson.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "adapters/metadata/group_list/list_kinds.h"

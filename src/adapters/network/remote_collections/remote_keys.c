@@ -4,7 +4,6 @@
 
 #include <stdio.h>
 
-#include "adapters/network/remote_collections/remote_json.h"
 #include "support/json/json_members.h"
 
 enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char *key, char *secret,

@@ -2,7 +2,6 @@
 /* Reads and searches a collection on another server. */
 #include "adapters/network/remote_collections/remote_queries.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -3,7 +3,6 @@
 #include "adapters/reports/json/json_values.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/base64.h"
 #include "base/memory.h"

@@ -3,7 +3,6 @@
 #include "application/collections/analysis/collection_people.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 

@@ -7,7 +7,6 @@
 
 #include "base/text.h"
 #include "domain/best_copy.h"
-#include "domain/image/photo_name.h"
 
 bool ica_clean_up_is_grouped_apart(const struct ica_snapshot *snapshot, size_t image, size_t keeper,
                                    int64_t since)

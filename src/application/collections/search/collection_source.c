@@ -5,7 +5,6 @@
 
 #include <stdatomic.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/update/second_embedding.h"

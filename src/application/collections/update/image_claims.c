@@ -6,7 +6,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "application/collections/collection_images.h"
 #include "base/memory.h"

@@ -9,9 +9,7 @@
 
 #include "application/collections/update/image_claims.h"
 #include "application/media/media_file.h"
-#include "base/file_io.h"
 #include "base/memory.h"
-#include "domain/image/format.h"
 #include "domain/stages.h"
 
 struct task_state {

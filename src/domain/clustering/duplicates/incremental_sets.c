@@ -5,8 +5,6 @@
  * its own, so all other sets stay as they are. */
 #include "domain/clustering/duplicates/incremental_sets.h"
 
-#include <stdlib.h>
-
 #include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/cancellation.h"

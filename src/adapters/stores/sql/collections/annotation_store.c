@@ -12,7 +12,6 @@
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
-#include "base/memory.h"
 #include "domain/search/folded_text.h"
 
 #define MAX_DIM     2048

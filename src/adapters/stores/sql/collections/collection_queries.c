@@ -3,13 +3,11 @@
 #include "adapters/stores/sql/collections/store_parts.h"
 
 #include <endian.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "base/memory.h"
-#include "domain/image/photo_date.h"
 
 #define MAX_PREFETCHED 256 /* members of each group */
 

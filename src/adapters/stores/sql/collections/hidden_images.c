@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Keeps the table of hidden images in step with the decisions and the groups. */
-#include <stdlib.h>
 
 #include "adapters/stores/sql/collections/assignments.h"
 #include "adapters/stores/sql/collections/collection_database.h"

@@ -2,7 +2,6 @@
 /* Changing the images of one collection, within a transaction. Each kind of row is written for all
  * images in turn, so that the driver can send the statements in bulk. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"

@@ -4,7 +4,6 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#include "adapters/stores/sql/coordination.h"
 #include "adapters/stores/sql/server_state/state_database.h"
 #include "base/deadline.h"
 

@@ -2,7 +2,6 @@
 /* Stores the web page's log-in sessions in SQL. */
 #include <stdlib.h>
 
-#include "adapters/stores/sql/coordination.h"
 #include "adapters/stores/sql/server_state/state_database.h"
 
 #define LOCK "logins"
