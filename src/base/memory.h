@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* The number of elements of an array. Given a pointer, the compiler warns. */
 #define ICA_ARRAY_LEN(array) (sizeof(array) / sizeof((array)[0]))
@@ -26,6 +27,10 @@ void *ica_array_new(size_t count, size_t element_size);
  * is over `max`. */
 bool ica_array_reserve(void **array, size_t *capacity, size_t needed, size_t max,
                        size_t element_size);
+
+/* ica_array_reserve() for the variables `array` and `capacity`, without a limit. */
+#define ICA_RESERVE(array, capacity, needed)                                                       \
+    ica_array_reserve((void **)&(array), &(capacity), needed, SIZE_MAX, sizeof *(array))
 
 /* Return freed heap memory to the system; the allocator would otherwise retain small blocks. */
 void ica_memory_return(void);

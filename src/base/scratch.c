@@ -9,9 +9,8 @@
 
 void *ica_scratch_array(struct ica_scratch *scratch, size_t count, size_t element_size)
 {
-    bool has_slot = !scratch->failed &&
-                    ica_array_reserve((void **)&scratch->arrays, &scratch->capacity,
-                                      scratch->n_arrays + 1, SIZE_MAX, sizeof *scratch->arrays);
+    bool has_slot =
+        !scratch->failed && ICA_RESERVE(scratch->arrays, scratch->capacity, scratch->n_arrays + 1);
     void *array = has_slot ? ica_array_new(count, element_size) : NULL;
     if (!array) {
         scratch->failed = true;

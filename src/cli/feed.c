@@ -87,8 +87,7 @@ static enum ica_status skip(struct ica_feed *feed, const char *path, const struc
         return ICA_OK;
     }
     skipped.id = ica_text_copy_utf8(path, size);
-    if (!skipped.id || !ica_array_reserve((void **)&feed->skipped, &feed->capacity,
-                                          feed->n_skipped + 1, SIZE_MAX, sizeof *feed->skipped)) {
+    if (!skipped.id || !ICA_RESERVE(feed->skipped, feed->capacity, feed->n_skipped + 1)) {
         free(skipped.id);
         return ica_error_nomem(err, "the list of files");
     }

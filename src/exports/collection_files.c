@@ -38,8 +38,7 @@ static enum ica_status add_found(struct ica_found_list *list, const char *folder
                                  struct ica_error *err)
 {
     char *path = ica_file_path(folder, name);
-    if (!path || !ica_array_reserve((void **)&list->items, &list->capacity, list->n_items + 1,
-                                    SIZE_MAX, sizeof *list->items)) {
+    if (!path || !ICA_RESERVE(list->items, list->capacity, list->n_items + 1)) {
         free(path);
         return ica_error_nomem(err, "the list of files");
     }

@@ -52,8 +52,7 @@ static bool may_belong(const char *path)
 static enum ica_status add(struct ica_companions *companions, char *path, bool is_image,
                            struct ica_error *err)
 {
-    if (!path || !ica_array_reserve((void **)&companions->items, &companions->capacity,
-                                    companions->n + 1, SIZE_MAX, sizeof *companions->items)) {
+    if (!path || !ICA_RESERVE(companions->items, companions->capacity, companions->n + 1)) {
         free(path);
         return ica_error_nomem(err, "the list of files");
     }

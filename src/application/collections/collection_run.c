@@ -24,11 +24,8 @@ static enum ica_status add_features(void *context, int64_t number,
     memcpy(features.sha256, image->sha256, sizeof features.sha256);
     features.numbers = ica_array_new(stored->n_numbers, sizeof *stored->numbers);
     features.notes = image->notes ? ica_text_copy(image->notes) : NULL;
-    if (!features.numbers ||
-        !ica_array_reserve((void **)&run->images, &run->capacity, run->n + 1, SIZE_MAX,
-                           sizeof *run->images) ||
-        !ica_array_reserve((void **)&run->colours, &run->colours_capacity, run->n + 1, SIZE_MAX,
-                           sizeof *run->colours)) {
+    if (!features.numbers || !ICA_RESERVE(run->images, run->capacity, run->n + 1) ||
+        !ICA_RESERVE(run->colours, run->colours_capacity, run->n + 1)) {
         free(features.numbers);
         free(features.notes);
         return ica_error_nomem(err, "the image features");

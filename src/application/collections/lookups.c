@@ -12,8 +12,7 @@
 enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number,
                                     struct ica_error *err)
 {
-    if (!ica_array_reserve((void **)&list->items, &list->capacity, list->n + 1, SIZE_MAX,
-                           sizeof *list->items)) {
+    if (!ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
         return ica_error_nomem(err, "a list of images");
     }
     list->items[list->n++] = number;
@@ -184,8 +183,7 @@ static enum ica_status add_hidden(void *context, const struct ica_assignment *as
                                   struct ica_error *err)
 {
     struct ica_hidden_images *hidden = context;
-    if (!ica_array_reserve((void **)&hidden->items, &hidden->capacity, hidden->n + 1, SIZE_MAX,
-                           sizeof *hidden->items)) {
+    if (!ICA_RESERVE(hidden->items, hidden->capacity, hidden->n + 1)) {
         return ica_error_nomem(err, "the hidden images");
     }
     hidden->items[hidden->n++] = *assignment;

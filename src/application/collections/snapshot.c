@@ -35,8 +35,7 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
     if (!is_shown && !images->has_all) {
         return ICA_OK;
     }
-    if (!ica_array_reserve((void **)&images->items, &images->capacity, images->n + 1, SIZE_MAX,
-                           sizeof *images->items)) {
+    if (!ICA_RESERVE(images->items, images->capacity, images->n + 1)) {
         return ica_error_nomem(err, "a collection");
     }
     struct ica_collection_image *copy = &images->items[images->n++];
@@ -123,8 +122,7 @@ static enum ica_status add_grouping(void *context, const struct ica_grouping *gr
                                     struct ica_error *err)
 {
     struct ica_snapshot_groupings *groupings = context;
-    if (!ica_array_reserve((void **)&groupings->items, &groupings->capacity, groupings->n + 1,
-                           SIZE_MAX, sizeof *groupings->items)) {
+    if (!ICA_RESERVE(groupings->items, groupings->capacity, groupings->n + 1)) {
         return ica_error_nomem(err, "a grouping");
     }
     struct ica_grouping *copy = &groupings->items[groupings->n++];

@@ -77,8 +77,7 @@ static enum ica_status collect_id(void *context, const struct ica_collection *co
     if (*collection->folder || collection->n_images == 0) {
         return ICA_OK;
     }
-    if (!ica_array_reserve((void **)&ids->items, &ids->capacity, ids->n + 1, SIZE_MAX,
-                           sizeof *ids->items)) {
+    if (!ICA_RESERVE(ids->items, ids->capacity, ids->n + 1)) {
         return ica_error_nomem(err, "the collections");
     }
     memcpy(ids->items[ids->n++], collection->id, sizeof *ids->items);
@@ -132,8 +131,7 @@ static enum ica_status collect_upload(void *context, const struct ica_collection
                                       struct ica_error *err)
 {
     struct uploads *uploads = context;
-    if (!ica_array_reserve((void **)&uploads->items, &uploads->capacity, uploads->n + 1, SIZE_MAX,
-                           sizeof *uploads->items)) {
+    if (!ICA_RESERVE(uploads->items, uploads->capacity, uploads->n + 1)) {
         return ica_error_nomem(err, "the uploads");
     }
     struct upload *upload = &uploads->items[uploads->n++];

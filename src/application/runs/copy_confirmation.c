@@ -111,8 +111,7 @@ static enum ica_status apply(const struct ica_result *result, const struct check
                              struct ica_confirmed_copies *known, struct ica_error *err)
 {
     size_t capacity = known->n;
-    if (!ica_array_reserve((void **)&known->items, &capacity, known->n + n, SIZE_MAX,
-                           sizeof *known->items)) {
+    if (!ICA_RESERVE(known->items, capacity, known->n + n)) {
         return ica_error_nomem(err, "near-duplicates");
     }
     for (size_t i = 0; i < n; i++) {

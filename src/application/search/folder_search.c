@@ -106,8 +106,7 @@ static enum ica_status add_row(void *context, const struct ica_index_file *file,
         return ICA_OK;
     }
     char *path = ica_text_copy(file->path);
-    if (!path || !ica_array_reserve((void **)&view->rows, &view->capacity, view->n_rows + 1,
-                                    SIZE_MAX, sizeof *view->rows)) {
+    if (!path || !ICA_RESERVE(view->rows, view->capacity, view->n_rows + 1)) {
         free(path);
         return ica_error_nomem(err, "the list of images");
     }

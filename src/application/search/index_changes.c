@@ -19,8 +19,7 @@ static enum ica_status note_gone(struct ica_index_changes *changes, const char *
                                  struct ica_error *err)
 {
     char *copy = ica_text_copy(path);
-    if (!copy || !ica_array_reserve((void **)&changes->gone, &changes->capacity,
-                                    changes->n_gone + 1, SIZE_MAX, sizeof *changes->gone)) {
+    if (!copy || !ICA_RESERVE(changes->gone, changes->capacity, changes->n_gone + 1)) {
         free(copy);
         return ica_error_nomem(err, "the list of files");
     }

@@ -64,9 +64,7 @@ static uint32_t intern(struct ica_search_catalogue *self, const char *text, size
     }
     uint32_t *slot = find_slot(self, text, size);
     size_t start = self->texts.size;
-    if (!*slot &&
-        ica_array_reserve((void **)&self->starts, &self->labels_capacity, self->n_labels + 1,
-                          SIZE_MAX, sizeof *self->starts) &&
+    if (!*slot && ICA_RESERVE(self->starts, self->labels_capacity, self->n_labels + 1) &&
         !ica_buffer_append(&self->texts, text, size, NULL) &&
         !ica_buffer_append(&self->texts, "", 1, NULL)) {
         self->starts[self->n_labels++] = start;
@@ -88,8 +86,7 @@ static bool add_labels(struct ica_search_catalogue *self, const char *list, cons
         }
         (void)snprintf(typed, sizeof typed, "%.*s", (int)size, list);
         uint32_t label = intern(self, folded, ica_text_fold(typed, folded, sizeof folded));
-        if (!label || !ica_array_reserve((void **)&self->uses, &self->uses_capacity,
-                                         self->n_uses + 1, SIZE_MAX, sizeof *self->uses)) {
+        if (!label || !ICA_RESERVE(self->uses, self->uses_capacity, self->n_uses + 1)) {
             return false;
         }
         self->uses[self->n_uses++] = (struct ica_label_use){(uint32_t)self->n_rows, label - 1};

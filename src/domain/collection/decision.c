@@ -119,8 +119,7 @@ static int64_t *copy_numbers(const int64_t numbers[], size_t n)
 
 bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision)
 {
-    if (!ica_array_reserve((void **)&decisions->items, &decisions->capacity, decisions->n + 1,
-                           SIZE_MAX, sizeof *decisions->items)) {
+    if (!ICA_RESERVE(decisions->items, decisions->capacity, decisions->n + 1)) {
         return false;
     }
     struct ica_decision *copy = &decisions->items[decisions->n++];

@@ -19,8 +19,7 @@ static struct ica_collection_theme *find_or_append(struct ica_theme_list *list, 
         }
     }
     char *copy = ica_text_copy(name);
-    if (!copy || !ica_array_reserve((void **)&list->items, &list->capacity, list->n + 1, SIZE_MAX,
-                                    sizeof *list->items)) {
+    if (!copy || !ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
         free(copy);
         return NULL;
     }
@@ -35,8 +34,7 @@ enum ica_status ica_theme_list_add(struct ica_theme_list *list, const char *them
         return ICA_OK;
     }
     struct ica_collection_theme *item = find_or_append(list, theme);
-    if (!item || !ica_array_reserve((void **)&item->groups, &item->capacity, item->n_groups + 1,
-                                    SIZE_MAX, sizeof *item->groups)) {
+    if (!item || !ICA_RESERVE(item->groups, item->capacity, item->n_groups + 1)) {
         return ica_error_nomem(err, "the themes");
     }
     item->groups[item->n_groups++] = group;

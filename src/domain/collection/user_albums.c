@@ -94,8 +94,7 @@ static bool edit(struct ica_user_albums *albums, const struct ica_decision *deci
 {
     bool is_new = decision->group == decision->number;
     if (is_new) {
-        if (!ica_array_reserve((void **)&albums->items, &albums->capacity, albums->n + 1, SIZE_MAX,
-                               sizeof *albums->items)) {
+        if (!ICA_RESERVE(albums->items, albums->capacity, albums->n + 1)) {
             return false;
         }
         albums->items[albums->n++] = (struct ica_user_album){.id = decision->number};

@@ -55,8 +55,7 @@ static bool add_pairs(struct pairs *pairs, const struct ica_faces *faces, size_t
         if (cosine < ICA_SAME_FACE_COSINE) {
             continue;
         }
-        if (!ica_array_reserve((void **)&pairs->items, &pairs->capacity, pairs->n + 1, SIZE_MAX,
-                               sizeof *pairs->items)) {
+        if (!ICA_RESERVE(pairs->items, pairs->capacity, pairs->n + 1)) {
             return false;
         }
         pairs->items[pairs->n++] = (struct pair){

@@ -65,9 +65,8 @@ static void read_photo(struct election *self, struct ica_image_notes notes)
             name_region(self, photo, &mention);
             continue;
         }
-        self->failed |= !ica_array_reserve((void **)&self->votes, &self->capacity,
-                                           self->n + photo.end - photo.first + 1, SIZE_MAX,
-                                           sizeof *self->votes);
+        self->failed |=
+            !ICA_RESERVE(self->votes, self->capacity, self->n + photo.end - photo.first + 1);
         bool is_first = true;
         for (size_t i = photo.first; i < photo.end && !self->failed; i++) {
             if (self->faces->items[i].is_former) {

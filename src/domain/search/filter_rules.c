@@ -43,8 +43,7 @@ enum ica_status ica_searched_photos_add(struct ica_searched_photos *photos, int6
                                         struct ica_error *err)
 {
     const struct ica_capture capture = ica_capture_of(info);
-    if (!ica_array_reserve((void **)&photos->items, &photos->capacity, photos->n + 1, SIZE_MAX,
-                           sizeof *photos->items) ||
+    if (!ICA_RESERVE(photos->items, photos->capacity, photos->n + 1) ||
         ica_photo_dates_add(&photos->dates, id, path, info, NULL)) {
         return ica_error_nomem(err, "the dates and places of the images");
     }

@@ -17,8 +17,7 @@ struct ica_spelling {
 static enum ica_status add(struct ica_label_matcher *matcher, const char *phrase, size_t term,
                            struct ica_error *err)
 {
-    if (!ica_array_reserve((void **)&matcher->spellings, &matcher->capacity, matcher->n + 1,
-                           SIZE_MAX, sizeof *matcher->spellings)) {
+    if (!ICA_RESERVE(matcher->spellings, matcher->capacity, matcher->n + 1)) {
         return ica_error_nomem(err, "a search");
     }
     matcher->spellings[matcher->n++] = (struct ica_spelling){phrase, UINT32_C(1) << term};

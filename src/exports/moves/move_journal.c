@@ -51,8 +51,7 @@ static enum ica_status parse(struct ica_move_journal *journal, struct ica_error 
         size_t length = strcspn(line, "\n");
         line[length] = 0;
         at += length + 1;
-        if (!ica_array_reserve((void **)&journal->moves, &capacity, journal->n_moves + 1, SIZE_MAX,
-                               sizeof *journal->moves)) {
+        if (!ICA_RESERVE(journal->moves, capacity, journal->n_moves + 1)) {
             return ica_error_nomem(err, "the journal");
         }
         journal->n_moves += parse_line(line, &journal->moves[journal->n_moves]);

@@ -165,8 +165,7 @@ static enum ica_status add_image(void *context, const struct ica_collection_imag
     if (image->problem) {
         return ICA_OK;
     }
-    if (!ica_array_reserve((void **)&timeline->images, &timeline->capacity, timeline->n + 1,
-                           SIZE_MAX, sizeof *timeline->images)) {
+    if (!ICA_RESERVE(timeline->images, timeline->capacity, timeline->n + 1)) {
         return ica_error_nomem(err, "the timeline");
     }
     bool is_aside =

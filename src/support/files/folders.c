@@ -39,8 +39,7 @@ static enum ica_status append(struct ica_folder_entries *entries, const char *na
                               struct ica_error *err)
 {
     char *copy = ica_text_copy(name);
-    if (!copy || !ica_array_reserve((void **)&entries->names, &entries->capacity, entries->n + 1,
-                                    SIZE_MAX, sizeof *entries->names)) {
+    if (!copy || !ICA_RESERVE(entries->names, entries->capacity, entries->n + 1)) {
         free(copy);
         return ica_error_nomem(err, "the list of files");
     }

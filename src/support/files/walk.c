@@ -122,8 +122,7 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
         status = ica_error_set(walk->err, ICA_EINVALID, "Too many files: the limit is %zu.",
                                walk->options->max_files);
     } else if (!path || (failure && !found.failure) ||
-               !ica_array_reserve((void **)&list->items, &list->capacity, list->n_items + 1,
-                                  SIZE_MAX, sizeof *list->items)) {
+               !ICA_RESERVE(list->items, list->capacity, list->n_items + 1)) {
         status = ica_error_nomem(walk->err, "the list of files");
     }
     if (status) {

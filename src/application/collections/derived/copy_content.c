@@ -83,8 +83,7 @@ static enum ica_status read_rows(struct contents *known, const struct ica_origin
                                  struct ica_error *err)
 {
     size_t capacity = known->n;
-    if (!ica_array_reserve((void **)&known->items, &capacity, known->n + n, SIZE_MAX,
-                           sizeof *known->items)) {
+    if (!ICA_RESERVE(known->items, capacity, known->n + n)) {
         return ica_error_nomem(err, "near-duplicates");
     }
     enum ica_status status = ICA_OK;

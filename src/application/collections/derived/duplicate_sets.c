@@ -163,8 +163,7 @@ static enum ica_status add_settings(void *context, const struct ica_grouping_sum
 {
     struct settings_list *list = context;
     char *copy = strdup(summary->grouping.settings);
-    if (!copy || !ica_array_reserve((void **)&list->items, &list->capacity, list->n + 1, SIZE_MAX,
-                                    sizeof *list->items)) {
+    if (!copy || !ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
         free(copy);
         return ica_error_nomem(err, "the groupings");
     }

@@ -35,8 +35,7 @@ static enum ica_status add_member(void *context, const struct ica_collection_ima
                                   const struct ica_assignment *assignment, struct ica_error *err)
 {
     struct member_list *list = context;
-    if (!ica_array_reserve((void **)&list->items, &list->capacity, list->n + 1, SIZE_MAX,
-                           sizeof *list->items)) {
+    if (!ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
         return ica_error_nomem(err, "the titles");
     }
     list->items[list->n++] = (struct member){assignment->group, ica_capture_of(&image->info),

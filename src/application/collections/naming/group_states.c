@@ -15,8 +15,7 @@
 static enum ica_status add_count(void *context, struct ica_group_count count, struct ica_error *err)
 {
     struct ica_group_counts *sizes = context;
-    if (!ica_array_reserve((void **)&sizes->counts, &sizes->capacity, sizes->n + 1, SIZE_MAX,
-                           sizeof *sizes->counts)) {
+    if (!ICA_RESERVE(sizes->counts, sizes->capacity, sizes->n + 1)) {
         return ica_error_nomem(err, "the groups");
     }
     sizes->counts[sizes->n++] = count;

@@ -46,8 +46,7 @@ struct comparison {
 enum ica_status ica_claims_add(struct ica_claims *claims, const struct ica_claim *claim,
                                struct ica_error *err)
 {
-    if (!ica_array_reserve((void **)&claims->items, &claims->capacity, claims->n + 1, SIZE_MAX,
-                           sizeof *claims->items)) {
+    if (!ICA_RESERVE(claims->items, claims->capacity, claims->n + 1)) {
         return ica_error_nomem(err, "the list of moved images");
     }
     claims->items[claims->n++] = *claim;

@@ -30,8 +30,7 @@
 static enum ica_status add_row(void *context, struct ica_statement *row, struct ica_error *err)
 {
     struct ica_assignment_rows *rows = context;
-    if (!ica_array_reserve((void **)&rows->items, &rows->capacity, rows->n + 1, SIZE_MAX,
-                           sizeof *rows->items)) {
+    if (!ICA_RESERVE(rows->items, rows->capacity, rows->n + 1)) {
         return ica_error_nomem(err, "the groups");
     }
     struct ica_assignment_row *item = &rows->items[rows->n++];

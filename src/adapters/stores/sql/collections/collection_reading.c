@@ -317,9 +317,7 @@ static enum ica_status read_texts(const struct ica_database *database, const cha
         }
         char *text = strdup(ica_row_text(statement, 1));
         char *theme = strdup(ica_row_text(statement, 7));
-        if (!text || !theme ||
-            !ica_array_reserve((void **)&out->items, &out->capacity, out->n + 1, SIZE_MAX,
-                               sizeof *out->items)) {
+        if (!text || !theme || !ICA_RESERVE(out->items, out->capacity, out->n + 1)) {
             free(text);
             free(theme);
             status = ica_error_nomem(err, "the groups' texts");

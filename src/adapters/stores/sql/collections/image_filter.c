@@ -261,8 +261,7 @@ static enum ica_status test_image(void *context, struct ica_statement *row, stru
          !ica_place_filter_matches(&pass->place, facts.latitude, facts.longitude))) {
         return ICA_OK;
     }
-    if (!ica_array_reserve((void **)&pass->numbers, &pass->capacity, pass->n + 1, SIZE_MAX,
-                           sizeof *pass->numbers)) {
+    if (!ICA_RESERVE(pass->numbers, pass->capacity, pass->n + 1)) {
         return ica_error_nomem(err, "a list of images");
     }
     pass->numbers[pass->n++] = number;

@@ -203,8 +203,7 @@ struct loader {
 static enum ica_status add_key(void *context, struct ica_statement *row, struct ica_error *err)
 {
     struct loader *loader = context;
-    if (!ica_array_reserve((void **)&loader->keys, &loader->capacity, loader->n + 1, SIZE_MAX,
-                           sizeof *loader->keys)) {
+    if (!ICA_RESERVE(loader->keys, loader->capacity, loader->n + 1)) {
         return ica_error_nomem(err, "the embeddings");
     }
     loader->keys[loader->n++] =
