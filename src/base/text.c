@@ -280,3 +280,16 @@ size_t ica_path_stem_length(const char *path)
     const char *dot = strrchr(name, '.');
     return dot && dot != name ? (size_t)(dot - path) : strlen(path);
 }
+
+void ica_texts_free(char **texts, size_t n)
+{
+    for (size_t i = 0; texts && i < n; i++) {
+        free(texts[i]);
+    }
+    free((void *)texts);
+}
+
+bool ica_text_starts_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}

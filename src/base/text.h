@@ -10,6 +10,11 @@
 /* Owned copy of `text`; NULL when memory is short. */
 char *ica_text_copy(const char *text);
 
+/* Free the first `n` texts and their array, which may be NULL. */
+void ica_texts_free(char **texts, size_t n);
+
+bool ica_text_starts_with(const char *text, const char *start);
+
 /* Owned copy of the `size` bytes at `bytes` as valid UTF-8: each invalid byte and each control
  * character (below U+0020, U+007F) becomes U+FFFD. NULL when memory is short. */
 char *ica_text_copy_utf8(const char *bytes, size_t size);

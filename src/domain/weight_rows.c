@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "domain/vectors/dot.h"
 
 bool ica_weight_rows_fit(const struct ica_weight_rows *rows, const struct ica_model *model)
@@ -25,10 +26,7 @@ void ica_weight_rows_apply(const struct ica_weight_rows *rows, const float *vect
 
 void ica_weight_rows_clear(struct ica_weight_rows *rows)
 {
-    for (size_t i = 0; i < rows->n && rows->names; i++) {
-        free(rows->names[i]);
-    }
-    free(rows->names);
+    ica_texts_free(rows->names, rows->n);
     free(rows->weights);
     free(rows->biases);
     *rows = (struct ica_weight_rows){0};

@@ -134,10 +134,7 @@ void ica_collection_files_clear(struct ica_collection_files *files)
 {
     ica_collection_result_clear(&files->outline);
     ica_found_list_clear(&files->found);
-    for (size_t i = 0; i < files->sources.withheld.n; i++) {
-        free(files->sources.withheld.paths[i]);
-    }
-    free(files->sources.withheld.paths);
+    ica_texts_free(files->sources.withheld.paths, files->sources.withheld.n);
     free(files->sources.withheld.hidden);
     for (size_t i = 0; i < files->n; i++) {
         free(files->paths[i]);

@@ -103,10 +103,7 @@ static enum ica_status add_folders(struct ica_companions *companions, const char
             status = add_folder(companions, folders[i], err);
         }
     }
-    for (size_t i = 0; folders && i < n; i++) {
-        free(folders[i]);
-    }
-    free(folders);
+    ica_texts_free(folders, n);
     return status;
 }
 

@@ -138,7 +138,7 @@ static enum ica_status name_event_folders(const struct ica_result *result,
 bool ica_is_event_folder_name(const char *name)
 {
     size_t length = strspn(name, "0123456789-");
-    return strncmp(name, UNDATED, strlen(UNDATED)) == 0 ||
+    return ica_text_starts_with(name, UNDATED) ||
            (strspn(name, "0123456789") == 4 && name[4] == '-' &&
             (length == strlen("2025-07-12") || length == strlen("2025-07")));
 }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "base/text.h"
 #include "domain/description/words/language.h"
 #include "domain/search/search_filters.h"
 #include "ports/collection_queries.h"
@@ -46,14 +47,8 @@ struct ica_collection_hits {
 
 static inline void ica_collection_hits_clear(struct ica_collection_hits *hits)
 {
-    for (size_t i = 0; i < hits->n_unknown_words; i++) {
-        free(hits->unknown_words[i]);
-    }
-    for (size_t i = 0; hits->lines && i < hits->n; i++) {
-        free(hits->lines[i]);
-    }
-    free(hits->lines);
-    free(hits->unknown_words);
+    ica_texts_free(hits->unknown_words, hits->n_unknown_words);
+    ica_texts_free(hits->lines, hits->n);
     ica_search_filters_clear(&hits->filters);
     free(hits->items);
     free(hits->matches);

@@ -9,17 +9,13 @@
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/postgres/stores.h"
+#include "base/text.h"
 #endif
-
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
 
 bool ica_is_database_url(const char *location)
 {
     const char *slash = strchr(location, '/');
-    return slash && slash > location && starts_with(slash - 1, "://");
+    return slash && slash > location && ica_text_starts_with(slash - 1, "://");
 }
 
 #ifndef ICA_WITH_POSTGRES
@@ -33,7 +29,7 @@ static enum ica_status refuse_without_libpq(struct ica_error *err)
 
 enum ica_status ica_check_database_url(const char *url, struct ica_error *err)
 {
-    if (!starts_with(url, "postgres://") && !starts_with(url, "postgresql://")) {
+    if (!ica_text_starts_with(url, "postgres://") && !ica_text_starts_with(url, "postgresql://")) {
         return ica_error_set(err, ICA_EINVALID,
                              "Collections cannot be stored at a %.*s:// URL: give a folder or "
                              "postgres://USER@HOST/DATABASE. For a running server, use --server.",

@@ -87,10 +87,7 @@ enum ica_status ica_index_changes_find(struct ica_index_changes *out, struct ica
 
 void ica_index_changes_clear(struct ica_index_changes *changes)
 {
-    for (size_t i = 0; i < changes->n_gone; i++) {
-        free(changes->gone[i]);
-    }
-    free(changes->gone);
+    ica_texts_free(changes->gone, changes->n_gone);
     free(changes->is_kept);
     free(changes->stale);
     ica_fact_files_clear(&changes->sidecars);

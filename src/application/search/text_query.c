@@ -340,10 +340,7 @@ void ica_text_query_clear(struct ica_text_query *query)
         ica_label_matcher_clear(&query->scoring->labels);
         free(query->scoring->text);
     }
-    for (size_t i = 0; i < query->n_unknown_words; i++) {
-        free(query->unknown_words[i]);
-    }
-    free((void *)query->unknown_words);
+    ica_texts_free(query->unknown_words, query->n_unknown_words);
     free(query->english);
     free(query->first_pass);
     free(query->refined);

@@ -125,10 +125,7 @@ static enum ica_status image_names_init(struct image_names *names,
 
 static void image_names_clear(struct image_names *names)
 {
-    for (size_t i = 0; names->keys && i < names->snapshot->images->n; i++) {
-        free(names->keys[i]);
-    }
-    free(names->keys);
+    ica_texts_free(names->keys, names->keys ? names->snapshot->images->n : 0);
     free(names->items);
     *names = (struct image_names){0};
 }

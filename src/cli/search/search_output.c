@@ -298,17 +298,12 @@ enum ica_status ica_search_output_write(struct ica_search_output *output,
 
 void ica_search_output_clear(struct ica_search_output *output)
 {
-    for (size_t i = 0; i < output->n; i++) {
-        free(output->paths[i]);
-        free(output->ids[i]);
-        free(output->path_bytes[i]);
-        if (output->pictures) {
-            ica_buffer_clear(&output->pictures[i]);
-        }
+    for (size_t i = 0; output->pictures && i < output->n; i++) {
+        ica_buffer_clear(&output->pictures[i]);
     }
-    free(output->paths);
-    free(output->ids);
-    free(output->path_bytes);
+    ica_texts_free(output->paths, output->n);
+    ica_texts_free(output->ids, output->n);
+    ica_texts_free(output->path_bytes, output->n);
     free(output->pictures);
     *output = (struct ica_search_output){0};
 }

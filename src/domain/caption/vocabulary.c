@@ -108,7 +108,7 @@ void ica_token_list_decode(const struct ica_token_list *vocabulary, const uint32
         }
         const char *piece = vocabulary->pieces[ids[i]];
         bool first = used == 0;
-        if (!first && strncmp(piece, CONTINUATION, strlen(CONTINUATION)) == 0) {
+        if (!first && ica_text_starts_with(piece, CONTINUATION)) {
             piece += strlen(CONTINUATION);
         } else if (!first && used + 1 < size) {
             text[used++] = ' ';

@@ -207,7 +207,7 @@ static bool read_path(struct ica_sample *sample, const struct ica_split_layout *
 
 static enum ica_verdict verdict_of(const char *text)
 {
-    if (strncmp(text, ICA_CLASS_PREFIX, strlen(ICA_CLASS_PREFIX)) == 0) {
+    if (ica_text_starts_with(text, ICA_CLASS_PREFIX)) {
         return ICA_VERDICT_CLASS;
     }
     return strcmp(text, "right") == 0   ? ICA_VERDICT_RIGHT

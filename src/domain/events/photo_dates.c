@@ -31,10 +31,7 @@ enum ica_status ica_photo_dates_add(struct ica_photo_dates *self, int64_t id, co
 
 static void free_paths(struct ica_photo_dates *self)
 {
-    for (size_t i = 0; i < self->n && self->paths; i++) {
-        free(self->paths[i]);
-    }
-    free(self->paths);
+    ica_texts_free(self->paths, self->n);
     self->paths = NULL;
 }
 

@@ -12,6 +12,7 @@
 #include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
@@ -286,10 +287,7 @@ static enum ica_status find_files(struct mover *mover, struct ica_error *err)
 
 static void mover_clear(struct mover *mover)
 {
-    for (size_t i = 0; i < mover->snapshot->images->n && mover->paths; i++) {
-        free(mover->paths[i]);
-    }
-    free(mover->paths);
+    ica_texts_free(mover->paths, mover->snapshot->images->n);
     free(mover->folder);
     ica_companions_clear(&mover->companions);
     ica_target_folder_clear(&mover->target);

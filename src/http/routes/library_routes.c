@@ -170,14 +170,9 @@ static enum MHD_Result reply_hits(struct ica_http_request *request,
         ica_text_results_report(&found->text, &answer);
         status = request->service->config.search_json->write(&answer, &body, &error);
     }
-    while (n > 0) {
-        n--;
-        free(ids[n]);
-        free(bytes[n]);
-    }
+    ica_texts_free(ids, n);
+    ica_texts_free(bytes, n);
     free(like);
-    free(bytes);
-    free(ids);
     free(results);
     return status ? ica_http_reply_failure(request, &error) : ica_http_reply_json(request, &body);
 }

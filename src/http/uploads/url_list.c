@@ -39,9 +39,6 @@ enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_h
 
 void ica_http_urls_clear(struct ica_http_urls *urls)
 {
-    for (size_t i = 0; i < urls->n; i++) {
-        free(urls->urls[i]);
-    }
-    free(urls->urls);
+    ica_texts_free(urls->urls, urls->n);
     *urls = (struct ica_http_urls){0};
 }

@@ -84,9 +84,6 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
 
 void ica_folder_entries_clear(struct ica_folder_entries *entries)
 {
-    for (size_t i = 0; i < entries->n; i++) {
-        free(entries->names[i]);
-    }
-    free(entries->names);
+    ica_texts_free(entries->names, entries->n);
     *entries = (struct ica_folder_entries){0};
 }

@@ -48,7 +48,7 @@ bool ica_is_system_folder(const char *name)
             return true;
         }
     }
-    return strncmp(name, ".Trash-", strlen(".Trash-")) == 0; /* Linux, one for each user */
+    return ica_text_starts_with(name, ".Trash-"); /* Linux, one for each user */
 }
 
 /* ---- Other programs' libraries ---- */

@@ -34,11 +34,6 @@
 
 #define DATABASE "collections.db"
 
-static bool starts_with(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
 /* Whether the folder in the first `length` bytes of `path` has a database, complete or not. */
 static bool has_database(const char *path, int length)
 {
@@ -58,8 +53,8 @@ static bool has_database(const char *path, int length)
 static bool is_store_entry(const char *path)
 {
     const char *name = ica_path_name(path);
-    return (starts_with(name, DATABASE) || strcmp(name, "files") == 0 ||
-            starts_with(name, "replaced-")) &&
+    return (ica_text_starts_with(name, DATABASE) || strcmp(name, "files") == 0 ||
+            ica_text_starts_with(name, "replaced-")) &&
            has_database(path, (int)(name - path));
 }
 

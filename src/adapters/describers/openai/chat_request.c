@@ -45,10 +45,10 @@ enum ica_status ica_chat_prompt(const char *template, enum ica_language language
     static const char images_mark[] = "{images}";
     enum ica_status status = ICA_OK;
     while (*template && !status) {
-        if (strncmp(template, language_mark, strlen(language_mark)) == 0) {
+        if (ica_text_starts_with(template, language_mark)) {
             status = ica_buffer_append_text(out, ica_language_name(language), err);
             template += strlen(language_mark);
-        } else if (strncmp(template, images_mark, strlen(images_mark)) == 0) {
+        } else if (ica_text_starts_with(template, images_mark)) {
             status = ica_buffer_printf(out, err, "%zu", n_images);
             template += strlen(images_mark);
         } else {

@@ -91,7 +91,7 @@ static void unlock_store(struct file_store *store)
 
 static int is_leftover(const struct dirent *file)
 {
-    return strncmp(file->d_name, NEW, strlen(NEW)) == 0;
+    return ica_text_starts_with(file->d_name, NEW);
 }
 
 /* Whatever is there while the lock is ours was left by one that was ended in its work. */

@@ -74,7 +74,7 @@ void ica_s3_profile_parse(struct ica_s3_profile *profile, char *text, const char
         char *equals = strpbrk(line, "=:");
         if (*line == '[') {
             line[strcspn(line, "]")] = '\0';
-            line += strncmp(line, lead, strlen(lead)) == 0 ? strlen(lead) : 1;
+            line += ica_text_starts_with(line, lead) ? strlen(lead) : 1;
             is_wanted = strcmp(ica_text_value(line), name) == 0;
             profile->is_found |= is_wanted;
             outer_indent = SIZE_MAX;
@@ -121,11 +121,6 @@ void ica_s3_profile_clear(struct ica_s3_profile *profile)
 #define SCHEME     "s3://"
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_"
 
-static bool starts_with(const char *text, const char *start)
-{
-    return strncmp(text, start, strlen(start)) == 0;
-}
-
 static size_t length_without_slashes(const char *text)
 {
     size_t length = strlen(text);
@@ -139,7 +134,7 @@ static size_t length_without_slashes(const char *text)
 static bool has_plain_segments(const char *prefix)
 {
     for (const char *at = prefix; *at; at = strchr(at, '/') + 1) {
-        if (*at == '/' || starts_with(at, "./") || starts_with(at, "../")) {
+        if (*at == '/' || ica_text_starts_with(at, "./") || ica_text_starts_with(at, "../")) {
             return false;
         }
     }
@@ -148,7 +143,7 @@ static bool has_plain_segments(const char *prefix)
 
 static enum ica_status parse_url(struct ica_s3_address *out, const char *url, struct ica_error *err)
 {
-    const char *bucket = starts_with(url, SCHEME) ? url + strlen(SCHEME) : "";
+    const char *bucket = ica_text_starts_with(url, SCHEME) ? url + strlen(SCHEME) : "";
     size_t length = strspn(bucket, NAME_CHARS);
     if (length < 3 || length >= sizeof out->bucket || (bucket[length] && bucket[length] != '/')) {
         return ica_error_set(err, ICA_EINVALID,
@@ -178,7 +173,8 @@ static enum ica_status find_endpoint(struct ica_s3_address *out, struct ica_erro
 {
     const char *custom =
         ica_s3_variable("AWS_ENDPOINT_URL_S3", ica_s3_variable("AWS_ENDPOINT_URL", NULL));
-    const char *domain = starts_with(out->region, "cn-") ? "amazonaws.com.cn" : "amazonaws.com";
+    const char *domain =
+        ica_text_starts_with(out->region, "cn-") ? "amazonaws.com.cn" : "amazonaws.com";
     const char *sts =
         ica_s3_variable("AWS_ENDPOINT_URL_STS", ica_s3_variable("AWS_ENDPOINT_URL", NULL));
     if (sts) {
@@ -193,7 +189,8 @@ static enum ica_status find_endpoint(struct ica_s3_address *out, struct ica_erro
     } else if (!custom) {
         (void)snprintf(out->endpoint, sizeof out->endpoint, "https://%s.s3.%s.%s", out->bucket,
                        out->region, domain);
-    } else if ((starts_with(custom, "http://") || starts_with(custom, "https://")) &&
+    } else if ((ica_text_starts_with(custom, "http://") ||
+                ica_text_starts_with(custom, "https://")) &&
                !strpbrk(custom, "@?# ") &&
                strlen(custom) < sizeof out->endpoint - sizeof out->bucket) {
         (void)snprintf(out->endpoint, sizeof out->endpoint, "%.*s/%s",

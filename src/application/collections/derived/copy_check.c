@@ -9,6 +9,7 @@
 #include "application/collections/collection_images.h"
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/text.h"
 
 static bool has_content(const char *path, const char *sha256)
 {
@@ -67,10 +68,7 @@ static enum ica_status check_folder(const struct ica_collections_config *config,
     if (!status) {
         status = config->inspect_copies(result, (const char *const *)paths, true, err);
     }
-    for (size_t i = 0; i < result->n_images; i++) {
-        free(paths[i]);
-    }
-    free(paths);
+    ica_texts_free(paths, result->n_images);
     ica_image_folder_destroy(opened);
     return status;
 }
@@ -194,10 +192,7 @@ enum ica_status ica_current_traits(const struct ica_collections *collections,
         status = files.config->inspect_related(&readers, (const char *const *)paths, is_wanted,
                                                images->n, traits, err);
     }
-    for (size_t i = 0; paths && i < images->n; i++) {
-        free(paths[i]);
-    }
-    free(paths);
+    ica_texts_free(paths, images->n);
     ica_original_files_close(&files);
     return status;
 }

@@ -48,9 +48,6 @@ enum ica_status ica_phrases_parse(struct ica_phrases *phrases, char *text, struc
 
 void ica_phrases_clear(struct ica_phrases *phrases)
 {
-    for (size_t i = 0; i < phrases->n; i++) {
-        free(phrases->texts[i]);
-    }
-    free(phrases->texts);
+    ica_texts_free(phrases->texts, phrases->n);
     *phrases = (struct ica_phrases){0};
 }
