@@ -233,6 +233,14 @@ enum ica_status ica_collection_add_path(const struct ica_snapshot *snapshot, con
                                path);
 }
 
+enum ica_status ica_collection_refuse_name(const char *kind, const char *name, size_t n,
+                                           const char *verb, struct ica_error *err)
+{
+    return ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
+                         "%s \"%.100s\" %s. Use a number from `image-cluster-ai collections %s`.",
+                         kind, name, n ? "is ambiguous" : "not found", verb);
+}
+
 enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
                                           const char *name, int64_t *id, struct ica_error *err)
 {
@@ -250,10 +258,5 @@ enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, s
             n++;
         }
     }
-    return n == 1
-               ? ICA_OK
-               : ica_error_set(
-                     err, n ? ICA_EINVALID : ICA_ENOTFOUND,
-                     "Group \"%.100s\" %s. Use a number from `image-cluster-ai collections show`.",
-                     name, n ? "is ambiguous" : "not found");
+    return n == 1 ? ICA_OK : ica_collection_refuse_name("Group", name, n, "show", err);
 }

@@ -70,6 +70,11 @@ enum ica_status ica_collection_add_path(const struct ica_snapshot *snapshot, con
                                         struct ica_number_list *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
+/* Report that `n` things of a `kind`, such as "Album", have that name instead of one. `verb` is the
+ * subcommand that lists them. Returns ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
+enum ica_status ica_collection_refuse_name(const char *kind, const char *name, size_t n,
+                                           const char *verb, struct ica_error *err);
+
 /* Find a group by number or by name. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
                                           const char *name, int64_t *id,

@@ -237,10 +237,7 @@ static enum ica_status find_album(struct view *view, const char *name, bool may_
     }
     return n < 2 && (view->album || may_be_new)
                ? ICA_OK
-               : ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
-                               "Album \"%.100s\" %s. Use a number from `image-cluster-ai "
-                               "collections albums`.",
-                               name, n ? "is ambiguous" : "not found");
+               : ica_collection_refuse_name("Album", name, n, "albums", err);
 }
 
 static enum ica_status decide(const struct view *view, enum ica_decision_kind kind,

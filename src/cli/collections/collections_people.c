@@ -220,11 +220,7 @@ static enum ica_status find_person(const struct ica_people *people, const char *
             n++;
         }
     }
-    return n == 1 ? ICA_OK
-                  : ica_error_set(err, n ? ICA_EINVALID : ICA_ENOTFOUND,
-                                  "Person \"%.100s\" %s. Use a number from `image-cluster-ai "
-                                  "collections people`.",
-                                  name, n ? "is ambiguous" : "not found");
+    return n == 1 ? ICA_OK : ica_collection_refuse_name("Person", name, n, "people", err);
 }
 
 static enum ica_status read_people_if_on(const struct ica_collection_command *command,
