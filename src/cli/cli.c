@@ -33,9 +33,7 @@ static enum ica_status print_help(const struct ica_settings *settings, struct ic
 
 static enum ica_status print_version(const struct ica_program *program, struct ica_error *err)
 {
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "image-cluster-ai %s\n", program->version);
-    return ica_console_finish(text, ICA_OK);
+    return ica_say(err, "image-cluster-ai %s\n", program->version);
 }
 
 static enum ica_status print_manual(const struct ica_program *program, struct ica_error *err)

@@ -69,9 +69,7 @@ static enum ica_status tell(const struct lesson *lesson, bool quiet, struct ica_
     if (!quiet) {
         ica_feed_tell_skipped(&lesson->feed);
     }
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "Learnt \"%s\" from %zu images.\n", lesson->name, lesson->result.n_images);
-    return ica_console_finish(text, ICA_OK);
+    return ica_say(err, "Learnt \"%s\" from %zu images.\n", lesson->name, lesson->result.n_images);
 }
 
 static enum ica_status add(struct ica_program *program, const struct ica_settings *settings,

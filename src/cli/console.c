@@ -229,3 +229,19 @@ enum ica_status ica_console_finish_data(struct ica_writer *out, enum ica_status 
     ica_buffer_clear(out->buffer);
     return status;
 }
+
+enum ica_status ica_say(struct ica_error *err, const char *format, ...)
+{
+    char *text = NULL;
+    va_list arguments;
+    va_start(arguments, format);
+    int size = vasprintf(&text, format, arguments);
+    va_end(arguments);
+    if (size < 0) {
+        return ica_error_nomem(err, "a message");
+    }
+    struct ica_writer *out = ICA_OUTPUT(err);
+    ica_write_text(out, text);
+    free(text);
+    return ica_console_finish(out, ICA_OK);
+}

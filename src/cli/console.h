@@ -63,6 +63,10 @@ void ica_note_search_filters(const struct ica_search_filters *filters);
 enum ica_status ica_console_print(const struct ica_buffer *text,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_console_print(), for a formatted text. */
+enum ica_status ica_say(struct ica_error *err, const char *format, ...) ICA_MUST_CHECK
+    __attribute__((format(printf, 2, 3)));
+
 /* A writer with a buffer of its own, for ica_console_finish() in the same block. */
 #define ICA_OUTPUT(err) ICA_WRITER(&(struct ica_buffer){.max_bytes = (size_t)1 << 30}, err)
 

@@ -20,9 +20,7 @@ static enum ica_status print_secret(const struct ica_settings *settings, const c
                      "within seconds",
                      name);
     }
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "%s\n", secret);
-    return ica_console_finish(text, ICA_OK);
+    return ica_say(err, "%s\n", secret);
 }
 
 static enum ica_status create(struct ica_key_store *store, const struct ica_settings *settings,

@@ -28,7 +28,7 @@
 struct listing {
     struct ica_writer *table;
     struct ica_access_keys keys;
-    json_t *rows;    /* for JSON and CSV, instead of the table */
+    json_t *rows;    /* the table's rows, for JSON and CSV */
     bool has_owners; /* whether the table has an owner column */
 };
 
@@ -43,16 +43,20 @@ static enum ica_status note_owner(void *context, const struct ica_collection *co
 static enum ica_status append_collection(void *context, const struct ica_collection *collection,
                                          struct ica_error *err)
 {
-    const struct listing *listing = context;
+    struct listing *listing = context;
     struct ica_writer *table = listing->table;
+    const char *owner =
+        ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name);
     (void)err;
+    ica_json_add(&listing->rows, json_pack("{s:s, s:o, s:I, s:o, s:o}", "id", collection->id,
+                                           "name", ica_json_text(collection->name), "images",
+                                           (json_int_t)collection->n_images, "owner",
+                                           ica_json_text(*collection->owner ? owner : NULL),
+                                           "folder", ica_json_text_or_null(collection->folder)));
     ica_write_cell(table, collection->name, NAME_COLUMNS);
     ica_write(table, "  %8zu  %s  ", collection->n_images, collection->id);
     if (listing->has_owners) {
-        ica_write_cell(
-            table,
-            ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name),
-            OWNER_COLUMNS);
+        ica_write_cell(table, owner, OWNER_COLUMNS);
         ica_write_text(table, "  ");
     }
     ica_write_line(table, *collection->folder ? collection->folder : "(uploaded images)",
@@ -86,51 +90,15 @@ static enum ica_status append_disk_usage(struct ica_writer *table,
     return ICA_OK;
 }
 
-static enum ica_status add_row(void *context, const struct ica_collection *collection,
-                               struct ica_error *err)
-{
-    struct listing *listing = context;
-    const char *owner =
-        *collection->owner
-            ? ica_collection_key_name(&listing->keys, collection->owner, collection->owner_name)
-            : NULL;
-    (void)err;
-    ica_json_add(&listing->rows,
-                 json_pack("{s:s, s:o, s:I, s:o, s:o}", "id", collection->id, "name",
-                           ica_json_text(collection->name), "images",
-                           (json_int_t)collection->n_images, "owner", ica_json_text(owner),
-                           "folder", ica_json_text_or_null(collection->folder)));
-    return ICA_OK;
-}
-
-static enum ica_status print_rows(const struct ica_collection_command *command,
-                                  struct listing *listing, struct ica_error *err)
-{
-    struct ica_collection_client *client = command->tools.client;
-    listing->rows = json_array();
-    enum ica_status status = client->ops->list(client, add_row, listing, err);
-    if (status) {
-        json_decref(listing->rows);
-        return status;
-    }
-    return ica_listing_print_rows(command->settings, listing->rows, "collections",
-                                  "id,name,images,owner,folder", err);
-}
-
 enum ica_status ica_collections_list_verb(struct ica_collection_command *command,
                                           struct ica_error *err)
 {
     struct ica_collection_client *client = command->tools.client;
     struct ica_writer *table = ICA_OUTPUT(err);
-    struct listing listing = {.table = table};
+    struct listing listing = {.table = table, .rows = json_array()};
     enum ica_status status = client->ops->list(client, note_owner, &listing, err);
     if (!status && listing.has_owners) {
         (void)!ica_collection_load_keys(command, &listing.keys, NULL); /* else ids are shown */
-    }
-    if (!status && ica_listing_is_wanted(command->settings)) {
-        status = print_rows(command, &listing, err);
-        ica_access_keys_clear(&listing.keys);
-        return status;
     }
     ica_write(table, "%-*s  %8s  %-16s  %-*sfolder\n", NAME_COLUMNS, "collection", "images", "id",
               listing.has_owners ? OWNER_COLUMNS + 2 : 0, listing.has_owners ? "owner" : "");
@@ -143,10 +111,13 @@ enum ica_status ica_collections_list_verb(struct ica_collection_command *command
         ica_buffer_clear(table->buffer);
         ica_write_text(table, "There are no collections yet. Create one from a folder:\n "
                               " image-cluster-ai collections add DIR\n");
-    } else if (!status && !*command->settings->server) { /* disk use is shown only locally */
+    } else if (!status && !ica_listing_is_wanted(command->settings) &&
+               !*command->settings->server) { /* disk use is shown only locally */
         status = append_disk_usage(table, command->tools.collections, err);
     }
-    return ica_console_finish(table, status);
+    ICA_WRITE_WITH(table, status);
+    return ica_listing_finish(command->settings, table, listing.rows, "collections",
+                              "id,name,images,owner,folder");
 }
 
 /* ---- update ---------------------------------------------------------------------------------- */

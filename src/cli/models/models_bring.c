@@ -42,29 +42,24 @@ static void tell(const char *end, const char *format, ...)
 
 static enum ica_status tell_faces(const char *verb, const char *name, struct ica_error *err)
 {
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "%s %s. Use it with `cluster --by person`.\n", verb, name);
-    return ica_console_finish(text, ICA_OK);
+    return ica_say(err, "%s %s. Use it with `cluster --by person`.\n", verb, name);
 }
 
 static enum ica_status tell_added(const struct ica_model *model,
                                   const struct ica_model_package *package, struct ica_error *err)
 {
-    struct ica_writer *text = ICA_OUTPUT(err);
     if (ica_model_is_captioner(model)) {
-        ica_write(text, "Added %s, which writes captions. Use it with --describer %s\n",
-                  model->name, model->caption.architecture);
-        return ica_console_finish(text, ICA_OK);
+        return ica_say(err, "Added %s, which writes captions. Use it with --describer %s\n",
+                       model->name, model->caption.architecture);
     }
-    ica_write(
-        text,
+    return ica_say(
+        err,
         "Added %s: %u x %u pixels (%s%s), %zu dimensions from output %s%s%s.\nUse it with --model "
         "%s, or make it the default: image-cluster-ai models default %s\n",
         model->name, model->crop.size, model->crop.size, *package->preset ? "preset " : "",
         *package->preset ? package->preset : "preprocessing from its manifest", model->dim,
         model->embedding_output, model->n_classes ? ", 1000 classes" : "",
         package->text_graph[0] ? ", text encoder" : "", model->name, model->name);
-    return ica_console_finish(text, ICA_OK);
 }
 
 static bool has_file(const char *folder, const char *name)
@@ -233,11 +228,9 @@ static void advise(const struct ica_models_command *command,
 static enum ica_status tell_pulled(const struct ica_model *model, struct ica_error *err)
 {
     bool is_captioner = ica_model_is_captioner(model);
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "Installed %s. Use it with %s %s.\n", model->name,
-              is_captioner ? "--describer" : "--model",
-              is_captioner ? model->caption.architecture : model->name);
-    return ica_console_finish(text, ICA_OK);
+    return ica_say(err, "Installed %s. Use it with %s %s.\n", model->name,
+                   is_captioner ? "--describer" : "--model",
+                   is_captioner ? model->caption.architecture : model->name);
 }
 
 static enum ica_status pull_entry(const struct ica_models_command *command, struct pulling *pulling,

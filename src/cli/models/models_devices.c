@@ -14,8 +14,10 @@ static json_t *device_rows(const struct ica_device devices[], size_t n)
     return rows;
 }
 
-enum ica_status ica_models_devices(struct ica_models_command *command, struct ica_error *err)
+enum ica_status ica_models_devices(struct ica_models_command *command, const char *argument,
+                                   struct ica_error *err)
 {
+    (void)argument;
     struct ica_device devices[ICA_MAX_DEVICES];
     size_t n = 0;
     struct ica_writer *text = ICA_OUTPUT(err);

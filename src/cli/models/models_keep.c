@@ -160,13 +160,6 @@ enum ica_status ica_models_verify(struct ica_models_command *command, const char
 /* ---- remove and default -----------------------------------------------------------------------
  */
 
-static enum ica_status say(const char *what, const char *name, struct ica_error *err)
-{
-    struct ica_writer *text = ICA_OUTPUT(err);
-    ica_write(text, "%s%s\n", what, name);
-    return ica_console_finish(text, ICA_OK);
-}
-
 enum ica_status ica_models_remove(struct ica_models_command *command, const char *name,
                                   struct ica_error *err)
 {
@@ -192,7 +185,7 @@ enum ica_status ica_models_remove(struct ica_models_command *command, const char
     if (!status && is_default) {
         status = ica_model_store_save_default(store, "", err);
     }
-    return status ? status : say("Removed ", name, err);
+    return status ? status : ica_say(err, "Removed %s\n", name);
 }
 
 enum ica_status ica_models_default(struct ica_models_command *command, const char *name,
@@ -200,7 +193,7 @@ enum ica_status ica_models_default(struct ica_models_command *command, const cha
 {
     const struct ica_catalogue_entry *entry = NULL;
     if (!name) {
-        return say("", command->default_name, err);
+        return ica_say(err, "%s\n", command->default_name);
     }
     enum ica_status status = ica_models_find(command, name, &entry, err);
     if (!status && ica_model_is_captioner(&entry->model)) {
@@ -219,5 +212,5 @@ enum ica_status ica_models_default(struct ica_models_command *command, const cha
     if (!status) {
         status = ica_model_store_save_default(command->models.tools.store, name, err);
     }
-    return status ? status : say("The default is now ", name, err);
+    return status ? status : ica_say(err, "The default is now %s\n", name);
 }

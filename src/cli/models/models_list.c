@@ -137,8 +137,10 @@ static json_t *model_rows(const struct ica_models_command *command)
     return rows;
 }
 
-enum ica_status ica_models_list(struct ica_models_command *command, struct ica_error *err)
+enum ica_status ica_models_list(struct ica_models_command *command, const char *argument,
+                                struct ica_error *err)
 {
+    (void)argument;
     if (strcmp(command->settings->format, "csv") == 0) {
         return ica_listing_print_rows(
             command->settings, model_rows(command), "models",

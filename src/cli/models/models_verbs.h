@@ -5,24 +5,17 @@
 
 #include "cli/models/models_command.h"
 
-enum ica_status ica_models_list(struct ica_models_command *command,
-                                struct ica_error *err) ICA_MUST_CHECK;
-enum ica_status ica_models_show(struct ica_models_command *command, const char *name,
-                                struct ica_error *err) ICA_MUST_CHECK;
-enum ica_status ica_models_add(struct ica_models_command *command, const char *path,
-                               struct ica_error *err) ICA_MUST_CHECK;
-enum ica_status ica_models_pull(struct ica_models_command *command, const char *name,
-                                struct ica_error *err) ICA_MUST_CHECK;
-/* A NULL `name` verifies all installed models. */
-enum ica_status ica_models_verify(struct ica_models_command *command, const char *name,
-                                  struct ica_error *err) ICA_MUST_CHECK;
-enum ica_status ica_models_remove(struct ica_models_command *command, const char *name,
-                                  struct ica_error *err) ICA_MUST_CHECK;
-/* A NULL `name` prints the current default. */
-enum ica_status ica_models_default(struct ica_models_command *command, const char *name,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+/* `argument` is NULL if there is none. */
+typedef enum ica_status ica_models_verb(struct ica_models_command *command, const char *argument,
+                                        struct ica_error *err);
 
-enum ica_status ica_models_devices(struct ica_models_command *command,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+ica_models_verb ica_models_list;
+ica_models_verb ica_models_show;
+ica_models_verb ica_models_add;
+ica_models_verb ica_models_pull;
+ica_models_verb ica_models_verify; /* without an argument, all installed models */
+ica_models_verb ica_models_remove;
+ica_models_verb ica_models_default; /* without an argument, prints the current default */
+ica_models_verb ica_models_devices;
 
 #endif
