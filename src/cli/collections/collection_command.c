@@ -23,16 +23,15 @@ enum ica_status ica_collection_require_local(const struct ica_collection_command
 }
 
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot,
                                             struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     const struct ica_blob_store *blobs = ica_collections_config(command->tools.collections)->blobs;
-    if (*settings->link_to && !*snapshot->collection.folder && !blobs->ops->locate) {
+    if (*settings->link_to && !*command->snapshot->collection.folder && !blobs->ops->locate) {
         return ica_error_set(err, ICA_EINVALID,
                              "--link-to cannot link to images in a bucket: use --copy-to.");
     }
-    return ica_target_check(command->tools.collections, &snapshot->collection,
+    return ica_target_check(command->tools.collections, &command->snapshot->collection,
                             *settings->link_to ? settings->link_to : settings->copy_to, err);
 }
 

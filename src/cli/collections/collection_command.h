@@ -40,7 +40,6 @@ enum ica_status ica_collection_require_local(const struct ica_collection_command
 /* Check the target of --copy-to or --link-to with ica_target_check(). Links also need local files.
  */
 enum ica_status ica_collection_check_copies(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* The snapshot of a collection; to be released. */

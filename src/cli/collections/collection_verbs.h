@@ -21,7 +21,6 @@ enum ica_status ica_collection_print_current(const struct ica_collection_command
 
 /* Print the paths of those of the images that the snapshot has, according to --format. */
 enum ica_status ica_collection_print_paths(const struct ica_collection_command *command,
-                                           const struct ica_snapshot *snapshot,
                                            const struct ica_number_list *images,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
@@ -36,8 +35,8 @@ typedef enum ica_status ica_regroup_outline(const void *context,
 
 /* Obey --copy-to or --link-to, with a folder for each cluster that `regroup` leaves. */
 enum ica_status ica_collection_fill_folders(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot, bool with_aside,
-                                            ica_regroup_outline *regroup, const void *context,
+                                            bool with_aside, ica_regroup_outline *regroup,
+                                            const void *context,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 /* Search for `wanted`, a text or the path of an image, or if that is NULL for images that fit

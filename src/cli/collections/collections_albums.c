@@ -102,18 +102,18 @@ static enum ica_status show(const struct view *view, struct ica_number_list *ima
     }
     if (!status && *ica_folders_wanted(view->command->settings, NULL).path) {
         status = ica_collection_require_local(view->command, "albums with an export", err);
-        status = status ? status
-                        : ica_collection_fill_folders(view->command, view->snapshot, true, regroup,
-                                                      view->album, err);
+        status = status
+                     ? status
+                     : ica_collection_fill_folders(view->command, true, regroup, view->album, err);
     }
     if (!status && *view->command->settings->gallery) {
         const struct ica_gallery_contents contents = {.title = view->album->name,
                                                       .with_aside = true,
                                                       .regroup = regroup,
                                                       .context = view->album};
-        status = ica_photo_gallery_write(view->command, view->snapshot, &contents, err);
+        status = ica_photo_gallery_write(view->command, &contents, err);
     }
-    return status ? status : ica_collection_print_paths(view->command, view->snapshot, images, err);
+    return status ? status : ica_collection_print_paths(view->command, images, err);
 }
 
 static enum ica_status suggest(const struct view *view, struct ica_number_list *images,

@@ -65,7 +65,6 @@ static json_t *summary_rows(const struct ica_clean_up_summary *summary)
 }
 
 static void print_next_steps(const struct ica_collection_command *command,
-                             const struct ica_snapshot *snapshot,
                              const struct ica_clean_up_summary *summary)
 {
     size_t n_suggested = 0;
@@ -81,7 +80,7 @@ static void print_next_steps(const struct ica_collection_command *command,
         ica_complain("review those worth a look under \"Clean up\" on the web page "
                      "(`image-cluster-ai serve`)");
     }
-    if (summary->aside.n_images > 0 && *snapshot->collection.folder) {
+    if (summary->aside.n_images > 0 && *command->snapshot->collection.folder) {
         ica_complain(
             "`collections clean-up %s --move-to DIR` moves the set-aside photos out of the folder",
             command->arguments[0]);
@@ -107,7 +106,7 @@ static enum ica_status summarize(const struct ica_collection_command *command,
         status = ica_console_finish(table, ICA_OK);
     }
     if (!status && !ica_listing_is_wanted(settings) && !settings->quiet) {
-        print_next_steps(command, snapshot, &summary);
+        print_next_steps(command, &summary);
     }
     ica_clean_up_clear(&plan);
     return status;
@@ -146,9 +145,9 @@ static enum ica_status accept_suggestions(const struct ica_collection_command *c
 /* ---- Moving ---- */
 
 static enum ica_status move_aside(const struct ica_collection_command *command,
-                                  const struct ica_snapshot *snapshot, struct ica_error *err)
+                                  struct ica_error *err)
 {
-    struct ica_photo_moves moves = ica_moves_begin(command, snapshot, command->settings->move_to);
+    struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_to);
     enum ica_status status = ica_photos_move_aside(&moves, err);
     if (!status && moves.n_photos + moves.n_failed == 0 && !command->settings->quiet) {
         ica_complain("nothing is set aside");
@@ -197,7 +196,7 @@ enum ica_status ica_collections_clean_up_verb(struct ica_collection_command *com
     }
     const struct ica_snapshot *snapshot = command->snapshot;
     return accepted               ? accept_suggestions(command, snapshot, accepted, err)
-           : *settings->move_to   ? move_aside(command, snapshot, err)
-           : *settings->move_back ? ica_moves_undo(command, snapshot, err)
+           : *settings->move_to   ? move_aside(command, err)
+           : *settings->move_back ? ica_moves_undo(command, err)
                                   : summarize(command, snapshot, err);
 }

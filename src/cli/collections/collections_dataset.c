@@ -72,8 +72,7 @@ static enum ica_status put_sample(const struct plan *plan, const struct ica_fold
 static enum ica_status fill_folders(const struct plan *plan, const struct ica_folders *folders,
                                     struct ica_error *err)
 {
-    enum ica_status status =
-        ica_collection_check_copies(plan->command, plan->command->snapshot, err);
+    enum ica_status status = ica_collection_check_copies(plan->command, err);
     status = status ? status : ica_folders_prepare_empty(folders->path, err);
     for (size_t i = 0; i < plan->dataset.n && !status; i++) {
         const struct ica_sample *sample = &plan->dataset.samples[i];

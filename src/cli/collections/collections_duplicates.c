@@ -213,10 +213,9 @@ static void report_held_back(const struct ica_collection_result *made, size_t s)
 /* ---- The subcommand -------------------------------------------------------------------------- */
 
 static enum ica_status move_rest(const struct ica_collection_command *command,
-                                 const struct ica_snapshot *snapshot,
                                  const struct ica_collection_result *made, struct ica_error *err)
 {
-    const struct ica_collection_image *first = snapshot->images->items;
+    const struct ica_collection_image *first = command->snapshot->images->items;
     struct ica_spare_photo *spare = ica_array_new(made->result.n_images, sizeof *spare);
     size_t n = 0;
     if (!spare) {
@@ -229,22 +228,21 @@ static enum ica_status move_rest(const struct ica_collection_command *command,
                                          (size_t)(made->images[made->fates[row].instead] - first)};
         }
     }
-    struct ica_photo_moves moves = ica_moves_begin(command, snapshot, command->settings->move_rest);
+    struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_rest);
     enum ica_status status = ica_photos_move_out(&moves, spare, n, err);
     free(spare);
     return ica_moves_end(command, &moves, status, err);
 }
 
-static enum ica_status judge(const struct ica_collection_command *command,
-                             const struct ica_snapshot *snapshot, size_t grouping,
-                             struct ica_error *err)
+static enum ica_status judge(const struct ica_collection_command *command, struct ica_error *err)
 {
+    const struct ica_snapshot *snapshot = command->snapshot;
     const struct ica_settings *settings = command->settings;
     struct ica_collection_result made = {0};
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, snapshot->images->n, settings->quiet);
     const struct ica_result_options result_options = {
-        .grouping = grouping,
+        .grouping = command->grouping,
         .finds_duplicates = true,
         .only_duplicates = *snapshot->collection.folder && !*settings->move_rest,
         .with_aside = true,
@@ -261,7 +259,7 @@ static enum ica_status judge(const struct ica_collection_command *command,
         report_held_back(&made, s);
     }
     if (!status) {
-        status = *settings->move_rest ? move_rest(command, snapshot, &made, err)
+        status = *settings->move_rest ? move_rest(command, &made, err)
                                       : print(&made, snapshot, settings, err);
     }
     ica_collection_result_clear(&made);
@@ -269,7 +267,7 @@ static enum ica_status judge(const struct ica_collection_command *command,
 }
 
 static enum ica_status check_options(const struct ica_collection_command *command,
-                                     const struct ica_snapshot *snapshot, struct ica_error *err)
+                                     struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     if (*settings->move_back && (*settings->move_rest || settings->rest)) {
@@ -288,18 +286,13 @@ static enum ica_status check_options(const struct ica_collection_command *comman
         settings, *settings->move_rest ? "duplicates --move-rest" : "duplicates --move-back",
         ICA_TABLE_ONLY, err);
     return status ? status
-                  : ica_target_check(command->tools.collections, &snapshot->collection,
+                  : ica_target_check(command->tools.collections, &command->snapshot->collection,
                                      settings->move_rest, err);
 }
 
 enum ica_status ica_collections_duplicates_verb(struct ica_collection_command *command,
                                                 struct ica_error *err)
 {
-    const struct ica_snapshot *snapshot = command->snapshot;
-    enum ica_status status = check_options(command, snapshot, err);
-    if (!status) {
-        status = *command->settings->move_back ? ica_moves_undo(command, snapshot, err)
-                                               : judge(command, snapshot, command->grouping, err);
-    }
-    return status;
+    enum ica_status status = check_options(command, err);
+    return status ? status : (*command->settings->move_back ? ica_moves_undo : judge)(command, err);
 }

@@ -206,9 +206,9 @@ static void drop_reviewed(struct ica_folder_labels *labels)
 }
 
 /* The list of mislabelled images omits those that resemble no label at all. */
-static void report_junk(const struct ica_collection_command *command,
-                        const struct ica_snapshot *snapshot)
+static void report_junk(const struct ica_collection_command *command)
 {
+    const struct ica_snapshot *snapshot = command->snapshot;
     size_t n = ica_outliers_count_junk(snapshot->images);
     for (size_t i = 0; i < snapshot->images->n && n > 0; i++) {
         n -=
@@ -259,7 +259,7 @@ enum ica_status ica_collections_labels_verb(struct ica_collection_command *comma
         status = ica_console_finish(text, ICA_OK);
     }
     if (!status && labels.classes.n > 0 && !settings->quiet) {
-        report_junk(command, snapshot);
+        report_junk(command);
     }
     ica_folder_labels_clear(&labels);
     return status;

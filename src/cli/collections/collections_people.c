@@ -177,8 +177,8 @@ static enum ica_status regroup(const void *people, struct ica_collection_result 
 
 static enum ica_status fill_folders(const struct view *view, struct ica_error *err)
 {
-    enum ica_status status = ica_collection_fill_folders(view->command, view->snapshot, false,
-                                                         regroup, &view->people, err);
+    enum ica_status status =
+        ica_collection_fill_folders(view->command, false, regroup, &view->people, err);
     return status ? status : ica_collection_print_people(view->command, view->snapshot, err);
 }
 
@@ -337,8 +337,7 @@ static enum ica_status act(const struct view *view, struct ica_error *err)
     }
     struct ica_number_list images = {0};
     status = list_images(&view->people, person, &images, err);
-    status =
-        status ? status : ica_collection_print_paths(view->command, view->snapshot, &images, err);
+    status = status ? status : ica_collection_print_paths(view->command, &images, err);
     free(images.items);
     return status;
 }

@@ -358,16 +358,15 @@ enum ica_status ica_collections_themes_verb(struct ica_collection_command *comma
 /* ---- Lists of images ------------------------------------------------------------------------- */
 
 enum ica_status ica_collection_print_paths(const struct ica_collection_command *command,
-                                           const struct ica_snapshot *snapshot,
                                            const struct ica_number_list *images,
                                            struct ica_error *err)
 {
     json_t *rows = json_array();
     struct ica_writer *text = ICA_OUTPUT(err);
     for (size_t i = 0; i < images->n; i++) {
-        size_t found = ica_snapshot_find_image(snapshot, images->items[i]);
+        size_t found = ica_snapshot_find_image(command->snapshot, images->items[i]);
         if (found != SIZE_MAX) {
-            const char *path = snapshot->images->items[found].path;
+            const char *path = command->snapshot->images->items[found].path;
             ica_json_add(&rows, json_pack("{s:o}", "path", ica_json_text(path)));
             ica_write_line(text, path, ICA_MAX_COLLECTION_PATH);
         }
@@ -376,9 +375,8 @@ enum ica_status ica_collection_print_paths(const struct ica_collection_command *
 }
 
 enum ica_status ica_collection_fill_folders(const struct ica_collection_command *command,
-                                            const struct ica_snapshot *snapshot, bool with_aside,
-                                            ica_regroup_outline *regroup, const void *context,
-                                            struct ica_error *err)
+                                            bool with_aside, ica_regroup_outline *regroup,
+                                            const void *context, struct ica_error *err)
 {
     const struct ica_result_options visible = {.with_aside = with_aside,
                                                .monitor = &ica_interrupt_monitor};
@@ -387,11 +385,11 @@ enum ica_status ica_collection_fill_folders(const struct ica_collection_command 
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, 0, command->settings->quiet);
     const struct ica_folders folders = ica_folders_wanted(command->settings, &progress);
-    enum ica_status status = ica_collection_check_copies(command, snapshot, err);
+    enum ica_status status = ica_collection_check_copies(command, err);
     status = status ? status : ica_folders_prepare(folders.path, true, err);
     status = status ? status
-                    : ica_collection_files_find(&files, command->tools.collections, snapshot,
-                                                &visible, err);
+                    : ica_collection_files_find(&files, command->tools.collections,
+                                                command->snapshot, &visible, err);
     status = status ? status : regroup(context, &files.outline, err);
     files.sources.skips_strays = command->settings->skip_screenshots;
     status =
@@ -429,7 +427,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
         .previews = ica_output_thumbnail_side(settings, snapshot->images->n) > 0,
         .monitor = &progress.monitor,
     };
-    enum ica_status status = ica_collection_check_copies(command, snapshot, err);
+    enum ica_status status = ica_collection_check_copies(command, err);
     if (!status) {
         status = ica_output_prepare(&output, command->reports, settings, err);
     }
@@ -443,7 +441,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
         ica_progress_erase(&progress);
         const struct ica_gallery_contents contents = {.title = snapshot->collection.name,
                                                       .grouping = grouping};
-        status = ica_photo_gallery_write(command, snapshot, &contents, err);
+        status = ica_photo_gallery_write(command, &contents, err);
     } else if (!status && output.gallery) {
         struct ica_original_files originals;
         ica_original_files_open_indexed(&originals, command->tools.collections,

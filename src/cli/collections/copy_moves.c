@@ -12,11 +12,11 @@ static void report(void *context, const char *path, const struct ica_error *fail
 }
 
 struct ica_photo_moves ica_moves_begin(const struct ica_collection_command *command,
-                                       const struct ica_snapshot *snapshot, const char *folder)
+                                       const char *folder)
 {
     return (struct ica_photo_moves){
         .collections = command->tools.collections,
-        .snapshot = snapshot,
+        .snapshot = command->snapshot,
         .folder = folder,
         .monitor = &ica_interrupt_monitor,
         .report = report,
@@ -50,9 +50,8 @@ enum ica_status ica_moves_end(const struct ica_collection_command *command,
                                moves->n_failed == 1 ? "file was" : "files were");
 }
 
-enum ica_status ica_moves_undo(const struct ica_collection_command *command,
-                               const struct ica_snapshot *snapshot, struct ica_error *err)
+enum ica_status ica_moves_undo(const struct ica_collection_command *command, struct ica_error *err)
 {
-    struct ica_photo_moves moves = ica_moves_begin(command, snapshot, command->settings->move_back);
+    struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_back);
     return ica_moves_end(command, &moves, ica_photos_move_back(&moves, err), err);
 }

@@ -8,7 +8,7 @@
 
 /* A move to or from `folder` that names failed files on stderr, and stops at Ctrl-C. */
 struct ica_photo_moves ica_moves_begin(const struct ica_collection_command *command,
-                                       const struct ica_snapshot *snapshot, const char *folder);
+                                       const char *folder);
 
 /* Update the collection, and say where the photos are now. Returns `status` if it is an error, or
  * else any other failure. */
@@ -18,7 +18,6 @@ enum ica_status ica_moves_end(const struct ica_collection_command *command,
 
 /* --move-back. */
 enum ica_status ica_moves_undo(const struct ica_collection_command *command,
-                               const struct ica_snapshot *snapshot,
                                struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

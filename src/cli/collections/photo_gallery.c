@@ -192,7 +192,6 @@ static enum ica_status prepare_target(const struct gallery *self, struct ica_err
 }
 
 enum ica_status ica_photo_gallery_write(const struct ica_collection_command *command,
-                                        const struct ica_snapshot *snapshot,
                                         const struct ica_gallery_contents *contents,
                                         struct ica_error *err)
 {
@@ -200,13 +199,13 @@ enum ica_status ica_photo_gallery_write(const struct ica_collection_command *com
     const struct ica_result_options options = {.grouping = contents->grouping,
                                                .with_aside = contents->with_aside,
                                                .monitor = &ica_interrupt_monitor};
-    struct gallery self = {.command = command, .collection = &snapshot->collection};
+    struct gallery self = {.command = command, .collection = &command->snapshot->collection};
     const struct ica_result *all = &self.outline.result;
     struct ica_strays strays;
     enum ica_status status = ica_collection_require_local(command, "albums with an export", err);
     if (!status) {
-        status = ica_collection_result_outline(&self.outline, command->tools.collections, snapshot,
-                                               &options, err);
+        status = ica_collection_result_outline(&self.outline, command->tools.collections,
+                                               command->snapshot, &options, err);
     }
     if (!status) {
         status = contents->regroup ? contents->regroup(contents->context, &self.outline, err)
