@@ -2,8 +2,6 @@
 /* Collects the image URLs that an upload form lists in place of files. */
 #include "http/uploads/url_list.h"
 
-#include <stdlib.h>
-
 #include "base/memory.h"
 #include "base/text.h"
 
