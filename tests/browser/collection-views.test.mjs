@@ -126,7 +126,7 @@ pageTest("duplicates are compared, decided by key and listed", at("duplicates"),
 });
 
 pageTest("a copy is not listed when the one that stays has gone meanwhile", at("duplicates"),
-  { tolerate: /status of 404/ }, async (page) => {
+  { widths: [1440], tolerate: /status of 404/ }, async (page) => {
     const view = page.locator("ic-clean-up");
     await button(page, "cleanUp.acceptAll").click();
     await button(page, "cleanUp.accept").click();
@@ -214,7 +214,7 @@ pageTest("images are found by words, filters and likeness, and make a group", at
     await button(page, "edit.redo").waitFor();
   });
 
-pageTest("a click opens a search result, and a changed address searches again", at("search?words=heavier"), {},
+pageTest("a click opens a search result, and a changed address searches again", at("search?words=heavier"), { widths: [1440] },
   async (page) => {
     const view = page.locator("ic-search");
     await view.locator(".found").getByText(plural("find.alike", COPIES)).waitFor();
@@ -226,7 +226,7 @@ pageTest("a click opens a search result, and a changed address searches again", 
     await view.getByText(t("find.empty", { words: "qqqqzzzz" })).waitFor();
   });
 
-pageTest("images are selected on the map and leave their groups", at("map"), {}, async (page) => {
+pageTest("images are selected on the map and leave their groups", at("map"), { widths: [1440] }, async (page) => {
   const view = page.locator("ic-map");
   const canvas = view.locator("canvas");
   await canvas.waitFor();

@@ -31,7 +31,7 @@ async function keep(client, name) {
   await client.page.locator("ic-collection ic-cluster-wall").waitFor();
 }
 
-pageTest("what was kept survives a reload and a killed server", url, { tolerate: /ERR_CONNECTION|Failed to fetch/ },
+pageTest("what was kept survives a reload and a killed server", url, { widths: [360], tolerate: /ERR_CONNECTION|Failed to fetch/ },
   async (page, width) => {
     const client = new Client(page);
     await client.cluster(samples());

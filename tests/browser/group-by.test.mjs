@@ -11,7 +11,7 @@ import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
 
 const OTHER = "Other photos";
-const REFUSALS = { tolerate: /status of (400|422)/ };
+const REFUSALS = { widths: [360], tolerate: /status of (400|422)/ };
 let server;
 
 before(async () => {

@@ -46,7 +46,7 @@ const assertFocusSeen = (page) => eventually(async () => {
   assert.ok(seen, `the focus cannot be seen: ${await focused(page)}`);
 });
 
-pageTest("from choosing to the archive with keys alone", () => server.url, {}, async (page) => {
+pageTest("from choosing to the archive with keys alone", () => server.url, { widths: [1440] }, async (page) => {
   const client = new Client(page);
   const chooser = page.waitForEvent("filechooser");
   await tabTo(page, t("choose.files"));

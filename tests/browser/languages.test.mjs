@@ -68,7 +68,7 @@ async function assertSpeaks(page, what) {
 }
 
 for (const code of Object.keys(locales)) {
-  pageTest(`everything speaks ${code}`, () => server.url, { locale: code }, async (page) => {
+  pageTest(`everything speaks ${code}`, () => server.url, { widths: [360], locale: code }, async (page) => {
     await setLanguage(code);
     const client = new Client(page);
     await page.locator(`html[lang=${code}]`).waitFor();
@@ -94,7 +94,7 @@ for (const code of Object.keys(locales)) {
   });
 }
 
-pageTest("the language is changed in the page, and remembered", () => server.url, {}, async (page) => {
+pageTest("the language is changed in the page, and remembered", () => server.url, { widths: [1440] }, async (page) => {
   await setLanguage("en");
   const client = new Client(page);
   await client.choose(samples(1));

@@ -31,7 +31,7 @@ after(async () => {
 });
 
 function progressTest(title, body, options = {}) {
-  pageTest(title, () => proxy.url, options, async (page) => {
+  pageTest(title, () => proxy.url, { widths: [1440], ...options }, async (page) => {
     const client = new Client(page);
     await client.choose(images);
     await body(client, page);

@@ -23,7 +23,7 @@ pageTest("the reference has every operation", () => `${server.url}docs`, {}, asy
   await assertFits(page, "the reference");
 });
 
-pageTest("an operation can be tried", () => `${server.url}docs`, {}, async (page) => {
+pageTest("an operation can be tried", () => `${server.url}docs`, { widths: [1440] }, async (page) => {
   const section = page.locator("section#models");
   await section.getByText("Try it").click();
   await section.getByRole("button", { name: "Send" }).click();

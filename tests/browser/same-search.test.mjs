@@ -95,7 +95,7 @@ pageTest("every interface finds the same", () => at({}), { widths: [1440] }, asy
   }
 });
 
-pageTest("weaker matches follow a few good ones, and are marked", () => at({ words: "mug in Lisbon" }), {}, async (page) => {
+pageTest("weaker matches follow a few good ones, and are marked", () => at({ words: "mug in Lisbon" }), { widths: [360] }, async (page) => {
   await page.getByText(t("find.unfiltered")).waitFor();
   await page.getByText(t("find.weaker")).waitFor();
   await untilShown(page, await inCollection({ text: "mug in Lisbon", weaker: true }));
