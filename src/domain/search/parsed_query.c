@@ -3,7 +3,6 @@
 #include "domain/search/parsed_query.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -190,14 +189,15 @@ static struct match match_typo(const struct words *words, size_t first, enum ica
 
 /* ---- Terms ---- */
 
+#define DIGITS "0123456789"
+
 /* Whether word `at` goes on with an amount or a code, as in "9.99" and "QX4829". */
 static bool continues_code(const struct words *words, size_t at)
 {
     const struct ica_text_word *word = &words->items[at];
     const char *gap = at > 0 ? word[-1].typed + word[-1].typed_size : NULL;
-    return gap == word->typed ||
-           (gap && gap + 1 == word->typed && strchr(".,'", *gap) &&
-            isdigit((unsigned char)gap[-1]) && isdigit((unsigned char)gap[1]));
+    return gap == word->typed || (gap && gap + 1 == word->typed && strchr(".,'", *gap) &&
+                                  strspn(gap - 1, DIGITS) > 0 && strspn(gap + 1, DIGITS) > 0);
 }
 
 /* The first word of the quotation, amount or code that word `at` is in. */
