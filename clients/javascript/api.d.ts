@@ -742,9 +742,9 @@ export interface components {
             size: number;
             /** @description Its first image. */
             cover: number | null;
-            /** @description The earliest capture date of its images. */
+            /** @description The earliest date of its images, which may be only a month or a year. */
             first_taken_at: string | null;
-            /** @description The latest capture date of its images. */
+            /** @description The latest date of its images. */
             last_taken_at: string | null;
             /** @description Its images, in order. The list of albums leaves them out. */
             images?: number[];
