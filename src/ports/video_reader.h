@@ -41,7 +41,7 @@ struct ica_video_reader {
                              struct ica_error *err);
 
     /* Fill the empty `out` with an MP4 file that browsers play. Only the picture and the sound are
-     * encoded anew, so it has no metadata. ICA_ETOOLARGE beyond ICA_MAX_CLIP_MINUTES. */
+     * re-encoded, so it has no metadata. ICA_ETOOLARGE beyond ICA_MAX_CLIP_MINUTES. */
     enum ica_status (*clip)(int file, const struct ica_video_facts *facts, struct ica_buffer *out,
                             struct ica_error *err);
 };

@@ -24,7 +24,7 @@ if (!has("ffmpeg")) {
 
 const HOSTILE = `</title><img src=x onerror=alert(1)> a/b & "{{body}}"`;
 const STRAY = "Screenshots/Screenshot_20250712-123000.png";
-const SHAPES = [1.5, 0.67, 3, 1, 1.33]; // of the trip's own images, by date
+const SHAPES = [1.5, 0.67, 3, 1, 1.33]; // the aspect ratios of the trip's own images, by date
 const PHONE = { width: 360, viewport: { width: 390, height: 844 } };
 const photos = new Scratch();
 const scratch = new Scratch();

@@ -12,8 +12,8 @@
 /* ---- Recognising ---- */
 
 /* Fill the empty `out`, which is to be cleared whatever is returned. A file is a video if it is
- * named like one and is no image. Fails like ica_file_read(), and with ICA_ECORRUPT if a video does
- * not begin like one. */
+ * named like one and is not an image. Fails like ica_file_read(), and with ICA_ECORRUPT if a video
+ * does not begin like one. */
 enum ica_status ica_media_read(const char *path, struct ica_media_file *out,
                                struct ica_error *err) ICA_MUST_CHECK;
 

@@ -7,7 +7,7 @@
 #include "base/memory.h"
 #include "domain/clustering/cancellation.h"
 
-#define BLOCKS_PER_WORKER 8 /* in a wave */
+#define BLOCKS_PER_WORKER 8 /* blocks that a worker takes between two progress reports */
 
 struct wave {
     const struct ica_block_loop *loop;

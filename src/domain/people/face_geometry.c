@@ -7,7 +7,7 @@
 
 #define MAX_SAMPLES     16  /* along each side of an aligned pixel */
 #define CUT_OUT_SAMPLES 2   /* enough for the detector */
-#define CUT_OUT_ROOM    1.8 /* in sides of the box */
+#define CUT_OUT_ROOM    1.8 /* the cut-out is this many times as wide as the box */
 
 /* Where face-reidentification-retail-0095 expects the landmarks, in fractions of its input. */
 static const double expected[ICA_FACE_LANDMARKS][2] = {

@@ -4,7 +4,7 @@
  * mostly finds no name stays as it is. */
 #include "domain/themes/continuum.h"
 
-#define MIN_PEOPLE_SHARE 0.2  /* of a group, or of the images that are in no distinct group */
+#define MIN_PEOPLE_SHARE 0.2  /* a group or a set with this share of people is snapshots */
 #define KIND_COSINE      0.65 /* few groups of snapshots are this alike */
 #define MAX_LEFTOVERS    100  /* if more images have no name, they are pooled by theme */
 

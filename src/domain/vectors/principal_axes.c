@@ -9,7 +9,8 @@
 
 #include "domain/vectors/dot.h"
 
-#define LEAST_LENGTH 1e-6 /* of an axis beside the ones before, as a share of its own */
+/* An axis must keep this share of its length once the earlier axes are subtracted. */
+#define LEAST_LENGTH 1e-6
 
 struct iteration {
     const struct ica_axes_search *search;

@@ -238,7 +238,7 @@ export async function exportAs(kind, collection, images, which = {}) {
     return null;
   }
   if (!isGallery) {
-    await collection.complete?.(); // of a kept one not all is here yet
+    await collection.complete?.(); // A saved collection loads its images on demand.
   }
   if (handle) {
     await writeParts(handle, parts(collection, images, options));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The pictures and clips of a gallery. Each is encoded anew, so none has metadata.
+// The pictures and clips of a gallery. Each is re-encoded, so none has metadata.
 // src/application/runs/gallery_pictures.c sizes pictures by the same rule.
 
 import { RemoteFile } from "../collection/kept-images.js";

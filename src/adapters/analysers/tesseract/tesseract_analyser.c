@@ -127,7 +127,7 @@ struct reading {
     char *text; /* owned */
     size_t n_words;
     size_t n_bytes;
-    size_t n_likely; /* in words that reach MIN_CONFIDENCE */
+    size_t n_likely; /* the bytes of words that reach MIN_CONFIDENCE */
     size_t n_sure;
 };
 

@@ -25,7 +25,7 @@ struct link {
 
 struct node {
     size_t gain; /* the most rows that a pair with a child keeps, beyond what that child gives up */
-    size_t best; /* that child, or NOBODY */
+    size_t best; /* the child that gives the gain, or NOBODY */
     size_t mate; /* NOBODY if it is in no pair */
 };
 
