@@ -45,6 +45,7 @@ def commands(old: pathlib.Path) -> dict[str, str]:
              for kind, names in SCRIPTS.items() for name in names.split()}
     found["clients/javascript"] = "tests/browser/run.sh unit tests/clients/javascript.test.mjs"
     found["capi"] = (f"cc tests/capi/test_image_cluster_ai.c -Iinclude -Itests '-DICA_TEST_DATA=\"{old}/tests/data\"' "
+                     f"'-DICA_WEIGHTS_DIR=\"{ROOT}/deps/models\"' "
                      f"-L'{BUILD}/lib' -Wl,-rpath,'{BUILD}/lib' -limage_cluster_ai -lcmocka -lm -o capi && ./capi")
     return found
 
