@@ -138,7 +138,7 @@ const EFFECTS = {
   },
 };
 
-/** One view, in which photos are chosen anew for each action. */
+/** One view, in which photos are chosen again for each action. */
 class Visit {
   constructor(page, view) {
     Object.assign(this, { page, view, client: new Client(page) });

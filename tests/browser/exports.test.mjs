@@ -129,7 +129,7 @@ pageTest("the result is taken away", () => server.url, {}, async (page, width, c
   await assertFits(page, "after exports");
 });
 
-pageTest("what belongs to a photo comes along, and new names are told", () => server.url, { widths: [1440] }, async (page) => {
+pageTest("what belongs to a photo comes along, and new names are reported", () => server.url, { widths: [1440] }, async (page) => {
   const client = new Client(page);
   const [photo, other] = samples();
   await client.fileInput.setInputFiles([scratch.file("12:30.jpg", readFileSync(photo)),

@@ -61,7 +61,7 @@ export class CollectionView extends HTMLElement {
   selection = new Selection();
   /** Whether the view has the selection bar and the keys of the actions. */
   hasActions = false;
-  /** @type {{actions: Actions, life: AbortController, buttons?: ActionButtons}|null} made anew for each language */
+  /** @type {{actions: Actions, life: AbortController, buttons?: ActionButtons}|null} rebuilt for each language */
   #made = null;
   #dock = element("div", { className: "dock" }, this.#exporting.node);
   #message = element("div", { className: "notice told", hidden: true });
