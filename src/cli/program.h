@@ -79,7 +79,7 @@ struct ica_program {
     enum ica_status (*open_models)(struct ica_program *self, const struct ica_settings *settings,
                                    bool with_engine, struct ica_models *out, struct ica_error *err);
 
-    /* `looks` also loads the image models; without it, start-up is faster. */
+    /* `looks` also opens the image models; without it, start-up is faster. */
     enum ica_status (*open_collections)(struct ica_program *self,
                                         const struct ica_settings *settings, bool looks,
                                         struct ica_collection_tools *out, struct ica_error *err);

@@ -269,9 +269,8 @@ enum ica_status ica_program_find_model(struct program *program, const char *name
     return *out ? ICA_OK : refuse_model(program->catalogue, name, err);
 }
 
-/* The default model is loaded before anybody waits for it. `cluster` and `embed` may find all their
- * images in the cache, so they load it at the first image that is not (ica_run_load_model());
- * `issues` never does. */
+/* The default model is loaded before anybody waits for it. Commands that may have nothing to embed
+ * load it at the first image that is neither cached nor stored (ica_run_load_model()). */
 enum ica_status ica_program_choose_model(struct program *program,
                                          const struct ica_settings *settings, struct ica_error *err)
 {
@@ -280,9 +279,9 @@ enum ica_status ica_program_choose_model(struct program *program,
     if (!status) {
         status = ica_program_find_model(program, name, &program->embedder, err);
     }
-    bool is_deferred = settings->command == ICA_COMMAND_CLUSTER ||
-                       settings->command == ICA_COMMAND_EMBED ||
-                       settings->command == ICA_COMMAND_ISSUES;
+    bool is_deferred =
+        settings->command == ICA_COMMAND_CLUSTER || settings->command == ICA_COMMAND_EMBED ||
+        settings->command == ICA_COMMAND_COLLECTIONS || settings->command == ICA_COMMAND_ISSUES;
     return status || is_deferred ? status
                                  : ica_model_set_load(program->models, program->embedder, err);
 }

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A collection holds the embeddings of several models."""
 import contextlib
+import shutil
 import sqlite3
+import subprocess
 
 import server as support
 from collection_server import CollectionTest, Keeper, photo, photos
@@ -38,6 +40,29 @@ class Models(CollectionTest):
         self.write([("red-0.png", photo("red", 20))])
         self.command("update", "photos")
         self.assertEqual([name for _, name in both - self.embeddings()], ["red-0.png"] * 2)
+
+    def test_a_damaged_model_stops_only_what_embeds(self):
+        self.write(photos(("red", 2), ("blue", 2)))
+        self.command("add", self.photos)
+        shown, first = self.command("show", "photos"), self.embeddings()
+        graph = shutil.copytree(support.SMALL_MODEL[1], self.folder / "models") / "dinov2-tiny/model.onnx"
+        graph.write_bytes(graph.read_bytes()[::-1])
+
+        def run(*arguments):
+            return subprocess.run([support.PROGRAM, "collections", *arguments, "--collections", self.store,
+                                   "--models-dir", graph.parents[1], *support.SMALL_MODEL[2:],
+                                   "--cache-dir", self.folder / "cache"], capture_output=True, text=True, check=False)
+
+        self.assertEqual(run("show", "photos").stdout, shown)
+        self.write(photos(("green", 2)))
+        for arguments in ("update", "photos"), ("add", self.photos, "--name", "other"):
+            done = run(*arguments)
+            self.assertEqual(done.returncode, 9, done.stderr)
+            self.assertIn("model.onnx", done.stderr)
+        self.assertNotIn("other", self.command("list"))
+        self.assertEqual(self.embeddings(), first)
+        self.command("update", "photos")
+        self.assertEqual(len(self.embeddings()), 6)
 
     def test_a_move_under_another_model_keeps_the_first_models_embeddings(self):
         self.write(photos(("red", 2), ("blue", 2)))

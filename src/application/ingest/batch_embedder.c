@@ -92,6 +92,9 @@ static enum ica_status add_content(struct embedding *embedding, struct ica_batch
     struct ica_error failure = {0};
     struct ica_media_file media;
     read_ahead(embedding, item);
+    if (ica_run_load_model(embedding->run, &failure)) { /* not a failure of each image */
+        return ica_error_set(err, ICA_EMODEL, "%s", failure.text);
+    }
     failure.status = read_content(embedding->batch, item, &media, &failure);
     if (failure.status == ICA_EBUSY && !item->file) { /* an outage, not this image's fault */
         ica_media_clear(&media);

@@ -69,7 +69,8 @@ struct ica_batch {
     size_t n_items;
 };
 
-/* A bad file affects no other. ICA_ECANCELLED, ICA_EBUSY, ICA_ENOMEM, and what the sink returns. */
+/* A bad file affects no other. Fails with ICA_EMODEL (the model does not load), ICA_ECANCELLED,
+ * ICA_EBUSY, ICA_ENOMEM, or what the sink returns. */
 enum ica_status ica_batch_embed(const struct ica_batch *batch,
                                 struct ica_error *err) ICA_MUST_CHECK;
 

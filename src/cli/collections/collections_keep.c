@@ -306,6 +306,11 @@ enum ica_status ica_collections_add_verb(struct ica_collection_command *command,
         ica_grouping_settings_write(&settings->grouping, settings->embeddings, &options, err);
     status = status ? status : client->ops->list(client, refuse_taken_name, &wanted, err);
     status = status ? status : prepare_analysers(command, err);
+    if (!status && command->tools.collections) { /* a broken model must leave no empty collection */
+        const struct ica_engine *engine =
+            ica_collections_config(command->tools.collections)->engine;
+        status = ica_model_set_load(engine->models, engine->embedder, err);
+    }
     if (!status) {
         status = client->ops->create(client, name, command->arguments[0], ica_buffer_text(&options),
                                      id, err);

@@ -119,15 +119,6 @@ static enum ica_status embed_chunk(const struct ica_second_embedding *work,
     return status;
 }
 
-/* A model that fails to load must not count as a failure of each image. */
-static enum ica_status load_model(const struct ica_engine *engine, struct ica_error *err)
-{
-    struct ica_error failure = {0};
-    return ica_model_set_load(engine->models, engine->embedder, &failure)
-               ? ica_error_set(err, ICA_EMODEL, "%s", failure.text)
-               : ICA_OK;
-}
-
 enum ica_status ica_second_embedding_run(const struct ica_second_embedding *work,
                                          const int64_t images[], size_t n,
                                          struct ica_number_list *failed, struct ica_error *err)
@@ -140,7 +131,6 @@ enum ica_status ica_second_embedding_run(const struct ica_second_embedding *work
     engine.features = NULL; /* the store is the cache */
     enum ica_status status = ica_collection_read(config->store, work->id, &collection, err);
     status = status ? status : ica_original_files_open(&files, work->collections, &collection, err);
-    status = status ? status : load_model(&engine, err);
     struct ica_batch settings = {.engine = &engine,
                                  .folder = files.folder,
                                  .blobs = config->blobs,
