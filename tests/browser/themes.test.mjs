@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -99,7 +99,7 @@ async function editAndUndo(client) {
   await client.waitForThemes(count);
 }
 
-pageTest("a theme leads to its groups, and Back leads back", () => server.url, {}, async (page, width) => {
+pageTest("a theme leads to its groups, and Back leads back", () => server.url, { widths: WIDTHS }, async (page, width) => {
   const client = new ThemeClient(page);
   await client.clusterWithThemes();
   const { themes, clusters } = client.answer;

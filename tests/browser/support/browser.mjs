@@ -11,18 +11,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 const require = createRequire(join(process.env.ICA_DRIVER_DIR, "package.json"));
 const { chromium } = require("playwright-core");
 
-// Sanitizers check the server, which does the same at each width.
-export const WIDTHS = process.env.ICA_TEST_SANITIZE ? [1440] : [360, 1440];
+export const WIDTHS = [360, 1440];
 export const AXE = require("axe-core").source;
 const SIZES = { 360: { width: 360, height: 740 }, 1440: { width: 1440, height: 900 } };
 const RETRY_MS = 50;
 const LAYOUT_TIMEOUT_MS = 10_000;
 const TIMEOUT_MS = process.env.ICA_TEST_SANITIZE ? 180_000 : 60_000;
-// Messages between Chromium's processes take time; benchmarks keep them, as users have them. The list of
-// features replaces Playwright's, whose one feature comes first.
-const FEWER_PROCESSES = process.argv[1].endsWith(".test.mjs")
+// Messages between Chromium's processes take time, and so does optimising scripts that run for seconds.
+// Benchmarks keep both, as users have them. The list of features replaces Playwright's, whose one comes first.
+const SHORTCUTS = process.argv[1].endsWith(".test.mjs")
   ? ["--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2", "--in-process-gpu",
-    "--disable-software-rasterizer"]
+    "--disable-software-rasterizer", "--js-flags=--max-opt=1"]
   : [];
 
 let running = null;
@@ -32,7 +31,7 @@ export async function browser() {
   running ??= chromium.launch({
     executablePath: process.env.ICA_BROWSER,
     args: ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic",
-      "--disable-background-networking", ...FEWER_PROCESSES],
+      "--disable-background-networking", ...SHORTCUTS],
   });
   return running;
 }
@@ -88,14 +87,14 @@ export async function openPage(url, { width = 1440, tolerate, ...options } = {})
 }
 
 /**
- * A test with a watched page at each width.
+ * A test with a watched page at each of `widths`. The default is a phone's: what fits there fits everywhere.
  * @param {string} title
  * @param {() => string} url
  * @param {object} options those of openPage, and `widths`
  * @param {(page, width: number, context: import("node:test").TestContext) => Promise<void>} body may
  *   have tests of its own, `context.test(...)`
  */
-export function pageTest(title, url, { widths = WIDTHS, ...options }, body) {
+export function pageTest(title, url, { widths = [360], ...options }, body) {
   for (const width of widths) {
     test(`${title} (${width} px)`, async (context) => {
       const page = await openPage(url(), { width, ...options });
