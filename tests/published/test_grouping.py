@@ -77,7 +77,7 @@ class Grouping(unittest.TestCase):
         only_photos = [f"--trace-path={photo}" for photo in self.photos.iterdir()]
         output = subprocess.check_output(
             ["strace", "-f", "-o", trace, "-e", "trace=read", *only_photos, support.PROGRAM, *arguments, "--quiet",
-             "--models-dir", self.models, "--cache-dir", self.folder / "cache"], text=True)
+             "--models-dir", self.models], text=True)
         return trace.read_text().count('"BM'), output
 
     def test_both_models_share_one_decoding(self):

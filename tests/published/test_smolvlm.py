@@ -4,7 +4,6 @@ import json
 import os
 import pathlib
 import subprocess
-import tempfile
 import unittest
 
 import described
@@ -24,9 +23,7 @@ class SmolVLMTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.store = hub.pull(NAME)
-        cache = tempfile.TemporaryDirectory()
-        cls.addClassCleanup(cache.cleanup)
-        cls.flags = ["--models-dir", os.fspath(cls.store), "--cache-dir", cache.name]
+        cls.flags = ["--models-dir", os.fspath(cls.store)]
 
     def assert_described(self, document, n_groups):
         self.assertEqual((document["describer"], len(document["clusters"])), ("smolvlm", n_groups))

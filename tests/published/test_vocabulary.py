@@ -21,7 +21,7 @@ class Vocabulary(unittest.TestCase):
         scratch = tempfile.TemporaryDirectory()
         self.addCleanup(scratch.cleanup)
         self.folder = pathlib.Path(scratch.name)
-        self.flags = ["--models-dir", models, "--cache-dir", self.folder / "cache"]
+        self.flags = ["--models-dir", models]
         self.photos = self.folder / "photos"
         self.photos.mkdir()
         for name, content in PHOTOS:
@@ -38,6 +38,7 @@ class Vocabulary(unittest.TestCase):
             self.assertEqual([name for name in (MUG, LIGHT, UNRELATED) for text in texts if name in text], list(wanted))
 
     def test_command_line(self):
+        self.flags += ["--cache-dir", self.folder / "cache"]
         cached = []
         for effort in ("quick", "normal"):
             self.assert_uses(self.ask("cluster", self.photos, "--vocabulary", self.file, "--effort", effort)["clusters"], MUG, LIGHT)
