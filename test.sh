@@ -58,7 +58,6 @@ main() {
             ;;
     esac
     "$root/tools/setup.sh" "${setup[@]}"
-    # One preset at a time: a test marked RUN_SERIAL must have the machine to itself.
     for preset in "${presets[@]}"; do
         report=$root/build/$preset.junit.xml build=$preset targets=(all) status=0
         if [[ $preset == debug ]]; then

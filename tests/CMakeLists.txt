@@ -66,16 +66,21 @@ ica_tests(contract ica_test_stores ica_application ica_support_sandbox ${ICA_ADA
 ica_tests(cli ica_cli)
 ica_tests(capi image_cluster_ai)
 
+# The label of debug tests that the tier `all` skips, because ASan runs them too.
+if(NOT ICA_SANITIZE)
+  set(repeated repeated)
+endif()
+
 add_test(NAME contract/s3/blob_store COMMAND Python3::Interpreter -B
   ${CMAKE_CURRENT_SOURCE_DIR}/integration/s3_server.py $<TARGET_FILE:contract_blob_store>)
 set_tests_properties(contract/s3/blob_store PROPERTIES
-  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended;${repeated}" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 
 # ica_postgres_test(NAME [--pgvector] COMMAND...): a test with a server of its own in ICA_TEST_POSTGRES.
 function(ica_postgres_test name)
   add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/integration/postgres_server.py ${ARGN})
   set_tests_properties(${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;${repeated}" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 endfunction()
 
 # The contracts of the SQL stores again, on PostgreSQL.
@@ -213,8 +218,7 @@ function(ica_integration_test name script)
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endfunction()
 
-# The debug preset has every script. ASan has all but those listed here, so the tier `all` skips the others
-# in debug, by their label `repeated`.
+# The debug preset has every script. ASan has all but those listed here.
 file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
 list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
 set(not_sanitized
@@ -232,11 +236,13 @@ elseif(ICA_SANITIZE)
 endif()
 foreach(name IN LISTS integration)
   ica_integration_test(${name} ${CMAKE_CURRENT_SOURCE_DIR}/integration/test_${name}.py)
-  if(NOT ICA_SANITIZE AND NOT name IN_LIST not_sanitized)
-    set_property(TEST integration/${name} APPEND PROPERTY LABELS repeated)
+  if(NOT name IN_LIST not_sanitized)
+    set_property(TEST integration/${name} APPEND PROPERTY LABELS ${repeated})
   endif()
 endforeach()
 set_property(TEST integration/load APPEND PROPERTY LABELS extended)
+# With strict string checks, ASan would measure a list of 30,000 names again for each of them.
+set_property(TEST integration/collection_names APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=detect_leaks=1)
 # Classes that their scripts run only when named, because they install large tools.
 if(NOT ICA_SANITIZE MATCHES thread)
   ica_integration_test(openapi_generated test_openapi.py Generated)
@@ -264,8 +270,6 @@ if(NOT ICA_SANITIZE)
   set_property(TEST integration/failover integration/manifests APPEND PROPERTY LABELS extended)
   set_tests_properties(integration/failover PROPERTIES PROCESSORS 2)
 endif()
-# It measures a server under load, so it runs alone.
-set_tests_properties(integration/load PROPERTIES RUN_SERIAL ON)
 
 # Large models with their published weights. They are downloaded to ICA_TEST_MODELS, which is kept between runs.
 # They share that store and take turns, but other tests use the cores while they download.
@@ -328,8 +332,9 @@ endforeach()
 # at the end. A test that takes two of ctest's slots comes first of all: once shorter tests run, slots
 # become free one at a time, and it would wait until they are all done.
 set(slow_tests integration/openapi_generated integration/v1 integration/cli integration/search integration/library
-  integration/http browser/accessibility browser/failures browser/results browser/choose browser/album
-  browser/actions browser/progress integration/videos integration/collection_faults style/c unit/clustering fuzz/decoder)
+  integration/people integration/text_search integration/videos integration/workers integration/collection_faults
+  browser/actions browser/collection-views browser/collections browser/same-search browser/saving browser/themes
+  browser/timeline browser/videos-and-text browser/progress style/c unit/clustering fuzz/decoder)
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)

@@ -132,6 +132,7 @@ class BackgroundPass(CollectionTest):
             self.completed(server, address)
         self.assertEqual(len(self.embeddings()), 4)
 
+    @support.no_new_threads
     def test_it_can_be_turned_off(self):
         address = self.add(("red", 2), ("blue", 2))
         self.install()
@@ -141,6 +142,7 @@ class BackgroundPass(CollectionTest):
             self.assertIsNone(server.get(address)["background"])
         self.assertEqual(self.query("SELECT * FROM embedding_passes"), [])
 
+    @support.no_new_threads
     def test_an_unreadable_file_is_put_aside(self):
         self.install()
         with Keeper(*self.flags, "--no-background-embedding") as server:
@@ -152,6 +154,7 @@ class BackgroundPass(CollectionTest):
             self.assertEqual(self.completed(server, shop), {"model": SIGLIP, "done": 3, "total": 3, "failed": 1})
         self.assertEqual((len(self.embeddings()), self.query("SELECT attempts FROM embedding_queue")), (2, [(1,)]))
 
+    @support.no_new_threads
     def test_a_missing_folder_holds_up_no_other_collection(self):
         self.install()
         with Keeper(*self.flags, "--no-background-embedding") as server:
@@ -166,6 +169,7 @@ class BackgroundPass(CollectionTest):
             self.assertIn("background embedding", server.read_log())
         self.assertEqual(self.query("SELECT attempts FROM embedding_queue"), [(0,), (0,)])
 
+    @support.no_new_threads
     def test_regrouping_by_its_embeddings_keeps_decisions(self):
         address = self.add(("red", 6), ("blue", 6))
         self.install()
@@ -184,6 +188,7 @@ class BackgroundPass(CollectionTest):
             for hue in ("red", "blue"):
                 self.assertEqual(server.group_of(address, f"{hue}-late"), server.group_of(address, f"{hue}-0"))
 
+    @support.no_new_threads
     def test_a_model_that_is_not_installed_is_refused(self):
         self.add(("red", 2), ("blue", 2))
         done = self.run_with_models("regroup", "photos", "--embeddings", SIGLIP)

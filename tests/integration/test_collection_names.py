@@ -62,6 +62,7 @@ class QuickNames(Case):
         self.assertRegex(self.server.get(path)["suggestions"][0], "mug|cup")
         self.assertEqual(self.server.request("GET", f"{self.path}/groups/99/suggestions").status, 404)
 
+    @support.no_new_threads
     def test_ungrouped_images_are_described_unless_hidden(self) -> None:
         self.assertEqual(self.server.get(self.path + "/ungrouped"), {"images": []})
         self.decide(kind="gather", into="none", images=self.images("clock-1", "mug-1"))
@@ -72,6 +73,7 @@ class QuickNames(Case):
         table = subprocess.check_output([support.PROGRAM, "collections", "show", "Things", "--collections", self.store], text=True)
         self.assertRegex(table, rf"\nOther photos\n +1  {image['description']} +clock-1.jpg\n15 images")
 
+    @support.no_new_threads
     def test_an_unusable_vocabulary_is_refused(self) -> None:
         file = self.folder / "names.txt"
         for names, reason in ((["mug", "MUG"] * 15000, "needs SigLIP"), (["mug", "x" * 64], "63 bytes"),
@@ -99,6 +101,7 @@ class QuickNames(Case):
             self.turn(direction)
             self.assertEqual(self.names(), names)
 
+    @support.no_new_threads
     def test_a_small_change_keeps_the_name_and_several_do_not(self) -> None:
         self.decide(kind="gather", group=self.clocks, images=self.images("mug-1"))
         self.assertEqual(self.names(), self.first)
@@ -106,6 +109,7 @@ class QuickNames(Case):
             self.decide(kind="gather", group=self.clocks, images=self.images(image))
         self.assertNotEqual(self.names()[self.clocks], self.first[self.clocks])
 
+    @support.no_new_threads
     def test_an_edit_examines_only_the_groups_that_it_touches(self) -> None:
         mugs = self.group_of("mug-1")
         with contextlib.closing(sqlite3.connect(self.store / "collections.db", timeout=PATIENCE_S)) as store, store:
@@ -118,11 +122,13 @@ class QuickNames(Case):
         self.server.wait()
         self.assertEqual(self.names(), self.first)
 
+    @support.no_new_threads
     def test_the_users_name_stays(self) -> None:
         self.decide(kind="name", group=self.clocks, text="Time")
         self.decide(kind="gather", group=self.clocks, groups=[self.lights])
         self.assertEqual(self.names()[self.clocks], "Time")
 
+    @support.no_new_threads
     def test_two_parts_of_one_kind_differ(self) -> None:
         self.decide(kind="gather", into="new", images=self.images("clock-1"))
         names = list(self.names().values())
@@ -130,6 +136,7 @@ class QuickNames(Case):
         self.turn("undo")
         self.assertEqual(self.names(), self.first)
 
+    @support.no_new_threads
     def test_a_merged_group_keeps_its_name_when_the_collection_changes(self) -> None:
         self.decide(kind="gather", group=self.clocks, groups=[self.lights])
         merged = self.names()[self.clocks]
@@ -178,6 +185,7 @@ class LaterNames(Case):
         self.server.wait()
         self.assertEqual(len(slow.server.requests), n_requests)
 
+    @support.no_new_threads
     def test_final_names_outlast_rivals_and_exports(self) -> None:
         slow = SlowDescriber(self)
         slow.answers.set()

@@ -71,6 +71,7 @@ class Collections(CollectionTest):
             self.assertEqual(original.body, photo("red", 0))
             self.assertEqual(server.request("GET", f"{shop}/images/1/preview").body[:2], b"\xff\xd8")
 
+    @support.no_new_threads
     def test_sidecars(self):
         """An XMP file belongs to the image after it."""
         xmp = (pathlib.Path(__file__).resolve().parents[1] / "data/xmp/camera-raw.xmp").read_bytes()
@@ -132,6 +133,7 @@ class Collections(CollectionTest):
             places = server.get(family + "/map")["places"]
             self.assertEqual({place[0] for place in places}, set(names))
 
+    @support.no_new_threads
     def test_folder(self):
         """Photos are added, moved and deleted between scans, and the disk goes missing."""
         self.write(photos(("red", 3), ("blue", 3)))
@@ -167,6 +169,7 @@ class Collections(CollectionTest):
             self.assertEqual(server.groups(family)["Roses"],
                              ("moved.png", "red-0.png", "red-2.png", "red-9.png"))
 
+    @support.no_new_threads
     def test_who_may(self):
         with self.serve() as server:
             for headers in ({"Origin": "http://elsewhere.example"}, {"Host": "elsewhere.example"}):
@@ -222,6 +225,7 @@ class Collections(CollectionTest):
         database.close()
         return FORMATS / f"store-{version}.sql", text
 
+    @support.no_new_threads
     def test_new_photos_join_merged_groups(self):
         kinds = ("balloon", "clock", "mushroom")
         samples = support.samples()
@@ -258,6 +262,7 @@ class Collections(CollectionTest):
             self.assertEqual(server.group_of(shop, "mushroom-5"), mushrooms)
             self.assertEqual(server.get(f"{shop}/groups/{mushrooms}")["name"], "Fungi")
 
+    @support.no_new_threads
     @local_store_only
     def test_formats(self):
         """Stores of every earlier format open without loss."""

@@ -8,7 +8,7 @@ from unittest import mock
 
 import server as support
 from camera_roll import PHONE, SAMPLES, mp4, with_exif
-from collection_server import CollectionTest
+from collection_server import CollectionTest, local_store_only
 
 JPEGS = [path.read_bytes() for path in sorted(SAMPLES.glob("*.jpg"))]
 INFERRED = {"Seaside, 2014/a.jpg": "2014", "Seaside, 2014/b.jpg": "2014", "Seaside, 2014/c.jpg": "2014",
@@ -41,6 +41,7 @@ class DatesTest(CollectionTest):
 
 
 class RecordedDates(DatesTest):
+    @local_store_only
     def test_scan_dates(self):
         for k, date in enumerate(("1970", "1979-06", "1985-01")):
             self.write([(f"{date}.jpg", JPEGS[-k]), (f"{date}.xmp", xmp(f"<p:DateCreated>{date}</p:DateCreated>"))])
@@ -52,10 +53,12 @@ class RecordedDates(DatesTest):
                          {"1970": 1, "June 1979": 1, "January 1985": 1, "1985": 5})
         self.assertEqual(set(self.folders().values()), {"1970", "1979-06", "1985-01", "1985"})
 
+    @local_store_only
     def test_a_photo_that_was_taken_at_midnight_stays_with_its_party(self):
         self.shoot("party", "2019-12-31T23:40", "2019-12-31T23:55", "2020-01-01T00:00", "2020-01-01T00:05")
         self.assertEqual([event["description"] for event in self.cluster()["clusters"]], ["New Year's Eve 2019"])
 
+    @local_store_only
     def test_video_dates(self):
         self.shoot("party", *(f"2025-03-01T11:{k}0-08:00" for k in range(6)), position=(34.05, -118.25))
         self.write([("utc.mp4", mp4(at("2025-03-01T19:30+00:00"))), ("local.mov", mp4(at("2025-03-01T11:30+00:00"))),
@@ -64,6 +67,7 @@ class RecordedDates(DatesTest):
         folders = self.folders()
         self.assertEqual([folders[name] for name in ("utc.mp4", "local.mov", "takeout.mp4")], ["2025-03-01"] * 3)
 
+    @local_store_only
     def test_takeout_names_without_the_suffix_or_the_number(self):
         long = "x" * 47
         self.write(zip(("a.jpg", "a-edited.jpg", f"{long}(1).jpg"), JPEGS, strict=False))
@@ -186,6 +190,7 @@ class Corrections(DatesTest):
         self.command("sidecars", "photos", out)
         self.assertEqual((out / "DCIM/0.jpg.xmp").read_text(), text)
 
+    @local_store_only
     def test_a_sidecar_has_a_full_date_and_reads_back_as_the_period(self):
         for period, start, precision in ("1979-01", "1979-01-01", "month"), ("1980", "1980-01-01", "year"):
             self.command("set-date", "photos", period, "scan.jpg")
@@ -211,6 +216,7 @@ class Corrections(DatesTest):
         self.assertNotRegex(text, "Louvre|Paris|GPSLongitudeRef")
         self.assertIn('"2025-07-12T10:35:00+02:00"', text)
 
+    @local_store_only
     def test_a_position_in_signed_degrees(self):
         self.write([("DCIM/1.jpg.xmp", xmp("", 'e:GPSLatitude="38.71" e:GPSLongitude="-9.14"'))])
         self.command("update", "photos")

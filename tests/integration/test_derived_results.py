@@ -63,6 +63,7 @@ class DerivedResults(CollectionTest):
                 for route in ("", "/groups", "/images", "/timeline"):
                     self.assertEqual(server.request("GET", address + route, None, known).status, status, route)
 
+    @support.no_new_threads
     def test_updated_sets_equal_a_full_computation(self):
         self.write([(f"{n}.jpg", content) for n, content in enumerate(SAMPLES[1:])]
                    + [("copy.jpg", SAMPLES[1])])
@@ -101,6 +102,7 @@ class DerivedResults(CollectionTest):
             server.get(address + "/labels")
             self.assertNotEqual(self.stored("label-doubts")[0][1], rows["label-doubts"][0][1])
 
+    @support.no_new_threads
     def test_a_stored_list_notices_files(self):
         self.write([("a/0.jpg", SAMPLES[0]), ("z/0.jpg", SAMPLES[0])])
         with self.served() as (server, address):

@@ -123,6 +123,7 @@ class ImageText(CollectionTest):
         self.assertEqual(self.search("reimburs")[:2], [("receipt-b", "Reimburs"), ("note-a", "Reimbursement")])
         self.assertEqual(self.search("郵便")[0], ("note-a", "東京駅前郵便局"))
 
+    @local_store_only
     def test_turned_pages_are_read(self):
         turns = {"right": "transpose=clock", "left": "transpose=cclock", "over": "hflip,vflip"}
         self.write((f"{name}.png", subprocess.check_output(["ffmpeg", "-nostdin", "-v", "error", "-i", TEXTS / "receipt.png", "-vf", graph,

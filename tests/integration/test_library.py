@@ -83,6 +83,7 @@ class LibraryTest(unittest.TestCase):
             twice = server.request("GET", "/v1/similar?image_id=a&image_id=b")
             self.assertEqual((twice.status, twice.json["field"]), (422, "image_id"))
 
+    @support.no_new_threads
     def test_names_that_are_no_utf8(self):
         name = b"caf\xe9.jpg"
         shutil.copy(SAMPLES / "mug-1.jpg", os.path.join(os.fsencode(self.photos), name))
@@ -167,6 +168,7 @@ class LibraryTest(unittest.TestCase):
             kept.rename(self.photos)
             self.assertEqual(self.wait(server, lambda s: not s["error"])["images"], 11)
 
+    @support.no_new_threads
     def test_a_disk_that_is_not_mounted(self):
         """Nearly everything is gone at once: it is kept, and said, until told to forget."""
         with self.serve("--library-interval", "1", "--log-level", "info") as server:
@@ -290,12 +292,14 @@ class LibraryTest(unittest.TestCase):
             self.assertLess(status["total"], 160)  # what was done was kept
             self.assertEqual(status["images"], 160)
 
+    @support.no_new_threads
     def test_server_without_a_library(self):
         with Server() as server:
             self.assertEqual(server.request("GET", "/v1/library").json["state"], "off")
             self.assertIn("--library", self.search(server, 409, image_id="a.jpg")["detail"])
             self.assertEqual(server.request("POST", "/v1/library/update").status, 409)
 
+    @support.no_new_threads
     def test_folder_that_is_none(self):
         for path in (self.folder / "gone", self.photos / "candle-1.jpg"):
             with self.assertRaisesRegex(RuntimeError, f"--library: .*{path}"):

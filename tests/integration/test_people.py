@@ -165,6 +165,7 @@ class People(CollectionTest):
         self.post("/undo")
         self.assertEqual(self.people(), [("Eileen Collins", "a-1 a-2 both-1"), ("Grace", "b-1 both-1")])
 
+    @local_store_only
     def test_faces_are_followed_when_their_photos_are_turned(self):
         self.start()
         self.open()
@@ -186,6 +187,7 @@ class People(CollectionTest):
         self.assertEqual(self.edit(), named)
         assert_box(y, 1 - x - width, height, width)
 
+    @local_store_only
     def test_sideways_photos_show_their_people(self):
         self.start()
         self.open()
@@ -197,6 +199,7 @@ class People(CollectionTest):
         self.assertEqual(self.edit(a_1="null", b_1="null", both_1="null"), people)
         self.assertCountEqual(self.faces_in("both-1"), faces)
 
+    @local_store_only
     def test_small_faces_are_found_in_large_photos(self):
         self.start()
         self.open()
@@ -204,6 +207,7 @@ class People(CollectionTest):
         self.switch(enabled=True)
         self.assertEqual(self.people()[0], (None, "a-1 a-2 both-1"))
 
+    @local_store_only
     def test_a_correction_does_not_pass_to_another_face_in_the_same_place(self):
         self.start()
         self.open()

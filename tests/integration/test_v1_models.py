@@ -71,6 +71,7 @@ class Models(api.TestCase):
             self.assertTrue(models(server)[TINY]["loaded"])
             self.assertEqual(cluster(server, *samples).json["model"]["name"], DEFAULT)
 
+    @support.no_new_threads
     def test_one_model_has_an_address(self):
         with Server("--models-dir", store.name) as server:
             for model in models(server).values():
@@ -84,6 +85,7 @@ class Models(api.TestCase):
             self.assert_problem(answer, 405, "GET")
             self.assertEqual(answer.headers["Allow"], "GET, HEAD, OPTIONS")
 
+    @support.no_new_threads
     def test_a_list_that_is_known_is_not_sent_again(self):
         with Server("--models-dir", store.name) as server:
             tag = server.request("GET", "/v1/models").headers["ETag"]
@@ -93,6 +95,7 @@ class Models(api.TestCase):
             changed = server.request("GET", "/v1/models", headers={"If-None-Match": tag})
             self.assertEqual(changed.status, 200)
 
+    @support.no_new_threads
     def test_a_choice_comes_first_and_is_known(self):
         with Server("--models-dir", store.name) as server:
             for parts, words in (

@@ -85,6 +85,7 @@ class Workers(CollectionTest):
         with Worker(self.store):
             self.assert_complete(collection, MANY)
 
+    @support.no_new_threads
     def test_a_stalled_worker_writes_nothing(self):
         collection = self.add_folder(MANY)
         with Worker(self.store, *SHORT_LEASE) as stalled:
@@ -161,6 +162,7 @@ class Workers(CollectionTest):
             wait_until(lambda: sweeper() == [heir.process.pid])
         self.assertEqual(sweeper(), [])
 
+    @support.no_new_threads
     def test_the_same_host_name_does_not_make_an_owner_local(self):
         """The owner is a container with our host name, and a process id that does not exist here."""
         self.add_folder(photos(("red", 2)))
