@@ -227,7 +227,7 @@ class CollectionTest(unittest.TestCase):
         self.addCleanup(shutil.rmtree, top, ignore_errors=True)
         os.chmod(top, 0o711)  # some tests run the program as another user
         # A copy is kept if a list such as coco.json names it, up to three folders higher. So /tmp must be further away.
-        self.folder = pathlib.Path(top, "home", "user")
+        self.folder = pathlib.Path(top, "home", os.path.basename(top))
         self.folder.mkdir(parents=True)
         self.store = remote_store.create(self) if REMOTE_STORE else self.folder / "store"
         self.photos = self.folder / "photos"
