@@ -279,9 +279,10 @@ enum ica_status ica_program_choose_model(struct program *program,
     if (!status) {
         status = ica_program_find_model(program, name, &program->embedder, err);
     }
-    bool is_deferred =
-        settings->command == ICA_COMMAND_CLUSTER || settings->command == ICA_COMMAND_EMBED ||
-        settings->command == ICA_COMMAND_COLLECTIONS || settings->command == ICA_COMMAND_ISSUES;
+    enum ica_command command = settings->command;
+    bool is_deferred = command == ICA_COMMAND_CLUSTER || command == ICA_COMMAND_EMBED ||
+                       command == ICA_COMMAND_ISSUES || command == ICA_COMMAND_SEARCH ||
+                       command == ICA_COMMAND_COLLECTIONS;
     return status || is_deferred ? status
                                  : ica_model_set_load(program->models, program->embedder, err);
 }
