@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The face models for tests. Their files are not in the repository."""
 
+import atexit
 import contextlib
 import functools
 import http.server
 import json
 import os
+import shutil
 import subprocess
 import tempfile
 import threading
@@ -30,6 +32,16 @@ def install(models_dir):
     flags = ("--models-dir", str(models_dir))
     subprocess.run([PROGRAM, "models", "add", FOLDER, *flags], check=True, stdout=subprocess.PIPE)
     return flags
+
+
+@functools.cache
+def shared_store():
+    """A model store with them for all tests of a script. In each new folder, their graphs are compiled again."""
+    require()
+    folder = tempfile.mkdtemp(prefix="ica-faces-")
+    atexit.register(shutil.rmtree, folder)
+    install(folder)
+    return folder
 
 
 class _QuietFiles(http.server.SimpleHTTPRequestHandler):

@@ -29,7 +29,7 @@ class People(CollectionTest):
 
     def setUp(self):
         super().setUp()
-        self.models = face_models.install(self.folder / "models")
+        self.models = ("--models-dir", face_models.shared_store())
         self.running = contextlib.ExitStack()
         self.addCleanup(self.running.close)
         self.add("a-1", "a-2", "b-1", "both-1")

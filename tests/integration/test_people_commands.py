@@ -83,7 +83,7 @@ class WithoutModels(CommandTest):
 class Cluster(CommandTest):
     def setUp(self):
         super().setUp()
-        face_models.install(self.folder / "models")
+        self.stores["ICA_MODELS_DIR"] = face_models.shared_store()
 
     def groups(self, *arguments):
         clusters = json.loads(self.output("cluster", "--by", "person", "-f", "json", *arguments))["clusters"]
@@ -117,7 +117,7 @@ class Cluster(CommandTest):
 class Collection(CommandTest):
     def setUp(self):
         super().setUp()
-        face_models.install(self.folder / "models")
+        self.stores["ICA_MODELS_DIR"] = face_models.shared_store()
         self.output("collections", "add", "photos", "--faces", "on")
         self.hopper, self.collins = sorted((person["id"] for person in self.people()), key=self.images)
 
