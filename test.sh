@@ -17,7 +17,7 @@ ICA_TEST_PHOTOS=$(realpath -m "${ICA_TEST_PHOTOS:-$root/deps/photos}")
 export ICA_TEST_PHOTOS
 
 all_presets=(release debug analyze asan tsan)
-jobs=$(($(nproc) + 2)) # tests often wait
+jobs=$(($(nproc) + 3)) # tests often wait, and the longest take two slots each
 slow_labels='^(integration|browser|fuzz|python|clients|published)$'
 
 # run_ctest PRESET [ctest options]. The thread sanitizer of older clangs cannot start where the
