@@ -122,6 +122,7 @@ class Contract(TestCase):
             self.assertEqual(found, expected)
 
 
+@support.no_new_threads
 class Names(TestCase):
     def assert_ids(self, dispositions, ids):
         body, content_type = form_of_parts([part(d, RED[1]) for d in dispositions])
@@ -288,6 +289,7 @@ class BadInput(TestCase):
             self.assertEqual(server.stop(), 0)
 
 
+@support.no_new_threads
 class Limits(TestCase):
     def tearDown(self):
         self.assert_healthy(limited)

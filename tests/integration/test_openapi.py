@@ -26,7 +26,7 @@ METHODS = ("get", "head", "post", "put", "patch", "delete")
 # Cases per operation of the tool's random phase; what it derives from the schemas comes on top.
 # ICA_TEST_CASES=1000 looks further.
 N_CASES = int(os.environ.get("ICA_TEST_CASES", "10"))
-PHASES = "examples,fuzzing" if support.SANITIZED else "examples,coverage,fuzzing"
+PHASES = "examples,fuzzing" if support.SANITIZED else "coverage"  # the two presets share the work
 MIN_REQUESTS = 200 if support.SANITIZED else 1000
 CHECKS = ("not_a_server_error", "status_code_conformance", "content_type_conformance",
           "response_headers_conformance", "response_schema_conformance",

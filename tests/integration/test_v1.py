@@ -88,6 +88,7 @@ def partition(document, n_merges):
     return groups
 
 
+@support.no_new_threads
 class Document(api.TestCase):
     def test_members(self):
         pairs = support.samples()
@@ -165,6 +166,7 @@ class Document(api.TestCase):
         self.assert_clustered(cluster([file(*RED)], web=True), ["red.png"])
 
 
+@support.no_new_threads
 class Options(api.TestCase):
     def assert_refused(self, parts, field, *words):
         problem = self.assert_problem(cluster(parts), 422, field, *words)
@@ -408,6 +410,7 @@ class Info(api.TestCase):
             self.assertEqual(server.stop(), 0)
 
 
+@support.no_new_threads
 class Pixels(api.TestCase):
     def test_exact_pixels_are_a_setting_of_the_server(self):
         with Server("--pixels", "exact", "--max-pixels", "4000000000") as server:
