@@ -1,9 +1,9 @@
 # Copies the shared libraries that PROGRAMS need into LIBRARIES (unless that is ""), and their Debian copyright files
-# into NOTICES. Skips the C and C++ runtimes, which every system has, and OpenVINO and libheif, which are installed
-# separately.
+# into NOTICES. Skips the C and C++ runtimes, which every system has, and OpenVINO, libheif and the place tables,
+# which are installed separately.
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${PROGRAMS}
   RESOLVED_DEPENDENCIES_VAR found
-  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino"
+  PRE_EXCLUDE_REGEXES "^ld-linux" "^libopenvino" "^libica-places"
                       "^lib(c|m|dl|rt|pthread|resolv|stdc\\+\\+|gcc_s)\\.so")
 
 list(FILTER found EXCLUDE REGEX "/lib(heif|de265)-ica") # only now, because libheif needs libaom

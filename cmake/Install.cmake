@@ -17,6 +17,18 @@ endif()
 # The C library and its header are not in the packages. The Python wheel needs only the library.
 install(TARGETS image_cluster_ai LIBRARY DESTINATION lib
         COMPONENT library NAMELINK_COMPONENT development)
+# The wheel has both the program and the library, which share the 15 MB of place tables there. Linked first,
+# this library takes the place of the same object file in the domain layer.
+if(SKBUILD)
+  add_library(ica-places SHARED "$<FILTER:$<TARGET_OBJECTS:ica_domain>,INCLUDE,/place_tables>")
+  set_target_properties(ica-places PROPERTIES
+    LINKER_LANGUAGE C LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/${ica_lib})
+  foreach(program image-cluster-ai image_cluster_ai)
+    add_dependencies(${program} ica-places)
+    target_link_options(${program} PRIVATE "LINKER:--push-state,--no-as-needed,$<TARGET_FILE:ica-places>,--pop-state")
+  endforeach()
+  install(TARGETS ica-places LIBRARY DESTINATION ${ica_lib})
+endif()
 install(FILES include/image_cluster_ai.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 install(DIRECTORY models/ DESTINATION ${ica_share}/models FILES_MATCHING PATTERN "*.json")
 install(DIRECTORY data/concepts data/doctor DESTINATION ${ica_share})

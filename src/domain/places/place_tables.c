@@ -11,7 +11,8 @@ _Static_assert(sizeof(struct ica_town_row) == 20 && sizeof(struct ica_area_row) 
 #define TABLE(name)                                                                                \
     __asm__(".pushsection .rodata\n"                                                               \
             ".globl ica_" name ", ica_" name "_bytes\n"                                            \
-            ".hidden ica_" name ", ica_" name "_bytes\n"                                           \
+            ".type ica_" name ", STT_OBJECT\n"                                                     \
+            ".type ica_" name "_bytes, STT_OBJECT\n"                                               \
             ".balign 4\n"                                                                          \
             "ica_" name "_bytes: .long 1f - ica_" name "\n"                                        \
             "ica_" name ": .incbin \"" ICA_PLACES_DIR "/" name ".bin\"\n"                          \
