@@ -55,8 +55,17 @@ before(async () => {
 });
 after(() => family.stop());
 
+/** Wait until the page shows what the server's jobs have made. */
+async function waitForJobs(page) {
+  await family.waitForJobs();
+  await eventually(async () => assert.ok(await page.locator("ic-collection").evaluate(async ({ collection }) => {
+    await collection.check();
+    return !collection.isBusy;
+  })));
+}
+
 /** An action that sends a decision about its photos, after `answer` has dealt with its dialog. It is undone again. */
-const decides = (kind, answer) => async ({ page, client, ids, start }) => {
+const decides = (kind, answer) => async ({ page, client, ids, start, beforeUndo }) => {
   const decided = page.waitForResponse((response) => response.url().endsWith("/decisions") && response.request().method() === "POST");
   await start();
   await answer?.(client);
@@ -68,7 +77,9 @@ const decides = (kind, answer) => async ({ page, client, ids, start }) => {
     assert.deepEqual(sent.images.map(String).sort(), [...ids].sort());
   }
   const bar = page.locator("ic-undo-bar");
-  await bar.getByRole("button", { name: t("edit.undo") }).dispatchEvent("click");
+  const undo = bar.getByRole("button", { name: t("edit.undo") });
+  await beforeUndo?.(undo);
+  await undo.dispatchEvent("click");
   await bar.getByRole("button", { name: t("edit.redo") }).waitFor();
 };
 
@@ -87,11 +98,7 @@ const EFFECTS = {
   move: decides(/^gather$/, chooseLast),
   async correct(run) {
     await decides(/^date$/, type("#correct-value", "1999"))(run);
-    await family.waitForJobs(); // They regroup the events, which changes what the next action applies to.
-    await eventually(async () => assert.ok(await run.page.locator("ic-collection").evaluate(async ({ collection }) => {
-      await collection.check();
-      return !collection.isBusy;
-    })));
+    await waitForJobs(run.page); // They regroup the events, which changes what the next action applies to.
   },
   cover: decides(/cover$|^album-move$/),
   "new-group": decides(/^gather$/, (client) => client.giveName("Mine")),
@@ -209,7 +216,7 @@ class Visit {
     await this.page.keyboard.press("Escape");
   }
 
-  run(id, { root, ids }) {
+  run(id, { root, ids, beforeUndo }) {
     // A pointer's click waits for several frames, which hundreds of clicks cannot afford.
     const start = () => root.locator(".action-more").evaluate((more, selector) => {
       if (!more.parentNode.querySelector(`:scope > ${selector}`)) {
@@ -217,7 +224,7 @@ class Visit {
       }
       more.parentNode.querySelector(selector).click();
     }, `[data-action="${id}"]`);
-    return EFFECTS[id]({ page: this.page, client: this.client, ids, start, url: family.url(this.view.address()) })
+    return EFFECTS[id]({ page: this.page, client: this.client, ids, start, beforeUndo, url: family.url(this.view.address()) })
       .catch((cause) => { throw new Error(`the action "${id}" failed`, { cause }); });
   }
 }
@@ -256,6 +263,16 @@ for (const { widths, viewport } of SCREENS) {
         await visit.run("slideshow", await visit.enter("selection", true));
       });
     }
+
+    await context.test("Undo stays on offer when a correction regroups the events", async () => {
+      const visit = new Visit(page, VIEWS[1]);
+      await visit.open();
+      await visit.run("correct", { ...await visit.enter("view"), async beforeUndo(undo) {
+        await undo.waitFor();
+        await page.locator("ic-undo-bar").dispatchEvent("pointerenter"); // stops its timer
+        await waitForJobs(page);
+      } });
+    });
 
     await context.test("selected groups", async () => {
       const visit = new Visit(page, VIEWS[1]);

@@ -97,7 +97,9 @@ export class UndoBar extends HTMLElement {
       return;
     }
     if (kind === "level" || kind === "grown") {
-      this.#hide(); // the slider itself says it, and goes back as easily
+      if (kind === "level") { // Not after a job: a correction starts one, and its Undo must stay.
+        this.#hide(); // the slider itself says it, and goes back as easily
+      }
       say(plural("wall.groupCount", collection.clusters.length));
       return;
     }
