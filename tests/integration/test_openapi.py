@@ -361,7 +361,8 @@ class Generated(TestCase):
                 [sys.executable, "-m", "schemathesis.cli", "run", self.write_document(folder),
                  "--url", f"http://127.0.0.1:{server.port}", "--phases",
                  PHASES, "--checks", ",".join(CHECKS), "--max-examples",
-                 str(N_CASES), "--seed", "1", "--generation-database", "none", "--workers", "2",
+                 str(N_CASES), "--seed", "1", "--generation-database", "none",
+                 "--workers", "1",  # Hypothesis parses source, which fails in threads (CPython issue 106905)
                  "--request-timeout", str(support.ANSWER_TIMEOUT_S), "--continue-on-failure",
                  "--exclude-path-regex", "/(events|use|install)$",  # which do not end, or download
                  "--exclude-operation-id", "switchPeople",  # downloads too
