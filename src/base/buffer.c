@@ -27,8 +27,7 @@ void ica_buffer_move(struct ica_buffer *to, struct ica_buffer *from)
     ica_buffer_init(from, from->max_bytes);
 }
 
-/* Make room for `extra` more bytes and the 0 after them. */
-static enum ica_status reserve(struct ica_buffer *buffer, size_t extra, struct ica_error *err)
+enum ica_status ica_buffer_reserve(struct ica_buffer *buffer, size_t extra, struct ica_error *err)
 {
     if (buffer->size > buffer->max_bytes || extra > buffer->max_bytes - buffer->size) {
         return ica_error_set(err, ICA_ETOOLARGE, "The data exceeds the limit of %zu bytes.",
@@ -54,7 +53,7 @@ static enum ica_status reserve(struct ica_buffer *buffer, size_t extra, struct i
 enum ica_status ica_buffer_append(struct ica_buffer *buffer, const void *bytes, size_t size,
                                   struct ica_error *err)
 {
-    enum ica_status status = reserve(buffer, size, err);
+    enum ica_status status = ica_buffer_reserve(buffer, size, err);
     if (status) {
         return status;
     }
@@ -83,7 +82,7 @@ enum ica_status ica_buffer_printf(struct ica_buffer *buffer, struct ica_error *e
     va_end(args);
     enum ica_status status = length < 0
                                  ? ica_error_set(err, ICA_EINVALID, "Cannot format a string.")
-                                 : reserve(buffer, (size_t)length, err);
+                                 : ica_buffer_reserve(buffer, (size_t)length, err);
     if (!status) {
         (void)vsnprintf((char *)buffer->data + buffer->size, (size_t)length + 1, format, again);
         buffer->size += (size_t)length;

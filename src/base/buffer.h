@@ -25,6 +25,9 @@ void ica_buffer_clear(struct ica_buffer *buffer);
 /* Move the content of `from` to `to` (whose own content is freed first); `from` is empty then. */
 void ica_buffer_move(struct ica_buffer *to, struct ica_buffer *from);
 
+/* Make room for `extra` more bytes and the 0 after them. */
+enum ica_status ica_buffer_reserve(struct ica_buffer *buffer, size_t extra, struct ica_error *err);
+
 /* Append `size` bytes. On failure (ICA_ETOOLARGE, ICA_ENOMEM) the content is unchanged. */
 enum ica_status ica_buffer_append(struct ica_buffer *buffer, const void *bytes, size_t size,
                                   struct ica_error *err) ICA_MUST_CHECK;

@@ -115,6 +115,7 @@ enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct i
                                "The file has %llu bytes, more than the limit of %zu.",
                                (unsigned long long)size, out->max_bytes);
     }
+    status = status ? status : ica_buffer_reserve(out, (size_t)size, err);
     if (!status) {
         /* No limit but the buffer's: the file may grow meanwhile, or say 0 as those of /proc do. */
         status = read_bytes(fd, UINT64_MAX, out, err);
