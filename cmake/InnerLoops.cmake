@@ -17,8 +17,8 @@ set(inner_loops
   domain/vectors/unit_length.c)
 set_source_files_properties(${inner_loops} PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
-if(ICA_SANITIZE MATCHES address) # ASan must still catch wrong lengths from these files' many callers.
-  list(FILTER inner_loops EXCLUDE REGEX ^domain/vectors/)
+if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from these files' many callers.
+  set_property(SOURCE domain/vectors/dot.c domain/vectors/unit_length.c APPEND PROPERTY COMPILE_OPTIONS -fsanitize=address)
 endif()
 if(ICA_SANITIZE)
   add_library(ica_inner_loops OBJECT ${inner_loops})
