@@ -9,7 +9,7 @@ import time
 from api import png
 from collection_server import PATIENCE_S
 
-PAUSE_S = 0.2
+PAUSE_S = 0.4
 
 
 class Traffic:
