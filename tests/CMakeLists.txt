@@ -124,6 +124,14 @@ target_sources(contract_int8 PRIVATE ${kernels}) # with the sanitizers
 add_dependencies(contract_florence tiny_florence)
 target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
 
+# SMALL_MODEL of integration/server.py.
+set(convnet ${CMAKE_CURRENT_BINARY_DIR}/models/convnet-tiny)
+set(convnet_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_convnet.py)
+add_custom_command(OUTPUT ${convnet}/manifest.json
+  COMMAND Python3::Interpreter -B ${convnet_tool} ${convnet}
+  DEPENDS ${convnet_tool} ${PROJECT_SOURCE_DIR}/tools/setup/convert_efficientnet_lite.py)
+add_custom_target(tiny_convnet ALL DEPENDS ${convnet}/manifest.json)
+
 add_library(ica_test_served STATIC support/http/served.c)
 target_link_libraries(ica_test_served PRIVATE ica_options
   PUBLIC ica_test_support ica_http ica_adapter_system_clock ica_adapter_sqlite)

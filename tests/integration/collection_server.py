@@ -222,6 +222,8 @@ class Stream:
 
 
 class CollectionTest(unittest.TestCase):
+    model_flags = SMALL_MODEL
+
     def setUp(self):
         top = tempfile.mkdtemp(prefix="ica-collections-")
         self.addCleanup(shutil.rmtree, top, ignore_errors=True)
@@ -242,7 +244,7 @@ class CollectionTest(unittest.TestCase):
     def serve(self, *flags, store=None):
         if TWO_SERVERS:
             return TwoServers(store or self.store, *flags)
-        return Keeper("--collections", str(store or self.store), *SMALL_MODEL, *flags)
+        return Keeper("--collections", str(store or self.store), *self.model_flags, *flags)
 
     def favourites(self, *flags, add=None):
         """The names of the only collection's favourites, after marking the image `add`."""
@@ -258,7 +260,7 @@ class CollectionTest(unittest.TestCase):
     def run_command(self, *arguments, store=None, variables=None, **options):
         return subprocess.run(
             [support.PROGRAM, "collections", *map(str, arguments), "--collections",
-             str(store or self.store), *SMALL_MODEL], stdin=subprocess.DEVNULL,
+             str(store or self.store), *self.model_flags], stdin=subprocess.DEVNULL,
             capture_output=True, text=True, env={**os.environ, "COLUMNS": "100", **(variables or {})},
             check=False,
             **options)

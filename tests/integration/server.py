@@ -22,8 +22,11 @@ SAMPLES = os.path.normpath(os.path.join(HERE, "..", "..", "samples"))
 DEBUGGED = "ICA_TEST_DEBUG" in os.environ  # each server waits until a debugger is attached
 # Flags for a model that loads and looks at a picture in a tenth of the time: for tests that are not
 # about what the model sees, nor about words.
-SMALL_MODEL = ("--models-dir", os.path.normpath(os.path.join(HERE, "..", "data", "models")),
-               "--model", "dinov2-tiny", "--describer", "none")
+SMALL_MODEL = ("--models-dir", os.path.normpath(os.path.join(PROGRAM, "..", "..", "tests", "models")),
+               "--model", "convnet-tiny", "--describer", "none")
+# Another small one, which made the stored examples. It runs on OpenVINO, and so takes longer to load.
+ONNX_MODEL = ("--models-dir", os.path.normpath(os.path.join(HERE, "..", "data", "models")),
+              "--model", "dinov2-tiny", "--describer", "none")
 SANITIZER_REPORT = re.compile(r"(ERROR|WARNING): \w+Sanitizer|: runtime error: ")
 START_TIMEOUT_S = 120
 ANSWER_TIMEOUT_S = 86400 if DEBUGGED else 600 if SANITIZED else 180

@@ -36,7 +36,7 @@ class BackgroundPass(CollectionTest):
     def setUp(self):
         super().setUp()
         self.models = self.folder / "models"
-        shutil.copytree(pathlib.Path(support.SMALL_MODEL[1]) / "dinov2-tiny", self.models / "dinov2-tiny")
+        shutil.copytree(support.SMALL_MODEL[1], self.models)
         self.flags = ("--collections", str(self.store), *support.SMALL_MODEL, "--models-dir", str(self.models))
 
     def install(self):

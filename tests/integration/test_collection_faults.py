@@ -195,6 +195,7 @@ class Disks(FaultTest):
         self.assert_whole()
 
     def check_read_only_in_format(self, version):
+        self.model_flags = support.ONNX_MODEL
         disk = self.mount("6m")
         self.store.mkdir(exist_ok=True)
         database = sqlite3.connect(self.store / "collections.db")

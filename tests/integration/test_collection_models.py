@@ -8,10 +8,12 @@ import subprocess
 import server as support
 from collection_server import CollectionTest, Keeper, photo, photos
 
-OTHER_MODEL = (*support.SMALL_MODEL[:2], "--model", "clip-tiny", "--describer", "none")
+OTHER_MODEL = (*support.ONNX_MODEL[:2], "--model", "clip-tiny", "--describer", "none")
 
 
 class Models(CollectionTest):
+    model_flags = support.ONNX_MODEL
+
     def embeddings(self):
         with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database:
             return set(database.execute("SELECT vectors.id, CAST(path AS TEXT) FROM vectors"
@@ -45,12 +47,12 @@ class Models(CollectionTest):
         self.write(photos(("red", 2), ("blue", 2)))
         self.command("add", self.photos)
         shown, first = self.command("show", "photos"), self.embeddings()
-        graph = shutil.copytree(support.SMALL_MODEL[1], self.folder / "models") / "dinov2-tiny/model.onnx"
+        graph = shutil.copytree(support.ONNX_MODEL[1], self.folder / "models") / "dinov2-tiny/model.onnx"
         graph.write_bytes(graph.read_bytes()[::-1])
 
         def run(*arguments):
             return subprocess.run([support.PROGRAM, "collections", *arguments, "--collections", self.store,
-                                   "--models-dir", graph.parents[1], *support.SMALL_MODEL[2:],
+                                   "--models-dir", graph.parents[1], *support.ONNX_MODEL[2:],
                                    "--cache-dir", self.folder / "cache"], capture_output=True, text=True, check=False)
 
         self.assertEqual(run("show", "photos").stdout, shown)

@@ -266,6 +266,7 @@ class Collections(CollectionTest):
     @local_store_only
     def test_formats(self):
         """Stores of every earlier format open without loss."""
+        self.model_flags = support.ONNX_MODEL
         if "ICA_TEST_UPDATE" in os.environ:
             self.write([*photos(("red", 2), ("blue", 2)), ("bad.png", b"no image")])
             self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")

@@ -14,7 +14,6 @@ import unittest
 
 import server as support
 
-MODELS = pathlib.Path(__file__).resolve().parents[1] / "data" / "models"
 SAMPLES = sorted(pathlib.Path(support.SAMPLES).glob("*.jpg"))
 INVALID, FAILED = 2, 5
 MARK = ".image-cluster-ai.unfinished"
@@ -48,7 +47,7 @@ class Copies(unittest.TestCase):
         shutil.copy(source, path)
 
     def command(self, *arguments):
-        return [support.PROGRAM, *arguments, "--models-dir", MODELS, "--model", "dinov2-tiny"]
+        return [support.PROGRAM, *arguments, *support.SMALL_MODEL[:4]]
 
     def run_program(self, *arguments, status=0):
         done = subprocess.run(self.command(*arguments), cwd=self.folder, capture_output=True,

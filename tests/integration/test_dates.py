@@ -4,7 +4,6 @@ import datetime
 import json
 import shutil
 import subprocess
-from unittest import mock
 
 import server as support
 from camera_roll import PHONE, SAMPLES, mp4, with_exif
@@ -141,11 +140,10 @@ class InferredDates(DatesTest):
 
 
 class Corrections(DatesTest):
+    model_flags = support.SMALL_MODEL[:4]  # with titles
+
     def setUp(self):
         super().setUp()
-        titled = mock.patch("collection_server.SMALL_MODEL", support.SMALL_MODEL[:4])
-        titled.start()
-        self.addCleanup(titled.stop)
         self.shoot("DCIM/", "2025-07-12T10:00+02:00", "2025-07-12T10:30+02:00", position=(52.52, 13.405))
         self.write([("scan.jpg", JPEGS[-1]), ("DCIM/0.jpg.xmp", xmp(
             "<p:City>Berlin</p:City>", """p:Credit='Ana "=" Ben' e:DateTimeOriginal = '2025-07-12T10:00'"""))])

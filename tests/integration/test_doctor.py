@@ -67,7 +67,7 @@ class DoctorTest(unittest.TestCase):
         with web_server(200) as port:
             code, found, messages = self.examine(*MODEL, "--port", port, "--index", index)
         self.assertEqual((code, messages), (OK, ""), found)
-        self.assertIn("dinov2-tiny", found["ok", "model"][0])
+        self.assertIn("convnet-tiny", found["ok", "model"][0])
         self.assertIn("JPEG, PNG", found["ok", "formats"][0])
         self.assertIn(f"{index} is intact", found["ok", "index"])
         self.assertIn(f"{port} is used by a healthy server", found["ok", "port"])

@@ -93,7 +93,7 @@ class Embed(unittest.TestCase):
         _, lines, _ = embed("--models-dir", DATA, "--model", "dinov2-tiny",
                             *(os.path.join(support.SAMPLES, name) for name, _ in files))
         body, content_type = support.form(files)
-        with support.Server(*support.SMALL_MODEL) as server:
+        with support.Server(*support.ONNX_MODEL) as server:
             answer = server.request("POST", "/v1/embed", body, {"Content-Type": content_type}).json
         self.assertEqual([image["embedding"] for image in answer["images"]], [line["embedding"] for line in lines])
 

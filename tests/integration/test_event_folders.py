@@ -53,7 +53,7 @@ class EventFolders(CollectionTest):
                 "undated": ["scan.jpg"], "other videos": ["damaged.mp4", "lonely.mp4"]}
 
     def cluster(self, *flags):
-        return subprocess.run([support.PROGRAM, "cluster", "-r", self.photos, *support.SMALL_MODEL[:4], *flags],
+        return subprocess.run([support.PROGRAM, "cluster", "-r", self.photos, *support.ONNX_MODEL[:4], *flags],
                               capture_output=True, text=True, check=True).stderr
 
     def test_cluster_and_the_same_command_again(self):

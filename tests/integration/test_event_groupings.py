@@ -9,12 +9,13 @@ import unittest
 import server as support
 from camera_roll import CAMERA, PHONE, PLACES, with_exif
 from collection_server import CollectionTest, photo
-from server import SMALL_MODEL
 
 PICTURES = [content for _, content in support.samples()]
 
 
 class EventGroupings(CollectionTest):
+    model_flags = support.ONNX_MODEL  # to it, the undated scan resembles no event
+
     def setUp(self):
         super().setUp()
         self.pictures = itertools.cycle(PICTURES)
@@ -42,7 +43,7 @@ class EventGroupings(CollectionTest):
     def test_a_run_lists_events_by_date(self):
         self.write(self.roll())
         done = subprocess.run([support.PROGRAM, "cluster", self.photos, "--strategy", "events", "--noise", "assign",
-                               "--format", "json", *SMALL_MODEL], capture_output=True, text=True, check=True)
+                               "--format", "json", *self.model_flags], capture_output=True, text=True, check=True)
         clusters = json.loads(done.stdout)["clusters"]
         self.assertEqual([(c["size"], c["first_taken_at"], c["last_taken_at"], c["unclustered"]) for c in clusters],
                          [(3, "2024-09-20T09:00:00", "2024-09-20T10:20:00", False),

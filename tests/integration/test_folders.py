@@ -15,7 +15,6 @@ import unittest
 
 import server as support
 
-MODELS = pathlib.Path(__file__).resolve().parents[1] / "data" / "models"
 SAMPLE = pathlib.Path(support.SAMPLES) / "mug-1.jpg"
 INVALID = 2
 
@@ -43,7 +42,7 @@ class Folders(unittest.TestCase):
     def run_program(self, *arguments, status=0, **variables):
         kept = {k: v for k, v in os.environ.items() if not k.startswith("ICA_")}
         done = subprocess.run(
-            [support.PROGRAM, *arguments, "--models-dir", MODELS, "--model", "dinov2-tiny"], cwd=self.folder,
+            [support.PROGRAM, *arguments, *support.SMALL_MODEL[:4]], cwd=self.folder,
             env={**kept, "XDG_DATA_HOME": str(self.folder / "data"), **variables}, capture_output=True,
             timeout=support.ANSWER_TIMEOUT_S, check=False)
         self.assertEqual(done.returncode, status, done.stderr)
@@ -141,7 +140,7 @@ class Folders(unittest.TestCase):
         for arguments in (("cluster", "photos"), ("cluster", "photos", "-f", "json"), ("cluster", "photos", "-f", "csv"),
                           ("embed", "photos"), ("search", "--image", SAMPLE, "photos", "-f", "paths")):
             terminal, side = pty.openpty()
-            with subprocess.Popen([support.PROGRAM, *arguments, "--quiet", "--models-dir", MODELS, "--model", "dinov2-tiny"],
+            with subprocess.Popen([support.PROGRAM, *arguments, "--quiet", *support.SMALL_MODEL[:4]],
                                   cwd=self.folder, stdout=side, env={**os.environ, "TERM": "dumb"}) as child:
                 os.close(side)
                 shown = b""

@@ -10,7 +10,7 @@ import zlib
 import api
 import server as support
 from api import BLUE, RED, begin_upload
-from server import SMALL_MODEL, Server, form
+from server import ONNX_MODEL, Server, form  # so that OpenVINO gets the load too
 
 PAGES = 10
 
@@ -31,7 +31,7 @@ def black_page(width, height):
 class TestCase(api.TestCase):
     def start(self, *flags, **limits):
         """A server for one test, which must end well."""
-        model = () if limits else SMALL_MODEL  # A small model would need fewer files.
+        model = () if limits else ONNX_MODEL  # A small model would need fewer files.
         server = Server(*model, *flags, **limits)
         self.addCleanup(server.__exit__)
         self.addCleanup(lambda: self.assertEqual(server.stop(), 0))

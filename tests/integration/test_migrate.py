@@ -121,6 +121,7 @@ class RoundTrips(MigrationTest):
         self.assertEqual(use(self.back, hue="blue"), (contents, 8))
 
     def test_an_older_format_is_migrated_but_not_upgraded(self):
+        self.model_flags = support.ONNX_MODEL
         for number in (6, 9, 10, 11, 12, 13):
             with self.subTest(format=number):
                 self.store, self.back = self.folder / f"store-{number}", self.folder / f"back-{number}"

@@ -114,6 +114,7 @@ class Migrations(PostgresTest):
         (FORMATS / f"postgres-{version}.sql").write_text(re.sub(r"(?m)^(--.*|\\(un)?restrict .*|)\n", "", dump))
 
     def test_a_dump_of_each_format_opens_whole(self):
+        self.model_flags = support.ONNX_MODEL
         if "ICA_TEST_UPDATE" in os.environ:
             self.record_format()
         self.assertTrue(list(FORMATS.glob("postgres-*.sql")))

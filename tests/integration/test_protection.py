@@ -77,7 +77,7 @@ class Protection(CollectionTest):
             missing = server.request("GET", shop + "/images/1/original")
             self.assertEqual(missing.status, 404)
             self.assertIn("my secret store/files/", server.read_log())
-        with self.guard("--model", "clip-tiny") as server:  # has to read the files again
+        with self.guard(*support.ONNX_MODEL) as server:  # has to read the files again
             server.send_json("POST", shop + "/update", {})
             answers = [missing.json, server.wait(shop), server.get(shop + "/images?problem=true")]
             self.assertNotIn("secret", json.dumps(answers))

@@ -119,13 +119,14 @@ class Quality(CollectionTest):
             self.assertEqual(flags_of(json.loads(self.command("show", "photos", "-f", "json"))["images"], "id"), FLAGS)
 
     def test_the_traits_of_a_class_are_no_faults(self):
+        self.model_flags = support.ONNX_MODEL  # to it, no icon looks foreign
         shutil.rmtree(self.photos)
         self.photos.mkdir()
         planted = {"plain/dark.jpg": ["dark"], "plain/tiny.jpg": ["tiny"], "dim/=black.png": ["blank"],
                    "icons/blurred.jpg": ["blurred"]}
         self.write(self.classes + [(path, self.files[path.split("/")[1]]) for path in planted])
         self.assertEqual(flags_of(json.loads(self.run_program("issues", "-r", ".", "-f", "json").stdout)["images"], "path"), planted)
-        self.assertEqual(flags_of(json.loads(self.cluster("-r", "-f", "json"))["images"], "id"), planted)
+        self.assertEqual(flags_of(json.loads(self.cluster("-r", "-f", "json", model=self.model_flags))["images"], "id"), planted)
         self.command("add", self.photos, *ONE_GROUP)
         with self.serve() as server:
             collection = f"/v1/collections/{server.get('/v1/collections')['collections'][0]['id']}"

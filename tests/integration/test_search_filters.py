@@ -208,6 +208,7 @@ class SearchFilters(CollectionTest):
             os.utime(path, ns=(1_700_000_000 * 10**9,) * 2)
 
     def test_stored_indexes_keep_their_vectors_and_keywords(self):
+        self.model = support.ONNX_MODEL[:4]
         self.write_stored_photos()
         for version, before_update in ((3, []), (4, ["home.jpg"])):
             self.index = self.folder / f"index-{version}.db"
