@@ -267,7 +267,8 @@ for (const { widths, viewport } of SCREENS) {
     await context.test("Undo stays on offer when a correction regroups the events", async () => {
       const visit = new Visit(page, VIEWS[1]);
       await visit.open();
-      await visit.run("correct", { ...await visit.enter("view"), async beforeUndo(undo) {
+      // One photo, because the date of a whole event would leave the groups as they are.
+      await visit.run("correct", { ...await visit.enter("selection"), async beforeUndo(undo) {
         await undo.waitFor();
         await page.locator("ic-undo-bar").dispatchEvent("pointerenter"); // stops its timer
         await waitForJobs(page);
