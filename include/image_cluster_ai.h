@@ -219,6 +219,11 @@ int icai_result_write(const struct icai_result *result, const char *format, char
 
 void icai_free(char *text);
 
+/* Call before saving a report in `format` under a name that a user gave. Fails if `path` is, or
+ * links to, an image, a video, a store or one of the `n` files in `inputs`. */
+int icai_output_check(const char *path, const char *format, const char *const inputs[], size_t n,
+                      struct icai_error *err);
+
 /* Accepts NULL. */
 void icai_result_close(struct icai_result *result);
 

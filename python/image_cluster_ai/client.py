@@ -20,6 +20,7 @@ import numpy.typing as npt
 from .errors import Error, make_error
 from .images import Image
 from .options import Option, as_one_value
+from .output_file import files_among
 from .result import Result
 from .searching import Hits, hits_of
 from .served_collection import Collection
@@ -30,7 +31,8 @@ from .watching import Bar, in_notebook
 class ServedResult(Result):
     """A result built from the server's JSON response."""
 
-    def __init__(self, document: dict[str, Any], names: Iterable[str]) -> None:
+    def __init__(self, document: dict[str, Any], names: Iterable[str], inputs: tuple[bytes, ...] = ()) -> None:
+        self._inputs = inputs
         images = {image["id"]: image for image in document["images"]}
         given = [images.get(name) for name in names]
         is_grouped = [not cluster["unclustered"] for cluster in document["clusters"]]
@@ -68,7 +70,7 @@ class Client(Transport):
                 event, data = next(events)
         if event == "error":
             raise error_of(data)
-        return ServedResult(data, form.names)
+        return ServedResult(data, form.names, files_among(options.values()))
 
     def embed(self, images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = "raise",
               model: str | None = None) -> npt.NDArray[np.float32]:

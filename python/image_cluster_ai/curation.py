@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 from .datasets.storage import require_pyarrow
 from .errors import InvalidInputError, NewClassWarning
 from .options import Option
+from .output_file import write_output
 from .result import Group, Quality
 
 if TYPE_CHECKING:
@@ -231,7 +232,7 @@ class Curation(ABC):
             raise InvalidInputError(f'No format has the suffix {target.suffix}. Pass one, such as format="folders".')
         if format in ("folders", "links"):
             self._write_folders(target, format == "links", options)
-            return
-        content = _parquet(self._samples("kept", **options)) if format == "parquet" else self._dataset("kept", format, options)
-        target.parent.mkdir(parents=True, exist_ok=True)
-        target.write_bytes(content)
+        elif format == "parquet":
+            write_output(target, format, lambda: _parquet(self._samples("kept", **options)))
+        else:
+            write_output(target, format, lambda: self._dataset("kept", format, options))

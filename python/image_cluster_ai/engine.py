@@ -20,6 +20,7 @@ from .errors import Error, InvalidInputError
 from .images import Image, as_file, name_of
 from .inputs import Inputs, cluster_embeddings
 from .options import Option, as_texts
+from .output_file import files_among
 from .result import Group, Result
 from .vectors import are_vectors, cluster_vectors, pointer
 from .watching import Watch, in_notebook, watch
@@ -57,6 +58,7 @@ class Engine:
 
     def __init__(self, **options: Option) -> None:
         self._engine = ctypes.c_void_p()
+        self._files = files_among(options.values())
         texts = native.texts([text.encode() for text in as_texts(options)])
         native.call("icai_engine_open", ctypes.byref(self._engine), texts)
         weakref.finalize(self, _close, self._engine, os.getpid())
@@ -105,7 +107,7 @@ class Engine:
         result = ctypes.c_void_p()
         with self._run(inputs, _Purpose.CLUSTER_AND_SHOW if shows else _Purpose.CLUSTER, progress, options) as (watching, run):
             watching.call("icai_run_cluster", run, ctypes.byref(result))
-        return Result(result, self)
+        return Result(result, self, self._files + inputs.files())
 
     def features(self, names: Sequence[str], contents: Iterable[bytes], **options: Option) -> "pa.Table":
         """A row of `features.schema()` for each image file in a batch. An image that cannot be read has only `path`
@@ -130,7 +132,7 @@ class Engine:
             features.add_to_run(run, table)
             with features.lend_siglip(run, table):
                 watching.call("icai_run_cluster", run, ctypes.byref(result))
-        return Result(result, self)
+        return Result(result, self, self._files + files_among(options.values()))
 
     def describe_features(self, table: "pa.Table", labels: npt.ArrayLike, **options: Option) -> dict[int, str]:
         """A description for each label, given a table from features() and a label for each row; negative means none."""

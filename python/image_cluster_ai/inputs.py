@@ -11,9 +11,11 @@ from typing import Any
 import numpy as np
 
 from .datasets import Row, Shard, is_dataset, list_shards, read_rows
+from .datasets.shard import SingleFileShard
 from .errors import NO_IMAGE, Error, InvalidInputError
 from .images import Image, split_paths
 from .options import Option
+from .output_file import files_among
 from .result import Result
 from .vectors import cluster_vectors
 
@@ -41,6 +43,10 @@ class Inputs:
     def are_embeddings(self) -> bool:
         return any(shard.dimensions for shard in self.shards)
 
+    def files(self) -> tuple[bytes, ...]:
+        datasets = {shard.file.storage.prefix + shard.file.path for shard in self.shards if isinstance(shard, SingleFileShard)}
+        return files_among([*self.paths, *datasets, *self.options.values()])
+
     def rows(self) -> Iterator[Row]:
         return chain.from_iterable(map(read_rows, self.shards))
 
@@ -48,8 +54,8 @@ class Inputs:
 class EmbeddingsResult(Result):
     """Groups of stored embeddings. The library knows them by number; here they get their paths and errors back."""
 
-    def __init__(self, result: ctypes.c_void_p, rows: list[Row]) -> None:
-        super().__init__(result)
+    def __init__(self, result: ctypes.c_void_p, rows: list[Row], inputs: tuple[bytes, ...]) -> None:
+        super().__init__(result, inputs=inputs)
         self.document = _with_paths(json.loads(super().write("json")), rows)
         is_readable = np.array([row.error is None for row in rows])
         for name, missing in (("labels", -1), ("probabilities", np.nan), ("outlier_scores", np.nan)):
@@ -83,4 +89,4 @@ def cluster_embeddings(inputs: Inputs, progress: bool) -> Result:
     vectors = [row.embedding for row in rows if row.embedding is not None]
     if not vectors:
         raise Error(f"No embedding could be read. {rows[0].path}: {rows[0].error}", NO_IMAGE)
-    return EmbeddingsResult(cluster_vectors(vectors, progress, inputs.options), rows)
+    return EmbeddingsResult(cluster_vectors(vectors, progress, inputs.options), rows, inputs.files())

@@ -76,6 +76,7 @@ _DECLARATIONS = {
     "icai_result_labels": (None, c_void_p, POINTER(c_int32), POINTER(c_double), POINTER(c_double)),
     "icai_result_thumbnail": (c_void_p, c_void_p, c_size_t, POINTER(c_size_t)),
     "icai_result_write": (c_int, c_void_p, c_char_p, _OUT, POINTER(c_size_t)),
+    "icai_output_check": (c_int, c_char_p, c_char_p, _TEXTS, c_size_t),
     "icai_free": (None, c_void_p),
     "icai_result_close": (None, c_void_p),
 }

@@ -16,6 +16,7 @@ import numpy.typing as npt
 
 from . import native
 from .datasets.storage import require_pyarrow
+from .output_file import write_output
 from .vectors import pointer
 from .wall import Tile, draw_wall
 
@@ -103,8 +104,9 @@ class Result:
     """Groups of images or vectors. `labels`, `probabilities` and `outlier_scores` have one entry per item of `images`, in
     input order. A label is an index into `groups`, or -1 for an ungrouped image."""
 
-    def __init__(self, result: ctypes.c_void_p, engine: object = None) -> None:
-        """Takes ownership of the library's result. It points into `engine`, which is kept alive."""
+    def __init__(self, result: ctypes.c_void_p, engine: object = None, inputs: tuple[bytes, ...] = ()) -> None:
+        """Takes ownership of the library's result. It points into `engine`, which is kept alive. `inputs` are the run's files."""
+        self._inputs = inputs
         self._engine = engine
         self._result = result
         weakref.finalize(self, native.library.icai_result_close, result)
@@ -125,11 +127,11 @@ class Result:
             native.library.icai_free(text)
 
     def save(self, path: str | os.PathLike[str], kind: str | None = None) -> None:
-        """Write the result to a file. By default, the extension selects the format."""
+        """Write the result to a file. By default, the extension selects the format. Refuses to replace an image, a video,
+        a store or an input of the run."""
         suffix = os.path.splitext(path)[1].lower()
-        text = self.write(kind or _FORMATS.get(suffix, suffix))
-        with open(path, "w", encoding="utf-8", newline="") as file:
-            file.write(text)
+        chosen = kind or _FORMATS.get(suffix, suffix)
+        write_output(path, chosen, lambda: self.write(chosen).encode(), self._inputs)
 
     @cached_property
     def document(self) -> dict[str, Any]:

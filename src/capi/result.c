@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "capi/capi.h"
+#include "cli/output_file.h"
 #include "program/reports.h"
 
 #define MAX_REPORT_BYTES ((size_t)8 << 30)
@@ -65,6 +66,15 @@ int icai_result_write(const struct icai_result *result, const char *format, char
 void icai_free(char *text)
 {
     free(text);
+}
+
+int icai_output_check(const char *path, const char *format, const char *const inputs[], size_t n,
+                      struct icai_error *err)
+{
+    struct ica_error reason = {0};
+    enum ica_status status = ica_output_file_may_replace(path, format, inputs, n, &reason);
+    status = status ? ica_error_prefix(&reason, status, "%.200s: ", path) : ICA_OK;
+    return ica_capi_finish(status, &reason, err);
 }
 
 void icai_result_close(struct icai_result *result)

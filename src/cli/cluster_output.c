@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "application/runs/gallery_pictures.h"
-#include "base/file_io.h"
 #include "base/memory.h"
 #include "cli/console.h"
 #include "cli/folders.h"
@@ -157,7 +156,7 @@ static enum ica_status write_gallery(const struct ica_output *output,
     struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = write_report(output, output->gallery, result, options, &page, err);
     if (!status) {
-        status = ica_file_replace(path, page.data, page.size, err);
+        status = ica_output_file_write(path, page.data, page.size, err);
     }
     ica_buffer_clear(&page);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;

@@ -15,6 +15,7 @@
 #include "base/text_file.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
+#include "cli/output_file.h"
 #include "cli/store_location.h"
 #include "domain/dataset/class_list.h"
 #include "ports/describer.h"
@@ -263,6 +264,25 @@ static enum ica_status read_defaults(struct reading *reading, struct ica_error *
     return status;
 }
 
+/* The gallery must not replace what the arguments or any other option name. */
+static enum ica_status check_gallery(const struct ica_settings *settings, struct ica_error *err)
+{
+    const char *path = settings->gallery;
+    enum ica_status status = ica_output_file_may_replace(
+        path, "html", (const char *const *)settings->paths, settings->n_paths, err);
+    const struct ica_option *option;
+    for (size_t i = 0; *path && !status && (option = ica_option_at(i)); i++) {
+        const void *member = (const char *)settings + option->offset;
+        const char *input = option->type == ICA_OPTION_TEXT   ? *(const char *const *)member
+                            : option->type == ICA_OPTION_LIST ? member
+                                                              : "";
+        if (*input && member != &settings->gallery) {
+            status = ica_output_file_may_replace(path, "html", &input, 1, err);
+        }
+    }
+    return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
+}
+
 /* A missing file with a usual suffix is an error, not the name of a group. */
 static bool is_names_file(const char *value)
 {
@@ -377,6 +397,7 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     if (!status) {
         status = read_defaults(&reading, err);
     }
+    status = status ? status : check_gallery(settings, err); /* while the lists are still paths */
     status = status ? status : read_names_file(settings, err);
     status = status ? status : read_vocabulary(settings, err);
     note_given(&reading, &settings->grouping);

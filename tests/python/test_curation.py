@@ -61,6 +61,10 @@ class Curation(unittest.TestCase):
         self.assertLess(set(comparison.moved), set(files_in(self.data)))
 
     def export(self, dataset):
+        with self.assertRaisesRegex(ica.InvalidInputError, "an image"):
+            dataset.export(next(self.data.rglob("*.jpg")), "csv")
+        for _ in range(2):
+            dataset.export(self.out / "again.parquet")
         dataset.export(self.out / "all.csv", **DROP)
         self.assertEqual(pd.read_csv(self.out / "all.csv").set_index("target")["label"].to_dict(),
                          {path: path.split("/")[1] for path in self.clean})

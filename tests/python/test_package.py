@@ -77,6 +77,24 @@ class Images(unittest.TestCase):
         cosines = (pictures * wanted).sum(axis=1) / np.linalg.norm(pictures, axis=1) / np.linalg.norm(wanted, axis=1)
         self.assertGreater(cosines.min(), 0.99, cosines)
 
+    def test_a_result_replaces_only_reports(self):
+        with tempfile.TemporaryDirectory() as name:
+            folder = pathlib.Path(name)
+            photo, names, vectors = folder / "photo.json", folder / "names.csv", folder / "vectors.jsonl"
+            shutil.copy(SAMPLES[0], photo)
+            (folder / "link.json").symlink_to(photo)
+            names.write_text("mugs\nballoons\n")
+            vectors.write_text("".join(json.dumps({"embedding": [1, i]}) + "\n" for i in range(5)))
+            of_photos, of_vectors = ica.cluster(SAMPLES[:3], into=names), ica.cluster(vectors)
+            for result, path in ((of_photos, photo), (of_photos, folder / "link.json"), (of_photos, names), (of_vectors, vectors)):
+                before = path.read_bytes()
+                with self.assertRaisesRegex(ica.InvalidInputError, f"{path.name}.*not replaced"):
+                    result.save(path, "json")
+                self.assertEqual(path.read_bytes(), before)
+            for kind in ("html", "csv", "csv-excel", "coco", "fiftyone", "ndjson", "json", "html"):
+                of_photos.save(folder / "report", kind)
+                self.assertEqual((folder / "report").read_bytes().decode(), of_photos.write(kind))
+
     def test_an_old_scikit_learn_is_named(self):
         with mock.patch.dict(sys.modules, {"sklearn.base": mock.Mock(), "sklearn.utils.validation": object()}):
             sys.modules.pop("image_cluster_ai.estimators", None)

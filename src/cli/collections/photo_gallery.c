@@ -54,8 +54,7 @@ static enum ica_status save(const struct gallery *self, const char *name,
     if (snprintf(path, sizeof path, "%s%s", self->command->settings->gallery, name) >= PATH_MAX) {
         return ica_error_set(err, ICA_EINVALID, "The path is too long.");
     }
-    ica_file_make_folders(path);
-    return ica_file_replace(path, content->data, content->size, err);
+    return ica_output_file_write(path, content->data, content->size, err);
 }
 
 /* A video that cannot be converted stays a still picture. */

@@ -225,7 +225,7 @@ static enum ica_status write_gallery(const struct ica_search_output *output,
     struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = output->gallery->write(answer, &page, err);
     if (!status) {
-        status = ica_file_replace(path, page.data, page.size, err);
+        status = ica_output_file_write(path, page.data, page.size, err);
     }
     ica_buffer_clear(&page);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;

@@ -13,6 +13,7 @@
 #include "adapters/stores/sqlite/index/index_schema.h"
 #include "base/big_endian.h"
 #include "base/log.h"
+#include "domain/image/format.h"
 #include "ports/image_index.h"
 
 #define MAX_PATH_BYTES (ICA_MAX_INDEX_PATH + 64)
@@ -39,7 +40,7 @@ static bool has_pages(int file, off_t size)
            (kind == 2 || kind == 5 || kind == 10 || kind == 13);
 }
 
-static bool is_index(int file)
+static bool is_index(const char *path, int file)
 {
     static const char table[] = "CREATE TABLE generations";
     unsigned char page[ICA_INDEX_PAGE_BYTES];
@@ -47,7 +48,9 @@ static bool is_index(int file)
     return fstat(file, &st) == 0 && pread(file, page, sizeof page, 0) == sizeof page &&
            !is_foreign(page) &&
            (ica_big_endian(page + 68, 4) == ICA_INDEX_APPLICATION ||
-            memmem(page, sizeof page, table, sizeof table - 1) || has_pages(file, st.st_size));
+            memmem(page, sizeof page, table, sizeof table - 1) ||
+            (has_pages(file, st.st_size) && !ica_is_image_name(path) &&
+             !ica_format_unread(path, page, sizeof page)));
 }
 
 /* ---- Replacing it ---------------------------------------------------------------------------- */
@@ -68,7 +71,7 @@ static enum ica_status set_aside(const char *path, struct ica_error *err)
     if (file < 0) {
         return ica_error_set(err, ICA_EDENIED, "The index %.200s is damaged and read-only.", path);
     }
-    bool is_recognised = is_index(file);
+    bool is_recognised = is_index(path, file);
     (void)close(file);
     if (!is_recognised) {
         return ica_error_set(err, ICA_ECORRUPT, "The index %.200s is damaged or is not an index.",
