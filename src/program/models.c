@@ -103,6 +103,7 @@ enum ica_status ica_program_open_models(struct ica_program *self,
         download.probe_s = FAIL_FAST_PROBE_S;
         download.connect_s = download.silence_s = FAIL_FAST_SILENCE_S;
         download.n_retries = 0;
+        download.first_wait_s = 0;
     }
     enum ica_status status = ica_program_open_catalogue(program, settings, err);
     if (!status && with_engine) {

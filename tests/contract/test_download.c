@@ -33,6 +33,7 @@ struct fixture {
     size_t n_requests;
     size_t first_byte; /* that the last request has asked for */
     size_t breaks;     /* how often to break off in the middle */
+    unsigned drops;    /* a bit for each of the next requests: hang up before the headers */
     bool ignores_range;
     const char *etag;
     struct ica_error err;
@@ -72,6 +73,11 @@ static void handle(void *context, const struct test_http_request *request, int f
     struct fixture *it = context;
     char location[128];
     it->n_requests++;
+    bool drops = it->drops & 1;
+    it->drops >>= 1;
+    if (drops) {
+        return;
+    }
     if (strncmp(request->head, "GET /file", 9) == 0) {
         send_file(it, request, fd);
     } else if (strncmp(request->head, "GET /moved", 10) == 0) {
@@ -217,14 +223,30 @@ static void test_goes_on_where_it_broke_off(void **state)
     assert_whole(it);
 }
 
-static void test_keeps_what_came(void **state)
+static void test_only_fruitless_attempts_count(void **state)
 {
     struct fixture *it = *state;
     struct ica_model_file file = make_file(it, "file");
     it->breaks = 100;
+    it->ignores_range = true;
+    assert_int_equal(fetch(it, &file, NULL), ICA_EUNAVAILABLE);
+    assert_int_equal(it->n_requests, 1 + 3);
+    it->ignores_range = false;
+    it->breaks = 10;
+    it->drops = 0333; /* two of every three */
+    assert_int_equal(fetch(it, &file, NULL), ICA_OK);
+    assert_whole(it);
+}
+
+static void test_keeps_what_came(void **state)
+{
+    struct fixture *it = *state;
+    struct ica_model_file file = make_file(it, "file");
+    it->breaks = 2;
+    it->drops = 7 << 2;
     assert_int_equal(fetch(it, &file, NULL), ICA_EUNAVAILABLE);
     assert_non_null(strstr(it->err.text, "kept"));
-    assert_int_equal(it->n_requests, 3);
+    assert_int_equal(it->n_requests, 2 + 3);
     size_t kept = part_size(it);
     assert_true(kept > N_BYTES / 2);
     it->breaks = 0;
@@ -428,6 +450,7 @@ int main(void)
         DOWNLOAD_TEST(test_file_comes),
         DOWNLOAD_TEST(test_redirections),
         DOWNLOAD_TEST(test_goes_on_where_it_broke_off),
+        DOWNLOAD_TEST(test_only_fruitless_attempts_count),
         DOWNLOAD_TEST(test_keeps_what_came),
         DOWNLOAD_TEST(test_begins_afresh_where_it_must),
         DOWNLOAD_TEST(test_weak_marks_are_none),

@@ -54,6 +54,8 @@ static void serve_hub(void *context, const struct test_http_request *request, in
                                             : "Retry-After: %d\r\n",
                        (int)it->retry_after_s);
         test_http_answer(fd, it->busy_status, headers, "text/plain", "busy");
+    } else if (strstr(head, "Bearer hf_stale")) {
+        test_http_answer(fd, 401, "", "text/plain", "no");
     } else if (strstr(head, "/large ")) {
         (void)snprintf(headers, sizeof headers,
                        "Location: http://localhost:%u/blob\r\nX-Repo-Commit: " COMMIT
@@ -210,6 +212,37 @@ static void test_refusals_are_explained(void **state)
     assert_null(strstr(it->err.text, TOKEN));
 }
 
+static void test_a_stale_token_is_dropped_and_its_file_named(void **state)
+{
+    struct fixture *it = *state;
+    put("huggingface/token", "hf_stale");
+    assert_describes_both_files(it);
+    assert_int_equal(fetch(it, "large", SHA256), ICA_OK);
+    assert_int_equal(describe(it, "private"), ICA_EDENIED);
+    assert_non_null(strstr(it->err.text, "expired"));
+    assert_non_null(strstr(it->err.text, "/huggingface/token"));
+}
+
+static void test_a_proxy_that_refuses_is_named(void **state)
+{
+    struct fixture *it = *state;
+    char url[64];
+    (void)snprintf(url, sizeof url, "http://me:secret@127.0.0.1:%u",
+                   test_http_server_port(it->hub));
+    assert_int_equal(setenv("https_proxy", url, 1), 0);
+    (void)snprintf(url, sizeof url, "https://127.0.0.1:%u", test_http_server_port(it->storage));
+    assert_int_equal(setenv("HF_ENDPOINT", url, 1), 0);
+    it->n_busy = 100;
+    it->busy_status = 407;
+    assert_int_equal(fetch(it, "small", ""), ICA_EUNAVAILABLE);
+    assert_non_null(strstr(it->err.text, "proxy in https_proxy returned 407"));
+    assert_non_null(strstr(it->err.text, "login"));
+    assert_null(strstr(it->err.text, "secret"));
+    it->busy_status = 403;
+    assert_int_equal(describe(it, "small"), ICA_EUNAVAILABLE);
+    assert_non_null(strstr(it->err.text, "blocks"));
+}
+
 static void test_token_goes_only_to_the_hub(void **state)
 {
     struct fixture *it = *state;
@@ -359,6 +392,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         HUB_TEST(test_describe),
         HUB_TEST(test_refusals_are_explained),
+        HUB_TEST(test_a_stale_token_is_dropped_and_its_file_named),
+        HUB_TEST(test_a_proxy_that_refuses_is_named),
         HUB_TEST(test_token_goes_only_to_the_hub),
         HUB_TEST(test_settings),
         HUB_TEST(test_bad_settings),

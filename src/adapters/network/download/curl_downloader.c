@@ -48,20 +48,17 @@ static enum ica_status choose_url(struct ica_transfer *transfer, struct ica_erro
 static enum ica_status run_attempts(struct ica_transfer *transfer, struct ica_error *err)
 {
     enum ica_status status = choose_url(transfer, err);
-    uint32_t n_broken = 0;
     for (bool again = !status; again;) {
-        bool broke = false;
-        status = ica_transfer_run(transfer, &broke, err);
-        again = broke ? ++n_broken < transfer->config->n_attempts
-                      : ica_backoff_wait(transfer, transfer->download->monitor, &status, err);
+        status = ica_transfer_run(transfer, err);
+        again = ica_backoff_wait(transfer, transfer->download->monitor, &status, err);
     }
     return status;
 }
 
 /* A part as long as the file is whole already: it was interrupted just before its end. */
-static enum ica_status bring(const struct curl_downloader *self,
-                             const struct ica_download *download, const struct ica_model_file *file,
-                             struct ica_part_file *part, struct ica_error *err)
+static enum ica_status bring(struct curl_downloader *self, const struct ica_download *download,
+                             const struct ica_model_file *file, struct ica_part_file *part,
+                             struct ica_error *err)
 {
     struct ica_transfer transfer = {
         .config = &self->config, .download = download, .file = file, .part = part};

@@ -14,7 +14,7 @@ struct ica_curl_downloader_config {
     uint32_t connect_s;    /* connection timeout; > 0 */
     uint32_t silence_s;    /* timeout between bytes; > 0 */
     uint32_t probe_s;      /* replaces both timeouts until a file has arrived; 0: disabled */
-    uint32_t n_attempts;   /* attempts for a transfer that breaks off after making progress; > 0 */
+    uint32_t n_attempts;   /* attempts in a row that may break off without progress; > 0 */
     uint32_t n_retries;    /* retries after status 429 or 503 */
     double first_wait_s;   /* before the first retry; it doubles, and Retry-After may extend it */
     const char *cache_dir; /* where hashes of finished files are recorded, or NULL; borrowed */

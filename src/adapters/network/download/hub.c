@@ -62,12 +62,13 @@ static void read_token(struct ica_hub *hub, const char *home)
     const char *token = get_env("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN");
     if (token) {
         set_token(hub, token, "HF_TOKEN");
+        (void)snprintf(hub->token_source, sizeof hub->token_source, "%s",
+                       get_env("HF_TOKEN", NULL) ? "HF_TOKEN" : "HUGGING_FACE_HUB_TOKEN");
         return;
     }
-    char path[PATH_MAX];
     struct ica_buffer text = {.max_bytes = ICA_HUB_MAX_TOKEN};
-    choose_path(path, get_env("HF_TOKEN_PATH", NULL), home, "token");
-    if (ica_file_read(path, &text, NULL) == ICA_OK) {
+    choose_path(hub->token_source, get_env("HF_TOKEN_PATH", NULL), home, "token");
+    if (ica_file_read(hub->token_source, &text, NULL) == ICA_OK) {
         set_token(hub, ica_buffer_text(&text), "The Hugging Face token file");
     }
     ica_buffer_clear(&text);

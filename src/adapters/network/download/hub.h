@@ -19,6 +19,8 @@
 struct ica_hub {
     char endpoint[ICA_MAX_MODEL_URL]; /* replaces ICA_HUB_ORIGIN; no slash at the end */
     char token[ICA_HUB_MAX_TOKEN];    /* secret: never in a message or a log */
+    char token_source[PATH_MAX];      /* its variable or file */
+    bool is_token_refused;            /* it is no longer sent */
     char cache[PATH_MAX];             /* folder that holds models--OWNER--NAME; only read */
     bool is_offline;                  /* no request goes to the hub */
     const char *bad_setting;          /* name of a setting that cannot be used, or NULL; static */

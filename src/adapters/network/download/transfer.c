@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/memory.h"
 #include "base/network_address.h"
 #include "base/text.h"
 #include "support/curl/defaults.h"
@@ -211,7 +212,7 @@ static CURLcode set_token(struct ica_transfer *transfer)
 {
     const struct ica_hub *hub = &transfer->config->hub;
     char line[ICA_HUB_MAX_TOKEN + 32];
-    if (!hub->token[0] || !ica_hub_is_endpoint_url(hub, transfer->url)) {
+    if (!hub->token[0] || hub->is_token_refused || !ica_hub_is_endpoint_url(hub, transfer->url)) {
         return CURLE_OK;
     }
     (void)snprintf(line, sizeof line, "Authorization: Bearer %s", hub->token);
@@ -221,6 +222,7 @@ static CURLcode set_token(struct ica_transfer *transfer)
 CURLcode ica_transfer_open(struct ica_transfer *transfer)
 {
     transfer->http_status = 0;
+    transfer->broke = false;
     transfer->curl = curl_easy_init();
     CURLcode code = set_limits(transfer);
     SET(CURLOPT_URL, transfer->url);
@@ -275,7 +277,7 @@ static CURLcode set_range(struct ica_transfer *transfer)
 
 /* NULL for an answer that means nothing special on the hub. Without a valid token, the hub also
  * answers 401 for a repository that does not exist. */
-static const char *explain_hub_answer(const struct ica_hub *hub, long code)
+static const char *explain_hub_answer(const struct ica_hub *hub, long code, char *text, size_t size)
 {
     if (code == 404) {
         return "file, revision or repository not found";
@@ -283,18 +285,44 @@ static const char *explain_hub_answer(const struct ica_hub *hub, long code)
     if (code != 401 && code != 403) {
         return NULL;
     }
-    return hub->token[0] ? "the repository is gated or private and your token has no access: "
-                           "accept the model's licence on its page, and check HF_TOKEN"
-                         : "the repository is gated or private, or does not exist: check its name, "
-                           "or accept the model's licence on its page and set HF_TOKEN";
+    if (!hub->token[0]) {
+        return "the repository is gated or private, or does not exist: check its name, or accept "
+               "the model's licence on its page and set HF_TOKEN";
+    }
+    (void)snprintf(
+        text, size, "the repository is gated or private%s the token in %.200s",
+        hub->is_token_refused
+            ? ", or does not exist, and your token is invalid or expired: renew"
+            : " and your token has no access: accept the model's licence on its page, and check",
+        hub->token_source);
+    return text;
+}
+
+/* Names the proxy by its variable, whose value may hold a password. */
+static enum ica_status explain_proxy(const struct ica_transfer *transfer, long code,
+                                     struct ica_error *err)
+{
+    static const char *const variables[] = {"ALL_PROXY", "all_proxy", "HTTPS_PROXY", "https_proxy"};
+    const char *variable = "HTTPS_PROXY";
+    for (size_t i = 0; i < ICA_ARRAY_LEN(variables); i++) { /* libcurl prefers the last */
+        const char *value = getenv(variables[i]);
+        variable = value && *value ? variables[i] : variable;
+    }
+    return ica_error_set(
+        err, ICA_EUNAVAILABLE, "The proxy in %s returned %ld for %.200s: %s.", variable, code,
+        transfer->url,
+        code == 407 ? "it needs a valid login: give the proxy as http://USER:PASSWORD@HOST:PORT"
+                    : "it blocks or cannot reach the server");
 }
 
 static enum ica_status explain_answer(const struct ica_transfer *transfer, long code,
                                       struct ica_error *err)
 {
     const struct ica_hub *hub = &transfer->config->hub;
-    const char *on_hub =
-        ica_hub_is_endpoint_url(hub, transfer->url) ? explain_hub_answer(hub, code) : NULL;
+    char text[sizeof err->text];
+    const char *on_hub = ica_hub_is_endpoint_url(hub, transfer->url)
+                             ? explain_hub_answer(hub, code, text, sizeof text)
+                             : NULL;
     const char *meaning =
         code == 401   ? "the file no longer exists or requires a login: check the URL in a browser"
         : code == 403 ? "the file requires a login or accepting a licence: download it in a browser"
@@ -352,11 +380,23 @@ static double rate_limit_reset_s(CURL *curl)
     return 0;
 }
 
+/* A server that was never reached is not tried again, so that an offline machine fails quickly. */
+static bool is_broken(const struct ica_transfer *transfer, CURLcode code)
+{
+    bool is_unreachable = code == CURLE_OPERATION_TIMEDOUT || code == CURLE_COULDNT_CONNECT ||
+                          code == CURLE_COULDNT_RESOLVE_HOST || code == CURLE_SSL_CONNECT_ERROR;
+    return code == CURLE_PARTIAL_FILE || code == CURLE_RECV_ERROR || code == CURLE_SEND_ERROR ||
+           code == CURLE_GOT_NOTHING || code == CURLE_HTTP2 || code == CURLE_HTTP2_STREAM ||
+           (is_unreachable && (transfer->began || transfer->most_bytes > 0));
+}
+
 enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
                                      struct ica_error *err)
 {
     long answer = 0;
+    long proxy_answer = 0;
     curl_off_t retry_after_s = 0;
+    (void)curl_easy_getinfo(transfer->curl, CURLINFO_HTTP_CONNECTCODE, &proxy_answer);
     (void)curl_easy_getinfo(transfer->curl, CURLINFO_RETRY_AFTER, &retry_after_s);
     (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &answer);
     if (transfer->failure.status) {
@@ -365,6 +405,10 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
     if (code == CURLE_OUT_OF_MEMORY) {
         return ica_error_nomem(err, "a download");
     }
+    if (proxy_answer >= 300) {
+        return explain_proxy(transfer, proxy_answer, err);
+    }
+    transfer->broke = is_broken(transfer, code);
     if (code == CURLE_HTTP_RETURNED_ERROR) {
         transfer->http_status = answer;
         transfer->retry_after_s = answer == 429 && retry_after_s == 0
@@ -378,22 +422,8 @@ enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode cod
                          reason ? reason : curl_easy_strerror(code));
 }
 
-/* What another attempt may mend: the line broke in the middle, or the part is none of the file. */
-static bool is_worth_another(struct ica_transfer *transfer, CURLcode code)
+enum ica_status ica_transfer_run(struct ica_transfer *transfer, struct ica_error *err)
 {
-    long answer = 0;
-    (void)curl_easy_getinfo(transfer->curl, CURLINFO_RESPONSE_CODE, &answer);
-    if (code == CURLE_HTTP_RETURNED_ERROR && answer == 416 && transfer->resumed_at > 0) {
-        return ica_part_file_restart(transfer->part, "", NULL) == ICA_OK;
-    }
-    bool broke = code == CURLE_PARTIAL_FILE || code == CURLE_RECV_ERROR ||
-                 code == CURLE_OPERATION_TIMEDOUT || code == CURLE_HTTP2_STREAM;
-    return broke && transfer->began && !transfer->failure.status;
-}
-
-enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again, struct ica_error *err)
-{
-    *again = false;
     transfer->began = false;
     CURLcode code = ica_transfer_open(transfer);
     code = code ? code : set_callbacks(transfer);
@@ -405,7 +435,6 @@ enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again, str
     code = curl_easy_perform(transfer->curl);
     enum ica_status status = ICA_OK;
     if (code) {
-        *again = is_worth_another(transfer, code);
         status = ica_transfer_explain(transfer, code, err);
     } else if (!transfer->began && begin_body(transfer)) { /* an answer without bytes */
         status = ica_error_set(err, transfer->failure.status, "%s", transfer->failure.text);

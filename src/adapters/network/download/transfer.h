@@ -14,7 +14,7 @@
 /* A transfer requests the rest of a partial download and appends the response to it. */
 
 struct ica_transfer {
-    const struct ica_curl_downloader_config *config;
+    struct ica_curl_downloader_config *config;
     const struct ica_download *download; /* NULL for a HEAD request, and so is `part` */
     const struct ica_model_file *file;
     struct ica_part_file *part;
@@ -23,7 +23,10 @@ struct ica_transfer {
     struct curl_slist *headers;
     long http_status;         /* status of a failed request; 0 if there was no response */
     double retry_after_s;     /* its Retry-After; 0 if absent */
-    uint32_t n_retries;       /* retries so far after status 429 or 503 */
+    uint32_t n_retries;       /* retries after status 429 or 503, since the last progress */
+    uint32_t n_fruitless;     /* attempts that broke off, since the last progress */
+    uint64_t most_bytes;      /* the furthest that any attempt has come */
+    bool broke;               /* the last request lost its connection */
     char etag[ICA_MAX_ETAG];  /* the response's ETag */
     uint64_t resumed_at;      /* first byte that was asked for */
     bool began;               /* the first bytes of the answer are here */
@@ -41,13 +44,12 @@ CURLcode ica_transfer_open(struct ica_transfer *transfer);
 
 void ica_transfer_close(struct ica_transfer *transfer);
 
-/* The error for an open transfer that failed with `code`. Sets `http_status` and `retry_after_s`.
- */
+/* The error for an open transfer that failed with `code`. Notes what ica_backoff_wait() needs. */
 enum ica_status ica_transfer_explain(struct ica_transfer *transfer, CURLcode code,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
-/* Make one attempt. `*again` says whether a retry may succeed. Fails like the downloader port. */
-enum ica_status ica_transfer_run(struct ica_transfer *transfer, bool *again,
+/* Make one attempt. Fails like the downloader port. */
+enum ica_status ica_transfer_run(struct ica_transfer *transfer,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Waiting before a retry (backoff.c) ------------------------------------------------------ */
