@@ -101,6 +101,9 @@ enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, co
     void *rows = NULL;
     size_t n = 0;
     *out = *everyday;
+    if (!ica_table_exists(data_dir, "specific-names.tsv")) {
+        return ICA_OK;
+    }
     enum ica_status status = ica_table_open(&table, data_dir, "specific-names.tsv", err);
     status =
         status ? status : ica_table_parse(&table, parse_row, sizeof(struct row), &rows, &n, err);

@@ -350,6 +350,32 @@ static enum ica_status embed_prompts(struct reader *reader, float **out, struct 
     return ica_prompts_look_up(vocabulary, reader->embeddings, reader->prompts, n, *out, err);
 }
 
+/* Without their table, the only attributes are the colours, with the embeddings of text search. */
+static enum ica_status read_attributes(struct reader *reader, const char *data_dir,
+                                       struct ica_error *err)
+{
+    struct ica_name_tree *tree = reader->tree;
+    if (ica_table_exists(data_dir, "attributes.tsv")) {
+        enum ica_status status = read_rows(reader, data_dir, "attributes.tsv", read_attribute, err);
+        return status ? status : embed_prompts(reader, &tree->attribute_embeddings, err);
+    }
+    const struct ica_vocabulary *vocabulary = tree->vocabulary;
+    float *rows = tree->attribute_embeddings =
+        ica_array_new(ICA_COLOUR_COUNT, vocabulary->dim * sizeof *rows);
+    for (size_t c = 0; rows && c < ICA_COLOUR_COUNT; c++) {
+        const char *colour = tree->wordings[ICA_LANGUAGE_EN].colours[c].masculine;
+        (void)snprintf(tree->attributes[tree->n_attributes++].words[ICA_LANGUAGE_EN],
+                       ICA_MAX_PHRASE, "%s", colour);
+        for (size_t i = vocabulary->n_names; i < vocabulary->n; i++) {
+            if (strcmp(vocabulary->entries[i].english, colour) == 0) {
+                memcpy(rows + c * vocabulary->dim, vocabulary->embeddings + i * vocabulary->dim,
+                       vocabulary->dim * sizeof *rows);
+            }
+        }
+    }
+    return rows ? ICA_OK : ica_error_nomem(err, "the colours");
+}
+
 enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *data_dir,
                                       struct ica_vector_cache *embeddings, struct ica_error *err)
 {
@@ -376,8 +402,7 @@ enum ica_status ica_theme_tables_read(struct ica_name_tree *tree, const char *da
     status = status ? status : embed_scenes(&reader, err);
     status = status ? status : read_rows(&reader, data_dir, "aspects.tsv", read_aspect_value, err);
     status = status ? status : embed_prompts(&reader, &tree->value_embeddings, err);
-    status = status ? status : read_rows(&reader, data_dir, "attributes.tsv", read_attribute, err);
-    status = status ? status : embed_prompts(&reader, &tree->attribute_embeddings, err);
+    status = status ? status : read_attributes(&reader, data_dir, err);
     ica_table_clear(&reader.table);
     ica_scratch_clear(&scratch);
     return status;

@@ -84,7 +84,8 @@ static bool find_row(const struct table *table, const char *text, float *out)
     return row != NULL;
 }
 
-/* Returns whether the next file is worth reading. */
+/* Returns whether the next file is worth reading. Number 0 is the one file of version 0.4.0, whose
+ * name has no number. */
 static bool search_file(const char *folder, int number, const struct ica_text_rows *request,
                         size_t *n_found)
 {
@@ -92,8 +93,9 @@ static bool search_file(const char *folder, int number, const struct ica_text_ro
     struct ica_buffer content = {.max_bytes = MAX_FILE_BYTES};
     struct table table;
     bool lacks_texts = false;
-    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s-%d.i8", folder, KEY_DIGITS,
-                           request->weights_sha256, number) < (int)sizeof path &&
+    /* "%.0d" prints nothing for 0. */
+    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s%.0d.i8", folder, KEY_DIGITS,
+                           request->weights_sha256, -number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;
     if (exists && parse(&content, request, &table)) {
         for (size_t i = 0; i < request->n; i++) {
@@ -117,6 +119,9 @@ size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_ro
     int number = 1;
     while (search_file(folder, number, request, &n_found)) {
         number++;
+    }
+    if (n_found == 0) {
+        (void)search_file(folder, 0, request, &n_found);
     }
     return n_found;
 }
