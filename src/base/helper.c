@@ -21,7 +21,7 @@
 #define FOLDER           "../libexec/image-cluster-ai" /* relative to the program's folder */
 #define CHUNK_BYTES      65536
 #define READ_TIMEOUT_S   120 /* seconds; a helper's own CPU time limit is far lower */
-#define MS_PER_S         1000
+#define POLLS_PER_S      10
 #define MAX_ARGUMENTS    64
 #define MAX_LOG_BYTES    4096
 #define MAX_REASON_BYTES 240
@@ -139,15 +139,19 @@ enum ica_status ica_helper_start(const char *name, int input, int output, pid_t 
     return start((const char *const[]){name, NULL}, (struct streams){input, output, -1}, pid, err);
 }
 
-static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *output,
-                                struct ica_error *err)
+static enum ica_status read_all(int from, int timeout_s, const struct ica_monitor *monitor,
+                                struct ica_buffer *output, struct ica_error *err)
 {
     uint8_t chunk[CHUNK_BYTES];
     struct pollfd end = {.fd = from, .events = POLLIN};
-    for (;;) {
-        int ready = poll(&end, 1, timeout_s * MS_PER_S);
+    for (int n_silent = 0; n_silent < timeout_s * POLLS_PER_S;) {
+        if (!ica_monitor_step(monitor, "tool", 0, 0)) {
+            return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
+        }
+        int ready = poll(&end, 1, 1000 / POLLS_PER_S);
+        n_silent = ready == 0 ? n_silent + 1 : 0;
         if (ready == 0) {
-            return ica_error_set(err, ICA_ETOOLARGE, "Reading the file took too long.");
+            continue;
         }
         ssize_t count = ready > 0 ? read(from, chunk, sizeof chunk) : -1;
         if (count == 0) {
@@ -162,6 +166,7 @@ static enum ica_status read_all(int from, int timeout_s, struct ica_buffer *outp
             return status;
         }
     }
+    return ica_error_set(err, ICA_ETOOLARGE, "Reading the file took too long.");
 }
 
 enum ica_status ica_helper_explain_signal(int end, struct ica_error *err)
@@ -205,7 +210,7 @@ static enum ica_status run(const struct ica_tool_call *call, int log, struct ica
         (void)close(pipe_fds[1]);
     }
     enum ica_status status =
-        started ? started : read_all(pipe_fds[0], (int)call->seconds, output, err);
+        started ? started : read_all(pipe_fds[0], (int)call->seconds, call->monitor, output, err);
     if (!started) {
         if (status) {
             (void)kill(pid, SIGKILL);
@@ -333,7 +338,7 @@ enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct 
         (void)close(input);
     }
     (void)close(pipe_fds[1]);
-    if (is_started && read_all(pipe_fds[0], timeout_s, output, NULL)) {
+    if (is_started && read_all(pipe_fds[0], timeout_s, NULL, output, NULL)) {
         (void)kill(-pid, SIGKILL);
     }
     (void)close(pipe_fds[0]);

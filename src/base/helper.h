@@ -13,6 +13,7 @@
 
 #include "base/buffer.h"
 #include "base/error.h"
+#include "base/parallel.h"
 
 /* Run the helper on `input` and wait for its `output`. Fails with ICA_EUNAVAILABLE if it is not
  * installed, ICA_ETOOLARGE on timeout, ICA_ECORRUPT if it crashed, or the error that it reports. */
@@ -49,6 +50,7 @@ struct ica_tool_call {
     size_t size;
     int file;
     unsigned seconds; /* it ends after this much processor time, or this long without output */
+    const struct ica_monitor *monitor; /* may end it with ICA_ECANCELLED; gets no counts */
 };
 
 /* Run a tool with the limits and in the sandbox of a helper, and fill the empty `output` with its

@@ -5,6 +5,7 @@
 #define ICA_PORTS_VIDEO_READER_H
 
 #include "base/buffer.h"
+#include "base/parallel.h"
 #include "domain/image/image.h"
 #include "domain/video/storyboard.h"
 
@@ -41,8 +42,10 @@ struct ica_video_reader {
                              struct ica_error *err);
 
     /* Fill the empty `out` with an MP4 file that browsers play. Only the picture and the sound are
-     * re-encoded, so it has no metadata. ICA_ETOOLARGE beyond ICA_MAX_CLIP_MINUTES. */
-    enum ica_status (*clip)(int file, const struct ica_video_facts *facts, struct ica_buffer *out,
+     * re-encoded, so it has no metadata. ICA_ETOOLARGE beyond ICA_MAX_CLIP_MINUTES. `monitor`
+     * can cancel at any time, and gets no counts. */
+    enum ica_status (*clip)(int file, const struct ica_video_facts *facts,
+                            const struct ica_monitor *monitor, struct ica_buffer *out,
                             struct ica_error *err);
 };
 

@@ -257,6 +257,12 @@ class CollectionTest(unittest.TestCase):
                 server.wait()
             return [image["name"] for image in server.get(path + "/images?favourite=true")["images"]]
 
+    def wait_for(self, condition):
+        end = time.monotonic() + PATIENCE_S
+        while not condition():
+            self.assertLess(time.monotonic(), end)
+            time.sleep(0.02)
+
     def run_command(self, *arguments, store=None, variables=None, **options):
         return subprocess.run(
             [support.PROGRAM, "collections", *map(str, arguments), "--collections",

@@ -5,10 +5,9 @@ import json
 import re
 import sqlite3
 import subprocess
-import time
 
 import server as support
-from collection_server import PATIENCE_S, CollectionTest, photos
+from collection_server import CollectionTest, photos
 
 SAMPLES = [content for _, content in support.samples()[::2]]
 LONG_THREADS = 4
@@ -35,12 +34,6 @@ class DerivedResults(CollectionTest):
         with self.serve("--library-interval", "1000000") as server:
             server.wait()
             yield server, "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
-
-    def wait_for(self, condition):
-        end = time.monotonic() + PATIENCE_S
-        while not condition():
-            self.assertLess(time.monotonic(), end)
-            time.sleep(0.02)
 
     def assert_sets_are_those_of_cluster(self, server, address, n_sets):
         self.command("update", "photos")

@@ -15,6 +15,7 @@ import face_models
 import server as support
 from camera_roll import PHONE, with_exif
 from collection_server import PATIENCE_S, CollectionTest, Keeper
+from test_derived_results import metric
 
 SAMPLES = pathlib.Path(support.SAMPLES)
 FACES = pathlib.Path(support.HERE, "..", "data", "faces")
@@ -249,6 +250,33 @@ class Videos(CollectionTest):
         (self.photos / "clip.mp4").rename(self.photos / "renamed.mp4")
         self.assertEqual(self.update()["renamed.mp4"]["id"], number)
         self.assertEqual(self.server.get(self.url)["videos"]["skipped"], 0)
+
+    def test_interlaced_videos_have_no_combs(self):
+        ffmpeg("-f", "lavfi", "-i", "color=s=64x64:r=50:d=0.4,geq=lum='if(lt(mod(X+8*N,64),32),235,16)':cb=128:cr=128",
+               "-vf", "interlace=lowpass=0", "-flags", "+ilme+ildct", "-q:v", 2, "-c:v", "mpeg2video", self.photos / "a.mpg")
+        video = self.open()["a.mpg"]
+        for part in "clip", "preview":
+            with self.subTest(part):
+                grey = ffmpeg("-i", "-", "-pix_fmt", "gray", "-f", "rawvideo", "-", stdin=self.fetch(video, part).body)
+                n_combed = sum(abs(above - below) > 100 for above, below in zip(grey, grey[64:]))
+                self.assertLess(n_combed / len(grey), 0.05)
+
+    def test_conversions_block_no_other_request_and_end_with_their_client(self):
+        film(self.photos / "a.mp4", ["mug-1"])
+        tool = self.folder / "ffmpeg"  # Its output keeps the time limit from ending a conversion.
+        tool.write_text('#!/bin/bash\nwhile [[ "$*" = *libx264* ]]; do ((++n % 10000)) || echo; done\n'
+                        f'exec {shutil.which("ffmpeg")} "$@"\n')
+        tool.chmod(0o755)
+        with mock.patch.dict(os.environ, PATH=f"{self.folder}:{os.environ['PATH']}"):
+            video = self.open()["a.mp4"]
+        with contextlib.ExitStack() as clients:
+            for _ in range(5):
+                client = clients.enter_context(contextlib.closing(self.server.connect()))
+                client.request("GET", f"{self.url}/images/{video['id']}/clip")
+            self.wait_for(lambda: metric(self.server, 'requests_waiting{queue="clips"}') == 3)
+            self.assertEqual(self.server.request("GET", self.url + "/duplicates").status, 200)
+            self.assertEqual(self.fetch(video, "frames").status, 200)
+        self.wait_for(lambda: metric(self.server, "requests_active") == 1)
 
     def test_a_bad_video_affects_no_other(self):
         good = film(self.photos / "good.mp4", ["mug-1", "clock-1"] * 2, "-movflags", "faststart").read_bytes()

@@ -148,13 +148,14 @@ enum ica_status ica_collection_video_moment(struct ica_collections *collections,
 enum ica_status ica_collection_video_clip(struct ica_collections *collections,
                                           const struct ica_collection *collection,
                                           const struct ica_collection_image *video,
-                                          struct ica_buffer *out, struct ica_error *err)
+                                          const struct ica_monitor *monitor, struct ica_buffer *out,
+                                          struct ica_error *err)
 {
     struct ica_original_files files = {0};
     struct ica_media_file file = {0};
     enum ica_status status = ica_original_files_open(&files, collections, collection, err);
     status = status ? status : ica_original_files_read_indexed(&files, video, &file, err);
-    status = status ? status : ica_media_clip(files.config->engine, &file, out, err);
+    status = status ? status : ica_media_clip(files.config->engine, &file, monitor, out, err);
     ica_media_clear(&file);
     ica_original_files_close(&files);
     return status;

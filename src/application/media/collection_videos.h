@@ -32,7 +32,7 @@ enum ica_status ica_collection_video_frames(struct ica_collections *collections,
 enum ica_status ica_collection_video_clip(struct ica_collections *collections,
                                           const struct ica_collection *collection,
                                           const struct ica_collection_image *video,
-                                          struct ica_buffer *out,
+                                          const struct ica_monitor *monitor, struct ica_buffer *out,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
 /* The time of the frame that best matches `text`. The frames are embedded on demand, as only the

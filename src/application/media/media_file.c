@@ -193,11 +193,12 @@ enum ica_status ica_media_frames(const struct ica_engine *engine,
 }
 
 enum ica_status ica_media_clip(const struct ica_engine *engine, const struct ica_media_file *video,
-                               struct ica_buffer *out, struct ica_error *err)
+                               const struct ica_monitor *monitor, struct ica_buffer *out,
+                               struct ica_error *err)
 {
     struct ica_video_facts facts = {0};
     enum ica_status status = probe(engine, video, &facts, err);
-    return status ? status : engine->videos->clip(video->fd, &facts, out, err);
+    return status ? status : engine->videos->clip(video->fd, &facts, monitor, out, err);
 }
 
 /* ---- Decoding ---- */

@@ -66,7 +66,8 @@ enum ica_status ica_media_frames(const struct ica_engine *engine,
 
 /* Convert a video for browsers: see `clip` in ports/video_reader.h. */
 enum ica_status ica_media_clip(const struct ica_engine *engine, const struct ica_media_file *video,
-                               struct ica_buffer *out, struct ica_error *err) ICA_MUST_CHECK;
+                               const struct ica_monitor *monitor, struct ica_buffer *out,
+                               struct ica_error *err) ICA_MUST_CHECK;
 
 /* Put the square that a model sees of each frame, one below the other, into the empty `out`.
  * ICA_ENOMEM. */

@@ -64,10 +64,12 @@ static enum ica_status save_clip(struct gallery *self, const struct ica_collecti
     struct ica_buffer clip = {.max_bytes = ICA_MAX_CLIP_BYTES};
     struct ica_error failure = {0};
     enum ica_status status = ICA_OK;
-    if (!ica_collection_video_clip(self->command->tools.collections, self->collection, video, &clip,
-                                   &failure)) {
+    if (!ica_collection_video_clip(self->command->tools.collections, self->collection, video,
+                                   &ica_interrupt_monitor, &clip, &failure)) {
         (void)snprintf(photo->clip, sizeof photo->clip, "media/%04zu.mp4", self->n_photos);
         status = save(self, photo->clip, &clip, err);
+    } else if (failure.status == ICA_ECANCELLED) {
+        status = ica_error_set(err, ICA_ECANCELLED, "The gallery was cancelled.");
     } else if (!self->command->settings->quiet) {
         ica_progress_erase(&self->progress);
         ica_complain("%s is a still picture in the gallery: %s", video->path, failure.text);

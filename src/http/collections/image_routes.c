@@ -464,14 +464,9 @@ static bool find_video(struct ica_http_request *request, struct image_file *file
     return is_found;
 }
 
-typedef enum ica_status convert_video(struct ica_collections *collections,
-                                      const struct ica_collection *collection,
-                                      const struct ica_collection_image *video,
-                                      struct ica_buffer *out, struct ica_error *err);
-
-static enum MHD_Result reply_converted(struct ica_http_request *request, convert_video *convert,
-                                       const char *type)
+static enum MHD_Result reply_converted(struct ica_http_request *request, bool is_clip)
 {
+    const struct ica_monitor client = ica_http_client_monitor(request);
     struct image_file file;
     struct ica_buffer content = {.max_bytes = ICA_MAX_CLIP_BYTES};
     struct ica_error error = {0};
@@ -481,21 +476,24 @@ static enum MHD_Result reply_converted(struct ica_http_request *request, convert
     if (is_not_modified(request, &file.image)) {
         return ica_http_reply_unchanged(request);
     }
-    if (convert(file.gate.collections, &file.collection, &file.image, &content, &error)) {
+    if (is_clip ? ica_collection_video_clip(file.gate.collections, &file.collection, &file.image,
+                                            &client, &content, &error)
+                : ica_collection_video_frames(file.gate.collections, &file.collection, &file.image,
+                                              &content, &error)) {
         ica_buffer_clear(&content);
         return ica_http_reply_collection_failure(request, &error);
     }
-    return reply_bytes(request, &content, type);
+    return reply_bytes(request, &content, is_clip ? "video/mp4" : "image/jpeg");
 }
 
 enum MHD_Result ica_http_frames_reply(struct ica_http_request *request)
 {
-    return reply_converted(request, ica_collection_video_frames, "image/jpeg");
+    return reply_converted(request, false);
 }
 
 enum MHD_Result ica_http_clip_reply(struct ica_http_request *request)
 {
-    return reply_converted(request, ica_collection_video_clip, "video/mp4");
+    return reply_converted(request, true);
 }
 
 enum MHD_Result ica_http_moment_reply(struct ica_http_request *request)

@@ -47,11 +47,12 @@ static void write_load(struct ica_writer *text, const struct ica_http_service *s
         const char *queue;
         size_t n;
     } queues[] = {
-        {"images", ica_http_thread_pool_waiting(service->upload_threads)},
-        {"json", ica_http_thread_pool_waiting(service->json_threads)},
-        {"long", ica_http_thread_pool_waiting(service->long_threads)},
-        {"files", ica_http_thread_pool_waiting(service->file_threads)},
-        {"others", ica_http_thread_pool_waiting(service->request_threads)},
+        {"images", ica_http_thread_pool_waiting(service->pools[ICA_POOL_IMAGES])},
+        {"json", ica_http_thread_pool_waiting(service->pools[ICA_POOL_JSON])},
+        {"long", ica_http_thread_pool_waiting(service->pools[ICA_POOL_LONG])},
+        {"clips", ica_http_thread_pool_waiting(service->pools[ICA_POOL_CLIPS])},
+        {"files", ica_http_thread_pool_waiting(service->pools[ICA_POOL_FILES])},
+        {"others", ica_http_thread_pool_waiting(service->pools[ICA_POOL_OTHERS])},
         {"grouping", ica_http_semaphore_waiting(service->semaphore)},
     };
     gauge(text, PREFIX "requests_active", "Requests in progress.",

@@ -59,12 +59,8 @@ struct ica_http_route {
     /* Answered immediately even under load, so the handler must not block or take a body. */
     bool is_instant;
 
-    /* May compute for minutes, so it runs in a separate pool and is dropped if the client
-     * leaves. */
-    bool is_long;
-
-    /* Such routes have their own pool, so that a stalled bucket holds up no other request. */
-    bool reads_blobs;
+    /* Where the handler runs, unless the request brings images or JSON. */
+    enum ica_http_pool pool;
 
     bool is_private; /* closed to cross-origin pages: see access/same_origin.h */
 

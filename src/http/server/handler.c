@@ -80,7 +80,8 @@ static void make_reply(struct ica_http_request *request)
 
 static bool is_long(const struct ica_http_request *request)
 {
-    return request->route && request->route->is_long;
+    return request->route &&
+           (request->route->pool == ICA_POOL_LONG || request->route->pool == ICA_POOL_CLIPS);
 }
 
 /* Runs in a thread of a pool. */
@@ -140,15 +141,13 @@ static bool assign(struct ica_http_request *request)
 {
     struct ica_http_service *service = request->service;
     bool brings_images = request->upload || request->images;
-    bool reads_blobs = request->route && request->route->reads_blobs;
-    struct ica_http_thread_pool *pool = brings_images          ? service->upload_threads
-                                        : request->brings_json ? service->json_threads
-                                        : is_long(request)     ? service->long_threads
-                                        : reads_blobs          ? service->file_threads
-                                                               : service->request_threads;
+    enum ica_http_pool pool = brings_images          ? ICA_POOL_IMAGES
+                              : request->brings_json ? ICA_POOL_JSON
+                              : request->route       ? request->route->pool
+                                                     : ICA_POOL_OTHERS;
     request->is_assigned = true;
     if (ica_http_routes_may_wait(request) && (!brings_images || let_in(request))) {
-        if (give(request, pool)) {
+        if (give(request, service->pools[pool])) {
             return true;
         }
         refuse_for_load(request);

@@ -239,11 +239,9 @@ void ica_http_server_close(struct ica_http_server *server)
     const struct timespec pause = {.tv_nsec = CLOSE_POLL_MS * 1000000L};
     ica_http_server_drain(server);
     atomic_store(&server->service.shared->closing, true);
-    ica_http_thread_pool_stop(server->service.upload_threads);
-    ica_http_thread_pool_stop(server->service.json_threads);
-    ica_http_thread_pool_stop(server->service.long_threads);
-    ica_http_thread_pool_stop(server->service.file_threads);
-    ica_http_thread_pool_stop(server->service.request_threads);
+    for (size_t i = 0; i < ICA_N_POOLS; i++) {
+        ica_http_thread_pool_stop(server->service.pools[i]);
+    }
     for (int ms = 0; !ica_http_server_is_done(server) && ms < REPLY_TIMEOUT_MS;
          ms += CLOSE_POLL_MS) {
         (void)nanosleep(&pause, NULL);

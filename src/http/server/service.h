@@ -18,6 +18,17 @@ struct ica_http_limits {
     atomic_size_t max_requests; /* concurrent requests, as reported by GET /v1/info */
 };
 
+/* Each kind of blocking request has its own threads, so that it cannot hold up the other kinds. */
+enum ica_http_pool {
+    ICA_POOL_OTHERS,
+    ICA_POOL_IMAGES, /* uploads, while their images are received and embedded */
+    ICA_POOL_JSON,   /* requests with a JSON body, which a client may send slowly */
+    ICA_POOL_FILES,  /* reads of the blob store, which may stall */
+    ICA_POOL_LONG,   /* computations that may take minutes */
+    ICA_POOL_CLIPS,  /* conversions of whole videos */
+    ICA_N_POOLS,
+};
+
 /* State that is common to all backends. */
 struct ica_http_shared {
     struct ica_http_limits limits;
@@ -44,14 +55,10 @@ struct ica_http_service {
     const struct ica_report *json;
     struct ica_http_connections *connections;
     struct ica_http_upkeep *upkeep;
-    struct ica_http_thread_pool *upload_threads;  /* for image uploads */
-    struct ica_http_thread_pool *json_threads;    /* for requests with a JSON body */
-    struct ica_http_thread_pool *long_threads;    /* for routes that may compute for long */
-    struct ica_http_thread_pool *file_threads;    /* for routes that read the blob store */
-    struct ica_http_thread_pool *request_threads; /* for all other blocking requests */
-    struct ica_http_admission *admission;         /* admission control for image uploads */
-    struct ica_http_semaphore *semaphore;         /* limits concurrent clustering runs */
-    struct ica_http_memory_budget *budget;        /* for the images of all requests */
+    struct ica_http_thread_pool *pools[ICA_N_POOLS];
+    struct ica_http_admission *admission;  /* admission control for image uploads */
+    struct ica_http_semaphore *semaphore;  /* limits concurrent clustering runs */
+    struct ica_http_memory_budget *budget; /* for the images of all requests */
     size_t max_json_bytes;
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;

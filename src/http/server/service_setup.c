@@ -22,20 +22,21 @@
 #include "http/server/store_monitor.h"
 #include "http/server/upkeep.h"
 
-/* An image upload occupies a thread while its images are received and embedded. */
 #define MAX_UPLOAD_THREADS  128
 #define MAX_WAITING_UPLOADS 384
-/* Requests with a JSON body have their own pool, so that slow clients do not block searches. */
-#define MAX_JSON_THREADS     32
-#define MAX_WAITING_JSON     256
-#define MAX_LONG_THREADS     4
-#define MAX_WAITING_LONG     256
-#define MAX_REQUEST_THREADS  8
-#define MAX_WAITING_REQUESTS 1024
-#define IMAGE_MEMORY_BYTES   ((uint64_t)512 << 20) /* image budget of all requests */
-#define IMAGE_MEMORY_SHARE   4                     /* capped at 1/N of the process's memory limit */
-#define JSON_MEMORY_BYTES    ((uint64_t)192 << 20) /* JSON body budget of all requests */
-#define JSON_MEMORY_SHARE    8
+#define IMAGE_MEMORY_BYTES  ((uint64_t)512 << 20) /* image budget of all requests */
+#define IMAGE_MEMORY_SHARE  4                     /* capped at 1/N of the process's memory limit */
+#define JSON_MEMORY_BYTES   ((uint64_t)192 << 20) /* JSON body budget of all requests */
+#define JSON_MEMORY_SHARE   8
+
+static const struct {
+    size_t threads;
+    size_t waiting;
+} pool_sizes[ICA_N_POOLS] = {
+    [ICA_POOL_OTHERS] = {8, 1024}, [ICA_POOL_IMAGES] = {MAX_UPLOAD_THREADS, MAX_WAITING_UPLOADS},
+    [ICA_POOL_JSON] = {32, 256},   [ICA_POOL_FILES] = {8, 1024},
+    [ICA_POOL_LONG] = {4, 256},    [ICA_POOL_CLIPS] = {2, 256},
+};
 
 static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)
 {
@@ -84,25 +85,9 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     if (!status) {
         status = ica_http_connections_open(&service->connections, service->upkeep, err);
     }
-    if (!status) {
-        status = ica_http_thread_pool_open(&service->upload_threads, MAX_UPLOAD_THREADS,
-                                           MAX_WAITING_UPLOADS, err);
-    }
-    if (!status) {
-        status = ica_http_thread_pool_open(&service->json_threads, MAX_JSON_THREADS,
-                                           MAX_WAITING_JSON, err);
-    }
-    if (!status) {
-        status = ica_http_thread_pool_open(&service->long_threads, MAX_LONG_THREADS,
-                                           MAX_WAITING_LONG, err);
-    }
-    if (!status) {
-        status = ica_http_thread_pool_open(&service->file_threads, MAX_REQUEST_THREADS,
-                                           MAX_WAITING_REQUESTS, err);
-    }
-    if (!status) {
-        status = ica_http_thread_pool_open(&service->request_threads, MAX_REQUEST_THREADS,
-                                           MAX_WAITING_REQUESTS, err);
+    for (size_t i = 0; i < ICA_N_POOLS && !status; i++) {
+        status = ica_http_thread_pool_open(&service->pools[i], pool_sizes[i].threads,
+                                           pool_sizes[i].waiting, err);
     }
     if (!status) {
         status =
@@ -238,11 +223,9 @@ void ica_http_service_close(struct ica_http_service *service)
     ica_http_metrics_close(service->metrics);
     ica_http_semaphore_close(service->semaphore);
     ica_http_admission_close(service->admission);
-    ica_http_thread_pool_close(service->request_threads);
-    ica_http_thread_pool_close(service->file_threads);
-    ica_http_thread_pool_close(service->long_threads);
-    ica_http_thread_pool_close(service->json_threads);
-    ica_http_thread_pool_close(service->upload_threads);
+    for (size_t i = 0; i < ICA_N_POOLS; i++) {
+        ica_http_thread_pool_close(service->pools[i]);
+    }
     ica_http_connections_close(service->connections);
     ica_http_upkeep_close(service->upkeep);
     ica_http_api_document_clear(&service->api_document);

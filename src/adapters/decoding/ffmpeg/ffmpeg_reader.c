@@ -47,9 +47,11 @@ static bool is_installed(void)
 }
 
 static enum ica_status run(const char *const arguments[], int file, unsigned seconds,
-                           struct ica_buffer *output, struct ica_error *err)
+                           const struct ica_monitor *monitor, struct ica_buffer *output,
+                           struct ica_error *err)
 {
-    const struct ica_tool_call call = {.arguments = arguments, .file = file, .seconds = seconds};
+    const struct ica_tool_call call = {
+        .arguments = arguments, .file = file, .seconds = seconds, .monitor = monitor};
     struct ica_error failure = {0};
     enum ica_status status = ica_tool_run(&call, output, &failure);
     if (strstr(failure.text, INVALID_DATA)) {
@@ -155,7 +157,7 @@ static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_e
                                             "-show_format", "-show_streams", "-select_streams",
                                             "V:0",          INPUT,           NULL};
     struct ica_buffer output = {.max_bytes = MAX_PROBE_BYTES};
-    enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
+    enum ica_status status = run(arguments, file, MAX_SECONDS, NULL, &output, err);
     json_t *json = status ? NULL : json_loadb(ica_buffer_text(&output), output.size, 0, NULL);
     ica_video_read_date(file, &out->info);
     status = status ? status : read_facts(json, out, err);
@@ -165,6 +167,13 @@ static enum ica_status probe(int file, struct ica_video_facts *out, struct ica_e
 }
 
 /* ---- Frames ---- */
+
+/* Goes before scaling, which would mix the two fields. The filter changes only frames that are
+ * marked as interlaced, but refuses any tiny one. */
+static const char *deinterlacing(uint32_t width, uint32_t height)
+{
+    return width >= 8 && height >= 8 ? "yadif=deint=interlaced," : "";
+}
 
 /* The output is the frame's time as text, relative to the requested one, and then its pixels. */
 static enum ica_status read_frame(const struct ica_buffer *output, int64_t requested_ms,
@@ -195,8 +204,9 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
     (void)snprintf(filters, sizeof filters,
                    "select='gte(t,0)+gte(n,%" PRIu64 ")',trim=end_frame=1,"
                    "metadata=add:key=chosen:value=1,metadata=print:key=chosen:file=-:direct=1,"
-                   "setpts=0,scale=%u:%u%s",
-                   n_frames, out->pixels.width, out->pixels.height,
+                   "setpts=0,%sscale=%u:%u%s",
+                   n_frames, deinterlacing(out->pixels.width, out->pixels.height),
+                   out->pixels.width, out->pixels.height,
                    maps_tones ? ",format=yuv444p16le" TONE_MAPPING : "");
     /* clang-format off */
     const char *const arguments[] = {
@@ -208,7 +218,7 @@ static enum ica_status decode(int file, struct ica_frame_request request, uint64
     struct ica_buffer output;
     ica_buffer_init(&output,
                     MAX_TIME_BYTES + out->pixels.height * ica_pixels_row_bytes(&out->pixels));
-    enum ica_status status = run(arguments, file, MAX_SECONDS, &output, err);
+    enum ica_status status = run(arguments, file, MAX_SECONDS, NULL, &output, err);
     status = status ? status : read_frame(&output, request.time_ms, out, err);
     ica_buffer_clear(&output);
     return status;
@@ -239,13 +249,15 @@ static enum ica_status frame(int file, const struct ica_video_facts *facts,
 /* ---- Clips ---- */
 
 static enum ica_status convert(int file, const struct ica_image_info *info, bool maps_tones,
-                               struct ica_buffer *out, struct ica_error *err)
+                               const struct ica_monitor *monitor, struct ica_buffer *out,
+                               struct ica_error *err)
 {
     /* H.264 needs even sides. */
     double half = fmin(1, CLIP_SIDE / fmax(info->width, info->height)) / 2;
     char filters[512];
-    (void)snprintf(filters, sizeof filters, THIN_OUT ",scale=%.0f:%.0f,setsar=1%s",
-                   2 * fmax(1, round(info->width * half)), 2 * fmax(1, round(info->height * half)),
+    (void)snprintf(filters, sizeof filters, "%s" THIN_OUT ",scale=%.0f:%.0f,setsar=1%s",
+                   deinterlacing(info->width, info->height), 2 * fmax(1, round(info->width * half)),
+                   2 * fmax(1, round(info->height * half)),
                    maps_tones ? ",format=yuv444p16le" TONE_MAPPING ":m=bt709:r=tv" : "");
     /* The output is a pipe, in which the index cannot be written last, so the file is fragmented.
      */
@@ -258,20 +270,22 @@ static enum ica_status convert(int file, const struct ica_image_info *info, bool
         "-c:a", "aac", "-ac", "2",
         "-movflags", "frag_keyframe+empty_moov+default_base_moof", "-f", "mp4", "-", NULL};
     /* clang-format on */
-    return run(arguments, file, MAX_SECONDS + info->duration_ms / 1000 * CLIP_SLOWNESS, out, err);
+    return run(arguments, file, MAX_SECONDS + info->duration_ms / 1000 * CLIP_SLOWNESS, monitor,
+               out, err);
 }
 
-static enum ica_status clip(int file, const struct ica_video_facts *facts, struct ica_buffer *out,
+static enum ica_status clip(int file, const struct ica_video_facts *facts,
+                            const struct ica_monitor *monitor, struct ica_buffer *out,
                             struct ica_error *err)
 {
     if (facts->info.duration_ms > ICA_MAX_CLIP_MINUTES * 60 * 1000) {
         return ica_error_set(err, ICA_ETOOLARGE, "The video is longer than %d minutes.",
                              ICA_MAX_CLIP_MINUTES);
     }
-    enum ica_status status = convert(file, &facts->info, facts->is_hdr, out, err);
+    enum ica_status status = convert(file, &facts->info, facts->is_hdr, monitor, out, err);
     if (status == ICA_EUNAVAILABLE && facts->is_hdr) {
         ica_buffer_clear(out);
-        status = convert(file, &facts->info, false, out, err);
+        status = convert(file, &facts->info, false, monitor, out, err);
     }
     return status;
 }
