@@ -8,15 +8,23 @@
 
 #define MAX_IMAGES 8
 
-static void check_group(char *line)
+static void check_export(char *line)
 {
     struct ica_result_image images[MAX_IMAGES] = {0};
     struct ica_image_tags tags[MAX_IMAGES] = {0};
     size_t members[MAX_IMAGES];
     size_t expected[MAX_IMAGES];
     size_t n_expected = 0;
+    struct ica_cluster clusters[MAX_IMAGES] = {{.members = members}};
+    struct ica_description names[MAX_IMAGES] = {0};
+    size_t last = 0;
     size_t n = 0;
     for (char *entry; n < MAX_IMAGES && (entry = strsep(&line, "|")); n++) {
+        if (*entry == ';') {
+            clusters[++last].members = members + n;
+            entry++;
+        }
+        clusters[last].n_members++;
         if (*entry == '!') {
             expected[n_expected++] = n;
             entry++;
@@ -25,17 +33,21 @@ static void check_group(char *line)
         tags[n] = (struct ica_image_tags){.items = {{.name = entry}}, .n = entry != NULL};
         members[n] = n;
     }
-    struct ica_cluster cluster = {.members = members, .n_members = n};
     const struct ica_result result = {.n_images = n,
                                       .images = images,
                                       .tags = tags,
-                                      .clustering = {.n_clusters = 1, .clusters = &cluster}};
+                                      .descriptions = names,
+                                      .clustering = {.n_clusters = last + 1, .clusters = clusters}};
     struct ica_scratch memory = {0};
     struct ica_strays strays;
     assert_int_equal(ica_strays_find(&strays, &result, NULL, &memory, NULL), ICA_OK);
     assert_int_equal(strays.n, n_expected);
     assert_memory_equal(strays.rows, expected, n_expected * sizeof *expected);
-    assert_int_equal(strays.rest.clustering.clusters[0].n_members, n - n_expected);
+    for (size_t c = 0; c < strays.rest.clustering.n_clusters; c++) {
+        assert_true(strays.rest.clustering.clusters[c].n_members > 0);
+        n -= strays.rest.clustering.clusters[c].n_members;
+    }
+    assert_int_equal(n, n_expected);
     ica_scratch_clear(&memory);
 }
 
@@ -49,7 +61,7 @@ static void test_shared_cases(void **state)
     while (fgets(line, sizeof line, cases)) {
         line[strcspn(line, "\n")] = '\0';
         if (*line != '#') {
-            check_group(line);
+            check_export(line);
             n++;
         }
     }

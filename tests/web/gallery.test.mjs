@@ -21,10 +21,10 @@ test("the style and the script have nothing that looks like a slot or ends their
 
 for (const line of read("../data/shared-rules/strays.txt").split("\n").filter((one) => /^[^#]/.test(one))) {
   test(`strays: ${line}`, () => {
-    const images = line.split("|").map((entry) => {
+    const groups = line.split("|;").map((group) => group.split("|").map((entry) => {
       const [path, ...tags] = entry.replace("!", "").split("=");
       return { path, tags, isStray: entry.startsWith("!") };
-    });
-    assert.deepEqual(straysAmong(images), images.filter(({ isStray }) => isStray));
+    }));
+    assert.deepEqual(straysAmong(groups), groups.flat().filter(({ isStray }) => isStray));
   });
 }

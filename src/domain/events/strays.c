@@ -53,6 +53,46 @@ static bool is_document(const struct ica_result *result,
     return is_tagged || is_named_screenshot(result->images[row].id);
 }
 
+/* Put the paths of the photos in the `n` clusters into `photos`, by folder. Returns how many. */
+static size_t list_photos(const struct ica_result *result,
+                          const struct ica_collection_image *const stored[],
+                          const struct ica_cluster clusters[], size_t n, const char *photos[])
+{
+    size_t n_photos = 0;
+    for (size_t c = 0; c < n; c++) {
+        for (size_t m = 0; m < clusters[c].n_members; m++) {
+            if (!is_document(result, stored, clusters[c].members[m])) {
+                photos[n_photos++] = result->images[clusters[c].members[m]].id;
+            }
+        }
+    }
+    qsort(photos, n_photos, sizeof *photos, by_folder);
+    return n_photos;
+}
+
+/* The other clusters keep their names and numbers. */
+static enum ica_status drop_empty(struct ica_result *rest, struct ica_scratch *memory,
+                                  struct ica_error *err)
+{
+    struct ica_clustering *all = &rest->clustering;
+    struct ica_description *names = ica_scratch_array(memory, all->n_clusters, sizeof *names);
+    int64_t *ids = ica_scratch_array(memory, all->n_clusters, sizeof *ids);
+    if (!names || !ids) {
+        return ica_error_nomem(err, "the list of screenshots");
+    }
+    size_t n = 0;
+    for (size_t c = 0; c < all->n_clusters; c++) {
+        names[n] = rest->descriptions[c];
+        ids[n] = rest->group_ids ? rest->group_ids[c] : (int64_t)c;
+        all->clusters[n] = all->clusters[c];
+        n += all->clusters[c].n_members > 0;
+    }
+    all->n_clusters = n;
+    rest->descriptions = names;
+    rest->group_ids = ids;
+    return ICA_OK;
+}
+
 enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result *result,
                                 const struct ica_collection_image *const stored[],
                                 struct ica_scratch *memory, struct ica_error *err)
@@ -65,27 +105,24 @@ enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result 
     struct ica_cluster *clusters = ica_scratch_array(memory, all->n_clusters, sizeof *clusters);
     size_t *kept = ica_scratch_array(memory, n_members, sizeof *kept);
     const char **photos = ica_scratch_array(memory, n_members, sizeof *photos);
+    const char **own = ica_scratch_array(memory, n_members, sizeof *own);
     *out = (struct ica_strays){.rows = ica_scratch_array(memory, n_members, sizeof *out->rows),
                                .rest = *result};
-    if (!clusters || !kept || !photos || !out->rows) {
+    if (!clusters || !kept || !photos || !own || !out->rows) {
         return ica_error_nomem(err, "the list of screenshots");
     }
     out->rest.clustering.clusters = clusters;
+    const size_t n_photos = list_photos(result, stored, all->clusters, all->n_clusters, photos);
     for (size_t c = 0; c < all->n_clusters; c++) {
         const struct ica_cluster *cluster = &all->clusters[c];
-        size_t n_photos = 0;
-        for (size_t m = 0; m < cluster->n_members; m++) {
-            if (!is_document(result, stored, cluster->members[m])) {
-                photos[n_photos++] = result->images[cluster->members[m]].id;
-            }
-        }
-        qsort(photos, n_photos, sizeof *photos, by_folder);
+        const size_t n_own = list_photos(result, stored, cluster, 1, own);
         clusters[c] = *cluster;
         clusters[c].members = kept;
         for (size_t m = 0; m < cluster->n_members; m++) {
             size_t row = cluster->members[m];
             const char *path = result->images[row].id;
-            if (n_photos == 0 || bsearch(&path, photos, n_photos, sizeof *photos, by_folder)) {
+            if (n_photos == 0 || bsearch(&path, n_own ? own : photos, n_own ? n_own : n_photos,
+                                         sizeof *photos, by_folder)) {
                 *kept++ = row;
             } else {
                 out->rows[out->n++] = row;
@@ -93,5 +130,5 @@ enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result 
         }
         clusters[c].n_members = (size_t)(kept - clusters[c].members);
     }
-    return ICA_OK;
+    return out->n > 0 ? drop_empty(&out->rest, memory, err) : ICA_OK;
 }

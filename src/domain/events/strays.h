@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A stray is a screenshot or document in a group of photos, none of which is in its folder. Events
- * take such images in by their dates, and they are often private. The page has the same rule in
- * web/js/export/strays.js. */
+/* A stray is a screenshot or document whose folder holds none of its group's photos, or if its
+ * group has no photos, none of any group's. Events take such images in by their dates, and they are
+ * often private. The page has the same rule in web/js/export/strays.js. */
 #ifndef ICA_DOMAIN_EVENTS_STRAYS_H
 #define ICA_DOMAIN_EVENTS_STRAYS_H
 
@@ -15,7 +15,8 @@ struct ica_strays {
 };
 
 /* Fill `out` with arrays of `memory`. The tags are those of `stored`, which has one image per row,
- * or the result's if it is NULL. No cluster becomes empty. ICA_ENOMEM. */
+ * or the result's if it is NULL. Clusters that become empty are dropped, so the memberships
+ * of `rest` are not valid. ICA_ENOMEM. */
 enum ica_status ica_strays_find(struct ica_strays *out, const struct ica_result *result,
                                 const struct ica_collection_image *const stored[],
                                 struct ica_scratch *memory, struct ica_error *err) ICA_MUST_CHECK;

@@ -10,12 +10,18 @@ const isDocument = ({ path, tags }) => tags.includes("screenshot") || tags.inclu
 /** @param {Listed} image */
 const folderOf = ({ path }) => path.slice(0, path.lastIndexOf("/") + 1);
 
+/** @param {Listed[]} images */
+const homesOf = (images) => new Set(images.filter((image) => !isDocument(image)).map(folderOf));
+
 /**
- * The screenshots and documents whose folders hold none of the list's photos. A list without photos has none.
+ * The screenshots and documents whose folders hold none of their group's photos, or if it has none, of any group's.
  * @template {Listed} T
- * @param {T[]} images
+ * @param {T[][]} groups
  */
-export function straysAmong(images) {
-  const homes = new Set(images.filter((image) => !isDocument(image)).map(folderOf));
-  return images.filter((image) => homes.size > 0 && !homes.has(folderOf(image)));
+export function straysAmong(groups) {
+  const all = homesOf(groups.flat());
+  return groups.flatMap((images) => {
+    const own = homesOf(images);
+    return images.filter((image) => all.size > 0 && !(own.size > 0 ? own : all).has(folderOf(image)));
+  });
 }

@@ -123,7 +123,7 @@ export async function openExport({ collection, progress, images = collection.ima
     all = listAll();
     const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
       tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
-    strays = sections.flatMap((section) => straysAmong(section.ids.map(listed))).map(({ id }) => id);
+    strays = straysAmong(sections.map((section) => section.ids.map(listed))).map(({ id }) => id);
     strays.forEach((id) => leftOut.add(id));
     grid.items = [...strays, ...ticked()]; // The strays come first, right below the sentence about them.
     draw();
