@@ -55,12 +55,17 @@ static bool contains(const char *name, const char *pattern)
     return false;
 }
 
+bool ica_photo_name_is_back(const char *path)
+{
+    return contains(ica_path_name(path), "_####_b.");
+}
+
 /* Pixel phones call the finished photo NAME.COVER.jpg, and Google Photos an edit NAME~2.jpg.
  * Epson's photo scanners call the corrected scan NAME_0001_a.jpg, and the back of the print
  * NAME_0001_b.jpg. */
 static bool is_device_version(const char *name)
 {
-    return strstr(name, ".COVER") || contains(name, "_####_a.") || contains(name, "_####_b.") ||
+    return strstr(name, ".COVER") || contains(name, "_####_a.") || ica_photo_name_is_back(name) ||
            (contains(name, "~#.") && !strstr(name, "~1.")); /* DOS's short names end in ~1 */
 }
 

@@ -19,6 +19,9 @@ size_t ica_photo_stem_length(const char *path);
 /* Whether the name is one that programs give to edits: IMG_E0001.JPG, a-edited.jpg. */
 bool ica_photo_name_is_edit(const char *path);
 
+/* Whether a scanner has named it as the back of a print. */
+bool ica_photo_name_is_back(const char *path);
+
 /* Whether they are named as versions of one shot: IMG_1.CR2, IMG_1.JPG, IMG_E1.JPG, IMG_1-edit.jpg.
  */
 bool ica_photo_names_are_versions(const char *a, const char *b);

@@ -271,3 +271,22 @@ enum ica_status ica_duplicate_sets_find(struct ica_collections *collections,
     finder_clear(&finder);
     return status;
 }
+
+enum ica_status ica_collection_shots_find(struct ica_collections *collections,
+                                          const struct ica_snapshot *snapshot,
+                                          const struct ica_monitor *monitor,
+                                          struct ica_scratch *memory,
+                                          const struct ica_shot_file **shots, struct ica_error *err)
+{
+    struct finder finder = {
+        .collections = collections, .collection = &snapshot->collection, .monitor = monitor};
+    int32_t *sets = ica_scratch_array(memory, snapshot->images->n, sizeof *sets);
+    if (!sets) {
+        return ica_error_nomem(err, "the shots");
+    }
+    enum ica_status status = refresh_for(&finder, snapshot->groupings->items[0].settings, err);
+    label(&finder, snapshot, sets);
+    finder_clear(&finder);
+    *shots = ica_shots_find(snapshot->images->items, sets, snapshot->images->n, memory);
+    return status || *shots ? status : ica_error_nomem(err, "the shots");
+}

@@ -4,6 +4,7 @@
 #define ICA_APPLICATION_COLLECTIONS_DERIVED_DUPLICATE_SETS_H
 
 #include "application/collections/collections.h"
+#include "domain/bursts/shots.h"
 
 /* Bring the stored sets up to date, for the threshold of each grouping. ICA_ECANCELLED, ICA_ENOMEM,
  * and what the store fails with. */
@@ -18,5 +19,11 @@ enum ica_status ica_duplicate_sets_find(struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, size_t grouping,
                                         const struct ica_monitor *monitor, int32_t **sets,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* ica_shots_find() for the snapshot's images, hidden ones included. Fails likewise. */
+enum ica_status
+ica_collection_shots_find(struct ica_collections *collections, const struct ica_snapshot *snapshot,
+                          const struct ica_monitor *monitor, struct ica_scratch *memory,
+                          const struct ica_shot_file **shots, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif
