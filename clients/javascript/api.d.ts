@@ -434,9 +434,17 @@ export interface components {
                 images: number[];
             }[];
         };
+        Shots: {
+            /** @description The images of each shot, hidden ones included. A gallery shows the first that it has. */
+            shots: number[][];
+            /** @description The visible images whose shot also has a hidden one. */
+            hidden_twins: number[];
+        };
         ExportFiles: {
             /** @description The screenshots and documents that are in a group of photos from other folders, if there are any. They may be private. */
             screenshots?: number[];
+            /** @description The listed images that are the same shot as a hidden one, if there are any. */
+            hidden_twins?: number[];
             /** @description Present if `files` includes any of `screenshots`. */
             warning?: string;
             /** @description Each image or video is followed by its related files. */
@@ -1996,6 +2004,18 @@ export interface components {
              */
             hidden?: boolean;
         };
+        PictureQuery: {
+            /**
+             * @description The limit of the longer side, in pixels. A panorama is longer, with as many pixels as other photos.
+             * @default 320
+             */
+            size?: number;
+            /**
+             * @description Include hidden images.
+             * @default false
+             */
+            hidden?: boolean;
+        };
         FramesQuery: {
             /**
              * @description Include hidden images.
@@ -2468,6 +2488,7 @@ export type NewCollection = components['schemas']['NewCollection'];
 export type NewName = components['schemas']['NewName'];
 export type NewGrouping = components['schemas']['NewGrouping'];
 export type GroupingChange = components['schemas']['GroupingChange'];
+export type Shots = components['schemas']['Shots'];
 export type ExportFiles = components['schemas']['ExportFiles'];
 export type CollectionUpdate = components['schemas']['CollectionUpdate'];
 export type CollectionImage = components['schemas']['CollectionImage'];
@@ -2552,6 +2573,7 @@ export type CollectionsQuery = components['schemas']['CollectionsQuery'];
 export type ImagesQuery = components['schemas']['ImagesQuery'];
 export type ImageQuery = components['schemas']['ImageQuery'];
 export type PreviewQuery = components['schemas']['PreviewQuery'];
+export type PictureQuery = components['schemas']['PictureQuery'];
 export type FramesQuery = components['schemas']['FramesQuery'];
 export type ClipQuery = components['schemas']['ClipQuery'];
 export type MomentQuery = components['schemas']['MomentQuery'];

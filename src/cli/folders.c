@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -41,6 +42,7 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
     return (struct ica_folders){
         .path = link ? settings->link_to : settings->copy_to,
         .link = link,
+        .numbered = settings->numbered,
         .quiet = settings->quiet,
         .progress = progress,
     };
@@ -230,7 +232,9 @@ static enum ica_status place_set(struct filling *filling, struct ica_copy_folder
             const char *known_as = !upload  ? set.paths[i]
                                    : i == 0 ? upload->name
                                             : upload->sidecar_name;
-            status = ica_copy_report_name(&filling->report, known_as, shown, names.names[i], err);
+            status = folder->n_numbered ? ICA_OK
+                                        : ica_copy_report_name(&filling->report, known_as, shown,
+                                                               names.names[i], err);
             status =
                 status ? status : place_file(filling, folder, set.paths[i], names.names[i], err);
         }
@@ -325,7 +329,9 @@ static enum ica_status fill_group(struct filling *filling, const struct subfolde
 {
     struct subfolder group;
     enum ica_status status = open_subfolder(filling, theme, planned->name, &group, err);
+    group.folder.n_numbered = filling->folders->numbered ? planned->n_files : 0;
     for (size_t i = 0; i < planned->n_files && !status; i++) {
+        group.folder.position = i + 1;
         status = place_in(filling, &group, planned->files[i].path, planned->files[i].upload, err);
     }
     ica_copy_folder_close(&group.folder);
@@ -391,16 +397,16 @@ static enum ica_status check_contents(struct filling *filling, struct ica_error 
  */
 
 /* Leave the mark by which the next run knows that it may go on, and keep other processes out. */
-static enum ica_status mark(struct filling *filling, struct ica_error *err)
+static enum ica_status leave_mark(int root, int *mark, struct ica_error *err)
 {
-    filling->mark = openat(filling->root, MARK, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
-    if (filling->mark < 0) {
+    *mark = openat(root, MARK, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0666);
+    if (*mark < 0) {
         return ica_error_set_errno(err, errno);
     }
-    if (flock(filling->mark, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
+    if (flock(*mark, LOCK_EX | LOCK_NB) && errno == EWOULDBLOCK) {
         return ica_error_set(err, ICA_EBUSY, "Another process is writing to it.");
     }
-    (void)!ica_file_write_all(filling->mark, MARK_TEXT, strlen(MARK_TEXT), NULL);
+    (void)!ica_file_write_all(*mark, MARK_TEXT, strlen(MARK_TEXT), NULL);
     return ICA_OK;
 }
 
@@ -411,7 +417,7 @@ static enum ica_status begin(struct filling *filling, struct ica_error *err)
     enum ica_status status =
         filling->root < 0 ? ica_error_set_errno(err, errno) : check_contents(filling, err);
     if (!status) {
-        status = mark(filling, err);
+        status = leave_mark(filling->root, &filling->mark, err);
     }
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", filling->folders->path)
                   : ICA_OK;
@@ -501,4 +507,55 @@ enum ica_status ica_folder_fill(const struct ica_folders *folders, const char *c
     status = status ? status : run(&filling, err);
     ica_companions_clear(&companions);
     return status;
+}
+
+/* ---- The folder of a gallery ---- */
+
+/* A file has a further suffix while it is being written. */
+static bool is_gallery_entry(int parent, const char *name)
+{
+    struct stat facts;
+    struct contents media;
+    if (fstatat(parent, name, &facts, AT_SYMLINK_NOFOLLOW)) {
+        return false;
+    }
+    return S_ISDIR(facts.st_mode)
+               ? strcmp(name, "media") == 0 &&
+                     !look_into(parent, name, is_gallery_entry, &media, NULL) && media.is_grouped
+               : fnmatch("@(index.html|+([0-9]).@(jpg|mp4))?(.+([0-9a-f]))", name, FNM_EXTMATCH) ==
+                     0;
+}
+
+static bool remove_gallery_entry(int parent, const char *name)
+{
+    struct contents media;
+    return is_gallery_entry(parent, name) &&
+           (unlinkat(parent, name, 0) == 0 ||
+            (!look_into(parent, name, remove_gallery_entry, &media, NULL) && media.is_grouped));
+}
+
+enum ica_status ica_gallery_folder_begin(const char *path, int *mark, struct ica_error *err)
+{
+    struct contents contents = {0};
+    enum ica_status status = make_target(path, &contents, err);
+    status = status ? status : look_into(AT_FDCWD, path, is_gallery_entry, &contents, err);
+    if (status || (contents.n > 0 && !(contents.is_unfinished && contents.is_grouped))) {
+        return status ? status : refuse_target(path, err);
+    }
+    int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (root < 0) {
+        return ica_error_set_errno(err, errno);
+    }
+    status = leave_mark(root, mark, err);
+    status = status ? status : look_into(root, ".", remove_gallery_entry, &contents, err);
+    (void)close(root);
+    return status || contents.is_grouped ? status : refuse_target(path, err);
+}
+
+void ica_gallery_folder_end(const char *path, int mark, bool is_complete)
+{
+    char *name = mark >= 0 && is_complete ? ica_file_path(path, MARK) : NULL;
+    (void)(name && unlink(name));
+    (void)(mark >= 0 && close(mark));
+    free(name);
 }

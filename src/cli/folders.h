@@ -19,6 +19,7 @@
 struct ica_folders {
     const char *path;
     bool link;                     /* absolute symbolic links instead of copies */
+    bool numbered;                 /* names begin with their position in a group's folder */
     bool quiet;                    /* do not report renamed files */
     struct ica_progress *progress; /* may be NULL */
 };
@@ -46,5 +47,13 @@ enum ica_status ica_folders_fill(const struct ica_folders *folders,
 /* Like ica_folders_fill(), but puts the `n` files directly into the folder. */
 enum ica_status ica_folder_fill(const struct ica_folders *folders, const char *const files[],
                                 size_t n, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Create the folder of a gallery and mark it as unfinished. It must be new, empty or an unfinished
+ * gallery, whose files are deleted, as the photos may have changed since. Fails like
+ * ica_folders_fill(). `*mark` starts as -1, and goes to ica_gallery_folder_end() in any case. */
+enum ica_status ica_gallery_folder_begin(const char *path, int *mark,
+                                         struct ica_error *err) ICA_MUST_CHECK;
+
+void ica_gallery_folder_end(const char *path, int mark, bool is_complete);
 
 #endif

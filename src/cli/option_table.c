@@ -402,6 +402,9 @@ const struct ica_option ica_options[] = {
      .commands = CLUSTER | COLLECTIONS, .group = "Output",
      .help = "with --copy-to or --link-to, put each group's folder inside one for its theme, such "
              "as \"Dogs/03 dogs in the snow\""},
+    {.name = "numbered", .type = ICA_OPTION_FLAG, INTO(numbered),
+     .commands = COLLECTIONS, .group = "Output",
+     .help = "keep an album's order in the names of its copies or links: \"001 IMG_7.jpg\""},
     {.name = "skip-screenshots", .type = ICA_OPTION_FLAG, INTO(skip_screenshots),
      .commands = CLUSTER | COLLECTIONS, .group = "Output",
      .help = "keep screenshots and documents out of folders and galleries if they come from "

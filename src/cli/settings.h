@@ -179,6 +179,7 @@ struct ica_settings {
     bool theme_folders; /* `copy_to` and `link_to` nest groups in a folder per theme */
     bool all_groups;    /* the table has a line per group, even with themes */
     const char *gallery;
+    bool numbered;
     bool skip_screenshots; /* folders and galleries lack the strays: domain/events/strays.h */
 
     /* The server */

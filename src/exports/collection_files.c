@@ -47,7 +47,7 @@ static enum ica_status add_found(struct ica_found_list *list, const char *folder
 }
 
 /* A collection does not keep track of the videos that it skips, so its folder is listed. A folder
- * that is gone has none: its gallery can still be made. */
+ * that is gone has none. */
 static enum ica_status find_videos(struct ica_found_list *out,
                                    const struct ica_collections_config *config, const char *path,
                                    const struct ica_monitor *monitor, struct ica_error *err)

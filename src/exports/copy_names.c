@@ -13,7 +13,8 @@
 
 /* The unnumbered names of a photo and its related files: a shared stem, and a suffix each. */
 struct parts {
-    char stem[ICA_NAME_SIZE + 1];
+    char stem[MAX_NUMBER_BYTES + ICA_NAME_SIZE + 1];
+    size_t prefix; /* length of the position that begins the stem */
     char suffixes[1 + ICA_MAX_COMPANIONS][ICA_NAME_SIZE + 1];
     size_t longest; /* length of the longest suffix */
 };
@@ -33,7 +34,8 @@ static void add_suffix(struct parts *parts, size_t i, const char *suffix)
     parts->longest = length > parts->longest ? length : parts->longest;
 }
 
-static void split(const struct ica_photo_set *set, struct parts *parts)
+static void split(const struct ica_copy_folder *folder, const struct ica_photo_set *set,
+                  struct parts *parts)
 {
     const char *name = ica_path_name(set->name);
     size_t length = set->stem - (size_t)(name - set->name);
@@ -45,8 +47,12 @@ static void split(const struct ica_photo_set *set, struct parts *parts)
         length = ica_name_length(name, length);
     }
     bool is_device = ica_is_device_name(name);
-    parts->stem[0] = '_';
-    ica_portable_text(parts->stem + is_device, name, length);
+    int digits = snprintf(NULL, 0, "%03zu", folder->n_numbered);
+    parts->prefix = folder->n_numbered ? (size_t)snprintf(parts->stem, sizeof parts->stem, "%0*zu ",
+                                                          digits, folder->position)
+                                       : 0;
+    parts->stem[parts->prefix] = '_';
+    ica_portable_text(parts->stem + parts->prefix + is_device, name, length);
     if (!parts->stem[0]) {
         (void)snprintf(parts->stem, sizeof parts->stem, "image");
     }
@@ -135,7 +141,7 @@ static enum ica_status try_number(const struct ica_copy_folder *folder,
     for (size_t i = 0; i < set->n && *is_free && !status; i++) {
         join(out->names[i], stem, parts->suffixes[i]);
         if (i > 0 && i == set->marked) { /* number_stem() has left a byte to spare */
-            char *number_start = out->names[i] + strlen("IMG_");
+            char *number_start = out->names[i] + parts->prefix + strlen("IMG_");
             memmove(number_start + 1, number_start, strlen(number_start) + 1);
             *number_start = 'O';
         }
@@ -176,7 +182,7 @@ enum ica_status ica_copy_folder_name(struct ica_copy_folder *folder,
     struct parts parts;
     char first[ICA_NAME_SIZE];
     struct ica_taken_name *taken;
-    split(set, &parts);
+    split(folder, set, &parts);
     number_stem(&parts, 1, first);
     char name[ICA_NAME_SIZE];
     join(name, first, parts.suffixes[0]);

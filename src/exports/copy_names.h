@@ -14,6 +14,8 @@ struct ica_copy_folder {
     int fd;
     bool link;
     struct ica_taken_names names;
+    size_t n_numbered; /* unless 0, names begin with `position`, which counts up to this */
+    size_t position;
     /* Whether a file that was there before this run is a copy of `path`. */
     bool (*is_copy_of)(const char *path, bool link, int folder, const char *name);
 };

@@ -4,11 +4,13 @@ import base64
 import html
 import json
 import re
-import shutil
+import signal
 import subprocess
+import time
 
 import server as support
 import trip_folder
+from api import png
 from collection_server import CollectionTest
 from trip_folder import SHAPES, STRAY
 
@@ -80,18 +82,44 @@ class Galleries(CollectionTest):
         self.assertEqual(self.run_command("show", "Roll", "--gallery", f"{self.photos}/site/").returncode, 2)
         self.assertFalse((self.photos / "site").exists())
 
-    def test_previews_stand_in_for_files_that_are_gone_or_changed(self):
-        shutil.copy(self.photos / STRAY, self.photos / "Lisbon/secret-c.jpg")
-        (self.photos / "Lisbon/VID_20250712_140000.mp4").unlink()
-        told = self.told("show", "Roll", "--gallery", f"{self.folder}/site/")
-        self.assertIn("2 of 6 files are missing or changed", told)
-        self.assertIn("VID_20250712_140000.mp4 is a still picture", told)
-        first = probe((self.folder / "site/media/0001.jpg").read_bytes())
-        self.assertEqual((first["width"], first["height"]), (320, 213))
-        self.command("albums", "Roll", "add", "Two", "Lisbon/secret-a.jpg", "Lisbon/secret-b.jpg")
-        shutil.rmtree(self.photos)
-        self.assertIn("2 of 2 files", self.told("albums", "Roll", "show", "Two", "--gallery", self.page))
-        self.assertEqual(len(pictures_in(self.page.read_text())), 2)
+    def test_a_stopped_folder_is_finished_by_the_same_command(self):
+        for n in range(3):
+            (self.photos / f"{n}.mp4").write_bytes((self.photos / "Lisbon/VID_20250712_140000.mp4").read_bytes() + bytes(n + 1))
+        self.command("regroup", "Roll", "--strategy", "events", "--duplicate-threshold", "0")
+        self.command("albums", "Roll", "add", "Clips", "0.mp4", "1.mp4", "2.mp4")
+        self.command("albums", "Roll", "add", "One", "Lisbon/secret-a.jpg")
+        site = self.folder / "site"
+        for stop, picture in ((signal.SIGINT, "0001.jpg"), (signal.SIGKILL, "0002.jpg")):
+            with subprocess.Popen([support.PROGRAM, "collections", "albums", "Roll", "show", "Clips", "--gallery", f"{site}/",
+                                   "--collections", self.store, *self.model_flags], stderr=subprocess.DEVNULL) as process:
+                while process.poll() is None and not (site / "media" / picture).exists():
+                    time.sleep(0.005)
+                process.send_signal(stop)
+            self.assertTrue((site / "media" / picture).exists())
+            self.assertFalse((site / "media/0003.mp4").exists())
+        again = ("albums", "Roll", "show", "One", "--gallery", f"{site}/")
+        (site / "media/mine.jpg").touch()
+        self.assertIn("not empty", self.run_command(*again).stderr)
+        (site / "media/mine.jpg").rename(site / "media/0002.mp4.3fa90c")
+        self.command(*again)
+        self.assertEqual(sorted(path.name for path in site.rglob("*")), ["0001.jpg", "index.html", "media"])
+
+    def test_a_panorama_gets_as_many_pixels_as_other_photos(self):
+        self.write([("wide.png", png(4000, 600, (9, 9, 200))), ("long.png", png(600, 4000, (200, 9, 9)))])
+        self.command("update", "Roll")
+        self.command("albums", "Roll", "add", "Views", "wide.png", "long.png")
+        self.command("albums", "Roll", "show", "Views", "--gallery", self.page)
+        sizes = [(stream["width"], stream["height"]) for stream in map(probe, pictures_in(self.page.read_text()))]
+        self.assertEqual(sizes, [(3577, 537), (537, 3577)])
+
+    def test_a_screenshot_that_is_an_event_of_its_own_is_a_stray(self):
+        (self.photos / STRAY).rename(self.photos / "Screenshots/Screenshot_20210101-120000.png")
+        self.command("update", "Roll")
+        links = self.folder / "links"
+        report = self.command("show", "Roll", "--gallery", self.page, "--link-to", links, "--format", "html", "--skip-screenshots")
+        self.assertEqual(len(pictures_in(self.page.read_text())), 5)
+        self.assertNotIn("Screenshot_2021", report)
+        self.assertEqual([path.name[:4] for path in links.iterdir()], ["2025"])
 
     def test_detailed_photos_shrink_until_they_fit_one_file(self):
         noise = self.folder / "noise"

@@ -337,7 +337,7 @@ class Walk(Served):
         for number in range(1, max(images) + 2):
             image = images.get(number)
             stem = image and os.path.splitext(image["name"])[0]
-            parts = [self.fetch(f"/images/{number}/{part}") for part in ("original", "preview", "sidecar")]
+            parts = [self.fetch(f"/images/{number}/{part}") for part in ("original", "preview", "picture", "sidecar")]
             parts += [self.fetch_file(name, number) for name in self.names if str(name.with_suffix("")) == stem]
             if not image or number in self.hidden:
                 self.assertEqual(set(parts), {None}, number)

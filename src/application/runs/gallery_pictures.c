@@ -10,6 +10,8 @@
 #define MIN_SIDE           320
 #define MAX_SIDE           1600
 #define SIDE_PER_ROOT_BYTE 3.5 /* A typical photo of this size just fits its bytes. */
+#define PANORAMA_RATIO     2
+#define ORDINARY_RATIO     (4.0 / 3)
 #define BATCH              32
 
 struct batch {
@@ -17,8 +19,15 @@ struct batch {
     double max_bytes;
     uint32_t side;
     size_t first;
-    bool has_failed[BATCH];
 };
+
+uint32_t ica_gallery_side(uint32_t side, const struct ica_image_info *info)
+{
+    double ratio = fmax(info->width, info->height) / fmax(1, fmin(info->width, info->height));
+    return ratio > PANORAMA_RATIO
+               ? (uint32_t)fmin(ICA_MAX_PICTURE_SIDE, side * sqrt(ratio / ORDINARY_RATIO))
+               : side;
+}
 
 /* A picture with much detail shrinks until it fits. */
 static enum ica_status encode(const struct batch *batch, const struct ica_pixels *whole,
@@ -45,13 +54,12 @@ static void make_one(void *context, size_t i)
     size_t position = batch->first + i;
     struct ica_result_image *image = &all->images[all->rows ? all->rows[position] : position];
     const struct ica_decode_request request = {.crop = all->engine->embedder->model.crop,
-                                               .thumbnail_side = batch->side};
+                                               .thumbnail_side =
+                                                   ica_gallery_side(batch->side, &image->info)};
     struct ica_decoded decoded = {0};
     struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
-    batch->has_failed[i] =
-        ica_run_file_decode(all->engine, all->files, image->source, request, &decoded, NULL) ||
-        encode(batch, &decoded.thumbnail, &jpeg);
-    if (!batch->has_failed[i]) {
+    if (!ica_run_file_decode(all->engine, all->files, image->source, request, &decoded, NULL) &&
+        !encode(batch, &decoded.thumbnail, &jpeg)) {
         ica_buffer_move(&image->thumbnail, &jpeg);
     }
     ica_buffer_clear(&jpeg);
@@ -68,18 +76,15 @@ enum ica_status ica_gallery_pictures_make(struct ica_gallery_pictures *pictures,
     }
     batch.side = (uint32_t)fmin(MAX_SIDE, SIDE_PER_ROOT_BYTE * sqrt(batch.max_bytes));
     enum ica_status status = ICA_OK;
-    for (; batch.first < n && !status; batch.first += BATCH) {
-        if (!ica_monitor_step(monitor, ICA_STAGE_GALLERY, batch.first, n)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The gallery was cancelled.");
+    for (size_t i = 0; i < n && !status; i++) {
+        if (i % BATCH == 0 && batch.side > MIN_SIDE) {
+            batch.first = i;
+            ica_parallel_run(&pictures->engine->executor->parallel, ica_size_min(BATCH, n - i),
+                             make_one, &batch);
         }
-        size_t count = ica_size_min(BATCH, n - batch.first);
-        if (batch.side > MIN_SIDE) {
-            ica_parallel_run(&pictures->engine->executor->parallel, count, make_one, &batch);
-        }
-        for (size_t i = 0; i < count && !status; i++) {
-            pictures->n_failed += batch.has_failed[i];
-            status =
-                pictures->take ? pictures->take(pictures->context, batch.first + i, err) : ICA_OK;
+        status = pictures->take ? pictures->take(pictures->context, i, err) : ICA_OK;
+        if (!status && !ica_monitor_step(monitor, ICA_STAGE_GALLERY, i + 1, n)) {
+            status = ica_error_set(err, ICA_ECANCELLED, "The gallery was cancelled.");
         }
     }
     return status;

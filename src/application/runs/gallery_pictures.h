@@ -16,8 +16,11 @@ struct ica_gallery_pictures {
     /* Optional. Called in order, and soon enough to free each picture before many more are made. */
     enum ica_status (*take)(void *context, size_t position, struct ica_error *err);
     void *context;
-    size_t n_failed; /* counts the files that could not be read */
 };
+
+/* The longer side of an image's picture, where an ordinary photo gets `side`. A panorama gets as
+ * many pixels as such a photo. */
+uint32_t ica_gallery_side(uint32_t side, const struct ica_image_info *info);
 
 /* An image keeps its thumbnail if its file cannot be read, or if one file has no room for larger
  * ones. Fails with ICA_ECANCELLED, and like `take`. */

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/collections/collections_people.h"
+#include "cli/collections/export_check.h"
 #include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
 #include "cli/folders.h"
@@ -101,10 +102,7 @@ static enum ica_status show(const struct view *view, struct ica_number_list *ima
             shown_image(view->snapshot, image) ? ica_number_list_add(images, image, err) : ICA_OK;
     }
     if (!status && *ica_folders_wanted(view->command->settings, NULL).path) {
-        status = ica_collection_require_local(view->command, "albums with an export", err);
-        status = status
-                     ? status
-                     : ica_collection_fill_folders(view->command, true, regroup, view->album, err);
+        status = ica_collection_fill_folders(view->command, true, regroup, view->album, err);
     }
     if (!status && *view->command->settings->gallery) {
         const struct ica_gallery_contents contents = {.title = view->album->name,
@@ -125,25 +123,19 @@ static enum ica_status suggest(const struct view *view, struct ica_number_list *
 
 /* ---- The images of an edit ---- */
 
-static enum ica_status list_paths(const struct view *view, struct ica_number_list *images,
-                                  struct ica_error *err)
+static int by_path(const void *context, size_t a, size_t b)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = FIRST_OPERAND; i < view->command->n_arguments && !status; i++) {
-        status = ica_collection_add_path(view->snapshot, view->command->arguments[i], images, err);
-    }
-    return status;
+    const struct ica_collection_image *images = context;
+    return strverscmp(images[a].path, images[b].path);
 }
 
-/* Sort by date, and leave out what a group or a person does not show. */
-static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_number_list *images,
+/* Sort images of the snapshot by date, then by name, with "Scan 2" before "Scan 10". */
+static enum ica_status sort(const struct ica_snapshot *snapshot, int64_t images[], size_t n,
                             struct ica_error *err)
 {
-    size_t *order = ica_array_new(images->n, sizeof *order);
-    size_t n = 0;
-    for (size_t i = 0; order && i < images->n; i++) {
-        order[n] = ica_snapshot_find_image(snapshot, images->items[i]);
-        n += shown_image(snapshot, images->items[i]) && !snapshot->marks[order[n]].is_aside;
+    size_t *order = ica_array_new(n, sizeof *order);
+    for (size_t i = 0; order && i < n; i++) {
+        order[i] = ica_snapshot_find_image(snapshot, images[i]);
     }
     struct ica_photo_dates dates = {0};
     enum ica_status status = ICA_OK;
@@ -152,14 +144,43 @@ static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_numb
         status = ica_photo_dates_add(&dates, image->number, image->path, &image->info, err);
     }
     status = status ? status : ica_photo_dates_infer(&dates, err);
-    bool is_sorted =
-        !status && order && ica_index_sort(order, n, ica_captures_by_date, dates.captures);
-    for (images->n = 0; is_sorted && images->n < n; images->n++) {
-        images->items[images->n] = snapshot->images->numbers[order[images->n]];
+    bool is_sorted = !status && order &&
+                     ica_index_sort(order, n, by_path, snapshot->images->items) &&
+                     ica_index_sort(order, n, ica_captures_by_date, dates.captures);
+    for (size_t i = 0; is_sorted && i < n; i++) {
+        images[i] = snapshot->images->numbers[order[i]];
     }
     ica_photo_dates_clear(&dates);
     free(order);
     return is_sorted ? ICA_OK : ica_error_nomem(err, "an album");
+}
+
+static enum ica_status list_paths(const struct view *view, struct ica_number_list *images,
+                                  struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    for (size_t i = FIRST_OPERAND; i < view->command->n_arguments && !status; i++) {
+        const size_t first = images->n;
+        status = ica_collection_add_path(view->snapshot, view->command->arguments[i], images, err);
+        if (!status && images->n > first + 1) {
+            status = sort(view->snapshot, images->items + first, images->n - first, err);
+        }
+    }
+    return status;
+}
+
+/* Sort, and leave out what a group or a person does not show. */
+static enum ica_status tidy(const struct ica_snapshot *snapshot, struct ica_number_list *images,
+                            struct ica_error *err)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        const int64_t image = images->items[i];
+        images->items[n] = image;
+        n += shown_image(snapshot, image) && !ica_snapshot_mark(snapshot, image).is_aside;
+    }
+    images->n = n;
+    return sort(snapshot, images->items, n, err);
 }
 
 static enum ica_status list_group(const struct view *view, struct ica_number_list *images,
@@ -291,18 +312,33 @@ static enum ica_status act(struct view *view, struct ica_error *err)
     return status;
 }
 
+static enum ica_status list_exported(const struct ica_collection_command *command,
+                                     struct ica_number_list *out, struct ica_error *err)
+{
+    struct view view = {.command = command, .snapshot = command->snapshot};
+    enum ica_status status = find_album(&view, command->arguments[2], false, err);
+    for (size_t i = 0; !status && view.album && i < view.album->n; i++) {
+        status = ica_number_list_add(out, view.album->images[i], err);
+    }
+    return status;
+}
+
 enum ica_status ica_collections_albums_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     bool acts = command->n_arguments > 1;
-    if (*settings->move_to || ((*settings->copy_to || *settings->link_to || *settings->gallery) &&
-                               !(acts && strcmp(command->arguments[1], "show") == 0))) {
+    bool exports = *settings->copy_to || *settings->link_to || *settings->gallery;
+    if (*settings->move_to || (exports && !(acts && strcmp(command->arguments[1], "show") == 0))) {
         return ica_error_set(err, ICA_EINVALID,
                              "To export an album, use the action show with --gallery, --copy-to or "
                              "--link-to.");
     }
     enum ica_status status = ica_collection_load_argument(command, err);
+    if (!status && exports && command->n_arguments == FIRST_OPERAND) {
+        status = ica_collection_require_local(command, "albums with an export", err);
+        status = status ? status : ica_export_check(command, list_exported, err);
+    }
     if (status) {
         return status;
     }

@@ -10,6 +10,7 @@
 #include "application/collections/derived/dataset_export.h"
 #include "base/file_io.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/export_check.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -258,6 +259,9 @@ static enum ica_status run(struct ica_collection_command *command, enum ica_data
                                   .drops_duplicates = settings->drop_duplicates}};
     struct ica_progress progress;
     enum ica_status status = ica_collection_load_argument(command, err);
+    if (!status && rows == ICA_ROWS_KEPT && *ica_folders_wanted(settings, NULL).path) {
+        status = ica_export_check(command, NULL, err);
+    }
     if (status) {
         return status;
     }

@@ -85,7 +85,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
              "\n"
              "  show ALBUM               list or export its photos\n"
              "  suggest ALBUM            list similar photos that are not in it\n"
-             "  add ALBUM IMAGE...       append these photos\n"
+             "  add ALBUM IMAGE...       append these photos, or those of a folder by date\n"
              "  add-group ALBUM GROUP    append a group or event, by date\n"
              "  add-person ALBUM PERSON  append a person's photos, by date\n"
              "  add-search ALBUM TEXT    append the matches of a search, up to --limit\n"
@@ -99,8 +99,8 @@ const struct ica_command_info ica_collections_subcommands[] = {
      .options = {{.name = "format", .help = "output format: table, json or csv"},
                  {.name = "gallery"},
                  {.name = "copy-to", .help = "copy the album into a folder below DIR (new or empty)"},
-                 {.name = "link-to"}, {.name = "skip-screenshots"}, {.name = "grouping"},
-                 {.name = "limit"}, {.name = "server"}}},
+                 {.name = "link-to"}, {.name = "numbered"}, {.name = "skip-screenshots"},
+                 {.name = "grouping"}, {.name = "limit"}, {.name = "server"}}},
 
     {.name = "people", .summary = "list, export and correct the people in the photos",
      .usage = {"[OPTION]... COLLECTION [ACTION]"},

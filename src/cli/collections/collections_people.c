@@ -11,6 +11,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/export_check.h"
 #include "cli/console.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"
@@ -342,6 +343,22 @@ static enum ica_status act(const struct view *view, struct ica_error *err)
     return status;
 }
 
+static enum ica_status list_exported(const struct ica_collection_command *command,
+                                     struct ica_number_list *out, struct ica_error *err)
+{
+    struct ica_people people = {0};
+    enum ica_status status =
+        read_people_if_on(command, command->snapshot->collection.id, &people, err);
+    for (size_t p = 0; p < people.n && !status; p++) {
+        const struct ica_person *person = &people.items[p];
+        status = person->is_hidden || person->is_stranger
+                     ? ICA_OK
+                     : list_images(&people, person->id, out, err);
+    }
+    ica_people_clear(&people);
+    return status;
+}
+
 enum ica_status ica_collections_people_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
@@ -357,6 +374,7 @@ enum ica_status ica_collections_people_verb(struct ica_collection_command *comma
                              "--copy-to and --link-to export all people, and take no action.");
     }
     enum ica_status status = ica_collection_load_argument(command, err);
+    status = status || !copies ? status : ica_export_check(command, list_exported, err);
     if (status || !(copies || acts)) {
         return status ? status : ica_collection_print_people(command, command->snapshot, err);
     }

@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
+#include "cli/collections/export_check.h"
 #include "cli/collections/photo_gallery.h"
 #include "cli/console.h"
 #include "cli/folders.h"
@@ -481,6 +482,9 @@ enum ica_status ica_collections_show_verb(struct ica_collection_command *command
     enum ica_status status =
         is_table ? ICA_OK : ica_collection_require_local(command, "show with a report", err);
     status = status ? status : ica_collection_load_argument(command, err);
+    if (!status && ica_output_has_files(settings)) {
+        status = ica_export_check(command, NULL, err);
+    }
     if (status) {
         return status;
     }

@@ -7,6 +7,8 @@
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
+#include "application/collections/derived/copy_check.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "application/media/collection_videos.h"
 #include "application/runs/gallery_pictures.h"
 #include "base/file_io.h"
@@ -20,7 +22,9 @@
 #include "domain/themes/contents.h"
 #include "exports/moves/photo_moves.h"
 
-#define FIRST_TRANSPOSED 5 /* From this EXIF orientation on, width and height are swapped. */
+#define FIRST_TRANSPOSED 5  /* From this EXIF orientation on, width and height are swapped. */
+#define PHOTOS_PER_MB    50 /* at their smallest, in one file */
+#define MAIL_MB          20
 
 struct gallery {
     const struct ica_collection_command *command;
@@ -32,6 +36,7 @@ struct gallery {
     const char **headings; /* per position */
     struct ica_shown_photo *photos;
     size_t n_photos;
+    int mark; /* of an unfinished folder, or -1 */
 };
 
 static bool is_folder(const char *path)
@@ -87,6 +92,11 @@ static enum ica_status add_photo(void *context, size_t position, struct ica_erro
     struct ica_buffer *jpeg = &self->outline.result.images[self->rows[position]].thumbnail;
     enum ica_status status = ICA_OK;
     if (jpeg->size == 0) {
+        if (ica_image_is_outdated(self->command->tools.collections, self->collection, image)) {
+            return ica_error_set(err, ICA_ENOTFOUND,
+                                 "%.300s has changed meanwhile. Run the command again.",
+                                 image->path);
+        }
         status = config->store->ops->preview(config->store, self->collection->id, image->number,
                                              jpeg, err);
         status = status ? status : ica_preview_resolve(config->blobs, jpeg, err);
@@ -107,6 +117,44 @@ static enum ica_status add_photo(void *context, size_t position, struct ica_erro
     status = save(self, photo->file, jpeg, err);
     ica_buffer_clear(jpeg);
     return status || !image->info.duration_ms ? status : save_clip(self, image, photo, err);
+}
+
+/* Of the `*n` positions, keep the one with the best file of each shot. */
+static enum ica_status drop_repeats(struct gallery *self, size_t *n, struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = self->command->snapshot;
+    const struct ica_collection_image *images = snapshot->images->items;
+    const struct ica_shot_file *shots = NULL;
+    bool *is_listed = ica_scratch_array(&self->memory, snapshot->images->n, sizeof *is_listed);
+    if (!is_listed) {
+        return ica_error_nomem(err, "the gallery");
+    }
+    enum ica_status status =
+        ica_collection_shots_find(self->command->tools.collections, snapshot,
+                                  &ica_interrupt_monitor, &self->memory, &shots, err);
+    if (status) {
+        return status;
+    }
+    for (size_t i = 0; i < *n; i++) {
+        is_listed[self->outline.images[self->rows[i]] - images] = true;
+    }
+    size_t n_kept = 0;
+    for (size_t i = 0; i < *n; i++) {
+        const size_t image = (size_t)(self->outline.images[self->rows[i]] - images);
+        size_t best = shots[image].first;
+        while (!is_listed[best]) {
+            best = shots[best].next;
+        }
+        self->rows[n_kept] = self->rows[i];
+        self->headings[n_kept] = self->headings[i];
+        n_kept += best == image;
+    }
+    if (n_kept < *n && !self->command->settings->quiet) {
+        ica_complain("the gallery has each shot once: %zu picture%s for %zu files", n_kept,
+                     ica_plural(n_kept), *n);
+    }
+    *n = n_kept;
+    return ICA_OK;
 }
 
 /* Add the members of the clusters, under their names if there are several. */
@@ -131,6 +179,15 @@ static enum ica_status add_photos(struct gallery *self, const struct ica_result 
             self->rows[n++] = cluster->members[m];
         }
     }
+    enum ica_status status = drop_repeats(self, &n, err);
+    if (status) {
+        return status;
+    }
+    if (!is_folder(settings->gallery) && n / PHOTOS_PER_MB > MAIL_MB && !settings->quiet) {
+        ica_complain("%zu photos make one page of about %zu MB, with small pictures. A folder "
+                     "suits them better: --gallery DIR/",
+                     n, n / PHOTOS_PER_MB);
+    }
     struct ica_original_files files;
     ica_original_files_open_indexed(&files, self->command->tools.collections, self->collection,
                                     self->outline.images);
@@ -143,15 +200,9 @@ static enum ica_status add_photos(struct gallery *self, const struct ica_result 
                                             .take = add_photo,
                                             .context = self};
     ica_progress_init(&self->progress, self->command->tools.clock, 0, settings->quiet);
-    enum ica_status status = ica_gallery_pictures_make(&pictures, &self->progress.monitor, err);
+    status = ica_gallery_pictures_make(&pictures, &self->progress.monitor, err);
     ica_progress_erase(&self->progress);
     ica_original_files_close(&files);
-    if (pictures.n_failed > 0 && !settings->quiet) {
-        ica_complain(
-            "%zu of %zu files are missing or changed, so the gallery has small previews of "
-            "them",
-            pictures.n_failed, n);
-    }
     return status;
 }
 
@@ -181,7 +232,7 @@ static enum ica_status sort_by_date(struct gallery *self, struct ica_error *err)
     return is_sorted ? ICA_OK : ica_error_nomem(err, "the gallery");
 }
 
-static enum ica_status prepare_target(const struct gallery *self, struct ica_error *err)
+static enum ica_status prepare_target(struct gallery *self, struct ica_error *err)
 {
     const char *path = self->command->settings->gallery;
     if (!is_folder(path)) {
@@ -189,7 +240,7 @@ static enum ica_status prepare_target(const struct gallery *self, struct ica_err
     }
     enum ica_status status =
         ica_target_check(self->command->tools.collections, self->collection, path, err);
-    return status ? status : ica_folders_prepare_empty(path, err);
+    return status ? status : ica_gallery_folder_begin(path, &self->mark, err);
 }
 
 enum ica_status ica_photo_gallery_write(const struct ica_collection_command *command,
@@ -200,14 +251,12 @@ enum ica_status ica_photo_gallery_write(const struct ica_collection_command *com
     const struct ica_result_options options = {.grouping = contents->grouping,
                                                .with_aside = contents->with_aside,
                                                .monitor = &ica_interrupt_monitor};
-    struct gallery self = {.command = command, .collection = &command->snapshot->collection};
+    struct gallery self = {
+        .command = command, .collection = &command->snapshot->collection, .mark = -1};
     const struct ica_result *all = &self.outline.result;
     struct ica_strays strays;
-    enum ica_status status = ica_collection_require_local(command, "albums with an export", err);
-    if (!status) {
-        status = ica_collection_result_outline(&self.outline, command->tools.collections,
-                                               command->snapshot, &options, err);
-    }
+    enum ica_status status = ica_collection_result_outline(
+        &self.outline, command->tools.collections, command->snapshot, &options, err);
     if (!status) {
         status = contents->regroup ? contents->regroup(contents->context, &self.outline, err)
                                    : sort_by_date(&self, err);
@@ -221,6 +270,7 @@ enum ica_status ica_photo_gallery_write(const struct ica_collection_command *com
     status =
         status ? status : add_photos(&self, settings->skip_screenshots ? &strays.rest : all, err);
     status = status ? status : write_page(&self, contents->title, err);
+    ica_gallery_folder_end(settings->gallery, self.mark, !status);
     ica_collection_result_clear(&self.outline);
     ica_scratch_clear(&self.memory);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", settings->gallery) : ICA_OK;

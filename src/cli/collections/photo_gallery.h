@@ -20,8 +20,8 @@ struct ica_gallery_contents {
     const void *context;
 };
 
-/* Call it if `*settings->gallery`. It checks the path, refuses --server, shows progress, and warns
- * of screenshots or obeys --skip-screenshots. */
+/* Call it if `*settings->gallery`, after ica_export_check(). It checks the path, shows progress,
+ * and warns of screenshots or obeys --skip-screenshots. */
 enum ica_status ica_photo_gallery_write(const struct ica_collection_command *command,
                                         const struct ica_gallery_contents *contents,
                                         struct ica_error *err) ICA_MUST_CHECK;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* GET /v1/collections/{id}/duplicates: sets of near-duplicates, with the copy to keep and its
- * "merits" (why it is better). */
+ * "merits" (why it is better). GET /shots: the files that are one shot. */
 #include <stdlib.h>
 
 #include "application/collections/derived/duplicate_list.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
 #include "http/request/request.h"
@@ -79,4 +80,33 @@ enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request)
     }
     free(list.copies);
     return answer;
+}
+
+enum MHD_Result ica_http_shots_reply(struct ica_http_request *request)
+{
+    const struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
+        return ica_http_reply_problem(request);
+    }
+    const struct ica_monitor monitor = ica_http_client_monitor(request);
+    const struct ica_shot_file *shots = NULL;
+    struct ica_scratch memory = {0};
+    struct ica_error error = {0};
+    json_t *list = json_array();
+    json_t *twins = json_array();
+    enum ica_status status = ica_collection_shots_find(request->service->config.collections,
+                                                       snapshot, &monitor, &memory, &shots, &error);
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        add_if(&twins, shots[i].is_hidden_twin, snapshot->images->numbers[i]);
+        if (shots[i].first == i && shots[i].next != SIZE_MAX) {
+            json_t *images = json_array();
+            for (size_t k = i; k != SIZE_MAX; k = shots[k].next) {
+                ica_json_add(&images, json_integer(snapshot->images->numbers[k]));
+            }
+            ica_json_add(&list, images);
+        }
+    }
+    ica_scratch_clear(&memory);
+    return ica_http_reply_outcome(
+        request, json_pack("{s:o, s:o}", "shots", list, "hidden_twins", twins), status, &error);
 }

@@ -5,6 +5,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "application/collections/derived/copy_check.h"
+#include "application/collections/derived/duplicate_sets.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "exports/collection_files.h"
@@ -53,6 +55,7 @@ struct listing {
     const struct ica_collection_result *outline;
     json_t *files;
     json_t *screenshots; /* NULL: they are not listed */
+    json_t *twins;       /* likewise, the images whose shot has a hidden file */
     int fd;              /* the file with the wanted key, or -1 */
     struct stat facts;
 };
@@ -113,6 +116,23 @@ static enum ica_status add_entry(void *context, const struct ica_export_entry *e
                                                        : ICA_OK;
 }
 
+static enum ica_status list_twins(struct listing *listing, const struct ica_snapshot *snapshot,
+                                  struct ica_folder_plan *plan, const struct ica_monitor *monitor,
+                                  struct ica_error *err)
+{
+    const struct ica_shot_file *shots = NULL;
+    enum ica_status status = ica_collection_shots_find(listing->gate.collections, snapshot, monitor,
+                                                       &plan->memory, &shots, err);
+    for (size_t i = 0; i < plan->n_files && !status; i++) {
+        const size_t row = plan->files[i].row;
+        if (row != SIZE_MAX &&
+            shots[listing->outline->images[row] - snapshot->images->items].is_hidden_twin) {
+            ica_json_add(&listing->twins, json_integer(listing->outline->images[row]->number));
+        }
+    }
+    return status;
+}
+
 /* Visit the files of the export that the parameters describe. Even for a viewer this takes the
  * whole collection, or the video of a hidden photo would pass for one of its own. */
 static enum ica_status visit_export(struct ica_http_request *request, ica_visit_entry *visit,
@@ -149,6 +169,8 @@ static enum ica_status visit_export(struct ica_http_request *request, ica_visit_
         ica_json_add(&listing->screenshots,
                      json_integer(files.outline.images[plan.strays.rows[i]]->number));
     }
+    status =
+        status || !listing->twins ? status : list_twins(listing, snapshot, &plan, &monitor, err);
     listing->outline = NULL;
     ica_folder_plan_clear(&plan);
     ica_collection_files_clear(&files);
@@ -166,13 +188,32 @@ enum MHD_Result ica_http_files_reply(struct ica_http_request *request)
     }
     listing.files = json_array();
     listing.screenshots = json_array();
+    listing.twins = request->is_viewer ? NULL : json_array();
     enum ica_status status = visit_export(request, add_entry, &listing, &error);
     const bool has_any = json_array_size(listing.screenshots) > 0;
-    json_t *reply = json_pack("{s:o, s:O*, s:s*}", "files", listing.files, "screenshots",
-                              has_any ? listing.screenshots : NULL, "warning",
+    json_t *reply = json_pack("{s:o, s:O*, s:O*, s:s*}", "files", listing.files, "hidden_twins",
+                              json_array_size(listing.twins) > 0 ? listing.twins : NULL,
+                              "screenshots", has_any ? listing.screenshots : NULL, "warning",
                               has_any && !listing.wanted.skip_screenshots ? HAS_SCREENSHOTS : NULL);
     json_decref(listing.screenshots);
+    json_decref(listing.twins);
     return ica_http_reply_outcome(request, reply, status, &error);
+}
+
+enum MHD_Result ica_http_outdated_reply(struct ica_http_request *request)
+{
+    const struct ica_snapshot *snapshot = ica_http_find_snapshot(request);
+    if (!snapshot) {
+        return ica_http_reply_problem(request);
+    }
+    json_t *images = json_array();
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (ica_image_is_outdated(request->service->config.collections, &snapshot->collection,
+                                  &snapshot->images->items[i])) {
+            ica_json_add(&images, json_integer(snapshot->images->numbers[i]));
+        }
+    }
+    return ica_http_reply_value(request, json_pack("{s:o}", "images", images));
 }
 
 static enum ica_status open_if_wanted(struct listing *listing, const char *owner, const char *path,

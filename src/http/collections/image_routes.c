@@ -7,6 +7,7 @@
 #include "application/collections/analysis/collection_people.h"
 #include "application/collections/collection_images.h"
 #include "application/media/collection_videos.h"
+#include "application/runs/gallery_pictures.h"
 #include "application/runs/grouping_options.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -336,13 +337,32 @@ static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_
     return ica_http_reply(request, MHD_HTTP_OK, response);
 }
 
+static const struct ica_option size_option = {.name = "size",
+                                              .type = ICA_OPTION_NUMBER,
+                                              .fallback = "320",
+                                              .min = ICA_PREVIEW_SIDE,
+                                              .max = ICA_MAX_THUMBNAIL_SIDE};
+
+/* Unlike a preview, a picture is for sending, so no stored or cached one may stand in for it. */
+enum MHD_Result ica_http_picture_reply(struct ica_http_request *request)
+{
+    uint64_t side = ICA_PREVIEW_SIDE;
+    struct image_file file;
+    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
+    struct ica_error error = {0};
+    if (!ica_http_parameter_read(request, &size_option, &side) || !find_path_file(request, &file)) {
+        return ica_http_reply_problem(request);
+    }
+    if (ica_preview_render(file.gate.collections, &file.collection, &file.image,
+                           ica_gallery_side((uint32_t)side, &file.image.info), &jpeg, &error)) {
+        ica_buffer_clear(&jpeg);
+        return ica_http_reply_collection_failure(request, &error);
+    }
+    return reply_bytes(request, &jpeg, "image/jpeg");
+}
+
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
 {
-    static const struct ica_option size_option = {.name = "size",
-                                                  .type = ICA_OPTION_NUMBER,
-                                                  .fallback = "320",
-                                                  .min = ICA_PREVIEW_SIDE,
-                                                  .max = ICA_MAX_THUMBNAIL_SIDE};
     uint64_t side = ICA_PREVIEW_SIDE;
     struct image_file file;
     struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};

@@ -84,6 +84,7 @@ enum MHD_Result ica_http_images_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_issues_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_image_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_picture_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_sidecar_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_frames_reply(struct ica_http_request *request);
@@ -109,6 +110,7 @@ enum MHD_Result ica_http_grouping_change_reply(struct ica_http_request *request)
 enum MHD_Result ica_http_grouping_remove_reply(struct ica_http_request *request);
 
 /* duplicate_routes.c */
+enum MHD_Result ica_http_shots_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_duplicates_reply(struct ica_http_request *request);
 
 /* clean_up_routes.c */
@@ -131,6 +133,7 @@ enum MHD_Result ica_http_outliers_reply(struct ica_http_request *request);
 
 /* file_routes.c */
 enum MHD_Result ica_http_files_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_outdated_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request);
 
 /* dataset_routes.c */

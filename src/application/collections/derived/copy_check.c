@@ -11,12 +11,6 @@
 #include "base/memory.h"
 #include "base/text.h"
 
-static bool has_content(const char *path, const char *sha256)
-{
-    char found[ICA_SHA256_TEXT_SIZE];
-    return path && !ica_file_hash(path, found, NULL) && strcmp(found, sha256) == 0;
-}
-
 /* Reading a blob verifies it. */
 static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256,
                                    struct ica_error *err)
@@ -113,9 +107,18 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
         return !verify_blob(config->blobs, image->sha256, NULL);
     }
     char *path = ica_copy_path(config, collection, image);
-    bool is_intact = has_content(path, image->sha256);
+    bool is_intact = path && ica_media_file_has_hash(path, image->sha256);
     free(path);
     return is_intact;
+}
+
+bool ica_image_is_outdated(const struct ica_collections *collections,
+                           const struct ica_collection *collection,
+                           const struct ica_collection_image *image)
+{
+    return *collection->folder && image->is_embedded &&
+           !ica_copy_is_intact(ica_collections_config(collections), collection, image) &&
+           !ica_collection_excludes(collections, collection, image->path);
 }
 
 void ica_copies_trust_stamps(const struct ica_collections_config *config,

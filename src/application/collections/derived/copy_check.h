@@ -26,6 +26,11 @@ bool ica_copy_is_intact(const struct ica_collections_config *config,
                         const struct ica_collection *collection,
                         const struct ica_collection_image *image);
 
+/* Whether an image of a folder needs an update before it can be exported. */
+bool ica_image_is_outdated(const struct ica_collections *collections,
+                           const struct ica_collection *collection,
+                           const struct ica_collection_image *image);
+
 /* Fill `traits` (enum ica_photo_trait) for the snapshot's images that are wanted, from what is
  * stored and from their related files as they are now. ICA_ENOMEM. */
 enum ica_status ica_current_traits(const struct ica_collections *collections,

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cli/collections/export_check.h"
+
+#include <stdlib.h>
+
+#include "application/collections/derived/copy_check.h"
+#include "application/collections/derived/duplicate_sets.h"
+#include "cli/collections/collection_verbs.h"
+#include "cli/console.h"
+#include "cli/interrupt.h"
+
+#define MAX_NAMED 10
+
+/* A message that names files. Warnings ignore --quiet, and the Python package passes them on. */
+struct notice {
+    const char *paths[MAX_NAMED];
+    size_t n;
+};
+
+static void note(struct notice *notice, const struct ica_collection_image *image)
+{
+    if (notice->n++ < MAX_NAMED) {
+        notice->paths[notice->n - 1] = image->path;
+    }
+}
+
+static void tell(const struct notice *notice, const char *heading)
+{
+    if (notice->n == 0) {
+        return;
+    }
+    ica_complain("%s:", heading);
+    for (size_t i = 0; i < notice->n && i < MAX_NAMED; i++) {
+        ica_complain("  %s", notice->paths[i]);
+    }
+    if (notice->n > MAX_NAMED) {
+        ica_complain("  and %zu more", notice->n - MAX_NAMED);
+    }
+}
+
+struct findings {
+    struct notice outdated;
+    struct notice twins;
+};
+
+static enum ica_status inspect(const struct ica_collection_command *command,
+                               ica_list_exported *list, struct findings *out, struct ica_error *err)
+{
+    struct ica_collections *collections = command->tools.collections;
+    const struct ica_snapshot *snapshot = command->snapshot;
+    struct ica_number_list listed = {0};
+    struct ica_scratch memory = {0};
+    const struct ica_shot_file *shots = NULL;
+    *out = (struct findings){0};
+    enum ica_status status = list ? list(command, &listed, err) : ICA_OK;
+    listed.n = ica_numbers_sort_unique(listed.items, listed.n);
+    for (size_t i = 0; i < snapshot->images->n && !shots && !status; i++) {
+        if (snapshot->images->items[i].is_hidden) {
+            status = ica_collection_shots_find(collections, snapshot, &ica_interrupt_monitor,
+                                               &memory, &shots, err);
+        }
+    }
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        if (image->is_hidden ||
+            (list ? ica_number_find(listed.items, listed.n, image->number) == SIZE_MAX
+                  : snapshot->marks[i].is_aside)) {
+            continue;
+        }
+        if (ica_image_is_outdated(collections, &snapshot->collection, image)) {
+            note(&out->outdated, image);
+        }
+        if (shots && shots[i].is_hidden_twin) {
+            note(&out->twins, image);
+        }
+    }
+    ica_scratch_clear(&memory);
+    free(listed.items);
+    return status;
+}
+
+/* Nobody has had the chance to hide the images that this update finds. They count as set aside, in
+ * this snapshot only. */
+static enum ica_status update(struct ica_collection_command *command, struct ica_error *err)
+{
+    struct ica_snapshot *before = command->loaded;
+    struct notice unseen = {0};
+    command->snapshot = command->loaded = NULL;
+    enum ica_status status = ica_collection_refresh(command, before->collection.id, err);
+    status = status ? status : ica_collection_load_argument(command, err);
+    for (size_t i = 0; !status && i < command->loaded->images->n; i++) {
+        const struct ica_collection_image *image = &command->loaded->images->items[i];
+        if (!image->is_hidden && ica_snapshot_find_image(before, image->number) == SIZE_MAX) {
+            command->loaded->marks[i].is_aside = true;
+            note(&unseen, image);
+        }
+    }
+    tell(&unseen, "warning: the update found new pictures, which this export leaves out");
+    ica_snapshot_release(before);
+    return status;
+}
+
+enum ica_status ica_export_check(struct ica_collection_command *command, ica_list_exported *list,
+                                 struct ica_error *err)
+{
+    struct findings found;
+    enum ica_status status = inspect(command, list, &found, err);
+    if (!status && found.outdated.n > 0) {
+        if (!command->settings->quiet) {
+            tell(&found.outdated,
+                 "updating the collection first, as files have changed or are gone");
+        }
+        status = update(command, err);
+        status = status ? status : inspect(command, list, &found, err);
+    }
+    if (status) {
+        return status;
+    }
+    if (found.outdated.n > 0) {
+        return ica_error_set(
+            err, ICA_ENOTFOUND,
+            "Nothing was exported: %zu of the files cannot be read, such as %.300s.",
+            found.outdated.n, found.outdated.paths[0]);
+    }
+    tell(&found.twins, "warning: the export includes other files of photos that you have hidden");
+    return ICA_OK;
+}
