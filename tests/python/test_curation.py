@@ -63,8 +63,6 @@ class Curation(unittest.TestCase):
     def export(self, dataset):
         with self.assertRaisesRegex(ica.InvalidInputError, "an image"):
             dataset.export(next(self.data.rglob("*.jpg")), "csv")
-        for _ in range(2):
-            dataset.export(self.out / "again.parquet")
         dataset.export(self.out / "all.csv", **DROP)
         self.assertEqual(pd.read_csv(self.out / "all.csv").set_index("target")["label"].to_dict(),
                          {path: path.split("/")[1] for path in self.clean})

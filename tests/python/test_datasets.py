@@ -377,6 +377,7 @@ class CorrectedLabels(unittest.TestCase):
             for number in range(3):
                 (data / f"cat/{number}.jpg").write_bytes(SAMPLES[5 * number].read_bytes())
             dataset = ica.open_collection(data, collections=f"{folder}/store")
+            dataset.export(f"{folder}/out/clean.parquet")  # replaced below
             dataset.exclude("cat/0.jpg")
             dataset.relabel("dog", "cat/1.jpg")
             dataset.export(f"{folder}/out/clean.parquet")
