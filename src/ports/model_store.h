@@ -12,17 +12,18 @@
 #include "domain/model.h"
 #include "domain/model_package.h"
 
-/* An installation in progress; owned by the store. */
-struct ica_staging {
-    char name[ICA_MAX_MODEL_NAME];
-    char *folder; /* receives the files; becomes the model's folder on commit */
-};
-
 enum ica_staging_kind {
     ICA_STAGING_NEW,    /* an empty folder, deleted unless committed */
     ICA_STAGING_RESUME, /* reuses the files of an earlier attempt, and keeps them for the next */
     ICA_STAGING_PLACED, /* the model's own folder, in which the user has put the files by hand */
     ICA_STAGING_REPLACEMENT, /* as NEW, for an installed model, which stays until the commit */
+};
+
+/* An installation in progress; owned by the store. */
+struct ica_staging {
+    enum ica_staging_kind kind;
+    char name[ICA_MAX_MODEL_NAME];
+    char *folder; /* receives the files; becomes the model's folder on commit */
 };
 
 struct ica_model_store;

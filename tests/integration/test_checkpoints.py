@@ -244,6 +244,7 @@ class TokenMerging(Case):
     def test_identical_patches_are_merged_without_loss(self):
         edit_json(self.entry, token_merging=True)
         self.verify()
+        self.assertTrue((self.store / "tiny" / "image.int8.onnx").exists())
         for name, colours in (("flat", [90] * 16), ("uneven", [0] * 12 + [250] * 3 + [120])):
             with self.subTest(name):
                 image = write_patches(self.folder / f"{name}.bmp", colours)
@@ -271,10 +272,28 @@ class TokenMerging(Case):
         edit_json(self.entry, token_merging=True)
         self.verify()
         current = self.manifest("tiny")
-        earlier = {key: value for key, value in current.items() if key != "graph_version"}
-        (self.store / "tiny" / "manifest.json").write_text(json.dumps(earlier))
-        self.assertIn("was rebuilt", self.verify())
-        self.assertEqual(self.manifest("tiny")["graph_version"], current["graph_version"])
+        for lacking in ("graph_version", "int8"):
+            earlier = {key: value for key, value in current.items() if lacking not in key}
+            (self.store / "tiny" / "manifest.json").write_text(json.dumps(earlier))
+            self.assertIn("was rebuilt", self.verify())
+            self.assertEqual(self.manifest("tiny") | {"files": []}, current | {"files": []})
+
+    def test_a_rebuild_that_would_lose_int8_is_given_up(self):
+        self.verify()
+        model = self.store / "tiny"
+        old = hashlib.sha256((model / "model.safetensors").read_bytes()).hexdigest()
+        # A huge channel that the next layer ignores does no harm in floating point, but drowns the others in int8.
+        edit_tensor(model, "vision_model.head.layernorm.bias", lambda data: struct.pack("<f", 1e6) + data[4:])
+        edit_tensor(model, "vision_model.head.mlp.fc1.weight",
+                    lambda data: bytes(byte if i // 4 % tiny_checkpoint.WIDTH else 0 for i, byte in enumerate(data)))
+        new = hashlib.sha256((model / "model.safetensors").read_bytes()).hexdigest()
+        for path in (self.entry, model / "manifest.json"):
+            path.write_text(path.read_text().replace(old, new))
+        edit_json(self.entry, token_merging=True)
+        before = self.manifest("tiny")
+        self.assertRegex(self.verify(), "could not be rebuilt.*not accurate")
+        self.assertEqual(self.manifest("tiny"), before)
+        self.assertTrue((model / "image.int8.onnx").exists())
 
     def test_a_model_that_cannot_be_rebuilt_stays_as_it_is(self):
         self.verify()

@@ -76,6 +76,9 @@ enum ica_status ica_check_int8(const struct ica_model_tools *tools, struct ica_s
     if (status != ICA_EMODEL) {
         return status;
     }
+    if (staging->kind == ICA_STAGING_REPLACEMENT) {
+        return ica_error_set(err, ICA_EMODEL, "They are not accurate on this processor.");
+    }
     ica_log(ICA_LOG_WARNING, "models", "%s is not accurate in int8; it will run in floating point",
             model->name);
     return drop_int8(tools, staging, package, err);

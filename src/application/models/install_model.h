@@ -106,8 +106,8 @@ enum ica_status ica_convert_checkpoint(const struct ica_model_tools *tools,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Remove the int8 graphs of an image model that has passed its smoke test if they do not reproduce
- * its proof (the fingerprint of its outputs), as it could not be loaded then. Fails with ICA_EIO,
- * ICA_ENOMEM. */
+ * its proof (the fingerprint of its outputs), as it could not be loaded then. A replacement would
+ * be slower without them, and fails with ICA_EMODEL instead. Also ICA_EIO, ICA_ENOMEM. */
 enum ica_status ica_check_int8(const struct ica_model_tools *tools, struct ica_staging *staging,
                                const struct ica_model *model, struct ica_model_package *package,
                                struct ica_error *err) ICA_MUST_CHECK;

@@ -12,6 +12,9 @@
 #define TIE_BREAK 1e-5F
 /* More than the difference of any two cosines. */
 #define COSINE_OFFSET 4.0F
+/* With AVX-512 but no VNNI, OpenVINO 2026.4 computes an int8 1 x 1 convolution wrongly if it has
+ * exactly this many positions and over 64 output channels. */
+#define MISCOMPUTED_TOKENS 5
 
 int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers)
 {
@@ -19,7 +22,8 @@ int64_t ica_tokens_remaining(int64_t n_patches, int64_t n_done, int64_t n_layers
      * layers. */
     static const int64_t percent[] = {100, 100, 100, 100, 90, 82, 65, 53, 44, 37, 31, 31, 31};
     const int64_t last = ICA_ARRAY_LEN(percent) - 1;
-    return (n_patches * percent[n_done * last / n_layers] + 99) / 100;
+    int64_t n = (n_patches * percent[n_done * last / n_layers] + 99) / 100;
+    return n + (n == MISCOMPUTED_TOKENS && n < n_patches);
 }
 
 static ica_value transpose(struct ica_graph_builder *graph, ica_value x)

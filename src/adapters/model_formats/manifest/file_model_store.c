@@ -36,7 +36,6 @@ struct file_store {
 /* What the port's users see, and how it goes on. */
 struct staging {
     struct ica_staging base;
-    enum ica_staging_kind kind;
     bool is_committed;
 };
 
@@ -170,7 +169,7 @@ static enum ica_status make_staging(const struct file_store *store, const char *
     }
     (void)snprintf(staging->base.name, sizeof staging->base.name, "%s", name);
     staging->base.folder = folder;
-    staging->kind = kind;
+    staging->base.kind = kind;
     *out = &staging->base;
     return ICA_OK;
 }
@@ -242,7 +241,7 @@ static enum ica_status show(const struct file_store *store, const struct ica_sta
     if (!model) {
         return ica_error_nomem(err, "a path");
     }
-    bool replaces = ((const struct staging *)staging)->kind == ICA_STAGING_REPLACEMENT;
+    bool replaces = staging->kind == ICA_STAGING_REPLACEMENT;
     if (replaces ? renameat2(AT_FDCWD, staging->folder, AT_FDCWD, model, RENAME_EXCHANGE)
                  : strcmp(model, staging->folder) != 0 && rename(staging->folder, model)) {
         status = ica_error_set_errno(err, errno);
@@ -288,8 +287,8 @@ static void end(struct ica_model_store *self, struct ica_staging *staging)
 {
     struct staging *own = (struct staging *)staging;
     if (own) {
-        if (own->kind == ICA_STAGING_REPLACEMENT ||
-            (own->kind == ICA_STAGING_NEW && !own->is_committed)) {
+        if (staging->kind == ICA_STAGING_REPLACEMENT ||
+            (staging->kind == ICA_STAGING_NEW && !own->is_committed)) {
             /* What cannot be removed now is cleared away at the next begin(). */
             enum ica_status ignored = ica_store_remove_tree(staging->folder, NULL);
             (void)ignored;

@@ -311,8 +311,8 @@ static enum ica_status read_folder(const struct reading *reading, const char *ro
     entry->folder = folder;
     entry->manifest_path = manifest_path;
     status = read_own(reading, name, entry);
-    bool is_slower =
-        !entry->package.merges_tokens || entry->package.graph_version < ICA_GRAPH_VERSION;
+    bool is_slower = !entry->package.int8_graph[0] || !entry->package.merges_tokens ||
+                     entry->package.graph_version < ICA_GRAPH_VERSION;
     entry->is_outdated = entry->in_store && entry->installed && is_slower &&
                          strcmp(entry->model.weights_sha256, merging.sha256) == 0;
     return status;
