@@ -111,6 +111,7 @@ struct ica_settings {
     bool drop_leaks;
     bool drop_duplicates;
     bool rest;             /* duplicates: print only the redundant copies */
+    bool include_albums;   /* duplicates: copies in albums are redundant too */
     const char *move_rest; /* folder to move redundant copies to; "": do not move */
     enum ica_sidecar_names sidecar_names;
     enum ica_faces_switch faces;

@@ -9,6 +9,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/album_folders.h"
 #include "domain/events/albums.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/photo_notes.h"
@@ -563,12 +564,9 @@ void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choi
     }
 }
 
-/* An album such as "To print" is deleted one day, in the belief that it holds only copies. */
-bool ica_removal_affects_album(const char *removed, const char *kept, bool is_same_size)
+static struct ica_placed_copy placed(const struct ica_result_image *image)
 {
-    enum ica_folder_purpose purpose = ica_folder_purpose(removed, kept);
-    return purpose == ICA_PURPOSE_ALBUM || (purpose == ICA_PURPOSE_STORAGE && is_same_size &&
-                                            ica_folder_purpose(kept, removed) == ICA_PURPOSE_ALBUM);
+    return (struct ica_placed_copy){path_of(image), image->info.width, image->copy.is_unpicked};
 }
 
 void ica_copy_fates_keep_albums(const struct ica_result *result, size_t s,
@@ -579,9 +577,7 @@ void ica_copy_fates_keep_albums(const struct ica_result *result, size_t s,
         const struct ica_result_image *image = &result->images[set->members[m]];
         const struct ica_result_image *kept = &result->images[fates[m].instead];
         if (fates[m].verdict == ICA_COPY_SPARE && !kept->copy.is_chosen &&
-            !kept->copy.is_held_out &&
-            ica_removal_affects_album(path_of(image), path_of(kept),
-                                      image->info.width == kept->info.width)) {
+            !kept->copy.is_held_out && ica_removal_affects_album(placed(image), placed(kept))) {
             fates[m].verdict = ICA_COPY_IN_ALBUM;
         }
     }

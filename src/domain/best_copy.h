@@ -96,10 +96,6 @@ struct ica_copy_fate {
 void ica_copy_fates(const struct ica_result *result, size_t s, bool follows_choice,
                     struct ica_copy_fate fates[]);
 
-/* Whether the folders in two paths speak against removing the copy at `removed` in favour of
- * `kept`: an album would lose the picture, or its full size would be left only in an album. */
-bool ica_removal_affects_album(const char *removed, const char *kept, bool is_same_size);
-
 /* Keep the spare copies whose removal would affect an album folder, for reports that offer no
  * review. Choices of the user stand. */
 void ica_copy_fates_keep_albums(const struct ica_result *result, size_t s,

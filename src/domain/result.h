@@ -21,10 +21,11 @@
 
 /* Inputs to the choice between near-duplicates (best_copy.h); all zero for other images. */
 struct ica_copy_facts {
-    size_t look;     /* equal for the images of a set that differ by no visible edit */
-    unsigned chroma; /* colourfulness: ica_miniature_chroma() */
-    bool is_chosen;  /* a user has decided that it stays */
-    unsigned unseen; /* enum ica_unseen_content */
+    size_t look;      /* equal for the images of a set that differ by no visible edit */
+    unsigned chroma;  /* colourfulness: ica_miniature_chroma() */
+    bool is_chosen;   /* a user has decided that it stays */
+    unsigned unseen;  /* enum ica_unseen_content */
+    bool is_unpicked; /* nothing shows that it was picked for its folder: album_folders.h */
     /* Only in collections: */
     size_t colouring;  /* equal for the images of a set that are not colour variants */
     bool is_held_out;  /* in a validation or test split */

@@ -306,6 +306,34 @@ class Safety(CollectionTest):
         self.assertEqual(sum(shot["album"] for question in review["questions"] for shot in question["shots"]), 4)
         self.assertEqual(self.moved("duplicates") - certain, {"book.jpg", "star.jpg", "source.jpg", "grouped.jpg"})
 
+    def test_a_folder_is_an_album_only_with_evidence(self):
+        spare = [("cats/batch_a", "cats/scraped"), ("Exported", "Originals"),  # steps of work
+                 ("Laptop", "Tower"),  # mirrors
+                 ("Acme", "Bolt")]  # each has a photo of its own too
+        albums = [("2021", "Festival", "Friends"), ("For grandma", "Lisbon")]
+        alone = [("Originals",), ("Acme",), ("Bolt",), ("Lisbon",)]
+        self.write((f"{folder}/{name}", content) for (name, content), folders in zip(support.samples()[::2], spare + albums + alone)
+                   for folder in folders)
+        self.add()
+        done = self.run_command("duplicates", "photos", "--rest")
+        self.assertCountEqual([path.rpartition("/")[0] for path in done.stdout.splitlines()], [pair[1] for pair in spare])
+        self.assertRegex(done.stderr, "3 copies stay: in an album.*--include-albums")
+        self.assertEqual(len(self.command("duplicates", "photos", "--rest", "--include-albums").splitlines()), 7)
+        report = json.loads(subprocess.check_output([support.PROGRAM, "cluster", "-r", self.photos, "-f", "json", *support.SMALL_MODEL]))
+        self.assertEqual(sum(len(best.get("also_keep", [])) for best in report["best_copies"]), 3)
+        self.assertEqual(len(self.moved()), len(spare))
+
+    def test_move_rest_puts_the_better_copy_into_the_album(self):
+        self.write_smaller_copies()
+        self.add()
+        self.command("albums", "photos", "add", "Trip", "reduced.jpg", "dotted.jpg")
+        rows = json.loads(self.command("duplicates", "photos", "-f", "json"))["images"]
+        number = next(row["set"] for row in rows if row["path"] == "reduced.jpg")
+        best = next(row["path"] for row in rows if (row["set"], row["verdict"]) == (number, "best"))
+        self.command("duplicates", "photos", "--move-rest", self.folder / "out")
+        self.assertTrue((self.folder / "out/reduced.jpg").exists())
+        self.assertEqual(self.command("albums", "photos", "show", "Trip").splitlines(), [best, "dotted.jpg"])
+
     def test_what_version_0_4_accepted_is_checked_again(self):
         self.write_smaller_copies()
         self.write((path, self.picture("mug")) for path in ("2021/a.jpg", "Wedding/a.jpg"))

@@ -130,19 +130,21 @@ static void test_purposes(void **state)
         enum ica_folder_purpose purpose;
     } cases[] = {
         {"Family/Lisbon/b.jpg", ICA_PURPOSE_STORAGE},
-        {"Family/2021/05 May/a.jpg", ICA_PURPOSE_STORAGE},
-        {"DCIM/100APPLE/a.jpg", ICA_PURPOSE_STORAGE},
-        {"Takeout/Google Photos/Photos from 2019/a.jpg", ICA_PURPOSE_STORAGE},
+        {"Family/2021/05 May/a.jpg", ICA_PURPOSE_ROLL},
+        {"DCIM/100APPLE/a.jpg", ICA_PURPOSE_ROLL},
+        {"Takeout/Google Photos/Photos from 2019/a.jpg", ICA_PURPOSE_ROLL},
         {"WhatsApp Images/Sent/a.jpg", ICA_PURPOSE_COPIES},
         {"Laptop backup/Family/Lisbon/a.jpg", ICA_PURPOSE_COPIES},
-        {"Backup/Porto/a.jpg", ICA_PURPOSE_ALBUM},
-        {"Lisbon/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Backup/Porto/a.jpg", ICA_PURPOSE_NAMED},
+        {"Lisbon/a.jpg", ICA_PURPOSE_NAMED},
         {"Family/Lisbon/Best/a.jpg", ICA_PURPOSE_ALBUM},
+        {"scraped/batch_a/a.jpg", ICA_PURPOSE_STORAGE},
+        {"Takeout/Google Fotos/Porto/a.jpg", ICA_PURPOSE_ALBUM},
         {"Albums/2021/a.jpg", ICA_PURPOSE_ALBUM},
-        {"Phone wallpapers/a.jpg", ICA_PURPOSE_ALBUM},
+        {"Phone wallpapers/a.jpg", ICA_PURPOSE_NAMED},
         {"To print/temp/a.jpg", ICA_PURPOSE_ALBUM},
-        {"結婚式/a.jpg", ICA_PURPOSE_ALBUM},
-        {"★/a.jpg", ICA_PURPOSE_ALBUM},
+        {"結婚式/a.jpg", ICA_PURPOSE_NAMED},
+        {"★/a.jpg", ICA_PURPOSE_NAMED},
     };
     (void)state;
     for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {

@@ -20,6 +20,7 @@
 #include "base/memory.h"
 #include "base/path_bytes.h"
 #include "base/text.h"
+#include "domain/album_folders.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/dataset/dataset.h"
 #include "domain/image/image_id.h"
@@ -222,6 +223,24 @@ static void mark_held_out(struct ica_collection_result *out, const struct ica_sn
         out->result.images[row].copy.is_held_out =
             ica_split_is_held_out(&layout, out->images[row]->path);
     }
+}
+
+static enum ica_status mark_unpicked(struct ica_collection_result *out,
+                                     const struct ica_snapshot *snapshot, struct ica_error *err)
+{
+    const char **paths = ica_array_new(snapshot->images->n, sizeof *paths);
+    if (!paths) {
+        return ica_error_nomem(err, "the folders");
+    }
+    size_t n = 0;
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        if (!snapshot->marks[i].is_aside) {
+            paths[n++] = snapshot->images->items[i].path;
+        }
+    }
+    enum ica_status status = ica_copies_find_unpicked(&out->result, paths, n, err);
+    free(paths);
+    return status;
 }
 
 static enum ica_status choose_copies(struct ica_collection_result *out,
@@ -461,6 +480,7 @@ static enum ica_status build_result(struct ica_collection_result *out,
     status = status
                  ? status
                  : ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);
+    status = status ? status : mark_unpicked(out, snapshot, err);
     status = status ? status : choose_copies(out, snapshot, err);
     return !status && result_options->previews ? add_previews(out, config, snapshot, err) : status;
 }

@@ -18,6 +18,7 @@
 #include "base/memory.h"
 #include "base/path_bytes.h"
 #include "base/text.h"
+#include "domain/album_folders.h"
 #include "domain/best_copy.h"
 #include "domain/image/image_id.h"
 #include "domain/stages.h"
@@ -475,12 +476,14 @@ static enum ica_status compare_copies(struct ica_run *run, const struct ica_run_
                                       struct ica_result *result, struct ica_error *err)
 {
     ica_copies_find_looks(result, features->view.miniatures);
-    if (run->has_known_images || run->options.exact_pixels || !features->view.miniatures) {
-        return ICA_OK;
+    enum ica_status status = ica_copies_find_unpicked(result, NULL, result->n_images, err);
+    if (status || run->has_known_images || run->options.exact_pixels ||
+        !features->view.miniatures) {
+        return status;
     }
     struct ica_confirmed_copies confirmed = {0};
-    enum ica_status status = ica_copies_confirm(result, &run->context.engine, run->options.files,
-                                                &confirmed, run->monitor, err);
+    status = ica_copies_confirm(result, &run->context.engine, run->options.files, &confirmed,
+                                run->monitor, err);
     free(confirmed.items);
     return status;
 }

@@ -210,7 +210,63 @@ static void report_held_back(const struct ica_collection_result *made, size_t s)
     }
 }
 
+/* A script that gets fewer paths than there are copies should learn why. */
+static void count_kept(const struct ica_collection_result *made)
+{
+    size_t n_in_albums = 0;
+    size_t n_different = 0;
+    for (size_t row = 0; row < made->result.n_images; row++) {
+        enum ica_copy_verdict verdict = made->fates[row].verdict;
+        n_in_albums += verdict == ICA_COPY_IN_ALBUM;
+        n_different += (verdict == ICA_COPY_VERSION || verdict == ICA_COPY_UNIQUE) &&
+                       made->fates[row].differences;
+    }
+    if (n_in_albums > 0) {
+        ica_complain("%zu %s: %s. --include-albums includes such copies", n_in_albums,
+                     n_in_albums == 1 ? "copy stays" : "copies stay", reasons[ICA_COPY_IN_ALBUM]);
+    }
+    if (n_different > 0) {
+        ica_complain(
+            "%zu %s: different from the best copy. Plain `collections duplicates` says how",
+            n_different, n_different == 1 ? "copy stays" : "copies stay");
+    }
+}
+
 /* ---- The subcommand -------------------------------------------------------------------------- */
+
+/* Set aside the spare copies that are in albums, as clean-up does, so that the kept ones take their
+ * places. An identical file takes over without a decision. */
+static enum ica_status replace_in_albums(const struct ica_collection_command *command,
+                                         const struct ica_collection_result *made,
+                                         struct ica_error *err)
+{
+    const struct ica_snapshot *snapshot = command->snapshot;
+    int64_t *images = ica_array_new(made->result.n_images, 2 * sizeof *images);
+    if (!images) {
+        return ica_error_nomem(err, "a decision");
+    }
+    int64_t *instead = images + made->result.n_images;
+    struct ica_edit edit = {.kind = ICA_DECISION_CULL,
+                            .text = ICA_ACCEPTED,
+                            .images = images,
+                            .instead = instead,
+                            .may_omit_keepers = true};
+    for (size_t row = 0; row < made->result.n_images; row++) {
+        const struct ica_copy_fate *fate = &made->fates[row];
+        if (fate->verdict == ICA_COPY_SPARE && !has_same_bytes(&made->result, row, fate->instead) &&
+            ica_user_albums_of_image(&snapshot->albums, made->images[row]->number)) {
+            images[edit.n_images] = made->images[row]->number;
+            instead[edit.n_images++] = made->images[fate->instead]->number;
+        }
+    }
+    enum ica_status status =
+        edit.n_images > 0 && *snapshot->collection.folder
+            ? ica_collections_edit(command->tools.collections, snapshot->collection.id,
+                                   snapshot->collection.revision, &edit, NULL, err)
+            : ICA_OK;
+    free(images);
+    return status;
+}
 
 static enum ica_status move_rest(const struct ica_collection_command *command,
                                  const struct ica_collection_result *made, struct ica_error *err)
@@ -229,7 +285,8 @@ static enum ica_status move_rest(const struct ica_collection_command *command,
         }
     }
     struct ica_photo_moves moves = ica_moves_begin(command, command->settings->move_rest);
-    enum ica_status status = ica_photos_move_out(&moves, spare, n, err);
+    enum ica_status status = replace_in_albums(command, made, err);
+    status = status ? status : ica_photos_move_out(&moves, spare, n, err);
     free(spare);
     return ica_moves_end(command, &moves, status, err);
 }
@@ -250,13 +307,17 @@ static enum ica_status judge(const struct ica_collection_command *command, struc
     enum ica_status status = ica_collection_result_make(&made, command->tools.collections, snapshot,
                                                         &result_options, err);
     status = status ? status
-                    : ica_clean_up_keep_uncertain(&made, command->tools.collections, snapshot,
+                    : ica_clean_up_keep_uncertain(&made, settings->include_albums,
+                                                  command->tools.collections, snapshot,
                                                   result_options.monitor, err);
     ica_progress_erase(&progress);
     bool has_table = !settings->rest && !*settings->move_rest;
     for (size_t s = 0; s < made.result.clustering.near_duplicates.n_sets && !status && !has_table;
          s++) {
         report_held_back(&made, s);
+    }
+    if (!status && !has_table && !settings->quiet) {
+        count_kept(&made);
     }
     if (!status) {
         status = *settings->move_rest ? move_rest(command, &made, err)

@@ -133,6 +133,7 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  image-cluster-ai collections duplicates family --move-rest ~/duplicates\n"
                  "  image-cluster-ai collections duplicates family --move-back ~/duplicates\n",
      .options = {{.name = "rest"}, {.name = "move-rest"}, {.name = "move-back"},
+                 {.name = "include-albums"},
                  {.name = "format", .help = "output format: table, json or csv"}}},
 
     {.name = "bursts", .summary = "list bursts and the best shot of each",

@@ -39,8 +39,15 @@
     "φωτογραφιες|φωτογραφιεσ|年の写真|年的照片|年的相片|년의 사진|년 사진|yilina ait fotograflar"
 #define FROM_WORDS                                                                                 \
     "aus|dal|dari|del|din|fra|fran|iz|nam|roku|tu|uit|van|vuodelta|z|ze|απο|г|года|за|з|от|р"
-#define SELECTION_WORDS "album|albums|best|favorites|favourites|gallery|selects"
-#define BACKUP_WORDS    "backup|backups|duplicates|copy of|copia de"
+#define SELECTION_WORDS                                                                            \
+    "album|albums|best|favorites|favourites|gallery|selects|albumes|albuns|favoritas|favoritos|"   \
+    "highlights|picks|portfolio|selection|slideshow|to print"
+#define ROLL_WORDS "camara|camera|dcim|imagenes|imagens|pictures"
+#define WORK_WORDS                                                                                 \
+    "augmented|batch|clean|cleaned|converted|crawl|crawled|data|dataset|downloaded|dump|exported|" \
+    "extra|imported|incoming|input|merged|out|output|processed|run|scrape|scraped|set|shard|"      \
+    "source|src|test|train|val"
+#define BACKUP_WORDS "backup|backups|duplicates|copy of|copia de"
 #define COPY_WORDS                                                                                 \
     "copia|copias|copies|copy|descargas|download|downloads|messenger|reduced|resized|"             \
     "smaller|telegram|temp|tmp|trash|whatsapp|whats app"
@@ -358,13 +365,14 @@ static void read_folders(struct file *file, struct ica_folder_date *date,
     }
 }
 
-/* In doubt it is an album: one word of the owner's is enough, as in "Phone wallpapers". */
+/* One word of the owner's makes a name, as in "Phone wallpapers". */
 static enum ica_folder_purpose purpose_of(const char *name, struct ica_folder_date *date,
                                           bool *is_selection)
 {
     struct ica_query_words words;
     bool is_date[ICA_MAX_QUERY_WORDS] = {0};
-    bool is_album = *is_selection; /* "Albums/2021" */
+    bool is_named = false;
+    bool is_roll = false;
     bool has_copies = false;
     ica_query_words_split(&words, name);
     read_date(&words, date, is_date);
@@ -374,16 +382,21 @@ static enum ica_folder_purpose purpose_of(const char *name, struct ica_folder_da
         }
         n = ica_query_words_match(&words, i, COPY_WORDS);
         has_copies |= n > 0;
+        is_roll |= is_date[i] ||
+                   ica_query_words_match(&words, i, DEVICE_WORDS "|" PHOTO_WORDS "|" ROLL_WORDS);
         n = n ? n
-              : ica_query_words_match(
-                    &words, i, DEVICE_WORDS "|" STORAGE_WORDS "|" PHOTO_WORDS "|" FROM_WORDS);
+              : ica_query_words_match(&words, i,
+                                      DEVICE_WORDS "|" STORAGE_WORDS "|" PHOTO_WORDS "|" FROM_WORDS
+                                                   "|" WORK_WORDS);
         *is_selection |= ica_query_words_match(&words, i, SELECTION_WORDS) > 0;
-        is_album |=
-            *is_selection || (n == 0 && strlen(name) > 1 && is_title_word(&words, is_date, i));
+        is_named |=
+            n == 0 && strlen(words.items[i].text.folded) > 1 && is_title_word(&words, is_date, i);
     }
-    return is_album || words.n == 0 ? ICA_PURPOSE_ALBUM
-           : has_copies             ? ICA_PURPOSE_COPIES
-                                    : ICA_PURPOSE_STORAGE;
+    return *is_selection              ? ICA_PURPOSE_ALBUM
+           : is_named || words.n == 0 ? ICA_PURPOSE_NAMED
+           : has_copies               ? ICA_PURPOSE_COPIES
+           : is_roll                  ? ICA_PURPOSE_ROLL
+                                      : ICA_PURPOSE_STORAGE;
 }
 
 /* Whether a folder of `path` has the name, whose `size` includes a slash. */
@@ -413,7 +426,9 @@ enum ica_folder_purpose ica_folder_purpose(const char *path, const char *other)
             purpose = inner;
         }
     }
-    return purpose;
+    bool is_takeout = has_folder(path, "Takeout/", strlen("Takeout/")) ||
+                      has_folder(path, "Google Photos/", strlen("Google Photos/"));
+    return purpose == ICA_PURPOSE_NAMED && is_takeout ? ICA_PURPOSE_ALBUM : purpose;
 }
 
 static bool is_same_folder(const char *path, const char *other)

@@ -33,9 +33,11 @@ enum ica_folder_kind ica_folder_name_read(const char *name, struct ica_folder_da
 
 /* Along a path, the highest counts. */
 enum ica_folder_purpose {
-    ICA_PURPOSE_STORAGE, /* "2021/05", "DCIM", "Pictures" */
+    ICA_PURPOSE_STORAGE, /* "Originals", "batch_a" */
+    ICA_PURPOSE_ROLL,    /* where a camera's photos arrive: "2021/05", "DCIM", "Pictures" */
     ICA_PURPOSE_COPIES,  /* "Backup", "Downloads", "WhatsApp Images" */
-    ICA_PURPOSE_ALBUM,   /* "Favourites", and any name of the owner's own */
+    ICA_PURPOSE_NAMED,   /* any name of the owner's own, which may be an album */
+    ICA_PURPOSE_ALBUM,   /* "Favourites", "Albums/2021", a named folder of Google Takeout */
 };
 
 /* What the file at `path` is kept for, by the folders that it does not share with its copy at

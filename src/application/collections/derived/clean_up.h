@@ -23,6 +23,7 @@ struct ica_question_file {
     unsigned differences; /* why a copy stays beside the best: enum ica_copy_difference */
     bool begins_shot;     /* the files of a shot stay or go together */
     bool is_changed;      /* missing, or different from the last update */
+    bool is_unpicked;     /* see struct ica_copy_facts */
     bool is_certain;      /* nothing is lost if it goes; set by ica_clean_up_verify() */
 };
 
@@ -47,6 +48,7 @@ struct ica_clean_up {
     struct ica_question_file *files; /* an image may appear in several questions */
     size_t n_files;
     struct ica_split_layout splits;
+    bool includes_albums; /* their copies go like any other */
 };
 
 static inline bool ica_question_file_goes(const struct ica_question_file *file)
@@ -81,6 +83,7 @@ enum ica_status ica_clean_up_verify(struct ica_clean_up *plan, const struct ica_
 /* Keep those spare copies of `made` that clean-up would not call certain, unless a user has chosen
  * the copy to keep. For callers that drop copies without a review. Fails like the above. */
 enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
+                                            bool includes_albums,
                                             struct ica_collections *collections,
                                             const struct ica_snapshot *snapshot,
                                             const struct ica_monitor *monitor,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "domain/album_folders.h"
 #include "domain/best_copy.h"
 
 bool ica_clean_up_is_grouped_apart(const struct ica_snapshot *snapshot, size_t image, size_t keeper,
@@ -55,11 +56,22 @@ static bool is_repeated_in_folder(const struct ica_snapshot *snapshot,
     return false;
 }
 
+static struct ica_placed_copy placed(const struct ica_snapshot *snapshot,
+                                     const struct ica_question *question, size_t image)
+{
+    const struct ica_collection_image *stored = &snapshot->images->items[image];
+    struct ica_placed_copy copy = {.path = stored->path, .width = stored->info.width};
+    for (size_t i = 0; i < question->n_files; i++) {
+        copy.is_unpicked |= question->files[i].image == image && question->files[i].is_unpicked;
+    }
+    return copy;
+}
+
 bool ica_clean_up_affects_album(const struct ica_clean_up *plan,
                                 const struct ica_question *question,
                                 const struct ica_question_file *file)
 {
-    if (file->keeper == ICA_NO_KEEPER || !ica_question_file_goes(file)) {
+    if (plan->includes_albums || file->keeper == ICA_NO_KEEPER || !ica_question_file_goes(file)) {
         return false;
     }
     const struct ica_snapshot *snapshot = plan->snapshot;
@@ -67,8 +79,8 @@ bool ica_clean_up_affects_album(const struct ica_clean_up *plan,
     const struct ica_collection_image *kept = &snapshot->images->items[file->keeper];
     /* A dataset's training split is no album: what has leaked into it has to go. */
     bool is_leak = ica_split_is_held_out(&plan->splits, kept->path);
-    return (ica_removal_affects_album(removed->path, kept->path,
-                                      removed->info.width == kept->info.width) &&
+    return (ica_removal_affects_album(placed(snapshot, question, file->image),
+                                      placed(snapshot, question, file->keeper)) &&
             !is_leak && !is_repeated_in_folder(snapshot, question, removed)) ||
            ica_clean_up_is_grouped_apart(snapshot, file->image, file->keeper, 0);
 }

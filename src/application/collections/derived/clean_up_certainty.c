@@ -241,7 +241,8 @@ static enum ica_status make_blank_plan(struct ica_clean_up *out,
                                  n,
                                  ica_array_new(n, sizeof *out->files),
                                  n,
-                                 ica_split_layout_find(snapshot->images->items, n)};
+                                 ica_split_layout_find(snapshot->images->items, n),
+                                 false};
     return out->questions && out->files ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
@@ -301,21 +302,21 @@ static void ask_about_sets(struct ica_clean_up *plan, const struct ica_collectio
             file->image = (size_t)(made->images[row] - images);
             file->keeper = (size_t)(made->images[is_suggested ? fate->instead : row] - images);
             file->is_changed = fate->verdict == ICA_COPY_CHANGED;
+            file->is_unpicked = made->result.images[row].copy.is_unpicked;
         }
     }
 }
 
-enum ica_status ica_clean_up_keep_uncertain(struct ica_collection_result *made,
-                                            struct ica_collections *collections,
-                                            const struct ica_snapshot *snapshot,
-                                            const struct ica_monitor *monitor,
-                                            struct ica_error *err)
+enum ica_status ica_clean_up_keep_uncertain(
+    struct ica_collection_result *made, bool includes_albums, struct ica_collections *collections,
+    const struct ica_snapshot *snapshot, const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_clean_up rechecked;
     struct ica_clean_up plan = {0};
     enum ica_status status = ica_clean_up_recheck(&rechecked, collections, snapshot, monitor, err);
     status = status ? status : make_blank_plan(&plan, collections, snapshot, err);
     if (!status) {
+        plan.includes_albums = includes_albums;
         ask_about_sets(&plan, made);
         status = verify(&plan, "close-ups-of-copies", monitor, err);
     }

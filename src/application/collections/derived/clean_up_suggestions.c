@@ -95,7 +95,8 @@ static void add_set_question(const struct planner *planner, const struct ica_lis
         bool is_removed =
             keeper != SIZE_MAX && !was_kept && !(file->traits & ICA_PROTECTING_TRAITS);
         file->keeper = is_removed ? keeper : image;
-        file->differences = (unsigned)copy->differences;
+        file->differences = copy->differences;
+        file->is_unpicked = copy->is_unpicked;
         set->is_decided &= snapshot->marks[image].decision != 0;
         set->best = copy->is_best ? image : set->best;
         set->because |= copy->because;

@@ -141,7 +141,7 @@ static enum ica_status mark_duplicates(struct ica_dataset *dataset,
     enum ica_status status =
         ica_collection_result_make(&made, collections, snapshot, &options, err);
     if (!status && query->drops_duplicates) {
-        status = ica_clean_up_keep_uncertain(&made, collections, snapshot, monitor, err);
+        status = ica_clean_up_keep_uncertain(&made, false, collections, snapshot, monitor, err);
     }
     status = status ? status : mark_sets(dataset, snapshot, &made, query, err);
     ica_collection_result_clear(&made);

@@ -126,6 +126,7 @@ static void list_set(struct ica_duplicate_list *out, const struct ica_snapshot *
                             ica_clean_up_is_grouped_apart(snapshot, image, keeper, 0),
             .is_changed = made->fates[row].verdict == ICA_COPY_CHANGED,
             .is_untouched = made->result.images[row].copy.is_untouched,
+            .is_unpicked = made->result.images[row].copy.is_unpicked,
         };
     }
 }

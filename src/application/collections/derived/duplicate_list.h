@@ -10,7 +10,7 @@
 struct ica_listed_copy {
     int64_t image;
     int64_t instead;      /* the copy that makes this one spare, or 0 */
-    uint64_t differences; /* why it stays beside the best: enum ica_copy_difference */
+    uint32_t differences; /* why it stays beside the best: enum ica_copy_difference */
     uint16_t because;     /* why the best copy won: a bit per enum ica_merit */
     bool begins_set;
     bool is_best;
@@ -18,6 +18,8 @@ struct ica_listed_copy {
     bool is_suggested; /* it stays unless a user decides otherwise */
     bool is_changed;   /* its file is missing or has other content */
     bool is_untouched; /* its file has the size and times of the last update */
+    bool is_unpicked;  /* see struct ica_copy_facts */
+    uint8_t padding[3];
 };
 
 struct ica_duplicate_list {
