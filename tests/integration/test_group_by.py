@@ -36,6 +36,11 @@ class GroupBy(unittest.TestCase):
     def groups(self, *flags, files=FILES):
         return groups_of(self.result(*flags, files=files))
 
+    def test_a_path_gives_its_last_part_unless_another_has_it_too(self):
+        groups = self.groups("--into", "Kitchen > Mugs\nWall > Clocks\nTower > Clocks\n")
+        self.assertEqual(groups["Mugs"], shots("mug"))
+        self.assertNotIn("Clocks", groups)
+
     def test_groups_are_called_as_typed_and_the_rest_is_other(self):
         self.assertEqual(self.groups("--into", " CLOCKS,canecas ,, clocks, Other photos, receipts"),
                          {"CLOCKS": shots("clock"), "canecas": shots("mug"),

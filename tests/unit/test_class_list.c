@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/option.h"
 #include "domain/dataset/class_list.h"
 #include "support/test_random.h"
 
@@ -31,6 +32,21 @@ static const char *const lists[][2] = {
     {"1.\u00A0mugs\u200B\n2.\u3000wall\u202F clocks\n3. can\uFEFFdles\u2003\n", NAMES},
     {"mugs 0\nwall clocks 1\ncandles 2\n", NAMES},
     {"names:\n  0: mugs\n  1: 'wall clocks'\n  2: candles\n", NAMES},
+    {"Thing,Count\nmugs,3\nwall clocks,2\ncandles,9\n", NAMES},
+    {"Thing,Count,Price\nmugs,,1\nwall clocks,2,N/A\ncandles,9,3\n", NAMES},
+    {"artigo;preço\nmugs;R$ 9,90\nwall clocks;19,00 €\ncandles;3\n", NAMES},
+    {"class,scientific_name,common_name\nAves,Pica pica,Magpie\nAves,Parus,\n", "Magpie\nParus\n"},
+    {"Home > mugs\nHome>Decor>wall clocks\ncandles\n", NAMES},
+    {"Home/Kitchen/mugs\nHome/wall clocks\ncandles\n", NAMES},
+    {"# Version: 1\n7 - Food, Drink\n21 - Food, Drink > Tea/Coffee\n", "Food, Drink\nTea/Coffee\n"},
+    {"gid://shop/a : mugs\ngid://shop/b-1 : Decor › wall clocks\ngid://shop/b-2: candles", NAMES},
+    {"n00000011 mugs\nn00000012 wall clocks\nn00000013 candles, tapers\n", NAMES},
+    {"mugs, beakers, tankards, steins, large cups\nwall clocks\ncandles\n", NAMES},
+    /* What only looks like a path or a code */
+    {"tv/monitor\nAC/DC\n", "tv/monitor\nAC/DC\n"},
+    {"size > 10\nsize >= 5\n", "size > 10\nsize >= 5\n"},
+    {"1957 Chevrolet\nA380 cabin\n", "1957 Chevrolet\nA380 cabin\n"},
+    {"2 - 4 years\n5 - 9 years\n", "2 - 4 years\n5 - 9 years\n"},
     /* What only looks like a table, a header or numbering */
     {"tench, Tinca tinca\ngoldfish\n", "tench, Tinca tinca\ngoldfish\n"},
     {"0 tench, Tinca tinca\n1 goldfish\n", "tench, Tinca tinca\ngoldfish\n"},
@@ -42,6 +58,21 @@ static const char *const lists[][2] = {
     {"3d\n4k\n", "3d\n4k\n"},
 };
 
+static enum ica_status read_names(const char *text, struct ica_buffer *out, struct ica_error *err)
+{
+    struct ica_buffer entries = {.max_bytes = MAX_BYTES};
+    enum ica_status status = ica_class_list_read(text, &entries, err);
+    const char *list = ica_buffer_text(&entries);
+    for (size_t at = 0, n; !status && (n = ica_option_list_next(list, &at)); at += n) {
+        const char *name = list + at;
+        size_t size = ica_class_name(ica_class_style_of(list), &name, n, 32);
+        assert_true(name >= list + at && name + size <= list + at + n);
+        status = size ? ica_buffer_printf(out, err, "%.*s\n", (int)size, name) : ICA_OK;
+    }
+    ica_buffer_clear(&entries);
+    return status;
+}
+
 static void test_known_lists(void **state)
 {
     (void)state;
@@ -49,7 +80,7 @@ static void test_known_lists(void **state)
         struct ica_buffer out;
         struct ica_error err = {0};
         ica_buffer_init(&out, MAX_BYTES);
-        if (ica_class_list_read(lists[i][0], &out, &err)) {
+        if (read_names(lists[i][0], &out, &err)) {
             fail_msg("%s: %s", lists[i][0], err.text);
         }
         assert_string_equal(ica_buffer_text(&out), lists[i][1]);
@@ -85,7 +116,7 @@ static void test_damaged_lists(void **state)
     (void)state;
     struct test_random random = {.state = 60};
     for (size_t round = 0; round < 5000; round++) {
-        static const char marks[] = "\",;|[]:\n\t'-#01 \xFF";
+        static const char marks[] = "\",;|[]:\n\t'-#01>/ \xFF";
         char text[MAX_BYTES];
         const char *list = lists[test_random_below(&random, ICA_ARRAY_LEN(lists))][0];
         size_t size = strlen(list);
@@ -97,7 +128,7 @@ static void test_damaged_lists(void **state)
         struct ica_buffer out;
         struct ica_error err = {0};
         ica_buffer_init(&out, MAX_BYTES);
-        enum ica_status status = ica_class_list_read(text, &out, &err);
+        enum ica_status status = read_names(text, &out, &err);
         const char *names = ica_buffer_text(&out);
         assert_true(status == ICA_OK || (status == ICA_EINVALID && *err.text));
         assert_true(*names != '\n' && !strstr(names, "\n\n") && strlen(names) == out.size);

@@ -178,7 +178,26 @@ static enum ica_status add_name(struct ica_categories *categories, const char *t
     return ICA_OK;
 }
 
-/* Lines are taken literally: they come from an array, or from a file that has been read already. */
+/* An entry stays whole if its name is also that of another: "Men > Shoes", "Women > Shoes". */
+static enum ica_status add_entry(struct ica_categories *categories, const char *list,
+                                 struct ica_class_style style, const char *entry, size_t length,
+                                 struct ica_error *err)
+{
+    const char *name = entry;
+    size_t size = ica_class_name(style, &name, length, ICA_MAX_THEME - 1);
+    for (size_t at = 0, n; size > 0 && size < length && (n = ica_option_list_next(list, &at));
+         at += n) {
+        const char *other = list + at;
+        bool is_repeat = n == length && strncasecmp(other, entry, n) == 0;
+        if (!is_repeat && ica_class_name(style, &other, n, ICA_MAX_THEME - 1) == size &&
+            strncasecmp(other, name, size) == 0) {
+            return add_name(categories, entry, length, err);
+        }
+    }
+    return size > 0 ? add_name(categories, name, size, err) : ICA_OK;
+}
+
+/* Lines are not split again: they come from an array, or from a file that has been read already. */
 static enum ica_status read_names(const struct reader *reader, struct ica_categories *categories,
                                   struct ica_error *err)
 {
@@ -187,8 +206,9 @@ static enum ica_status read_names(const struct reader *reader, struct ica_catego
     enum ica_status status = strchr(list, '\n') ? ica_buffer_append_text(&lines, list, err)
                                                 : ica_class_list_read(list, &lines, err);
     list = ica_buffer_text(&lines);
+    const struct ica_class_style style = ica_class_style_of(list);
     for (size_t at = 0, n; !status && (n = ica_option_list_next(list, &at)); at += n) {
-        status = add_name(categories, list + at, n, err);
+        status = add_entry(categories, list, style, list + at, n, err);
     }
     ica_buffer_clear(&lines);
     if (!status && categories->n == 1) {

@@ -10,6 +10,7 @@
 #include "base/log.h"
 #include "base/text.h"
 #include "domain/collection/settings_text.h"
+#include "domain/dataset/class_list.h"
 #include "domain/stages.h"
 
 #define MAX_SHOWN 40 /* bytes of a name in a message */
@@ -32,10 +33,15 @@ static enum ica_status split_list(const char *list, struct ica_scratch *scratch,
     if (scratch->failed) {
         return ica_error_nomem(err, "the vocabulary");
     }
-    for (size_t at = 0, length; (length = ica_option_list_next(list, &at));) {
-        for (names[n++] = copy + at; length > 0; length--, at++) {
-            copy[at] = (char)((unsigned char)list[at] < ' ' ? ' ' : list[at]);
+    const struct ica_class_style style = ica_class_style_of(list);
+    for (size_t at = 0, length; (length = ica_option_list_next(list, &at)); at += length) {
+        const char *name = list + at;
+        size_t size = ica_class_name(style, &name, length, ICA_MAX_PHRASE_BYTES);
+        for (size_t i = 0; i < size; i++) {
+            copy[at + i] = (char)((unsigned char)name[i] < ' ' ? ' ' : name[i]);
         }
+        names[n] = copy + at;
+        n += size > 0;
     }
     qsort(names, n, sizeof *names, compare_names);
     for (size_t i = 0; i < n; i++) {

@@ -5,9 +5,11 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/csv_reader.h"
 #include "base/memory.h"
+#include "base/option.h"
 #include "base/text.h"
 #include "base/text_file.h"
 
@@ -93,24 +95,42 @@ static enum ica_status split(struct grid *grid, const char *text, char delimiter
 
 /* ---- The column of names ---- */
 
-/* "3", "0.25", "n01440764" */
+/* "3", "0.25", "n01440764", or a price such as "R$ 9,90" */
 static bool is_code(const struct cell *cell)
 {
-    return strpbrk(cell->text, DIGITS) && !strchr(cell->text, ' ');
+    size_t n_others = 0;
+    for (size_t i = 0; i < cell->length; i++) {
+        n_others += !strchr(DIGITS " .,", cell->text[i]);
+    }
+    const char *digits = strpbrk(cell->text, DIGITS);
+    bool is_price = digits && strcspn(digits, " ") > 3 && strpbrk(digits, ".,") && n_others <= 3;
+    return digits && (is_price || !strchr(cell->text, ' '));
 }
 
-/* Whether the column is empty from `row` on, or has a code in each of those rows. */
+/* What tables have in place of a number. */
+static bool is_gap(const struct cell *cell)
+{
+    static const char *const gaps[] = {"?", "-", "n/a", "na", "nan", "null"};
+    bool is_found = false;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(gaps); i++) {
+        is_found |= strcasecmp(cell->text, gaps[i]) == 0;
+    }
+    return is_found;
+}
+
+/* Whether the column is empty from `row` on, or has a code in each of those rows. Below a header,
+ * half of them may be gaps. */
 static bool lacks_names(const struct grid *grid, size_t column, size_t row)
 {
     size_t n = 0;
     size_t n_codes = 0;
     for (const struct cell *cell = grid->cells; cell < grid->cells + grid->n; cell++) {
-        if (cell->column == column && cell->row >= row) {
+        if (cell->column == column && cell->row >= row && !is_gap(cell)) {
             n++;
             n_codes += is_code(cell);
         }
     }
-    return n == 0 || n_codes == grid->n_rows - row;
+    return n == 0 || (n_codes == n && (row > 0 ? 2 * n : n) >= grid->n_rows - row);
 }
 
 /* The only column with names from `row` on, or NO_COLUMN. */
@@ -127,19 +147,55 @@ static size_t find_only_column(const struct grid *grid, size_t row)
     return n == 1 ? found : NO_COLUMN;
 }
 
-/* The header's cell above the names, or NULL. "label" may also be a class, so a header must be
- * the first row, the first with several cells, or follow a gap below a one-line title. */
-static const struct cell *find_title(const struct grid *grid)
+/* Headers of a column of names, the best first. In a table of species, "class" is a rank. */
+static const char *const name_titles[] = {"class name",
+                                          "category name",
+                                          "label name",
+                                          "display name",
+                                          "name",
+                                          "common name",
+                                          "vernacular name",
+                                          "english name",
+                                          "nome comum",
+                                          "nome popular",
+                                          "nombre común",
+                                          "species",
+                                          "species name",
+                                          "scientific name",
+                                          "class",
+                                          "category",
+                                          "label",
+                                          "class names",
+                                          "names",
+                                          "classes",
+                                          "categories",
+                                          "labels",
+                                          "product name",
+                                          "product type",
+                                          "nome",
+                                          "nombre",
+                                          "nom",
+                                          "espécie",
+                                          "especie",
+                                          "categoria",
+                                          "categoría",
+                                          "catégorie",
+                                          "kategorie",
+                                          NULL};
+
+/* Not every species has a common name. */
+static const char *const latin_titles[] = {"scientific name", "nome científico",
+                                           "nombre científico", NULL};
+
+/* The header's cell with one of these titles, or NULL. "label" may also be a class, so a header
+ * must be the first row, the first with several cells, or follow a gap below a one-line title. */
+static const struct cell *find_title(const struct grid *grid, const char *const titles[])
 {
-    static const char *const titles[] = {
-        "class name", "category name", "label name", "display name", "name",
-        "class",      "category",      "label",      "class names",  "names",
-        "classes",    "categories",    "labels"};
     size_t wide_row = 0;
     for (size_t i = grid->n; i-- > 1;) {
         wide_row = grid->cells[i].row == grid->cells[i - 1].row ? grid->cells[i].row : wide_row;
     }
-    for (size_t t = 0; t < ICA_ARRAY_LEN(titles); t++) {
+    for (size_t t = 0; titles[t]; t++) {
         for (const struct cell *cell = grid->cells; cell < grid->cells + grid->n; cell++) {
             bool may_be_header =
                 cell->row == 0 || cell->row == wide_row || (cell->row == 1 && cell->follows_gap);
@@ -152,17 +208,18 @@ static const struct cell *find_title(const struct grid *grid)
     return NULL;
 }
 
-/* Whether the first row is a header such as "id,animal", which gives the names no known title. */
+/* Whether the first row is a header such as "Animal,Count": it has a word above a column of codes.
+ */
 static bool has_title_of_codes(const struct grid *grid)
 {
-    static const char *const titles[] = {"#",      "id",       "no",       "nr",
-                                         "number", "index",    "code",     "class",
-                                         "label",  "class id", "label id", "category id"};
     bool is_found = false;
-    for (size_t i = 0; i < grid->n && grid->cells[i].row == 0; i++) {
-        for (size_t t = 0; t < ICA_ARRAY_LEN(titles); t++) {
-            is_found |= ica_csv_is_title(grid->cells[i].text, titles[t]);
+    for (const struct cell *top = grid->cells; top < grid->cells + grid->n && top->row == 0;
+         top++) {
+        bool is_title = false;
+        for (size_t i = 0; i < grid->n && !is_title; i++) {
+            is_title = grid->cells[i].row > 0 && grid->cells[i].column == top->column;
         }
+        is_found |= is_title && !is_code(top) && !is_gap(top) && lacks_names(grid, top->column, 1);
     }
     return is_found;
 }
@@ -170,7 +227,9 @@ static bool has_title_of_codes(const struct grid *grid)
 /* Keep only the column of names; false if no column stands out. */
 static bool keep_column(struct grid *grid)
 {
-    const struct cell *title = find_title(grid);
+    const struct cell *title = find_title(grid, name_titles);
+    const struct cell *latin = find_title(grid, latin_titles);
+    size_t fallback = latin ? latin->column : NO_COLUMN;
     size_t row = title ? title->row + 1 : 0;
     size_t column = title ? title->column : find_only_column(grid, 0);
     if (column == NO_COLUMN && has_title_of_codes(grid)) {
@@ -182,8 +241,11 @@ static bool keep_column(struct grid *grid)
     }
     size_t n = 0;
     for (size_t i = 0; i < grid->n; i++) {
-        if (grid->cells[i].column == column && grid->cells[i].row >= row) {
-            grid->cells[n++] = grid->cells[i];
+        const struct cell cell = grid->cells[i];
+        bool has_name = n > 0 && grid->cells[n - 1].row == cell.row;
+        if (cell.row >= row && (cell.column == column || (cell.column == fallback && !has_name))) {
+            n -= has_name;
+            grid->cells[n++] = cell;
         }
     }
     grid->n = n;
@@ -358,4 +420,97 @@ enum ica_status ica_class_list_decode(struct ica_buffer *file, struct ica_error 
     free(text);
     return status || file->size > 0 ? status
                                     : ica_error_set(err, ICA_EINVALID, "The file is empty.");
+}
+
+/* ---- The name in an entry ---- */
+
+#define MIN_CODE_DIGITS 5 /* fewer may be a year or a model: "1957 Chevrolet", "A380 cabin" */
+
+static bool is_comment(struct cell entry)
+{
+    return strncmp(entry.text, "# ", 2) == 0;
+}
+
+/* The bytes before the name in "n01440764 tench", "21 - Mugs" and "gid://shop/ap : Pets", or 0. */
+static size_t code_length(struct cell entry)
+{
+    size_t word = 0;
+    size_t n_digits = 0;
+    for (; word < entry.length && !strchr(" \t", entry.text[word]); word++) {
+        n_digits += strchr(DIGITS, entry.text[word]) != NULL;
+    }
+    size_t gap = strspn(entry.text + word, " \t-:");
+    bool is_marked = n_digits > 0 && gap > 2 && !strchr(DIGITS, entry.text[word + gap]);
+    bool is_found = is_marked || n_digits >= MIN_CODE_DIGITS || memmem(entry.text, word, "://", 3);
+    return is_found && word + gap < entry.length ? word + gap : 0;
+}
+
+/* Where the second part of a path begins, or NULL. */
+static const char *second_part(struct cell entry, const char *separator)
+{
+    const char *at = memmem(entry.text, entry.length, separator, strlen(separator));
+    if (!at || at == entry.text) {
+        return NULL;
+    }
+    at += strlen(separator);
+    at += strspn(at, " ");
+    return at < entry.text + entry.length ? at : NULL;
+}
+
+/* An arrow makes a path, except in "size > 10". Other marks also occur in names, as in
+ * "tv/monitor", so most entries must have them, and two neighbours the same first part. */
+static bool has_paths(const char *list, const char *separator)
+{
+    bool is_arrow = !strchr("/\\|:", *separator);
+    bool has_siblings = false;
+    const char *previous = "";
+    size_t n = 0;
+    size_t n_paths = 0;
+    for (size_t at = 0, length; (length = ica_option_list_next(list, &at)); at += length, n++) {
+        struct cell entry = {.text = list + at, .length = length};
+        entry = cut(entry, code_length(entry), 0);
+        const char *part = is_comment(entry) ? NULL : second_part(entry, separator);
+        if (part && !strchr(DIGITS "=", *part)) {
+            has_siblings |= strncmp(previous, entry.text, (size_t)(part - entry.text)) == 0;
+            previous = entry.text;
+            n_paths++;
+        }
+    }
+    return is_arrow ? n_paths > 0 : has_siblings && 2 * n_paths > n;
+}
+
+struct ica_class_style ica_class_style_of(const char *list)
+{
+    static const char *const separators[] = {">>", ">", "›", "»", "→", "::", "|", "/", "\\"};
+    struct ica_class_style style = {0};
+    size_t n = 0;
+    size_t n_codes = 0;
+    for (size_t at = 0, length; (length = ica_option_list_next(list, &at)); at += length) {
+        const struct cell entry = {.text = list + at, .length = length};
+        n += !is_comment(entry);
+        n_codes += code_length(entry) > 0;
+    }
+    style.has_codes = 2 * n_codes > n;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(separators) && !style.separator; i++) {
+        style.separator = has_paths(list, separators[i]) ? separators[i] : NULL;
+    }
+    return style;
+}
+
+size_t ica_class_name(struct ica_class_style style, const char **entry, size_t length,
+                      size_t max_bytes)
+{
+    struct cell name = {.text = *entry, .length = length};
+    if (is_comment(name)) {
+        return 0;
+    }
+    bool is_synset = *name.text == 'n' && strspn(name.text + 1, DIGITS) == 8;
+    name = cut(name, style.has_codes || is_synset ? code_length(name) : 0, 0);
+    for (const char *part; style.separator && (part = second_part(name, style.separator));) {
+        name = cut(name, (size_t)(part - name.text), 0);
+    }
+    const char *comma = memchr(name.text, ',', name.length);
+    *entry = name.text;
+    return comma && (is_synset || name.length > max_bytes) ? (size_t)(comma - name.text)
+                                                           : name.length;
 }

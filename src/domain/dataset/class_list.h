@@ -3,6 +3,8 @@
 #ifndef ICA_DOMAIN_DATASET_CLASS_LIST_H
 #define ICA_DOMAIN_DATASET_CLASS_LIST_H
 
+#include <stdbool.h>
+
 #include "base/buffer.h"
 
 /* Append each name of `text` to `out` as a line. The names are in one row, on a line each, or in a
@@ -15,5 +17,20 @@ enum ica_status ica_class_list_read(const char *text, struct ica_buffer *out,
  * and with ICA_EINVALID if it has none. */
 enum ica_status ica_class_list_decode(struct ica_buffer *file,
                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* What the entries of a list have in common. */
+struct ica_class_style {
+    bool has_codes;        /* "n01440764 tench", "21 - Mugs" */
+    const char *separator; /* between the parts of a path, or NULL */
+};
+
+/* `list` is as for ica_option_list_next(). */
+struct ica_class_style ica_class_style_of(const char *list);
+
+/* Narrow an entry of `length` bytes to its name, and return that one's length, 0 for a comment. The
+ * name has no code, is the last part of a path, and the first of WordNet's synonyms or of any that
+ * exceed `max_bytes`. */
+size_t ica_class_name(struct ica_class_style style, const char **entry, size_t length,
+                      size_t max_bytes);
 
 #endif

@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "base/text_file.h"
+#include "domain/dataset/class_list.h"
 
 enum ica_status ica_phrases_add(struct ica_phrases *phrases, const char *text, size_t size,
                                 struct ica_error *err)
@@ -31,11 +32,13 @@ enum ica_status ica_phrases_add(struct ica_phrases *phrases, const char *text, s
 
 enum ica_status ica_phrases_parse(struct ica_phrases *phrases, char *text, struct ica_error *err)
 {
+    const struct ica_class_style style = ica_class_style_of(text);
     struct ica_text_lines lines = {.rest = text};
     enum ica_status status = ICA_OK;
     for (char *line; !status && (line = ica_text_lines_next(&lines));) {
         const char *phrase = ica_text_value(line);
-        status = ica_phrases_add(phrases, phrase, strlen(phrase), err);
+        size_t size = ica_class_name(style, &phrase, strlen(phrase), ICA_MAX_PHRASE_BYTES);
+        status = ica_phrases_add(phrases, phrase, size, err);
         if (status) {
             status = ica_error_prefix(err, status, "Line %zu: ", lines.number);
         }
