@@ -288,8 +288,8 @@ static size_t format_rank(const struct ica_result_image *image)
     static const struct {
         const char *name;
         size_t rank;
-    } ranks[] = {{"gif", 0}, {"heic", 2}, {"jxl", 2}, {"png", 3},
-                 {"bmp", 3}, {"tiff", 3}, {"psd", 3}};
+    } ranks[] = {{"gif", 0}, {"heic", 2}, {"jxl", 2},  {"png", 3},
+                 {"bmp", 3}, {"pnm", 3},  {"tiff", 3}, {"psd", 3}};
     for (size_t i = 0; i < ICA_ARRAY_LEN(ranks) && image->info.format; i++) {
         if (strcmp(image->info.format, ranks[i].name) == 0) {
             return ranks[i].rank;

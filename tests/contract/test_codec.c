@@ -61,6 +61,11 @@ static const struct sample {
     {"float-tiles.tiff", "tiff", "tiff", LOOK_COLOUR, EXACT},
     {"integers.tiff", "tiff", "tiff", LOOK_COLOUR, EXACT},
     {"small-first.tiff", "tiff", "tiff", LOOK_COLOUR, EXACT},
+    {"colour.ppm", "pnm", "pnm", LOOK_COLOUR, EXACT},
+    {"12-bit.pgm", "pnm", "pnm", LOOK_GREY, 1},
+    {"plain.pgm", "pnm", "pnm", LOOK_GREY, 9},
+    {"raw.pbm", "pnm", "pnm", LOOK_BLACK_WHITE, EXACT},
+    {"plain.pbm", "pnm", "pnm", LOOK_BLACK_WHITE, EXACT},
     {"palette.bmp", "bmp", "bmp", LOOK_COLOUR, EXACT},
     {"black-white.bmp", "bmp", "bmp", LOOK_BLACK_WHITE, EXACT},
     {"4-bit.bmp", "bmp", "bmp", LOOK_COLOUR, EXACT},
@@ -308,7 +313,8 @@ static void test_refuses_garbage_after_the_first_bytes(void **state)
         }
         enum ica_status status = decode_prefix(&samples[i], &file, file.size, &err);
         /* Plain pixels cannot be told from garbage. */
-        if (!status && strcmp(samples[i].codec, "bmp") != 0) {
+        if (!status && strcmp(samples[i].codec, "bmp") != 0 &&
+            strcmp(samples[i].codec, "pnm") != 0) {
             fail_msg("%s: garbage was read", samples[i].file);
         }
         free(file.bytes);

@@ -28,6 +28,7 @@ const struct ica_format ica_formats[] = {
     {"gif", "GIF", "gif", ICA_FORMAT_READ, false},
     {"tiff", "TIFF", "tif tiff", ICA_FORMAT_READ, true},
     {"bmp", "BMP", "bmp dib", ICA_FORMAT_READ, false},
+    {"pnm", "PNM", "pnm pbm pgm ppm", ICA_FORMAT_READ, true},
     {"jp2", "JPEG 2000", "jp2 j2k j2c jpc jpf jpx jph", ICA_FORMAT_READ, true},
     {"psd", "Photoshop", "psd psb", ICA_FORMAT_READ, true},
     {"raw", "camera RAW",
@@ -38,7 +39,7 @@ const struct ica_format ica_formats[] = {
     {"svg", "SVG", "svg svgz", WITH_SVG, true},
     /* Image formats that are only recognised. */
     {"ico", "ICO", "ico cur", ICA_FORMAT_UNREAD, false},
-    {"pnm", "PNM", "pnm pbm pgm ppm pam pfm", ICA_FORMAT_UNREAD, true},
+    {"pam", "PAM or PFM", "pam pfm", ICA_FORMAT_UNREAD, true},
     {"tga", "TGA", "tga", ICA_FORMAT_UNREAD, true},
     {"pcx", "PCX", "pcx", ICA_FORMAT_UNREAD, true},
     {"dds", "DDS", "dds", ICA_FORMAT_UNREAD, true},

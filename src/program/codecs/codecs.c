@@ -9,6 +9,7 @@
 #include "adapters/codecs/jpeg2000/jpeg2000_codec.h"
 #include "adapters/codecs/jxl/jxl_codec.h"
 #include "adapters/codecs/png/png_codec.h"
+#include "adapters/codecs/pnm/pnm_codec.h"
 #include "adapters/codecs/psd/psd_codec.h"
 #include "adapters/codecs/raw/raw_codec.h"
 #include "adapters/codecs/svg/svg_codec.h"
@@ -17,8 +18,9 @@
 #include "base/memory.h"
 
 const struct ica_codec *const ica_codecs[] = {
-    &ica_jpeg_codec, &ica_png_codec,  &ica_webp_codec, &ica_heif_codec,     &ica_gif_codec,
-    &ica_raw_codec,  &ica_tiff_codec, &ica_bmp_codec,  &ica_jpeg2000_codec, &ica_psd_codec,
+    &ica_jpeg_codec,     &ica_png_codec, &ica_webp_codec, &ica_heif_codec,
+    &ica_gif_codec,      &ica_raw_codec, &ica_tiff_codec, &ica_bmp_codec,
+    &ica_jpeg2000_codec, &ica_psd_codec, &ica_pnm_codec,
 #ifdef ICA_WITH_JXL
     &ica_jxl_codec,
 #endif
