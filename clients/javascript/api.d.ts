@@ -2046,6 +2046,11 @@ export interface components {
         };
         OriginalQuery: {
             /**
+             * @description If a sidecar turns the photo, give an upright JPEG of up to 4,096 pixels instead.
+             * @default false
+             */
+            upright?: boolean;
+            /**
              * @description Include hidden images.
              * @default false
              */

@@ -15,6 +15,7 @@
 #include "ports/embedder.h"
 #include "ports/executor.h"
 #include "ports/feature_cache.h"
+#include "ports/sidecar.h"
 #include "ports/vector_cache.h"
 #include "ports/video_reader.h"
 #include "ports/vocabulary.h"
@@ -23,6 +24,7 @@
 struct ica_engine {
     struct ica_decoder *decoder;
     const struct ica_video_reader *videos; /* NULL: none */
+    const struct ica_sidecar *sidecar;     /* NULL: sidecars turn no photos */
     struct ica_embedder *embedder;         /* the default model */
     struct ica_model_set *models;          /* models that a run may choose; NULL: none */
     struct ica_executor *executor;

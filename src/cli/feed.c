@@ -24,6 +24,7 @@ static enum ica_status read_again(struct ica_file_source *self, size_t file,
                                   struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_feed *feed = (const struct ica_feed *)self;
+    out->turn = ica_media_turn(feed->engine, NULL, feed->names[file]);
     return ica_media_read(feed->names[file], out, err);
 }
 
@@ -183,7 +184,7 @@ static enum ica_status add_file(struct ica_feed *feed, const struct ica_engine *
     size_t size = strlen(found->path);
     struct ica_media_file media = ica_media_empty((size_t)feed->settings->max_file_size_bytes);
     if (!failure.status) {
-        failure.status = ica_media_read(found->path, &media, &failure);
+        failure.status = read_again(&feed->files, feed->n_names - 1, &media, &failure);
     }
     status = failure.status ? ica_run_reject(run, found->path, size, &failure, err)
                             : ica_run_add_media(run, found->path, size, &media, err);
@@ -205,6 +206,7 @@ size_t ica_feed_count_images(const struct ica_feed *feed)
 enum ica_status ica_feed_run(struct ica_feed *feed, const struct ica_engine *engine,
                              struct ica_run *run, struct ica_error *err)
 {
+    feed->engine = engine;
     enum ica_status status = feed->settings->videos && !ica_engine_reads_videos(engine)
                                  ? ica_error_set(err, ICA_EUNAVAILABLE, ICA_INSTALL_FFMPEG)
                                  : ICA_OK;

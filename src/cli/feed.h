@@ -21,7 +21,8 @@ struct ica_feed {
     void *after_file_context;
     /* Input: gets the scan's progress and may cancel it. NULL: only Ctrl-C cancels. */
     const struct ica_monitor *monitor;
-    const char *first_path; /* for messages */
+    const struct ica_engine *engine; /* that of the run */
+    const char *first_path;          /* for messages */
     struct ica_found_list found;
     struct ica_read_ahead ahead;
     const char **names; /* the paths that the run was given, in order; borrowed from `found` */

@@ -44,6 +44,7 @@ struct ica_decode_request {
     bool thumbnail_is_cut;
     bool foreign_only;         /* make thumbnails only for formats that browsers cannot show */
     uint32_t miniature_pixels; /* size of the tiny copy for near-duplicate detection; 0 = none */
+    struct ica_turn turn;
     bool assesses_quality;
     bool
         defers_blur; /* give ICA_DEFERRED_BLUR rather than decode a slow main image for the score */

@@ -4,6 +4,7 @@
 #define ICA_PORTS_MEDIA_H
 
 #include "base/buffer.h"
+#include "domain/image/image.h"
 
 /* A photo is in memory. A video may have any size, so it is only opened. */
 struct ica_media_file {
@@ -11,6 +12,7 @@ struct ica_media_file {
     char *path;                /* owned; NULL unless the file is open */
     int fd;
     uint64_t file_bytes;
+    struct ica_turn turn; /* from ica_media_turn() */
 };
 
 /* Empty, with room for a photo of up to `max_bytes`. */

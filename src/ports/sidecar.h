@@ -54,6 +54,8 @@ struct ica_sidecar {
      * values that the sidecar has. A damaged sidecar is read up to the error. */
     void (*read)(const uint8_t *bytes, size_t size, struct ica_image_info *info, char **notes);
 
+    struct ica_turn (*read_turn)(const uint8_t *bytes, size_t size);
+
     /* Append a sidecar with the keywords to the empty `out`: a copy of `bytes` that is otherwise
      * unchanged, byte for byte, or a new one if `size` is 0. `image` is the file name of the photo.
      * Programs that find a sidecar may overlook keywords that the photo itself has: give those as a

@@ -2,6 +2,7 @@
 /* The engine of the use cases: every port with the adapter that serves it. */
 #include "adapters/codecs/jpeg/jpeg_codec.h"
 #include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
+#include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/stores/description_memory/description_memory.h"
 #include "adapters/system/system_clock/system_clock.h"
@@ -58,6 +59,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
         *out = (struct ica_engine){
             .decoder = program->decoder,
             .videos = &ica_ffmpeg_reader,
+            .sidecar = &ica_xmp_sidecar,
             .embedder = program->embedder,
             .models = program->models,
             .executor = program->executor,

@@ -55,6 +55,7 @@ enum ica_status ica_program_open_search(struct ica_program *self,
     *out = (struct ica_engine){
         .decoder = program->decoder,
         .videos = &ica_ffmpeg_reader,
+        .sidecar = &ica_xmp_sidecar,
         .embedder = program->embedder,
         .models = program->models,
         .executor = program->executor,

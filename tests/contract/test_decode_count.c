@@ -164,7 +164,8 @@ static void assert_shared(struct icai_run *run)
     assert_int_equal(n_embedded, N);
     float *embedding = test_calloc(siglip.model.dim, sizeof *embedding);
     for (size_t i = 0; i < N; i++) {
-        const struct ica_second_image image = {result->base.images[i].sha256, false};
+        const struct ica_second_image image = {result->base.images[i].sha256, false,
+                                               &result->base.images[i].info};
         assert_true(ica_second_embedder_find(engine->ports.siglip, image, embedding));
         assert_true(embedding[20 * i] > 0);
     }

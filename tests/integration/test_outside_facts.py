@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Facts from names, sidecars and Takeout's JSON: the same in `cluster`, collections and uploads."""
 import json
+import os
 import pathlib
 import re
+import struct
 import subprocess
 
 import server as support
@@ -42,6 +44,15 @@ def takeout(title):
 def xmp(date):
     return ("<rdf:RDF xmlns:rdf='http://www.w3.org/1999/02/22-rdf-syntax-ns#'><rdf:Description "
             f"xmlns:exif='http://ns.adobe.com/exif/1.0/' exif:DateTimeOriginal='{date}'/></rdf:RDF>").encode()
+
+
+def turning(orientation, more=""):
+    return xmp("").replace(b"/>", f" xmlns:t='http://ns.adobe.com/tiff/1.0/' t:Orientation='{orientation}' {more}/>".encode())
+
+
+def is_tall(jpeg):
+    height, width = struct.unpack(">HH", re.search(rb"\xff[\xc0\xc2]\0\x11\x08(.{4})", jpeg, re.DOTALL)[1])
+    return height > width
 
 
 def facts_of(report):
@@ -97,6 +108,34 @@ class OutsideFacts(CollectionTest):
         self.assertEqual(self.facts()["a.png"][0], "2003-02-03T04:05:06")
         (self.photos / "a.png").rename(self.photos / "b.png")
         self.assertEqual(self.facts()["b.png"][0], "2021-06-12T22:30:00")
+
+    def test_a_sidecar_turns_its_photo_once(self):
+        data = pathlib.Path(support.HERE, "..", "data", "images")
+        self.write((f"{name}.png", encode(draw(seed)[:24])) for seed, name in enumerate(("turned", "later", "old", "reshaped")))
+        self.write((f"own.{suffix}", (data / f"orientation-6.{suffix}").read_bytes()) for suffix in ("jpg", "heic"))
+        self.write([("turned.png.xmp", turning(6)), ("old.xmp", turning(6)), ("own.xmp", turning(6)),
+                    ("reshaped.xmp", turning(6, "t:ImageWidth='24' t:ImageLength='48'"))])
+        os.utime(self.photos / "old.xmp", (0, 0))
+        with self.serve() as server:
+            url = server.create("Roll", folder=str(self.photos))
+
+            def fetch(part):
+                server.wait()
+                return {image["name"]: server.request("GET", f"{url}/images/{image['id']}/{part}")
+                        for image in server.get(url + "/images")["images"]}
+
+            def assert_turned(name):
+                for part in "preview", "preview?size=640":
+                    self.assertEqual([each for each, answer in fetch(part).items() if is_tall(answer.body)], [name])
+                self.assertTrue(is_tall(fetch("original?upright=true")[name].body))
+                self.assertEqual(fetch("original")[name].body, (self.photos / name).read_bytes())
+
+            assert_turned("turned.png")
+            etag = fetch("preview")["later.png"].headers["ETag"]
+            (self.photos / "turned.png.xmp").rename(self.photos / "later.XMP")
+            server.send_json("POST", url + "/update", {})
+            assert_turned("later.png")
+            self.assertNotEqual(fetch("preview")["later.png"].headers["ETag"], etag)
 
     def test_raw_photo_without_a_date(self):
         raw = (pathlib.Path(__file__).parents[1] / "data/images/sensor.dng").read_bytes()

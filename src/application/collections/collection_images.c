@@ -16,8 +16,11 @@ enum ica_status ica_original_files_read(const struct ica_original_files *files,
 {
     struct ica_blob_store *blobs = files->config->blobs;
     *out = ica_media_empty(files->config->max_file_bytes);
-    return files->folder ? ica_media_read_in(files->folder, image->path, out, err)
-                         : blobs->ops->read(blobs, image->sha256, &out->content, err);
+    if (!files->folder) {
+        return blobs->ops->read(blobs, image->sha256, &out->content, err);
+    }
+    out->turn = ica_media_turn(files->config->engine, files->folder, image->path);
+    return ica_media_read_in(files->folder, image->path, out, err);
 }
 
 static enum ica_status read_source(struct ica_file_source *self, size_t file,

@@ -51,6 +51,9 @@ static struct ica_feature_key make_key(const struct ica_second_embedder *self,
     ica_sha256_add(&hash, self->embedder->model.weights_sha256, ICA_SHA256_HEX_SIZE);
     ica_sha256_add(&hash, image.sha256, strlen(image.sha256));
     ica_sha256_add(&hash, &image.is_exact, sizeof image.is_exact);
+    if (image.info->facts.traits & ICA_TRAIT_TURNED) {
+        ica_sha256_add(&hash, &image.info->orientation, sizeof image.info->orientation);
+    }
     ica_sha256_text(&hash, key.text);
     return key;
 }

@@ -21,6 +21,7 @@ enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
 struct ica_second_image {
     const char *sha256;
     bool is_exact; /* decoded with `--pixels exact` */
+    const struct ica_image_info *info;
 };
 
 /* Write the image's embedding, if it is cached. */

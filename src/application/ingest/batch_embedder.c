@@ -68,6 +68,7 @@ static enum ica_status read_content(const struct ica_batch *batch,
     if (!file) {
         return batch->blobs->ops->read(batch->blobs, item->sha256, &media->content, err);
     }
+    media->turn = ica_media_turn(batch->engine, batch->folder, file->path);
     return file->failure ? ica_error_set(err, file->failure->status, "%s", file->failure->text)
                          : ica_media_read_in(batch->folder, file->path, media, err);
 }

@@ -2,12 +2,15 @@
 /* Photos go to the decoder. Of a video's frames, this makes what a decoder makes of a photo. */
 #include "application/media/media_file.h"
 
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
@@ -63,6 +66,30 @@ enum ica_status ica_media_read_in(struct ica_image_folder *folder, const char *p
     free(whole);
     return status || out->path ? status
                                : ica_image_folder_read(folder, path, 0, &out->content, err);
+}
+
+struct ica_turn ica_media_turn(const struct ica_engine *engine,
+                               const struct ica_image_folder *folder, const char *path)
+{
+    char photo[PATH_MAX];
+    char name[PATH_MAX + sizeof ".xmp"];
+    struct ica_turn turn = {0};
+    (void)snprintf(photo, sizeof photo, "%s%s%s", folder ? folder->path : "", folder ? "/" : "",
+                   path);
+    const size_t stems[] = {strlen(photo), ica_path_stem_length(photo)}; /* IMG.JPG.xmp, IMG.xmp */
+    bool may_turn = engine->sidecar && !ica_is_video_name(path);
+    for (size_t i = 0; i < 2 * ICA_ARRAY_LEN(stems) && may_turn && !turn.orientation; i++) {
+        (void)snprintf(name, sizeof name, "%.*s.%s", (int)stems[i / 2], photo,
+                       i % 2 ? "XMP" : "xmp");
+        const struct ica_file_stamp stamp = ica_file_stamp(name);
+        struct ica_buffer content = {.max_bytes = ICA_MAX_SIDECAR_BYTES};
+        if (stamp.size_bytes > 0 && stamp.mtime_ns >= ica_file_stamp(photo).mtime_ns &&
+            !ica_file_read(name, &content, NULL)) {
+            turn = engine->sidecar->read_turn(content.data, content.size);
+        }
+        ica_buffer_clear(&content);
+    }
+    return turn;
 }
 
 void ica_media_clear(struct ica_media_file *media)
@@ -299,6 +326,7 @@ enum ica_status ica_media_decode(const struct ica_engine *engine,
                                  struct ica_decode_request request, struct ica_decoded *out,
                                  struct ica_error *err)
 {
+    request.turn = media->turn;
     request.bytes = media->content.data;
     request.size_bytes = media->content.size;
     return media->path ? decode_video(engine, media, &request, out, err)

@@ -21,6 +21,12 @@ enum ica_status ica_media_read(const char *path, struct ica_media_file *out,
 enum ica_status ica_media_read_in(struct ica_image_folder *folder, const char *path,
                                   struct ica_media_file *out, struct ica_error *err) ICA_MUST_CHECK;
 
+/* How its XMP sidecar turns the photo at `path`, which is below `folder` unless that is NULL. A
+ * sidecar that is older than the photo does not count: an editor may have turned the pixels since.
+ */
+struct ica_turn ica_media_turn(const struct ica_engine *engine,
+                               const struct ica_image_folder *folder, const char *path);
+
 /* Accepts an all-zero struct. */
 void ica_media_clear(struct ica_media_file *media);
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "application/media/media_file.h"
 #include "base/sha256.h"
 
 static void add_text(struct ica_sha256 *hash, const char *text)
@@ -24,6 +25,8 @@ void ica_cache_lookup_key(const struct ica_run_context *context,
     add_text(&hash, model->weights_sha256);
     add_text(&hash, file->path);
     ica_sha256_add(&hash, numbers, sizeof numbers);
+    const struct ica_turn turn = ica_media_turn(&context->engine, NULL, file->path);
+    ica_sha256_add(&hash, &turn, turn.orientation ? sizeof turn : 0);
     ica_sha256_text(&hash, key->text);
 }
 

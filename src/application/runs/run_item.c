@@ -40,7 +40,8 @@ static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels 
         return ica_error_nomem(&item->error, "an embedding");
     }
     struct ica_second_embedder *siglip = item->context->engine.siglip;
-    const struct ica_second_image image = {item->image.sha256, item->context->exact_pixels};
+    const struct ica_second_image image = {item->image.sha256, item->context->exact_pixels,
+                                           &item->image.info};
     enum ica_status status = ICA_OK;
     if (!siglip || ica_second_embedder_model(siglip) != &embedder->model) {
         status = ica_embed_picture(embedder, picture, features, features + dim, &item->error);
@@ -60,7 +61,8 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
 {
     struct ica_run_context *context = item->context;
     struct ica_second_embedder *siglip = context->engine.siglip;
-    const struct ica_second_image image = {item->image.sha256, context->exact_pixels};
+    const struct ica_second_image image = {item->image.sha256, context->exact_pixels,
+                                           &item->image.info};
     item->siglip = ica_array_new(ica_second_embedder_model(siglip)->dim, sizeof *item->siglip);
     if (!item->siglip || ica_second_embedder_find(siglip, image, item->siglip)) {
         return;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/media/media_file.h"
 #include "application/search/search_pictures.h"
 #include "base/file_io.h"
 #include "base/memory.h"
@@ -78,6 +79,7 @@ static enum ica_status read_hit(struct ica_file_source *self, size_t file,
                                 struct ica_media_file *out, struct ica_error *err)
 {
     const struct ica_search_output *output = (const struct ica_search_output *)self;
+    out->turn = ica_media_turn(output->engine, NULL, output->paths[file]);
     return ica_file_read(output->paths[file], &out->content, err);
 }
 
@@ -134,6 +136,7 @@ static enum ica_status make_pictures(struct ica_search_output *output,
         return ICA_OK;
     }
     output->pictures = ica_array_new(output->n, sizeof *output->pictures);
+    output->engine = engine;
     return output->pictures ? ica_search_pictures_make(output->pictures, output->n, engine,
                                                        &output->files, PICTURE_SIDE, monitor, err)
                             : ica_error_nomem(err, "the images that were found");

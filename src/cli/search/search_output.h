@@ -19,6 +19,7 @@ struct ica_search_findings {
 struct ica_search_output {
     struct ica_file_source files; /* reads the hits' files */
     const struct ica_settings *settings;
+    const struct ica_engine *engine;         /* while the pictures are made */
     const struct ica_search_report *report;  /* NULL: the table or paths */
     const struct ica_search_report *gallery; /* NULL: none is wanted */
     char **paths;                /* owned; the hits' paths, as the user would type them */

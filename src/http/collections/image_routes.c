@@ -310,12 +310,17 @@ static bool find_path_file(struct ica_http_request *request, struct image_file *
     return is_found;
 }
 
-/* Whether the client's cached copy is current. The ETag derives from the file's SHA-256. */
+/* The ETag derives from the file's SHA-256, and from how a sidecar turns it. */
+static uint64_t revision_of(const struct ica_collection_image *image)
+{
+    uint64_t turn = image->info.facts.traits & ICA_TRAIT_TURNED ? image->info.orientation : 0;
+    return ica_http_content_revision(image->sha256, sizeof image->sha256) + (turn << 16);
+}
+
 static bool is_not_modified(struct ica_http_request *request,
                             const struct ica_collection_image *image)
 {
-    return ica_http_is_known(request,
-                             ica_http_content_revision(image->sha256, sizeof image->sha256));
+    return ica_http_is_known(request, revision_of(image));
 }
 
 /* Reply with a file's bytes, which are moved out. */
@@ -343,22 +348,28 @@ static const struct ica_option size_option = {.name = "size",
                                               .min = ICA_PREVIEW_SIDE,
                                               .max = ICA_MAX_THUMBNAIL_SIDE};
 
+static enum MHD_Result reply_rendered(struct ica_http_request *request,
+                                      const struct image_file *file, uint32_t side)
+{
+    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
+    struct ica_error error = {0};
+    if (ica_preview_render(file->gate.collections, &file->collection, &file->image, side, &jpeg,
+                           &error)) {
+        ica_buffer_clear(&jpeg);
+        return ica_http_reply_collection_failure(request, &error);
+    }
+    return reply_bytes(request, &jpeg, "image/jpeg");
+}
+
 /* Unlike a preview, a picture is for sending, so no stored or cached one may stand in for it. */
 enum MHD_Result ica_http_picture_reply(struct ica_http_request *request)
 {
     uint64_t side = ICA_PREVIEW_SIDE;
     struct image_file file;
-    struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
-    struct ica_error error = {0};
     if (!ica_http_parameter_read(request, &size_option, &side) || !find_path_file(request, &file)) {
         return ica_http_reply_problem(request);
     }
-    if (ica_preview_render(file.gate.collections, &file.collection, &file.image,
-                           ica_gallery_side((uint32_t)side, &file.image.info), &jpeg, &error)) {
-        ica_buffer_clear(&jpeg);
-        return ica_http_reply_collection_failure(request, &error);
-    }
-    return reply_bytes(request, &jpeg, "image/jpeg");
+    return reply_rendered(request, &file, ica_gallery_side((uint32_t)side, &file.image.info));
 }
 
 enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
@@ -379,8 +390,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
     /* If the file is out of reach, the stored preview stands in under its own ETag. */
     if (!status && side > ICA_PREVIEW_SIDE) {
         const struct ica_collection_image *of = &file.image;
-        if (ica_http_is_known(request,
-                              ica_http_content_revision(of->sha256, sizeof of->sha256) + side)) {
+        if (ica_http_is_known(request, revision_of(of) + side)) {
             ica_buffer_clear(&jpeg);
             return ica_http_reply_unchanged(request);
         }
@@ -429,13 +439,19 @@ static const char *media_type(const char *format)
 
 enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
 {
+    static const struct ica_option upright = {.name = "upright", .type = ICA_OPTION_FLAG};
+    bool is_upright = false;
     struct image_file file;
     struct ica_media_file media = {0};
     struct ica_error error = {0};
-    if (!find_path_file(request, &file)) {
+    if (!ica_http_parameter_read(request, &upright, &is_upright) ||
+        !find_path_file(request, &file)) {
         return ica_http_reply_problem(request);
     }
     const struct ica_collection_image *of = &file.image;
+    if (is_upright && (of->info.facts.traits & ICA_TRAIT_TURNED)) {
+        return reply_rendered(request, &file, ICA_MAX_PICTURE_SIDE);
+    }
     const char *type = media_type(of->info.format);
     if (is_not_modified(request, of)) {
         return ica_http_reply_unchanged_size(request, of->size_bytes);

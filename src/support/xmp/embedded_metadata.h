@@ -17,6 +17,9 @@
  * precedes the error, or nothing. Face regions are turned upright by `info->orientation`. */
 void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *info, char **notes);
 
+/* The orientation and size that a packet records. */
+struct ica_turn ica_xmp_read_turn(const uint8_t *packet, size_t size);
+
 /* ---- IPTC (iptc.c) ----
  * IPTC-IIM, in which older programs keep keywords and captions inside JPEG, TIFF and PSD files. */
 

@@ -291,3 +291,36 @@ void ica_xmp_read(const uint8_t *packet, size_t size, struct ica_image_info *inf
     ica_notes_complete(notes, more);
     free(more);
 }
+
+static void on_turn_value(void *context, const char *name, const char *text, size_t size)
+{
+    struct ica_turn *turn = context;
+    const struct {
+        const char *name;
+        uint32_t *out;
+        uint32_t max;
+    } properties[] = {
+        {ADOBE "tiff/1.0/ Orientation", &turn->orientation, 8},
+        {ADOBE "tiff/1.0/ ImageWidth", &turn->width, ICA_MAX_SIDE},
+        {ADOBE "tiff/1.0/ ImageLength", &turn->height, ICA_MAX_SIDE},
+        {ADOBE "exif/1.0/ PixelXDimension", &turn->width, ICA_MAX_SIDE},
+        {ADOBE "exif/1.0/ PixelYDimension", &turn->height, ICA_MAX_SIDE},
+    };
+    char number[8];
+    uint64_t value = 0;
+    ica_photo_text(text, size, number, sizeof number);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(properties); i++) {
+        if (strcmp(name, properties[i].name) == 0 &&
+            ica_text_parse_uint(number, 1, properties[i].max, &value)) {
+            *properties[i].out = (uint32_t)value;
+        }
+    }
+}
+
+struct ica_turn ica_xmp_read_turn(const uint8_t *packet, size_t size)
+{
+    struct ica_turn turn = {0};
+    const struct ica_xmp_visitor visitor = {.context = &turn, .value = on_turn_value};
+    (void)ica_xmp_visit(packet, size, &visitor);
+    return turn;
+}

@@ -347,7 +347,7 @@ export const image = (id, number, how) => ask(pathOf(id, "images", number), how)
 export const previewUrl = (id, number) => pathOf(id, "images", number, "preview");
 
 /** @type {(id: string, number: number) => string} */
-export const originalUrl = (id, number) => pathOf(id, "images", number, "original");
+export const originalUrl = (id, number) => withQuery(pathOf(id, "images", number, "original"), { upright: true });
 
 /** Split files into one batch per request. @type {(files: NamedFile[], maxFiles: number) => NamedFile[][]} */
 function batches(files, maxFiles) {

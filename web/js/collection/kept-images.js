@@ -86,6 +86,11 @@ export class KeptImage extends EventTarget {
     return this.#url("preview", { size });
   }
 
+  /** The original for showing: browsers do not see a sidecar's orientation. */
+  get upright() {
+    return this.#url("original", { upright: true });
+  }
+
   get original() {
     return this.#url("original");
   }

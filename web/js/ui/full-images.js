@@ -12,8 +12,8 @@ export class FullImages {
 
   #hold(id) {
     if (!this.#held.has(id)) {
-      const { file, original } = this.#images.get(id) ?? {};
-      this.#held.set(id, { url: original ?? (file ? URL.createObjectURL(file) : "") });
+      const { file, upright } = this.#images.get(id) ?? {};
+      this.#held.set(id, { url: upright ?? (file ? URL.createObjectURL(file) : "") });
     }
     return this.#held.get(id);
   }

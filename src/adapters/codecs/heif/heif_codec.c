@@ -87,6 +87,7 @@ static void read_exif(const struct heif_image_handle *image, struct ica_image_in
         }
     }
     free(block);
+    info->is_pre_turned |= info->orientation != ICA_ORIENTATION_UPRIGHT;
     info->orientation = ICA_ORIENTATION_UPRIGHT;
 }
 
@@ -147,6 +148,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
                                     .height = (uint32_t)height,
                                     .orientation = ICA_ORIENTATION_UPRIGHT};
     info->decode_bytes = estimate_bytes(file.image, (uint64_t)width * (uint64_t)height);
+    info->is_pre_turned = ica_heif_layout(&file, file.image).orientation > ICA_ORIENTATION_UPRIGHT;
     read_exif(file.image, info);
 out:
     ica_heif_close(&file);

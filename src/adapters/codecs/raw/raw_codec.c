@@ -33,6 +33,7 @@ static void use_preview(const struct ica_raw_photo *photo, struct ica_image_info
     if (info->orientation >= FIRST_TRANSPOSED && photo->width &&
         (photo->width > photo->height) != (photo->preview.width > photo->preview.height)) {
         info->orientation = ICA_ORIENTATION_UPRIGHT;
+        info->is_pre_turned = true;
         swap_dimensions(info);
     }
 }

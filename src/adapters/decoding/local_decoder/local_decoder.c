@@ -227,6 +227,8 @@ static uint32_t choose_thumbnail_side(const struct ica_decode_request *request,
 /* What the outer file says of the picture, where it says it. */
 static void adopt(struct ica_image_info *info, const struct ica_image_info *outer)
 {
+    /* A helper gives a JPEG with its orientation, or pixels that are upright. */
+    info->is_pre_turned = outer->is_pre_turned || strcmp(info->format, "jpeg") != 0;
     info->format = outer->format;
     info->foreign = outer->foreign;
     if (outer->orientation) {
@@ -236,6 +238,19 @@ static void adopt(struct ica_image_info *info, const struct ica_image_info *oute
     memcpy(info->taken_at, outer->taken_at, sizeof info->taken_at);
     info->facts = outer->facts;
     ica_photo_complete(info, &inner);
+}
+
+/* Pixels are never turned twice: not if the codec has turned them, and not if their shape shows
+ * that an editor has since the sidecar measured them. */
+static void apply_turn(struct ica_turn turn, struct ica_image_info *info)
+{
+    bool is_reshaped =
+        turn.width && turn.height && (turn.width > turn.height) != (info->width > info->height);
+    if (turn.orientation && turn.orientation != info->orientation && !info->is_pre_turned &&
+        !is_reshaped) {
+        info->orientation = turn.orientation;
+        info->facts.traits |= ICA_TRAIT_TURNED;
+    }
 }
 
 /* Samsung appends the video, followed by a directory that ends the file with "SEFT". Older models
@@ -329,6 +344,7 @@ static enum ica_status decode_picture(struct local_decoder *decoder, const struc
     if (outer) {
         adopt(&out->info, outer);
     }
+    apply_turn(request->turn, &out->info);
     read_metadata(codec, request->bytes, request->size_bytes, out);
     if (request->metadata_only) {
         return ICA_OK;

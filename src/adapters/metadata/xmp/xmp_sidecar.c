@@ -468,4 +468,4 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
 }
 
 const struct ica_sidecar ica_xmp_sidecar = {
-    .read = read, .write = write, .from_iptc = ica_iptc_to_xmp};
+    .read = read, .read_turn = ica_xmp_read_turn, .write = write, .from_iptc = ica_iptc_to_xmp};

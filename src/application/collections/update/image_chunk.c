@@ -300,6 +300,19 @@ static enum ica_status add_unchanged(struct chunk *chunk, const struct ica_image
     return add_external_metadata(chunk, entry, slot, err);
 }
 
+/* Whether a sidecar may now turn an unchanged file otherwise than its preview is turned. */
+static bool is_turned_anew(const struct chunk *chunk, const struct ica_image_task *task)
+{
+    if (!task->file || task->known->problem) {
+        return false;
+    }
+    const struct ica_image_info *info = &task->known->info;
+    const struct ica_turn turn =
+        ica_media_turn(chunk->engine, chunk->intake->folder, task->file->path);
+    return turn.orientation ? turn.orientation != info->orientation
+                            : (info->facts.traits & ICA_TRAIT_TURNED) != 0;
+}
+
 static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
                          const struct ica_image_task *task)
 {
@@ -335,7 +348,7 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        if (ica_image_task_is_done(&tasks[i])) {
+        if (ica_image_task_is_done(&tasks[i]) && !is_turned_anew(chunk, &tasks[i])) {
             status = add_unchanged(chunk, &tasks[i], err);
         } else {
             add_to_batch(chunk, &batch, &tasks[i]);

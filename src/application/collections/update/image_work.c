@@ -17,6 +17,8 @@
 
 /* Changing this text makes an update read the dates of all videos again. */
 #define VIDEO_DATES "2"
+/* Likewise for the photos that have an XMP sidecar. */
+#define XMP_FACTS "2"
 
 bool ica_image_task_is_done(const struct ica_image_task *task)
 {
@@ -77,8 +79,11 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
         .changes_kind = image && !comparison->work->keeps_kinds && changes_kind(image, file),
         .beside = ica_fact_files_of(&comparison->fact_files, file->path),
     };
-    task.facts_stamp =
-        ica_outside_facts_stamp(file->path, &task.beside, file->is_video ? VIDEO_DATES : "");
+    bool has_xmp = task.beside.xmp[0] || task.beside.xmp[1];
+    task.facts_stamp = ica_outside_facts_stamp(file->path, &task.beside,
+                                               file->is_video ? VIDEO_DATES
+                                               : has_xmp      ? XMP_FACTS
+                                                              : "");
     comparison->work->n_there += image && ica_image_counts(image);
     /* An image keeps its stored data until its file is readable again. */
     if (!image || !file->failure || image->problem) {

@@ -125,8 +125,7 @@ static enum ica_status drop_stale(struct image_writer *writer, size_t i, struct 
     if (entry->is_new) {
         return ICA_OK;
     }
-    return ica_vector_writer_drop(&writer->vectors, entry->image.number,
-                                  entry->image.problem ? NULL : entry->image.sha256, err);
+    return ica_vector_writer_drop(&writer->vectors, &entry->image, err);
 }
 
 static enum ica_status put_image(struct image_writer *writer, size_t i, struct ica_error *err)

@@ -10,7 +10,8 @@
 #define INTO_VECTORS " INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)"
 #define OF_STALE_IMAGE                                                                             \
     " WHERE image = (SELECT id FROM images"                                                        \
-    " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3))"
+    " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3 OR orientation <> "    \
+    "?4))"
 #define STALE_FACES                                                                                \
     OF_STALE_IMAGE " AND cluster <> 0 AND model IN " ICA_SQL_ANALYSER("'" ICA_FACES "'")
 #define ONCE_IF_STALE_FACES " FROM annotations" STALE_FACES " LIMIT 1 ON CONFLICT DO NOTHING"
@@ -105,13 +106,15 @@ enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t 
     return status ? status : ica_database_enqueue(writer->database, writer->put_look, err);
 }
 
-enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
-                                       const char *sha256, struct ica_error *err)
+enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer,
+                                       const struct ica_collection_image *image,
+                                       struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
-        ica_bind_int(writer->drop[i], 2, number);
-        ica_bind_text(writer->drop[i], 3, sha256);
+        ica_bind_int(writer->drop[i], 2, image->number);
+        ica_bind_text(writer->drop[i], 3, image->problem ? NULL : image->sha256);
+        ica_bind_int(writer->drop[i], 4, image->info.orientation);
         status = ica_database_enqueue(writer->database, writer->drop[i], err);
     }
     return status;

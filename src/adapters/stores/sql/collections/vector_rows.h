@@ -56,10 +56,11 @@ enum ica_status ica_vector_writer_put(struct ica_vector_writer *writer, int64_t 
                                       const struct ica_image_features *features,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
-/* Drop all embeddings of image `number`, unless its content is `sha256`, which may be NULL. Its
+/* Drop all embeddings of the image if it has changed, turned or become unreadable. Its
  * grouped faces become former ones. */
-enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer, int64_t number,
-                                       const char *sha256, struct ica_error *err) ICA_MUST_CHECK;
+enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer,
+                                       const struct ica_collection_image *image,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_vector_writer_close(struct ica_vector_writer *writer);
 
