@@ -100,6 +100,7 @@ int icai_run_add_paths(struct icai_run *run, const char *const paths[], size_t n
                                "Pass all paths in one call, before any other image.");
     }
     if (!status) {
+        run->feed.takeout = ica_takeout_json_read;
         status = ica_feed_find(&run->feed, &run->settings.base, (char *const *)(uintptr_t)paths, n,
                                &reason);
     }

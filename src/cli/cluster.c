@@ -112,6 +112,7 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     struct ica_settings settled = *settings;
     struct job job = {.settings = &settled,
                       .is_by_person = strstr(settings->grouping.by, ICA_BY_PERSON) != NULL,
+                      .feed.takeout = program->takeout,
                       .sidecars.readers = {program->sidecar, program->takeout}};
     struct ica_output output = {0};
     ica_interrupt_watch();
@@ -137,12 +138,14 @@ enum ica_status ica_command_cluster(struct ica_program *program,
                                     &job.progress, err);
     }
     if (!status) {
-        const struct ica_export_sources sources = {.result = &job.result,
-                                                   .files = job.feed.names,
-                                                   .found = &job.feed.found,
-                                                   .takeout = program->takeout,
-                                                   .skips_strays = settings->skip_screenshots,
-                                                   .by_theme = settings->theme_folders};
+        const struct ica_export_sources sources = {
+            .result = &job.result,
+            .files = job.feed.names,
+            .found = &job.feed.found,
+            .withheld = {.paths = job.feed.private_paths, .n = job.feed.n_private},
+            .takeout = program->takeout,
+            .skips_strays = settings->skip_screenshots,
+            .by_theme = settings->theme_folders};
         status = ica_output_write(&output, &job.result, &sources, &job.progress, err);
         if (status != ICA_ECANCELLED && !settings->quiet) {
             ica_output_warn(&output, &job.result, job.feed.found.n_repeated);

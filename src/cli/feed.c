@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "application/ingest/image_content.h"
 #include "application/media/media_file.h"
@@ -14,6 +15,7 @@
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/skipped.h"
+#include "exports/sidecars.h"
 #include "ports/codec.h"
 
 /* Files of any kind that are looked at; --max-images counts the images among them. */
@@ -42,6 +44,39 @@ static enum ica_status nothing_found(const struct ica_feed *feed, struct ica_err
                          : feed->n_others > 0 ? ", only other files"
                                               : "",
                          kinds, hint);
+}
+
+static enum ica_status ignore_private(struct ica_feed *feed, struct ica_error *err)
+{
+    struct ica_found *items = feed->found.items;
+    size_t n = feed->found.n_items;
+    bool has_json = false;
+    for (size_t i = 0; i < n; i++) {
+        feed->names[i] = items[i].path; /* until the run fills them in */
+        has_json |= strcasecmp(items[i].path + ica_path_stem_length(items[i].path), ".json") == 0;
+    }
+    if (!has_json || !feed->takeout) {
+        return ICA_OK;
+    }
+    bool *is_private = ica_array_new(n, sizeof *is_private);
+    feed->private_paths = ica_array_new(n, sizeof *feed->private_paths);
+    if (!is_private || !feed->private_paths) {
+        free(is_private);
+        return ica_error_nomem(err, "the list of files");
+    }
+    enum ica_status status =
+        ica_sidecars_find_private(feed->takeout, feed->names, n, is_private, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        if (is_private[i] && !items[i].is_given && (items[i].named || items[i].is_video)) {
+            items[i].is_ignored = true;
+            feed->private_paths[feed->n_private++] = items[i].path;
+        }
+    }
+    free(is_private);
+    if (!feed->settings->quiet) {
+        ica_skipped_tell_private(feed->n_private);
+    }
+    return status;
 }
 
 enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *settings,
@@ -73,7 +108,7 @@ enum ica_status ica_feed_find(struct ica_feed *feed, const struct ica_settings *
     if (!feed->names) {
         return ica_error_nomem(err, "the list of files");
     }
-    return feed->found.n_items > 0 ? ICA_OK : nothing_found(feed, err);
+    return feed->found.n_items > 0 ? ignore_private(feed, err) : nothing_found(feed, err);
 }
 
 /* Note a file that is no image, by its format if people would call it a picture or a film. */
@@ -243,5 +278,6 @@ void ica_feed_clear(struct ica_feed *feed)
     free(feed->skipped);
     ica_found_list_clear(&feed->found);
     free(feed->names);
+    free(feed->private_paths);
     *feed = (struct ica_feed){0};
 }

@@ -9,6 +9,7 @@
 #include "application/runs/cluster_images.h"
 #include "base/file_io.h"
 #include "cli/settings.h"
+#include "ports/sidecar.h"
 #include "support/files/walk.h"
 
 /* Starts all zero. */
@@ -21,6 +22,10 @@ struct ica_feed {
     void *after_file_context;
     /* Input: gets the scan's progress and may cancel it. NULL: only Ctrl-C cancels. */
     const struct ica_monitor *monitor;
+    /* Input: if set, the photos in folders that Takeout marks as locked or binned are skipped. */
+    ica_takeout_read *takeout;
+    char **private_paths; /* those photos; borrowed from `found` */
+    size_t n_private;
     const struct ica_engine *engine; /* that of the run */
     const char *first_path;          /* for messages */
     struct ica_found_list found;

@@ -57,3 +57,11 @@ void ica_skipped_tell_folders(size_t n, const char *first)
                      n, n == 1 ? "folder" : "folders", n == 1 ? "" : "the first is ", first);
     }
 }
+
+void ica_skipped_tell_private(size_t n)
+{
+    if (n > 0) {
+        ica_complain("skipped %zu %s that Google Takeout marks as locked or binned", n,
+                     n == 1 ? "photo" : "photos");
+    }
+}

@@ -20,4 +20,7 @@ void ica_skipped_tell(const struct ica_format_counts *counts);
 /* Report `n` skipped folders, if any, on stderr, with `first` as an example. */
 void ica_skipped_tell_folders(size_t n, const char *first);
 
+/* Report the photos that were skipped for ICA_TRAIT_PRIVATE, if any. */
+void ica_skipped_tell_private(size_t n);
+
 #endif

@@ -98,6 +98,26 @@ enum ica_status ica_sidecars_read(const struct ica_sidecars *sidecars,
     return status;
 }
 
+enum ica_status ica_sidecars_find_private(ica_takeout_read *takeout, const char *const paths[],
+                                          size_t n, bool is_private[], struct ica_error *err)
+{
+    struct ica_result_image *images = ica_array_new(n, sizeof *images);
+    if (!images) {
+        return ica_error_nomem(err, "the list of images");
+    }
+    for (size_t i = 0; i < n; i++) {
+        images[i].source = i;
+    }
+    const struct ica_sidecars sidecars = {{.takeout = takeout}, paths};
+    enum ica_status status = ica_sidecars_read(&sidecars, images, n, err);
+    for (size_t i = 0; i < n; i++) {
+        is_private[i] = (images[i].info.facts.traits & ICA_TRAIT_PRIVATE) != 0;
+        free(images[i].notes);
+    }
+    free(images);
+    return status;
+}
+
 static enum ica_status add_facts(void *context, struct ica_result *result, struct ica_error *err)
 {
     return ica_sidecars_read(context, result->images, result->n_images, err);

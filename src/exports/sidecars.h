@@ -17,6 +17,11 @@ enum ica_status ica_sidecars_read(const struct ica_sidecars *sidecars,
                                   struct ica_result_image images[], size_t n,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+/* Tell for each of the `n` photos whether Takeout marks it as locked or binned. ICA_ENOMEM. */
+enum ica_status ica_sidecars_find_private(ica_takeout_read *takeout, const char *const paths[],
+                                          size_t n, bool is_private[],
+                                          struct ica_error *err) ICA_MUST_CHECK;
+
 /* Have the run read the files beside its images (outside_facts.h). `sidecars` is borrowed until the
  * run has finished. */
 void ica_sidecars_attach(struct ica_sidecars *sidecars, struct ica_run *run);

@@ -137,8 +137,12 @@ enum ica_status ica_video_files_match(struct ica_video_files *videos,
     struct ica_video_matcher matcher;
     enum ica_status status = ica_video_matcher_init(&matcher, photos, err);
     status = status ? status : ica_sidecars_read(&sidecars, facts, videos->n, err);
+    size_t n_kept = 0;
     for (size_t i = 0; i < videos->n && !status; i++) {
-        videos->items[i].event = find_event(paths[i], facts[i].info, &matcher);
+        if (!(facts[i].info.facts.traits & ICA_TRAIT_PRIVATE)) {
+            videos->items[n_kept++] =
+                (struct ica_video_file){paths[i], find_event(paths[i], facts[i].info, &matcher)};
+        }
         if (!ica_monitor_step(monitor, "dating videos", i, videos->n)) {
             status = ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");
         }
@@ -148,6 +152,7 @@ enum ica_status ica_video_files_match(struct ica_video_files *videos,
     }
     ica_scratch_clear(&scratch);
     ica_video_matcher_clear(&matcher);
+    videos->n = n_kept;
     qsort(videos->items, videos->n, sizeof *videos->items, by_event);
     return status;
 }

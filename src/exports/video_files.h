@@ -38,8 +38,8 @@ void ica_video_files_drop_companions(struct ica_video_files *videos,
                                      const char *const images[], size_t n_images);
 
 /* Read the videos' dates and assign them to events. The date is Takeout's, else the one in the
- * file, else that in its name, else its modification time. Fails with ICA_ECANCELLED,
- * ICA_ENOMEM. */
+ * file, else that in its name, else its modification time. Locked and binned ones are dropped.
+ * Fails with ICA_ECANCELLED, ICA_ENOMEM. */
 enum ica_status ica_video_files_match(struct ica_video_files *videos,
                                       const struct ica_event_photos *photos,
                                       ica_takeout_read *takeout, const struct ica_monitor *monitor,

@@ -46,10 +46,11 @@ struct ica_collection_client_ops {
                               struct ica_error *err);
 
     /* Update the collection and wait until that is done. `*n_missing` gets how many images were
-     * kept although their files are gone, if that is known. */
+     * kept although their files are gone, and `*n_private` how many were hidden for their
+     * metadata, if that is known. */
     enum ica_status (*update)(struct ica_collection_client *self, const char *id,
                               bool forgets_missing, const struct ica_monitor *monitor,
-                              size_t *n_missing, struct ica_error *err);
+                              size_t *n_missing, size_t *n_private, struct ica_error *err);
 
     /* Change a grouping, or create one if `*grouping` is 0. `name` may be NULL. */
     enum ica_status (*put_grouping)(struct ica_collection_client *self, const char *id,

@@ -36,6 +36,19 @@ test("images are parted from others, litter is dropped", async () => {
     { path: "drawing.svg", why: "type" }, { path: "LICENSE", why: "type" }]);
 });
 
+test("photos that Takeout marks as locked or binned are skipped", async () => {
+  const long = "x".repeat(47);
+  const marked = { "a.jpg": "a.jpg.supplemental-metadata", "a-edited.jpg": "a.jpg", "b(1).jpg": "b.jpg.suppl(1)",
+    "c.MP.jpg": "c.MP.jpg.s", "d 10.15.png": "d 10.15", [`${long}.jpg`]: long.slice(1) };
+  const kept = ["t/b.jpg", "t/a-2.jpg", "u/a.jpg"];
+  const { images, others } = await sortOut([
+    ...Object.entries(marked).flatMap(([photo, json], i) =>
+      [entry(`t/${photo}`), entry(`t/${json}.json`, i % 2 ? '{"trashed": true}' : '{"inLockedFolder": true}')]),
+    ...kept.map((path) => entry(path)), entry("t/b.jpg.json", '{"trashed": false}'), entry("u/a.jpg.json", "null")]);
+  assert.deepEqual(images.map(({ path }) => path), kept);
+  assert.equal(others.filter(({ why }) => why === "private").length, Object.keys(marked).length);
+});
+
 test("the server says which names images have", () => {
   assert.ok(!isImageName("a.NEF") && !isForeignName("a.NEF") && isForeignName("trip/a.HEIC"));
   setFileTypes([{ suffixes: ["nef", "cr3"], read: true, foreign: true }, { suffixes: ["mov"], read: false }]);

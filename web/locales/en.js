@@ -45,6 +45,7 @@ export default {
     why: {
       type: "unsupported file format",
       empty: "the file is empty",
+      private: "locked or binned in Google Photos",
       unreadable: "cannot be read",
     },
     twice: { one: "{count} image was already added.", other: "{count} images were already added." },

@@ -45,6 +45,7 @@ export default {
     why: {
       type: "formato de archivo no compatible",
       empty: "el archivo está vacío",
+      private: "en la carpeta privada o la papelera de Google Fotos",
       unreadable: "no se puede leer",
     },
     twice: {

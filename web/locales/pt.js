@@ -45,6 +45,7 @@ export default {
     why: {
       type: "formato de arquivo não suportado",
       empty: "o arquivo está vazio",
+      private: "na pasta trancada ou na lixeira do Google Fotos",
       unreadable: "não pode ser lido",
     },
     twice: {

@@ -72,12 +72,13 @@ static enum ica_status remove_collection(struct ica_collection_client *self, con
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
                               bool forgets_missing, const struct ica_monitor *monitor,
-                              size_t *n_missing, struct ica_error *err)
+                              size_t *n_missing, size_t *n_private, struct ica_error *err)
 {
     struct ica_collection_summary summary = {0};
     enum ica_status status = ica_jobs_run_now(&((struct local_client *)self)->jobs, id,
                                               forgets_missing, monitor, &summary, err);
     *n_missing = summary.n_missing;
+    *n_private = summary.n_private;
     return status ? status : ica_analyses_complete(collections_of(self), id, monitor, err);
 }
 

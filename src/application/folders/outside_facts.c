@@ -17,6 +17,9 @@
 #include "domain/image/takeout_name.h"
 #include "domain/video/camcorder_date.h"
 
+/* Changing this text makes updates read all of Takeout's files again. */
+#define TAKEOUT_READING "2"
+
 /* ---- Finding the files ---- */
 
 static bool has_suffix(const char *path, const char *suffix)
@@ -186,6 +189,7 @@ int64_t ica_outside_facts_stamp(const char *path, const struct ica_photo_files *
     ica_sha256_init(&hash);
     ica_sha256_add(&hash, named.taken_at, strlen(named.taken_at));
     ica_sha256_add(&hash, more, strlen(more));
+    ica_sha256_add(&hash, TAKEOUT_READING, files->json ? sizeof TAKEOUT_READING : 0);
     for (size_t i = 0; i < ICA_ARRAY_LEN(all); i++) {
         if (all[i]) {
             const int64_t state[] = {(int64_t)i, (int64_t)all[i]->size_bytes, all[i]->mtime_ns,

@@ -139,8 +139,15 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
             "They stay in the collection until you update it with forget_missing.",
             summary->n_missing);
     } else if (summary->n_failed > 0) {
-        (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.460s",
+        (void)snprintf(job->message, sizeof job->message, "%zu images cannot be read. %.400s",
                        summary->n_failed, summary->failure);
+    }
+    if (summary->n_private > 0) {
+        size_t used = strlen(job->message);
+        (void)snprintf(job->message + used, sizeof job->message - used,
+                       "%sHid %zu %s that Google Takeout marks as locked or binned.",
+                       used ? " " : "", summary->n_private,
+                       summary->n_private == 1 ? "photo" : "photos");
     }
 }
 

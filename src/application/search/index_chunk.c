@@ -49,6 +49,12 @@ static void add_facts(struct chunk *chunk, const struct ica_chunk_file *file,
     chunk->notes[i] = notes;
     ica_outside_facts_read(&chunk->update->readers, chunk->update->folder, path, &file->beside,
                            &chunk->infos[i], &chunk->notes[i]);
+    if (chunk->infos[i].facts.traits & ICA_TRAIT_PRIVATE) { /* an index cannot hide, so it skips */
+        chunk->n_entries--;
+        add_entry(chunk, file->file, "", NULL);
+        chunk->summary->n_private++;
+        return;
+    }
     chunk->entries[i].info = &chunk->infos[i];
     chunk->entries[i].notes = chunk->notes[i];
     chunk->entries[i].facts_stamp = ica_outside_facts_stamp(path, &file->beside, "");

@@ -44,6 +44,7 @@ struct ica_index_summary {
     size_t n_embedded;
     size_t n_failed; /* files that this update could not read */
     size_t n_gone;
+    size_t n_private;                 /* newly skipped for ICA_TRAIT_PRIVATE */
     size_t n_missing;                 /* missing files that stay in the index */
     size_t n_known;                   /* files in the index before the update */
     struct ica_format_counts skipped; /* new images and videos in unsupported formats */

@@ -5,9 +5,12 @@
 
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/duplicate_sets.h"
+#include "base/memory.h"
+#include "base/text.h"
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "exports/sidecars.h"
 
 #define MAX_NAMED 10
 
@@ -42,6 +45,37 @@ struct findings {
     struct notice outdated;
     struct notice twins;
 };
+
+/* Takeout's flags may be newer than the last update, or that was by a version that ignored them. */
+static enum ica_status find_newly_private(const struct ica_collection_command *command,
+                                          bool *is_found, struct ica_error *err)
+{
+    const struct ica_collections_config *config =
+        ica_collections_config(command->tools.collections);
+    const struct ica_collection *collection = &command->snapshot->collection;
+    const struct ica_snapshot_images *images = command->snapshot->images;
+    char **paths = ica_array_new(images->n, sizeof *paths);
+    bool *is_private = ica_array_new(images->n, sizeof *is_private);
+    bool has_memory = paths && is_private;
+    size_t n = 0;
+    for (size_t i = 0; i < images->n && *collection->folder && has_memory; i++) {
+        if (!images->items[i].problem &&
+            !(images->items[i].info.facts.traits & ICA_TRAIT_PRIVATE)) {
+            paths[n] = ica_copy_path(config, collection, &images->items[i]);
+            has_memory = paths[n++] != NULL;
+        }
+    }
+    enum ica_status status =
+        has_memory ? ica_sidecars_find_private(config->takeout, (const char *const *)paths, n,
+                                               is_private, err)
+                   : ica_error_nomem(err, "the list of files");
+    for (size_t i = 0; i < n && !status; i++) {
+        *is_found |= is_private[i];
+    }
+    ica_texts_free(paths, n);
+    free(is_private);
+    return status;
+}
 
 static enum ica_status inspect(const struct ica_collection_command *command,
                                ica_list_exported *list, struct findings *out, struct ica_error *err)
@@ -105,7 +139,9 @@ enum ica_status ica_export_check(struct ica_collection_command *command, ica_lis
 {
     struct findings found;
     enum ica_status status = inspect(command, list, &found, err);
-    if (!status && found.outdated.n > 0) {
+    bool has_private = false;
+    status = status ? status : find_newly_private(command, &has_private, err);
+    if (!status && (found.outdated.n > 0 || has_private)) {
         if (!command->settings->quiet) {
             tell(&found.outdated,
                  "updating the collection first, as files have changed or are gone");

@@ -118,6 +118,7 @@ static enum ica_status update_folder(struct ica_image_folder *folder,
     if (!settings->quiet) {
         tell(&warnings);
         ica_skipped_tell(&summary.skipped);
+        ica_skipped_tell_private(summary.n_private);
     }
     if (!settings->quiet && !status) {
         tell_missing(&update, &summary);

@@ -31,6 +31,7 @@ enum ica_photo_trait {
     ICA_TRAIT_VIDEO = 16,    /* a Live Photo or motion photo */
     ICA_ALL_TRAITS = 31,
     ICA_TRAIT_IN_LIBRARY = 32, /* another program's library owns the file; not stored */
+    ICA_TRAIT_PRIVATE = 64,    /* locked or binned in Google Photos; only a sidecar says so */
     ICA_TRAIT_TURNED = 128,    /* its orientation is a sidecar's, which browsers do not see */
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,

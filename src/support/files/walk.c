@@ -103,7 +103,7 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
                               const struct ica_error *failure)
 {
     struct ica_found_list *list = walk->list;
-    struct ica_found found = {.path = path, .named = named};
+    struct ica_found found = {.path = path, .named = named, .is_given = walk->root == 0};
     if (facts) {
         found.size_bytes = (uint64_t)facts->st_size;
         found.mtime_ns = nanoseconds(&facts->st_mtim);

@@ -14,6 +14,7 @@
 struct ica_found {
     char *path;      /* owned; as given, or the given folder plus the relative path */
     bool named;      /* given explicitly or named like an image, so failures are reported */
+    bool is_given;   /* it is one of the paths, not only in a folder among them */
     bool is_video;   /* named like a video, and not the moving part of a photo in the list */
     bool is_ignored; /* a video's THM file, or a file that only shares a suffix with videos */
     struct ica_error *failure; /* owned; why it cannot be read, or NULL */

@@ -2,6 +2,7 @@
 
 import { attachCompanions } from "./companions.js";
 import { isImageName } from "./file-types.js";
+import { findPrivate } from "./takeout.js";
 
 const TYPES = /^image\/(jpeg|png|webp|gif|tiff|bmp|x-ms-bmp|hei[cf]|avif)$/i;
 /** What systems and devices leave in folders, see src/support/files/system_folder.c; nobody wants to hear of it. */
@@ -75,15 +76,18 @@ function withoutLitter(files) {
  * Part files into images, with what belongs to them, and others. Litter is dropped without a word.
  * @param {{file: File, path: string}[]} files
  * @returns {Promise<{images: {file: File, path: string, companions: {file: File, path: string}[]}[],
- *   others: {path: string, why: string}[]}>} why: "type" or "empty"
+ *   others: {path: string, why: string}[]}>} why: "type", "empty" or "private"
  */
 export async function sortOut(files) {
   const wanted = withoutLitter(files);
   const good = await Promise.all(wanted.map(({ file }) => isImage(file)));
+  const isPrivate = await findPrivate(wanted);
   const images = [];
   const others = [];
   wanted.forEach(({ file, path }, i) => {
-    if (good[i] && file.size > 0) {
+    if (good[i] && isPrivate(path)) {
+      others.push({ file, path, why: "private" });
+    } else if (good[i] && file.size > 0) {
       images.push({ file, path });
     } else {
       others.push({ file, path, why: good[i] ? "empty" : "type" });

@@ -47,12 +47,14 @@ bool ica_takeout_json_read(const uint8_t *bytes, size_t size, struct ica_takeout
         ica_note_lines_add_face(&out->people, (struct ica_named_face){.name = text});
     }
     bool is_favourite = json_is_true(json_object_get(root, "favorited"));
-    bool is_of_photo = taken || has_place || is_favourite;
+    bool is_private = json_is_true(json_object_get(root, "inLockedFolder")) ||
+                      json_is_true(json_object_get(root, "trashed"));
+    bool is_of_photo = taken || has_place || is_favourite || is_private;
     read_text(json_object_get(root, "title"), out->file_name);
     read_text(json_object_get(root, "description"), out->description);
     bool is_described = ica_photo_caption_is_personal(out->description) || out->people.size > 0;
-    out->traits =
-        (is_favourite ? ICA_TRAIT_CHOSEN : 0U) | (is_described ? ICA_TRAIT_DESCRIBED : 0U);
+    out->traits = (is_favourite ? ICA_TRAIT_CHOSEN : 0U) |
+                  (is_described ? ICA_TRAIT_DESCRIBED : 0U) | (is_private ? ICA_TRAIT_PRIVATE : 0U);
     json_decref(root);
     return is_of_photo;
 }

@@ -140,7 +140,7 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
                               bool forgets_missing, const struct ica_monitor *monitor,
-                              size_t *n_missing, struct ica_error *err)
+                              size_t *n_missing, size_t *n_private, struct ica_error *err)
 {
     json_t *job = NULL;
     const struct command command = {.method = "POST",
@@ -155,7 +155,7 @@ static enum ica_status update(struct ica_collection_client *self, const char *id
         status = ica_error_set(err, ICA_EIO, "%s", ica_member_string(job, "message"));
     }
     json_decref(job);
-    *n_missing = 0;
+    *n_missing = *n_private = 0;
     return status;
 }
 

@@ -176,7 +176,13 @@ export class CollectionPage extends HTMLElement {
   #listen(collection, signal) {
     collection.addEventListener("change", () => this.#drawWork(), { signal });
     collection.addEventListener("images", () => this.#drawWork(), { signal });
-    collection.addEventListener("job", () => this.#drawWork(), { signal });
+    collection.addEventListener("job", () => {
+      this.#drawWork();
+      const text = collection.folder && collection.job?.state === "done" && collection.job.message;
+      if (text) {
+        this.#notices.show("scan", () => ({ tone: "info", dismissable: true, text }));
+      }
+    }, { signal });
     collection.addEventListener("background", () => this.#drawWork(), { signal });
     collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
