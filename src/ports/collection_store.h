@@ -15,6 +15,7 @@
 #include "base/error.h"
 #include "domain/collection/collection.h"
 #include "domain/collection/decision.h"
+#include "domain/collection/inheritance.h"
 #include "domain/model.h"
 #include "ports/collection_queries.h"
 #include "ports/derived_store.h"
@@ -64,6 +65,8 @@ struct ica_collection_change {
     const struct ica_batch_report *batch; /* NULL: none */
     const int64_t *gone;                  /* numbers of the images to delete */
     size_t n_gone;
+    const struct ica_succession *successions; /* the heirs of images whose files have gone */
+    size_t n_successions;
     const struct ica_grouping *grouping;          /* inserted, or replaced by id; NULL: none */
     const struct ica_grouping *grouping_settings; /* only its name, settings and is_due change */
     /* Store only this grouping's texts, replacing those for the same group and decision. Cannot be

@@ -180,6 +180,64 @@ class Identity(Watched):
             self.assertTrue(is_locked(self.photos / "cache" / "images.db"))
 
 
+class Heirs(Watched):
+    """Each of in/0.png to in/2.png has a copy in out/, which came later."""
+
+    def setUp(self):
+        super().setUp()
+        files = [encode(draw(n), exif_block=exif(NOON)) for n in range(3)]
+        self.watch((f"in/{n}.png", content) for n, content in enumerate(files))
+        self.write((f"out/{n}.png", content) for n, content in enumerate(files))
+        self.ids = self.update()
+
+    def decide(self, kind, *names, **members):
+        answer = self.server.decide(self.collection, "*", kind=kind, images=[self.ids[f"{name}.png"] for name in names], **members)
+        self.assertEqual(answer.status, 200, answer.body)
+        return answer.json
+
+    def lose_originals(self):
+        (self.photos / "in").rename(self.folder / "in")
+        self.update()
+
+    def listed(self, member):
+        return {image["name"][:-4]: image[member] for image in self.server.get(self.collection + "/images?hidden=true")["images"]}
+
+    def test_an_album_keeps_its_order_and_what_either_copy_had(self):
+        album = self.decide("album-add", "in/2", "in/0", "in/1", "out/1", "out/0", text="Trip")["album"]
+        self.decide("album-remove", "in/1", "out/0", album=album)
+        self.decide("album-move", "out/1", album=album, before=self.ids["in/0.png"])
+        self.lose_originals()
+        self.assertEqual(self.server.get(f"{self.collection}/albums/{album}")["images"], [self.ids[f"out/{n}.png"] for n in (2, 1, 0)])
+
+    def test_hiding_passes_and_can_be_undone_but_showing_does_not_pass(self):
+        self.decide("hide", "in/1", "out/1")
+        self.decide("hide", "in/1", on=False)
+        self.decide("hide", "in/0")
+        self.lose_originals()
+        (self.folder / "in").rename(self.photos / "in")
+        self.update()
+        self.assertEqual({name for name, hidden in self.listed("hidden").items() if hidden}, {"in/0", "out/0", "out/1"})
+        self.command("undo", "family")
+        self.assertEqual({name for name, hidden in self.listed("hidden").items() if hidden}, {"out/1"})
+
+    def test_classes_and_dates_pass_unless_the_copy_has_its_own(self):
+        self.decide("label", "out/1", text="class:own")
+        self.decide("label", "in/0", "in/1", text="class:cat")
+        self.decide("date", "in/0", "in/1", text="+1y")
+        self.decide("date", "out/1", text="+2y")
+        self.decide("cull", "in/2", instead=[0])
+        self.lose_originals()
+        self.assertEqual([row["label"] for row in self.server.get(self.collection + "/dataset")["images"]], ["cat", "own", "out"])
+        self.assertEqual([date[:4] for date in self.listed("taken_at").values()], ["2021", "2022", "2020"])
+
+    def test_a_named_group_takes_the_copies_that_are_in_no_other(self):
+        for name, images in ("Ours", ("in/0", "in/1")), ("Theirs", ("out/1",)):
+            self.decide("name", group=self.decide("gather", *images, into="new")["group"], text=name)
+        self.lose_originals()
+        groups = self.server.groups(self.collection)
+        self.assertEqual((groups.get("Ours"), groups.get("Theirs")), (("out/0.png",), ("out/1.png",)))
+
+
 def is_locked(path):
     """Whether another process holds a POSIX lock on the file."""
     with open(path, "r+b") as file:

@@ -9,6 +9,7 @@ from typing import Any
 
 import server as support
 from collection_server import CollectionTest, Keeper
+from drawn_pictures import draw, encode
 
 THEMES = {"themes": "on"}
 
@@ -126,6 +127,26 @@ class WithThemes(Case):
 
 
 class WithoutThemes(Case):
+    def test_a_review_keeps_the_users_groups_and_brings_none(self) -> None:
+        self.start({}, ("mug",))
+        pictures = [(f"{n}.png", encode(draw(n))) for n in range(40)]
+        self.server.send(self.path, pictures[:12])
+        self.change("groupings/1", {"settings": {"describer": "concepts", "noise": "assign"}}, "PATCH")
+        filled, merged, *named = self.themes()
+        for group in named:
+            self.decide("name", group=group, text=f"Class {group}")
+        unmerged = self.get(f"groups/{merged}")["members"]
+        self.decide("gather", group=filled, groups=[merged])
+        before = {image["id"]: image["group"] for image in self.get("images")["images"]}
+        self.server.send(self.path, pictures[12:] + support.samples())
+        self.server.wait()
+        after = {image["id"]: image["group"] for image in self.get("images")["images"]}
+        self.assertEqual({image: after[image] for image in before}, before)
+        self.assertTrue(any(after[image] in before.values() for image in after.keys() - before.keys()))
+        self.assertEqual(set(self.themes().values()), {None})
+        self.change("undo")
+        self.assertCountEqual(self.get(f"groups/{merged}")["members"], unmerged)
+
     def test_no_edit_brings_one(self) -> None:
         self.start({}, ("clock", "mug"))
         new = self.decide("gather", into="new", images=[1, 2])

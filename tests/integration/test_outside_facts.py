@@ -164,5 +164,65 @@ class OutsideFacts(CollectionTest):
                              [NAMES[files[0][0]], NAMES[files[1][0]], None, NAMES[files[2][0]]])
 
 
+class LockedAndBinned(CollectionTest):
+    TOLD = "2 photos that Google Takeout marks as locked or binned"
+    FLAGS = (("2023/kept.png", "archived"), ("Gesperrter Ordner/locked.png", "inLockedFolder"), ("Lixo/binned.png", "trashed"))
+
+    def setUp(self):
+        super().setUp()
+        self.write((name, encode(draw(name))) for name, _ in self.FLAGS)
+
+    def add_flags(self):
+        self.write((f"{name}.supplemental-metadata.json", json.dumps({"trashed": False, flag: True}).encode()) for name, flag in self.FLAGS)
+
+    def shown(self):
+        return set(facts_of(self.command("show", "photos", "-f", "json")))
+
+    def test_they_are_hidden_until_a_user_shows_them(self):
+        self.add_flags()
+        self.assertIn(self.TOLD, self.run_command("add", self.photos).stderr)
+        self.assertEqual(self.shown(), {"kept.png"})
+        (self.photos / "Lixo/binned.png").rename(self.photos / "moved.png")
+        self.write([("copy.png", (self.photos / self.FLAGS[1][0]).read_bytes())])
+        self.assertNotIn("Takeout", self.run_command("update", "photos").stderr)
+        (self.photos / self.FLAGS[1][0]).unlink()
+        self.command("update", "photos")
+        self.assertEqual(self.shown(), {"kept.png"})
+        with self.serve() as server:
+            collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.decide(collection, "*", kind="hide", images=list(server.names(collection)), on=False)
+        self.add_flags()
+        self.command("update", "photos")
+        self.assertEqual(self.shown(), {"kept.png", "moved.png", "copy.png"})
+
+    def test_a_server_hides_them_in_an_existing_collection(self):
+        with self.serve("--library-interval", "86400") as server:
+            collection = server.create("photos", folder=str(self.photos))
+            server.wait()
+            self.add_flags()
+            server.send_json("POST", collection + "/update", {})
+            self.assertIn(self.TOLD, str(server.wait()))
+            self.assertEqual([image["name"] for image in server.get(collection + "/images")["images"]], ["2023/kept.png"])
+
+    def test_an_export_does_not_wait_for_an_update(self):
+        self.command("add", self.photos)
+        self.add_flags()
+        self.assertIn(self.TOLD, self.run_command("show", "photos", "--copy-to", self.folder / "out").stderr)
+        self.assertEqual([path.name for path in (self.folder / "out").rglob("*.png")], ["kept.png"])
+
+    def test_cluster_and_search_skip_them(self):
+        self.add_flags()
+        kept, locked = (self.photos / name for name, _ in self.FLAGS[:2])
+
+        def run(*arguments):
+            return subprocess.run([support.PROGRAM, *arguments, "-r", "-f", "json", *support.SMALL_MODEL[:4]],
+                                  capture_output=True, text=True, check=True)
+
+        for done in run("cluster", self.photos, "--describer", "none"), run("search", "--image", kept, self.photos, "--index", self.folder / "index.db"):
+            self.assertIn(self.TOLD, done.stderr)
+            self.assertNotRegex(done.stdout, "locked|binned")
+        self.assertEqual(set(facts_of(run("cluster", locked, "--describer", "none").stdout)), {"locked.png"})
+
+
 if __name__ == "__main__":
     support.main()

@@ -52,14 +52,13 @@ static struct majority find_majority(const struct fold *fold, const int64_t imag
         }
     }
     qsort(at, n_at, sizeof *at, ica_number_compare);
-    for (size_t fold_init = 0, end; fold_init < n_at; fold_init = end) {
-        for (end = fold_init; end < n_at && at[end] == at[fold_init]; end++) {
+    for (size_t begin = 0, end; begin < n_at; begin = end) {
+        for (end = begin; end < n_at && at[end] == at[begin]; end++) {
         }
-        size_t slot = (size_t)at[fold_init];
-        if (end - fold_init > best.n_in_slot ||
-            (end - fold_init == best.n_in_slot && slot == preferred)) {
+        size_t slot = (size_t)at[begin];
+        if (end - begin > best.n_in_slot || (end - begin == best.n_in_slot && slot == preferred)) {
             best.slot = slot;
-            best.n_in_slot = end - fold_init;
+            best.n_in_slot = end - begin;
         }
     }
     return best;
@@ -252,6 +251,12 @@ static struct ica_decided_group *find_target(struct fold *fold, const struct ica
         return &fold->items[slot];
     }
     struct majority group = find_majority(fold, decision->witnesses, decision->n_witnesses, slot);
+    /* The group outlives its witnesses if other images have joined it. */
+    for (size_t i = 0; i < fold->n && group.n_present == 0 && slot != NOWHERE; i++) {
+        if (fold->slots[i] == slot) {
+            return &fold->items[slot];
+        }
+    }
     if (group.slot == NOWHERE || 2 * group.n_in_slot <= group.n_present) {
         return NULL;
     }
@@ -368,19 +373,19 @@ static enum ica_status list_groups(struct fold *fold, struct ica_decided_groups 
     if (!ica_index_sort(out->members, out->n, compare_members, fold)) {
         return ica_error_nomem(err, "the groups");
     }
-    for (size_t fold_init = 0, end; fold_init < out->n; fold_init = end) {
-        size_t slot = fold->slots[out->members[fold_init]];
-        for (end = fold_init; end < out->n && fold->slots[out->members[end]] == slot; end++) {
+    for (size_t begin = 0, end; begin < out->n; begin = end) {
+        size_t slot = fold->slots[out->members[begin]];
+        for (end = begin; end < out->n && fold->slots[out->members[end]] == slot; end++) {
             out->groups[out->members[end]] = slot == NOWHERE ? ICA_NO_CLUSTER : fold->ids[slot];
-            out->positions[out->members[end]] = end - fold_init;
+            out->positions[out->members[end]] = end - begin;
         }
         if (slot == NOWHERE) {
             break;
         }
         struct ica_decided_group *group = &out->items[out->n_groups++];
         *group = fold->items[slot];
-        group->members = out->members + fold_init;
-        group->n_members = end - fold_init;
+        group->members = out->members + begin;
+        group->n_members = end - begin;
         group->chosen_cover = group->cover == NOWHERE ? 0 : fold->numbers[group->cover];
         bool has_cover = group->cover != NOWHERE && fold->slots[group->cover] == slot;
         group->cover = has_cover ? group->cover : group->members[0];

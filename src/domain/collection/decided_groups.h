@@ -50,8 +50,8 @@ struct ica_decided_groups {
  *
  * A gather decision moves images to the group that now has most of its witnesses. Other decisions
  * apply to the group that has more than half of them, unless it is more than twice the size of the
- * original group, not counting images added later. A decision without witnesses finds its group by
- * id.
+ * original group, not counting images added later. A decision without witnesses, or whose witnesses
+ * have all gone, finds its group by id.
  *
  * In a grouping with themes, every group has one: the theme of its texts, the majority theme of the
  * images it was created with, or else "Other photos". Renaming a theme to the name of another

@@ -157,7 +157,6 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
 static enum ica_status record_missing_files(struct update *update, struct ica_error *err)
 {
     const struct ica_image_work *work = &update->work;
-    struct ica_collection_store *store = ica_collections_config(update->collections)->store;
     struct ica_image_entry *entries = ica_array_new(work->n_lost, sizeof *entries);
     struct ica_collection_change change = {.images = entries, .ends_quiet = true};
     if (!entries) {
@@ -180,9 +179,24 @@ static enum ica_status record_missing_files(struct update *update, struct ica_er
     /* Include the unannounced changes of an earlier update that was killed. */
     bool has_news = change.n_images > 0 || update->has_stored || update->collection.has_news;
     enum ica_status status =
-        has_news ? store->ops->change(store, update->collection.id, 0, &change, NULL, err) : ICA_OK;
+        has_news ? ica_images_store_with_heirs(update->collections, update->collection.id,
+                                               update->images, change, err)
+                 : ICA_OK;
     free(entries);
     return status;
+}
+
+static enum ica_status count_newly_private(void *context, const struct ica_collection_image *image,
+                                           struct ica_error *err)
+{
+    const struct update *update = context;
+    const struct ica_snapshot_images *before = update->images;
+    (void)err;
+    if (image->is_hidden && (image->info.facts.traits & ICA_TRAIT_PRIVATE)) {
+        size_t i = ica_number_find(before->numbers, before->n, image->number);
+        update->summary->n_private += i == SIZE_MAX || !before->items[i].is_hidden;
+    }
+    return ICA_OK;
 }
 
 static void update_clear(struct update *update)
@@ -201,6 +215,11 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
     }
     if (!status) {
         status = record_missing_files(update, err);
+    }
+    if (!status && update->folder && update->has_stored) {
+        struct ica_collection_store *store = ica_collections_config(update->collections)->store;
+        status = store->ops->images(store, update->collection.id, NULL, count_newly_private, update,
+                                    err);
     }
     update_clear(update);
     return status;

@@ -4,6 +4,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_STEPS_H
 #define ICA_APPLICATION_COLLECTIONS_UPDATE_GROUPING_STEPS_H
 
+#include "application/collections/collection_run.h"
 #include "application/collections/collections.h"
 #include "application/collections/snapshot.h"
 
@@ -57,20 +58,45 @@ const struct ica_assignment *ica_grouping_find_assignment(const struct ica_group
 /* Whether it was sorted before format 14. Such a grouping is never regrouped unasked. */
 bool ica_grouping_lacks_keys(const struct ica_grouping *grouping);
 
-/* ---- Groupings by event (event_growth.c) ----
+/* ---- Groupings by event ----
  * How a grouping by events follows its collection. One new photo can join two days into a trip, so
  * the events are found again whenever the dates change, and the old groups are carried over. */
 
 /* A hash of the embedded images' dates, positions and cameras; never 0. */
 int64_t ica_captures_stamp(const struct ica_snapshot_images *images);
 
-/* Keep the groups that a user has named, described, pinned, hidden or given a cover from being
- * split up or swallowed by another. Row i of `n` was in old_ids[i] and now has labels[i], which is
- * ICA_NOISE or below `*n_labels`. The rows of such a group get a label of their own, and
- * `*n_labels` grows. ICA_ENOMEM. */
-enum ica_status ica_events_keep_decided(const struct ica_decided_groups *decided,
-                                        const int64_t old_ids[], int32_t labels[], size_t n,
-                                        size_t *n_labels, struct ica_error *err) ICA_MUST_CHECK;
+/* ---- Edited groups (edited_groups.c) ----
+ * A group that a user has named, filled, described, pinned, hidden or given a cover is theirs. When
+ * the groups are found again unasked, it keeps all its members, and gains the new images that fit.
+ */
+
+/* Starts all zero. */
+struct ica_edited_groups {
+    const struct ica_grouping *found;
+    const struct ica_decided_groups *decided;
+    bool is_by_event;
+    size_t n;
+    bool *is_edited;    /* per group id */
+    bool *is_moved;     /* per image of the snapshot: a user has put it where it is */
+    bool *is_corrected; /* per image: a user has changed its date or place */
+    /* Set by ica_edited_groups_keep(): */
+    int64_t *kept;             /* per row without a cluster: its group, or ICA_NO_CLUSTER */
+    bool *is_kept;             /* per group id: some row has it in `kept` */
+    struct ica_scratch memory; /* to be cleared by the caller */
+};
+
+/* Find those of the snapshot's grouping of that index. ICA_ENOMEM. */
+enum ica_status ica_edited_groups_find(struct ica_edited_groups *self,
+                                       const struct ica_snapshot *snapshot, size_t grouping,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
+/* A row of the run was found in old_ids[row], and now has labels[row], which is ICA_NOISE or below
+ * `n_labels`. Rows that must not follow their cluster become ICA_NOISE, and no other row keeps the
+ * id of an edited group. Fails like the store. */
+enum ica_status ica_edited_groups_keep(struct ica_edited_groups *self,
+                                       const struct ica_collection_run *run, int64_t old_ids[],
+                                       int32_t labels[], size_t n_labels,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Groupings by category (category_examples.c) ----
  * A grouping by category is sorted again whenever its images or its examples change. The examples

@@ -13,6 +13,7 @@
 #include "application/collections/update/grouping_steps.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "domain/events/capture.h"
 
 /* Growth is less accurate than regrouping, so a review is due once it has placed a twentieth of the
  * images; or half, if the groups then need new captions. A fixed share keeps the amortised cost per
@@ -41,15 +42,36 @@ struct update {
     bool is_by_category;
     bool follows_siglip; /* more SigLIP embeddings would improve the groups */
     bool is_by_subject;  /* `auto`, with a model that can be compared with names */
-    size_t n_ids;
-    size_t n_reviewed; /* images that the background pass has embedded, if this is its review */
+    size_t n_reviewed;   /* images that the background pass has embedded, if this is its review */
     struct ica_category_examples examples;
-    int32_t *labels;   /* owned, per row of the run: the cluster, or a group that was kept */
-    int64_t *ids;      /* owned, per label */
-    int64_t *followed; /* owned, per row in a review: see follow_moves() */
+    struct ica_edited_groups edited;
+    bool drops_themes;
+    int32_t *labels;                    /* owned, per row of the run: the cluster, or ICA_NOISE */
+    int64_t *ids;                       /* owned, per label */
     struct ica_assignment *assignments; /* owned */
     struct ica_group_text *texts;       /* owned */
 };
+
+int64_t ica_captures_stamp(const struct ica_snapshot_images *images)
+{
+    uint64_t hash = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        const struct ica_capture capture = ica_capture_of(&images->items[i].info);
+        const uint64_t values[] = {
+            (uint64_t)images->items[i].number,
+            (uint64_t)capture.clock_s + capture.precision,
+            (uint64_t)capture.offset_s,
+            ica_capture_hash(images->items[i].path), /* its folder may be an album */
+            (uint64_t)(int64_t)(capture.position.latitude * 1e6),
+            (uint64_t)(int64_t)(capture.position.longitude * 1e6),
+            capture.camera + capture.is_secondhand,
+        };
+        for (size_t k = 0; k < ICA_ARRAY_LEN(values) && images->items[i].is_embedded; k++) {
+            hash = ica_stamp_mix(hash, values[k]);
+        }
+    }
+    return (int64_t)(hash >> 1 | 1);
+}
 
 /* The grouping to inherit group ids from: this one or, if it has no groups yet, the first that has.
  * Decisions about those groups then apply here too. */
@@ -79,82 +101,43 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     }
 }
 
-struct tally {
-    size_t n_older; /* images that a decision could have moved */
-    size_t n_moved;
-    size_t n_witnesses;
-};
-
-static void follow_move(struct update *update, const struct ica_collection_run *run,
-                        const struct ica_decision *move, struct tally tallies[], int64_t old_ids[])
-{
-    for (size_t row = 0; row < run->n; row++) { /* older images come first */
-        if (update->labels[row] == ICA_NOISE) {
-            continue;
-        }
-        struct tally *tally = &tallies[update->labels[row]];
-        int64_t number = run->images[row]->number;
-        if (number <= move->last_image) {
-            tally->n_older++;
-            tally->n_moved += ica_number_find(move->images, move->n_images, number) != SIZE_MAX;
-            tally->n_witnesses +=
-                ica_number_find(move->witnesses, move->n_witnesses, number) != SIZE_MAX;
-        } else if (2 * tally->n_moved > tally->n_older &&
-                   2 * tally->n_witnesses <= move->n_witnesses) {
-            update->followed[row] = move->group;
-            old_ids[row] = ICA_NO_CLUSTER; /* its cluster must not inherit that group's id */
-        }
-    }
-}
-
-/* A merge, split or move lists only the images of its time. If it took most of a cluster to another
- * group, the cluster's later images follow. `followed` gets that group, or ICA_NO_CLUSTER. */
-static enum ica_status follow_moves(struct update *update, const struct ica_collection_run *run,
-                                    size_t n_clusters, int64_t old_ids[], struct ica_error *err)
-{
-    const struct ica_snapshot *snapshot = update->snapshot;
-    struct tally *tallies = ica_array_new(n_clusters, sizeof *tallies);
-    update->followed = ica_array_new(run->n, sizeof *update->followed);
-    if (!tallies || !update->followed) {
-        free(tallies);
-        return ica_error_nomem(err, "a grouping");
-    }
-    for (size_t row = 0; row < run->n; row++) {
-        update->followed[row] = ICA_NO_CLUSTER;
-    }
-    for (size_t d = 0; d < snapshot->decisions->n; d++) {
-        const struct ica_decision *move = &snapshot->decisions->items[d];
-        if (move->kind == ICA_DECISION_GATHER && !move->is_undone &&
-            move->scope == ica_grouping_scope(&update->out) &&
-            ica_decided_groups_find(&snapshot->groups[update->grouping], move->group)) {
-            memset(tallies, 0, n_clusters * sizeof *tallies);
-            follow_move(update, run, move, tallies, old_ids);
-        }
-    }
-    free(tallies);
-    return ICA_OK;
-}
-
 static int64_t group_of_row(const struct update *update, size_t row)
 {
-    if (update->followed && update->followed[row] != ICA_NO_CLUSTER) {
-        return update->followed[row];
-    }
-    return update->labels[row] == ICA_NOISE ? ICA_NO_CLUSTER : update->ids[update->labels[row]];
+    return update->labels[row] != ICA_NOISE ? update->ids[update->labels[row]]
+           : update->edited.kept            ? update->edited.kept[row]
+                                            : ICA_NO_CLUSTER;
 }
 
 /* A category that has lost its images keeps its text and so its id, as do groups that users made.
- * In a review, the groups that were kept for their corrections keep their texts. */
+ * In a review, the groups that were kept keep their texts. */
 static void keep_other_texts(struct update *update, size_t n_clusters)
 {
     const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
     for (size_t i = 0; i < old->n_texts; i++) {
+        int64_t id = old->texts[i].group;
         size_t c = 0;
-        while (c < update->n_ids && update->ids[c] != old->texts[i].group) {
+        while (c < n_clusters && update->ids[c] != id) {
             c++;
         }
-        if (c >= n_clusters && (update->is_by_category || c < update->n_ids)) {
+        if (c == n_clusters &&
+            (update->is_by_category || (update->edited.is_kept && update->edited.is_kept[id]))) {
             update->texts[update->out.n_texts++] = old->texts[i];
+        }
+    }
+}
+
+/* A missing or unreadable file finds its place in an edited group again when it is back. */
+static void keep_absent_members(struct update *update, const struct ica_collection_run *run)
+{
+    const struct ica_grouping *old = update->edited.found;
+    for (size_t i = 0, row = 0; update->edited.n > 0 && i < old->n_assignments; i++) {
+        const struct ica_assignment *place = &old->assignments[i];
+        while (row < run->n && run->images[row]->number < place->image) {
+            row++;
+        }
+        if ((row == run->n || run->images[row]->number != place->image) && place->group >= 0 &&
+            update->edited.is_edited[place->group]) {
+            update->assignments[update->out.n_assignments++] = *place;
         }
     }
 }
@@ -177,12 +160,13 @@ static void convert_result(struct update *update, const struct ica_collection_ru
         if (has_members && update->is_described) {
             const struct ica_description *description = &result->descriptions[c];
             struct ica_group_text *text = &update->texts[out->n_texts++];
-            *text = (struct ica_group_text){.group = update->ids[c],
-                                            .text = description->text,
-                                            .theme = description->theme,
-                                            .score = description->score,
-                                            .is_broad = description->is_broad,
-                                            .origin = update->origin};
+            *text =
+                (struct ica_group_text){.group = update->ids[c],
+                                        .text = description->text,
+                                        .theme = update->drops_themes ? NULL : description->theme,
+                                        .score = description->score,
+                                        .is_broad = description->is_broad,
+                                        .origin = update->origin};
             if (update->is_final && *description->label) {
                 text->origin = ICA_TEXT_SORTED;
                 memcpy(text->label, description->label, sizeof text->label);
@@ -192,6 +176,7 @@ static void convert_result(struct update *update, const struct ica_collection_ru
     if ((update->is_by_category && update->is_growth) || update->is_review) {
         keep_other_texts(update, result->clustering.n_clusters);
     }
+    keep_absent_members(update, run);
     qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
           ica_assignment_compare);
     qsort(update->texts, out->n_texts, sizeof *update->texts, ica_group_text_compare);
@@ -233,20 +218,16 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
         labels[i] = result->clustering.clusters[cluster].unclustered ? ICA_NOISE : cluster;
     }
     if (!status && update->is_by_category) {
-        update->n_ids = n_clusters;
         free(old_ids);
         return identify_categories(update, result, err);
     }
     if (!status) {
         find_old_groups(update, run, old_ids);
-        status = update->is_review ? follow_moves(update, run, n_clusters, old_ids, err) : ICA_OK;
     }
-    if (!status && update->is_growth) {
-        status = ica_events_keep_decided(&update->snapshot->groups[update->grouping], old_ids,
-                                         labels, run->n, &n_clusters, err);
+    if (!status && update->edited.n > 0) {
+        status = ica_edited_groups_keep(&update->edited, run, old_ids, labels, n_clusters, err);
     }
     if (!status) {
-        update->n_ids = n_clusters;
         update->ids = ica_array_new(n_clusters, sizeof *update->ids);
         status = update->ids ? ica_cluster_ids_carry_over(old_ids, labels, run->n, n_clusters,
                                                           &update->next_group, update->ids, err)
@@ -301,6 +282,7 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
 {
     enum ica_status status = ICA_OK;
     size_t max_texts = result->clustering.n_clusters + update->out.n_texts;
+    size_t max_assignments = run->n + update->out.n_assignments;
     update->out.n_assignments = 0;
     update->out.is_due = false;
     update->out.captures_stamp = ica_grouping_is_by_event(update->out.settings)
@@ -319,7 +301,7 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
         update->out.n_texts = 0;
     }
     if (run->n > 0) {
-        update->assignments = ica_array_new(run->n, sizeof *update->assignments);
+        update->assignments = ica_array_new(max_assignments, sizeof *update->assignments);
         update->texts = ica_array_new(max_texts, sizeof *update->texts);
         status = update->assignments && update->texts ? assign_group_ids(update, run, result, err)
                                                       : ica_error_nomem(err, "a grouping");
@@ -377,6 +359,14 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         set_examples(update, &run);
     }
     update->is_growth = !update->out.is_due;
+    if (!status && update->is_growth && !update->is_by_category) {
+        status = ica_edited_groups_find(&update->edited, update->snapshot, update->grouping, err);
+    }
+    /* A grouping that a user has arranged neither gains nor loses its themes. */
+    if (update->edited.n > 0 && options.themes == ICA_THEMES_AUTO) {
+        update->drops_themes = !ica_grouping_has_themes(&update->out);
+        options.themes = update->drops_themes ? ICA_THEMES_AUTO : ICA_THEMES_ON;
+    }
     if (!status && run.n > 0) {
         status = ica_run_finish(run.run, &options, &result, err);
     }
@@ -476,7 +466,7 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
     free(update.examples.texts);
     free(update.labels);
     free(update.ids);
-    free(update.followed);
+    ica_scratch_clear(&update.edited.memory);
     free(update.assignments);
     free(update.texts);
     ica_snapshot_release(update.snapshot);

@@ -241,8 +241,7 @@ static enum ica_status store_outcome(const struct matching *matching,
                                      struct ica_collection_summary *summary, struct ica_error *err)
 {
     struct ica_image_work *work = matching->work;
-    struct ica_collection_store *store =
-        ica_collections_config(matching->intake->collections)->store;
+    const struct ica_image_intake *intake = matching->intake;
     struct ica_image_entry *entries = ica_array_new(matching->images->n, sizeof *entries);
     struct ica_image_entry *end = entries;
     if (!entries) {
@@ -262,9 +261,10 @@ static enum ica_status store_outcome(const struct matching *matching,
     work->n_lost = n_lost;
     const struct ica_collection_change change = {
         .images = entries, .n_images = (size_t)(end - entries), .is_quiet = true};
-    enum ica_status status =
-        end > entries ? store->ops->change(store, matching->intake->id, 0, &change, NULL, err)
-                      : ICA_OK;
+    enum ica_status status = end > entries
+                                 ? ica_images_store_with_heirs(intake->collections, intake->id,
+                                                               matching->images, change, err)
+                                 : ICA_OK;
     free(entries);
     return status;
 }

@@ -120,4 +120,13 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
                                           const struct ica_monitor *monitor,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+/* ---- Images that have gone (heirs.c) ---- */
+
+/* Store a change of images. Those that it marks as gone pass their decisions to a copy that was
+ * identical `before` the update (domain/collection/inheritance.h). Fails like the store. */
+enum ica_status ica_images_store_with_heirs(struct ica_collections *collections, const char *id,
+                                            const struct ica_snapshot_images *before,
+                                            struct ica_collection_change change,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -119,18 +119,12 @@ static enum ica_status write_replay(const struct update *update,
                : write_void_decisions(update, outcome, err);
 }
 
-static enum ica_status add_decision(void *context, const struct ica_decision *decision,
-                                    struct ica_error *err)
-{
-    return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
-}
-
 static enum ica_status load_decisions(struct update *update, struct ica_error *err)
 {
     bool are_loaded = update->has_decisions;
     update->has_decisions = true;
     return are_loaded ? ICA_OK
-                      : ica_collection_read_decisions(update->database, update->id, add_decision,
+                      : ica_collection_load_decisions(update->database, update->id,
                                                       &update->decisions, err);
 }
 
@@ -356,7 +350,9 @@ static enum ica_status apply_change(struct update *update,
     return status;
 }
 
-static enum ica_status update_hidden(struct update *update, struct ica_error *err)
+static enum ica_status update_hidden(struct update *update,
+                                     const struct ica_collection_change *change,
+                                     struct ica_error *err)
 {
     const struct ica_sql sql = {
         "SELECT count(*) FROM decisions WHERE collection = ?1 AND kind = 'hide'",
@@ -364,10 +360,16 @@ static enum ica_status update_hidden(struct update *update, struct ica_error *er
     enum ica_decision_kind kind = update->decision ? update->decision->kind : ICA_DECISION_UNSET;
     bool may_change =
         update->has_decisions || kind == ICA_DECISION_HIDE || kind == ICA_DECISION_GATHER;
+    /* A private photo is hidden at once, even in the middle of an import. */
+    bool hides = change->n_successions > 0;
+    for (size_t i = 0; i < change->n_images; i++) {
+        const struct ica_collection_image *image = &change->images[i].image;
+        hides |= (image->info.facts.traits & ICA_TRAIT_PRIVATE) && !image->is_hidden;
+    }
     int64_t n_hidings = 0;
     enum ica_status status =
         may_change ? ica_sql_number(update->database, &sql, &n_hidings, err) : ICA_OK;
-    if (status || n_hidings == 0) {
+    if (status || (n_hidings == 0 && !hides)) {
         return status;
     }
     status = load_decisions(update, err);
@@ -382,7 +384,7 @@ enum ica_status ica_assignments_update(const struct ica_database *database, cons
     struct update update = {.database = database, .id = id, .decision = change->decision};
     enum ica_status status = find_first_grouping(&update, err);
     status = status ? status : apply_change(&update, change, err);
-    status = status ? status : update_hidden(&update, err);
+    status = status ? status : update_hidden(&update, change, err);
     ica_decisions_clear(&update.decisions);
     return status;
 }

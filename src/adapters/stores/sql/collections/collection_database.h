@@ -80,7 +80,10 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
                                               ica_visit_decision *visit, void *context,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
-/* Add to `out`. */
+/* These add to `out`. */
+enum ica_status ica_collection_load_decisions(const struct ica_database *database, const char *id,
+                                              struct ica_decisions *out,
+                                              struct ica_error *err) ICA_MUST_CHECK;
 enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
                                            struct ica_grants *out,
                                            struct ica_error *err) ICA_MUST_CHECK;

@@ -508,3 +508,15 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
                       "  theme FROM decisions WHERE collection = ?1 ORDER BY number",
                       id, NULL, visit_decision, &rows, err);
 }
+
+static enum ica_status add_decision(void *context, const struct ica_decision *decision,
+                                    struct ica_error *err)
+{
+    return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
+}
+
+enum ica_status ica_collection_load_decisions(const struct ica_database *database, const char *id,
+                                              struct ica_decisions *out, struct ica_error *err)
+{
+    return ica_collection_read_decisions(database, id, add_decision, out, err);
+}

@@ -253,6 +253,14 @@ static enum ica_status put_map(const struct ica_database *database, const char *
 
 /* ---- Decisions ---- */
 
+/* A cull has no witnesses (images that identify a group), so its replacements use that column. */
+static struct ica_value witnesses_value(const struct ica_decision *decision)
+{
+    return decision->instead
+               ? ICA_AS_BLOB(decision->instead, decision->n_images * sizeof(int64_t))
+               : ICA_AS_BLOB(decision->witnesses, decision->n_witnesses * sizeof(int64_t));
+}
+
 /* Adding a decision (a user's edit) clears the redo history. */
 static enum ica_status add_decision(const struct ica_database *database, const char *id,
                                     const struct ica_collection_change *change,
@@ -263,10 +271,6 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         "UPDATE decisions SET is_undone = 2 WHERE collection = ?1 AND is_undone = 1"
         " AND (?2 = 0 OR kind NOT LIKE 'person-%')",
         {ICA_AS_TEXT(id), ICA_AS_INT(change->keeps_people_redo)}};
-    /* A cull has no witnesses (images that identify a group), so its replacements use that column.
-     */
-    const int64_t *witnesses = decision->instead ? decision->instead : decision->witnesses;
-    size_t n_witnesses = decision->instead ? decision->n_images : decision->n_witnesses;
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
         "  last_image, group_size, witnesses, images, text, scope, theme)"
@@ -275,11 +279,56 @@ static enum ica_status add_decision(const struct ica_database *database, const c
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
          ICA_AS_INT(decision->last_image), ICA_AS_INT(decision->group_size),
-         ICA_AS_BLOB(witnesses, n_witnesses * sizeof *witnesses),
+         witnesses_value(decision),
          ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
          ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme)}};
     enum ica_status status = ica_sql_execute(database, &close_undone, err);
     return status ? status : ica_sql_execute(database, &insert, err);
+}
+
+struct rewriting {
+    const struct ica_database *database;
+    const char *id;
+};
+
+static enum ica_status rewrite_decision(void *context, const struct ica_decision *decision,
+                                        struct ica_error *err)
+{
+    const struct rewriting *in = context;
+    const struct ica_sql sql = {
+        "UPDATE decisions SET witnesses = ?3, images = ?4 WHERE collection = ?1 AND number = ?2",
+        {ICA_AS_TEXT(in->id), ICA_AS_INT(decision->number), witnesses_value(decision),
+         ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images)}};
+    bool corrects = false;
+    enum ica_status status = ica_sql_execute(in->database, &sql, err);
+    return status ? status
+                  : update_corrections(in->database, in->id, decision->number, &corrects, err);
+}
+
+/* Give the heirs the decisions of their images, and the trait that hides one without a decision. */
+static enum ica_status pass_on(const struct ica_database *database, const char *id,
+                               const struct ica_collection_change *change, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        "UPDATE images SET traits = traits | ?4" OF_IMAGE
+        " AND (SELECT traits & ?4 FROM images WHERE collection = ?1 AND number = ?3) <> 0",
+        {ICA_AS_TEXT(id)}};
+    struct ica_statement *statement = NULL;
+    struct ica_decisions decisions = {0};
+    enum ica_status status = ica_sql_prepare(database, &sql, &statement, err);
+    for (size_t i = 0; i < change->n_successions && !status; i++) {
+        ICA_BIND(statement, 2, ICA_AS_INT(change->successions[i].heir),
+                 ICA_AS_INT(change->successions[i].image), ICA_AS_INT(ICA_TRAIT_PRIVATE));
+        status = ica_database_enqueue(database, statement, err);
+    }
+    ica_statement_free(statement);
+    status = status ? status : ica_collection_load_decisions(database, id, &decisions, err);
+    if (!status) {
+        status = ica_decisions_pass_on(&decisions, change->successions, change->n_successions,
+                                       rewrite_decision, &(struct rewriting){database, id}, err);
+    }
+    ica_decisions_clear(&decisions);
+    return status;
 }
 
 /* ---- The whole change ---- */
@@ -317,7 +366,7 @@ static enum ica_status put_head(const struct ica_database *database, const char 
     bool has_images = change->n_images > 0 || change->n_qualities > 0 || change->n_gone > 0;
     bool images = corrects || change->ends_quiet || (has_images && !change->is_quiet);
     bool groupings = change->grouping || change->grouping_settings || change->removed_grouping;
-    bool decisions = change->decision || change->toggled_decision;
+    bool decisions = change->decision || change->toggled_decision || change->n_successions > 0;
     const struct ica_sql sql = {
         "UPDATE collections SET name = coalesce(?2, name), revision = ?3,"
         "  images_revision = CASE WHEN ?4 THEN ?3 ELSE images_revision END,"
@@ -362,6 +411,9 @@ enum ica_status ica_collection_write(const struct ica_database *database, const 
         status = put_folder(database, id, change->folder, err);
     }
     status = status ? status : ica_collection_write_images(database, id, change, err);
+    if (!status && change->n_successions > 0) {
+        status = pass_on(database, id, change, err);
+    }
     if (!status && change->removed_grouping) {
         status = run(database, "DELETE FROM groupings WHERE collection = ?1 AND id = ?2", id,
                      change->removed_grouping, err);

@@ -2,6 +2,7 @@
 /* Changing the images of one collection, within a transaction. Each kind of row is written for all
  * images in turn, so that the driver can send the statements in bulk. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
@@ -79,6 +80,10 @@ static enum ica_status prepare_insert(const struct ica_database *database, bool 
         status =
             ica_buffer_printf(&sql, err, ", %s = CASE WHEN %s THEN images.%s ELSE excluded.%s END",
                               column, stays[field->correction], column, column);
+        /* A photo stays private when it is moved without its sidecar. */
+        if (!status && strcmp(column, "traits") == 0) {
+            status = ica_buffer_printf(&sql, err, " | (images.traits & %d)", ICA_TRAIT_PRIVATE);
+        }
     }
     status = status ? status : ica_database_prepare(database, ica_buffer_text(&sql), out, err);
     ica_buffer_clear(&sql);

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Chooses an heir for each image whose file has gone: an identical image that takes over its
+ * decisions and its place in the user's groups. */
+#include "application/collections/update/image_steps.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/collections/lookups.h"
+#include "application/collections/update/grouping_steps.h"
+#include "base/order.h"
+
+/* An image that is leaving, or one that could be an heir. */
+struct relative {
+    const struct ica_collection_image *image;               /* as it was before the update */
+    enum { FIT, HIDDEN, EDITED, SET_ASIDE, LEAVING } state; /* the best heir comes first */
+};
+
+static int by_content_and_state(const void *a, const void *b)
+{
+    const struct relative *x = a;
+    const struct relative *y = b;
+    int order = strcmp(x->image->sha256, y->image->sha256);
+    order = order ? order : ICA_ORDER(x->state, y->state);
+    return order ? order : ICA_ORDER(x->image->number, y->image->number);
+}
+
+static size_t list_relatives(const struct ica_snapshot_images *before,
+                             const struct ica_snapshot *now, const struct ica_number_list *leaving,
+                             struct relative out[])
+{
+    size_t n = 0;
+    for (const struct ica_collection_image *image = before->items;
+         image < before->items + before->n; image++) {
+        size_t i = ica_snapshot_find_image(now, image->number);
+        if (i == SIZE_MAX || !*image->sha256) {
+            continue;
+        }
+        const struct ica_collection_image *current = &now->images->items[i];
+        out[n].image = image;
+        out[n++].state = ica_number_find(leaving->items, leaving->n, image->number) != SIZE_MAX
+                             ? LEAVING
+                         : now->marks[i].is_aside ? SET_ASIDE
+                         : current->problem || strcmp(current->sha256, image->sha256) != 0 ? EDITED
+                         : current->is_hidden                                              ? HIDDEN
+                                                                                           : FIT;
+    }
+    qsort(out, n, sizeof *out, by_content_and_state);
+    return n;
+}
+
+/* The heir of an edited group's member takes its assignment, unless a user has put the heir
+ * elsewhere. Returns whether `assignments`, a copy of the grouping's, has changed. */
+static bool seat_heir(const struct ica_snapshot *snapshot, const struct ica_edited_groups *edited,
+                      struct ica_succession *pair, struct ica_assignment assignments[])
+{
+    size_t image = ica_snapshot_find_image(snapshot, pair->image);
+    size_t heir = ica_snapshot_find_image(snapshot, pair->heir);
+    const struct ica_assignment *from = ica_grouping_find_assignment(edited->found, pair->image);
+    const struct ica_assignment *to = ica_grouping_find_assignment(edited->found, pair->heir);
+    int64_t *groups = edited->decided->groups;
+    if (image == SIZE_MAX || heir == SIZE_MAX || !from || !to || groups[image] == groups[heir]) {
+        return false;
+    }
+    if (edited->is_moved[heir] || (groups[heir] >= 0 && edited->is_edited[groups[heir]])) {
+        pair->is_apart = true;
+        return false;
+    }
+    if (groups[image] < 0 || !edited->is_edited[groups[image]]) {
+        return false;
+    }
+    groups[heir] = groups[image]; /* for its next predecessor */
+    assignments[to - edited->found->assignments].group = from->group;
+    return true;
+}
+
+static enum ica_status seat_heirs(struct ica_collections *collections, const char *id,
+                                  int64_t grouping, struct ica_succession successions[], size_t n,
+                                  struct ica_error *err)
+{
+    struct ica_snapshot *snapshot = NULL;
+    struct ica_edited_groups edited = {0};
+    enum ica_status status = ica_collections_snapshot(collections, id, &snapshot, err);
+    size_t index = status ? SIZE_MAX : ica_snapshot_find_grouping(snapshot, grouping);
+    if (index != SIZE_MAX) {
+        struct ica_grouping out = snapshot->groupings->items[index];
+        struct ica_assignment *assignments =
+            ica_scratch_array(&edited.memory, out.n_assignments, sizeof *assignments);
+        bool has_changed = false;
+        status = ica_edited_groups_find(&edited, snapshot, index, err);
+        for (size_t i = 0; i < out.n_assignments && !status; i++) {
+            assignments[i] = out.assignments[i];
+        }
+        for (size_t i = 0; i < n && !status; i++) {
+            has_changed |= seat_heir(snapshot, &edited, &successions[i], assignments);
+        }
+        out.assignments = assignments;
+        if (has_changed) {
+            status =
+                ica_grouping_put(collections, snapshot, &out, snapshot->collection.next_group, err);
+        }
+    }
+    ica_scratch_clear(&edited.memory);
+    ica_snapshot_release(snapshot);
+    return status;
+}
+
+enum ica_status ica_images_store_with_heirs(struct ica_collections *collections, const char *id,
+                                            const struct ica_snapshot_images *before,
+                                            struct ica_collection_change change,
+                                            struct ica_error *err)
+{
+    struct ica_collection_store *store = ica_collections_config(collections)->store;
+    struct ica_scratch memory = {0};
+    struct ica_number_list leaving = {
+        .items = ica_scratch_array(&memory, change.n_images, sizeof *leaving.items)};
+    struct ica_succession *successions =
+        ica_scratch_array(&memory, change.n_images, sizeof *successions);
+    struct relative *relatives = ica_scratch_array(&memory, before->n, sizeof *relatives);
+    if (memory.failed) {
+        ica_scratch_clear(&memory);
+        return ica_error_nomem(err, "the list of images");
+    }
+    for (size_t i = 0; i < change.n_images; i++) {
+        leaving.items[leaving.n] = change.images[i].image.number;
+        leaving.n += change.images[i].image.is_gone;
+    }
+    leaving.n = ica_numbers_sort_unique(leaving.items, leaving.n);
+    struct ica_snapshot *now = NULL;
+    enum ica_status status =
+        leaving.n > 0 ? ica_collections_snapshot(collections, id, &now, err) : ICA_OK;
+    size_t n = now && !status ? list_relatives(before, now, &leaving, relatives) : 0;
+    for (const struct relative *one = relatives, *best = one; one < relatives + n; one++) {
+        best = strcmp(best->image->sha256, one->image->sha256) == 0 ? best : one;
+        if (one->state == LEAVING && best->state != LEAVING) {
+            successions[change.n_successions++] =
+                (struct ica_succession){.image = one->image->number, .heir = best->image->number};
+        }
+    }
+    for (size_t g = 0; change.n_successions > 0 && !status && g < now->groupings->n; g++) {
+        do {
+            status = seat_heirs(collections, id, now->groupings->items[g].id, successions,
+                                change.n_successions, err);
+        } while (status == ICA_ECONFLICT);
+    }
+    change.successions = successions;
+    status = status ? status : store->ops->change(store, id, 0, &change, NULL, err);
+    ica_snapshot_release(now);
+    ica_scratch_clear(&memory);
+    return status;
+}
