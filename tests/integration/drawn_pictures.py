@@ -50,13 +50,14 @@ def exif(taken, camera=b"Camera 1", text_type=2):
     return b"II*\0\x08\0\0\0" + first + second + taken.encode() + b"\0" + camera
 
 
-def encode(rows, comment="", exif_block=b""):
+def encode(rows, comment="", exif_block=b"", palette=b""):
     """A PNG file. It is not compressed, so pictures of one size make files of one size."""
     def chunk(kind, data):
         return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
     return b"".join([
         b"\x89PNG\r\n\x1a\n",
-        chunk(b"IHDR", struct.pack(">IIBBBBB", len(rows[0]), len(rows), 8, 0, 0, 0, 0)),
+        chunk(b"IHDR", struct.pack(">IIBBBBB", len(rows[0]), len(rows), 8, 3 if palette else 0, 0, 0, 0)),
+        chunk(b"PLTE", palette) if palette else b"",
         chunk(b"tEXt", b"Comment\0" + comment.encode()) if comment else b"",
         chunk(b"eXIf", exif_block) if exif_block else b"",
         chunk(b"IDAT", zlib.compress(b"".join(b"\0" + bytes(row) for row in rows), 0)),
