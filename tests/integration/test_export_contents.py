@@ -24,7 +24,7 @@ def ffmpeg(content, *options):
 def marked(sample, mark, width=640):
     """A photo with a grey patch, whose brightness identifies it in any export."""
     return ffmpeg((SAMPLES / f"{sample}.jpg").read_bytes(), "-q:v", "3", "-f", "mjpeg", "-vf",
-                  f"drawbox=iw/2-30:ih/2-30:60:60:0x{f'{40 * mark:02x}' * 3}:fill,scale={width}:-1")
+                  f"drawbox=iw/2-140:ih/2-40:280:80:0x{f'{40 * mark:02x}' * 3}:fill,scale={width}:-1")
 
 
 def mark_of(jpeg):
@@ -54,7 +54,7 @@ class ExportContents(CollectionTest):
         return sorted(map(mark_of, pictures + [path.read_bytes() for path in out.rglob("*.jpg")])), done.stderr
 
     def test_no_export_has_an_older_deleted_or_swapped_picture(self):
-        files = {"plate.jpg": marked("mug-1", 1), "gone.jpg": marked("clock-1", 2), "swapped.jpg": marked("candle-1", 3),
+        files = {"plate.jpg": marked("mug-1", 6), "gone.jpg": marked("clock-1", 2), "swapped.jpg": marked("candle-1", 3),
                  "private.jpg": marked("balloon-1", 4), "same.jpg": marked("clock-4", 5)}
         painted = marked("mug-1", 0)
         self.start(files, hidden=["private.jpg"])

@@ -19,6 +19,8 @@
 #define MAX_COLOUR_GAP 1.5
 #define MIN_DEVIATION  4  /* below it a picture is plain */
 #define MAX_PLAIN_GAP  16 /* largest colour difference between edits of a plain picture */
+#define MIN_DETAIL     4  /* brightness step between neighbours that counts as detail */
+#define MAX_KEPT_GAP   2  /* brightness difference of a sample that was left alone */
 #define MIN_CAST       12 /* mean colour of a picture that clearly has one */
 
 #define COARSE       12 /* samples a side */
@@ -300,10 +302,29 @@ static bool have_opposite_colours(const struct ica_miniature *a, const struct ic
            x[0] * y[0] + x[1] * y[1] < 0;
 }
 
+/* The share of the detail that is the same in both. Painting over a part leaves most of it, though
+ * the paint's strong edges spoil the correlation. */
+static double untouched_share(const struct ica_miniature *a, const struct ica_miniature *b)
+{
+    const int n = a->width == b->width && a->height == b->height ? a->width * a->height : 0;
+    int n_details = 0;
+    int n_kept = 0;
+    for (int i = 1; i < n; i++) {
+        const uint8_t *x = a->samples + i;
+        const uint8_t *y = b->samples + i;
+        if (i % a->width > 0 &&
+            (abs(x[0] - x[-1]) >= MIN_DETAIL || abs(y[0] - y[-1]) >= MIN_DETAIL)) {
+            n_details++;
+            n_kept += abs(x[0] - y[0]) <= MAX_KEPT_GAP && abs(x[-1] - y[-1]) <= MAX_KEPT_GAP;
+        }
+    }
+    return n_kept / fmax(1, n_details);
+}
+
 double ica_picture_edit_score(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     struct window best_window = {0};
-    double best = 0;
+    double best = untouched_share(a, b);
     if (have_opposite_colours(a, b)) {
         return -1;
     }
