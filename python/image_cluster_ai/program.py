@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import warnings
 from contextlib import ExitStack
 from typing import Any, NoReturn
 
@@ -42,6 +43,8 @@ def run(*arguments: str | os.PathLike[str]) -> str:
     if done.returncode:
         sentence = done.stderr.decode(errors="replace").strip().removeprefix(f"{_PROGRAM}: ")
         raise program_error(sentence, done.returncode)
+    for warning in done.stderr.decode(errors="replace").split(f"{_PROGRAM}: warning: ")[1:]:
+        warnings.warn(warning.replace(f"{_PROGRAM}: ", "").strip(), stacklevel=4)
     return done.stdout.decode()
 
 

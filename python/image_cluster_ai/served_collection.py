@@ -4,6 +4,7 @@
 import copy
 import re
 import time
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -287,7 +288,11 @@ class Collection(Curation, Albums):
         root = folder.resolve()
         if (source := self._read("")["folder"]) and Path(source).exists() and root.is_relative_to(source):
             raise InvalidInputError(f"{folder} is in the collection's folder. Choose a folder outside it.")
-        for sample in self._read("/dataset", **options)["images"]:
+        samples = self._read("/dataset", **options)["images"]
+        twins = set(self._read("/shots")["hidden_twins"])
+        if names := [sample["path"] for sample in samples if sample["image"] in twins]:
+            warnings.warn(f"the export includes other files of photos that you have hidden: {', '.join(names)}", stacklevel=3)
+        for sample in samples:
             target = (root / sample["target"]).resolve()
             if not target.is_relative_to(root):
                 raise Error(f"The server named a file outside the folder: {sample['target']}")

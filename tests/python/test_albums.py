@@ -42,6 +42,10 @@ class Albums(unittest.TestCase):
         self.edit(family)
         family.export_album("Gift", copy_to=self.folder / "out")
         self.assertEqual(len(list(self.folder.glob("out/* Gift/mug-*.jpg"))), 3)
+        (self.photos / "mug-1.jpg").write_bytes((self.photos / "clock-1.jpg").read_bytes())
+        with self.assertWarnsRegex(UserWarning, r"leaves out:\s+mug-1.jpg"):
+            family.export_album("Gift", copy_to=self.folder / "now", numbered=True)
+        self.assertEqual(sorted(path.name for path in self.folder.glob("now/*/*")), ["001 mug-2.jpg", "002 mug-3.jpg"])
 
     def test_served(self):
         with support.Server() as server:
