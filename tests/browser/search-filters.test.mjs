@@ -83,3 +83,21 @@ pageTest("the address changes the search, all results load, and a click opens on
     await last.locator(".picture").click();
     await page.getByRole("dialog").getByText(`${N_ROME + 4}.jpg`).first().waitFor();
   });
+
+pageTest("a pending search is busy, and offers nothing of the previous one", at("Lisbon July 2025"), {}, async (page) => {
+  const view = page.locator("ic-search");
+  const actions = view.locator(".find-status .action-more");
+  await untilCount(page, 3);
+  await actions.waitFor();
+  const held = Promise.withResolvers();
+  await page.route(/search\?.*2024/, held.resolve);
+  await page.getByLabel(t("find.words")).fill("Lisbon 2024");
+  const route = await held.promise;
+  assert.equal(await view.getAttribute("aria-busy"), "true");
+  assert.equal(await view.locator(".found").textContent(), t("find.searching"));
+  assert.deepEqual([await actions.isVisible(), await view.locator(".finds[inert]").count()], [false, 1]);
+  await route.continue();
+  await untilCount(page, 2);
+  await actions.waitFor();
+  assert.deepEqual([await view.getAttribute("aria-busy"), await view.locator("[inert]").count()], ["false", 0]);
+});

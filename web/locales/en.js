@@ -229,6 +229,14 @@ export default {
     },
     stills: { one: "{count} clip will be a still picture; in a folder it plays.", other: "{count} clips will be still pictures; in a folder they play." },
     unconverted: { one: "{count} clip could not be converted and is a still picture.", other: "{count} clips could not be converted and are still pictures." },
+    twins: {
+      one: "{count} copy or RAW file of a hidden photo is left out. Tick it to include it.",
+      other: "{count} copies or RAW files of hidden photos are left out. Tick them to include them.",
+    },
+    twinsSent: { one: "It includes {count} copy or RAW file of a hidden photo.", other: "It includes {count} copies or RAW files of hidden photos." },
+    hideTwins: { one: "Also hide {count} copy or RAW file", other: "Also hide {count} copies or RAW files" },
+    repeats: { one: "Each shot appears once, so {count} file is left out.", other: "Each shot appears once, so {count} files are left out." },
+    numbered: "Number the files in this order",
     showNames: "Show file names",
   },
   wall: {
@@ -650,8 +658,8 @@ export default {
     exportCancelled: "Export cancelled.",
     exportFailed: "Export failed: {why}",
     leftOut: {
-      one: "{count} image could not be read and was skipped.",
-      other: "{count} images could not be read and were skipped.",
+      one: "{count} image has changed or cannot be read, and was skipped: {first}.",
+      other: "{count} images have changed or cannot be read, and were skipped, such as {first}.",
     },
     otherNames: {
       one: "{count} file was renamed to work on all systems: {first}.",
@@ -833,6 +841,7 @@ export default {
     stop: "Stop",
   },
   find: {
+    searching: "Searching …",
     favourites: "Favourites",
     filters: "Filters",
     title: "Search",

@@ -232,6 +232,14 @@ export default {
     },
     stills: { one: "{count} vídeo será una imagen fija; en una carpeta se reproduce.", other: "{count} vídeos serán imágenes fijas; en una carpeta se reproducen." },
     unconverted: { one: "{count} vídeo no se pudo convertir y es una imagen fija.", other: "{count} vídeos no se pudieron convertir y son imágenes fijas." },
+    twins: {
+      one: "Se omite {count} copia o archivo RAW de una foto oculta. Marca su casilla para incluirla.",
+      other: "Se omiten {count} copias o archivos RAW de fotos ocultas. Marca sus casillas para incluirlos.",
+    },
+    twinsSent: { one: "Incluye {count} copia o archivo RAW de una foto oculta.", other: "Incluye {count} copias o archivos RAW de fotos ocultas." },
+    hideTwins: { one: "Ocultar también {count} copia o archivo RAW", other: "Ocultar también {count} copias o archivos RAW" },
+    repeats: { one: "Cada toma aparece una vez, así que se omite {count} archivo.", other: "Cada toma aparece una vez, así que se omiten {count} archivos." },
+    numbered: "Numerar los archivos en este orden",
     showNames: "Mostrar los nombres de archivo",
   },
   wall: {
@@ -663,8 +671,8 @@ export default {
     exportCancelled: "La exportación se canceló.",
     exportFailed: "La exportación falló: {why}",
     leftOut: {
-      one: "{count} imagen no se pudo leer y se omitió.",
-      other: "{count} imágenes no se pudieron leer y se omitieron.",
+      one: "{count} imagen cambió o no se pudo leer, y se omitió: {first}.",
+      other: "{count} imágenes cambiaron o no se pudieron leer, y se omitieron, como {first}.",
     },
     otherNames: {
       one: "Se renombró {count} archivo para que funcione en todos los sistemas: {first}.",
@@ -845,6 +853,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    searching: "Buscando …",
     favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",

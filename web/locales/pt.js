@@ -233,6 +233,14 @@ export default {
     },
     stills: { one: "{count} vídeo será uma imagem parada; em uma pasta, ele toca.", other: "{count} vídeos serão imagens paradas; em uma pasta, eles tocam." },
     unconverted: { one: "{count} vídeo não pôde ser convertido e é uma imagem parada.", other: "{count} vídeos não puderam ser convertidos e são imagens paradas." },
+    twins: {
+      one: "{count} cópia ou arquivo RAW de uma foto oculta fica de fora. Marque para incluir.",
+      other: "{count} cópias ou arquivos RAW de fotos ocultas ficam de fora. Marque para incluir.",
+    },
+    twinsSent: { one: "Inclui {count} cópia ou arquivo RAW de uma foto oculta.", other: "Inclui {count} cópias ou arquivos RAW de fotos ocultas." },
+    hideTwins: { one: "Ocultar também {count} cópia ou arquivo RAW", other: "Ocultar também {count} cópias ou arquivos RAW" },
+    repeats: { one: "Cada foto aparece uma vez, por isso {count} arquivo fica de fora.", other: "Cada foto aparece uma vez, por isso {count} arquivos ficam de fora." },
+    numbered: "Numerar os arquivos nesta ordem",
     showNames: "Mostrar os nomes dos arquivos",
   },
   wall: {
@@ -664,8 +672,8 @@ export default {
     exportCancelled: "A exportação foi cancelada.",
     exportFailed: "A exportação falhou: {why}",
     leftOut: {
-      one: "{count} imagem não pôde ser lida e foi ignorada.",
-      other: "{count} imagens não puderam ser lidas e foram ignoradas.",
+      one: "{count} imagem mudou ou não pôde ser lida, e foi ignorada: {first}.",
+      other: "{count} imagens mudaram ou não puderam ser lidas, e foram ignoradas, como {first}.",
     },
     otherNames: {
       one: "{count} arquivo foi renomeado para funcionar em todos os sistemas: {first}.",
@@ -845,6 +853,7 @@ export default {
     stop: "Parar",
   },
   find: {
+    searching: "Buscando …",
     favourites: "Favoritas",
     filters: "Filtros",
     title: "Buscar",

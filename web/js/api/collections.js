@@ -566,6 +566,12 @@ export const samples = async (id, which, how) => (await ask(datasetUrl(id, which
 /** @type {(id: string, which: {grouping: number, all: boolean}, how?: How) => Promise<ExportFile[]>} */
 export const exportFiles = async (id, which, how) => (await ask(withQuery(pathOf(id, "files"), which), how)).files;
 
+/** The shots with several files, each with its best first. @type {(id: string) => Promise<{shots: number[][], hidden_twins: number[]}>} */
+export const shots = (id) => ask(pathOf(id, "shots"));
+
+/** The images whose files have changed or are gone. @type {(id: string, how?: How) => Promise<number[]>} */
+export const outdated = async (id, how) => (await ask(pathOf(id, "outdated"), how)).images;
+
 /** Compare two groupings. @type {(id: string, which: {before: number, after: number}, how?: How) => Promise<any>} */
 export const comparison = (id, which, how) => ask(withQuery(pathOf(id, "comparison"), which), how);
 

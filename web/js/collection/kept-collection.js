@@ -42,6 +42,8 @@ class CollectionEvent extends Event {
 export class KeptCollection extends KeptContents {
   /** @type {api.Job|null} the current or last job */
   job = null;
+  /** @type {Set<string>} the images that this page's last edit has hidden */
+  justHidden = new Set();
   /** @type {Promise<unknown>} serialises edits */
   #queue = Promise.resolve();
   /** @type {{decisions: number[], action: Action}|null} this page's last edit */
@@ -298,8 +300,10 @@ export class KeptCollection extends KeptContents {
   #change(kind, act) {
     return this.#enqueue(async () => {
       try {
+        const { hidden } = this.state;
         const then = await act(this.revision);
         await this.#read(this.grouping.id, this.state.boxes);
+        this.justHidden = new Set([...this.state.hidden].filter((id) => !hidden.has(id)));
         typeof then === "function" && then();
         this.dispatchEvent(new CollectionEvent(kind));
         if (REGROUPING.includes(kind)) {
@@ -511,6 +515,20 @@ export class KeptCollection extends KeptContents {
     if (job.state === "failed") {
       this.#reportError(new ApiError("server", job.message ?? ""));
     }
+  }
+
+  /**
+   * Update the collection if files of these images have changed, since the server exports no such file.
+   * @param {string[]} ids @param {api.How} how
+   * @returns {Promise<boolean>} whether it was updated
+   */
+  async updateFor(ids, how) {
+    const outdated = new Set(this.folder === null || this.isReadOnly ? [] : await api.outdated(this.id, how));
+    const isNeeded = ids.some((id) => outdated.has(Number(id)));
+    if (isNeeded) {
+      await this.follow(await api.waitForJob(await api.updateCollection(this.id), how));
+    }
+    return isNeeded;
   }
 
   /** A job that waits its turn does not displace the one that runs. @param {api.Job} job */

@@ -383,6 +383,12 @@ export class KeptContents extends EventTarget {
     this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }));
   }
 
+  /** The shots with several files, and the visible images whose shot has a hidden one. */
+  async shots() {
+    const { shots, hidden_twins: twins } = await api.shots(this.id);
+    return { shots: shots.map((shot) => shot.map(String)), twins: new Set(twins.map(String)) };
+  }
+
   /** The files that `--copy-to` would make. @param {boolean} all also hidden and set-aside images @param {api.How} [how] */
   exportFiles(all, how) {
     return api.exportFiles(this.id, { grouping: this.grouping.id, all }, how);

@@ -91,6 +91,11 @@ export class KeptImage extends EventTarget {
     return this.#url("original", { upright: true });
   }
 
+  /** Unlike a thumbnail, this is never older than the file. @param {number} size */
+  galleryPicture(size) {
+    return this.#url("picture", { size });
+  }
+
   get original() {
     return this.#url("original");
   }

@@ -26,6 +26,7 @@ export const BYTE_ORDER_MARK = "\uFEFF"; // without it, Excel shows accents as o
  *   these paths instead of the groups
  * @property {string} [title] what the file is called
  * @property {string} [folder] an archive has `only` in one folder of this name, instead of the groups
+ * @property {boolean} [isNumbered] the names in that folder begin with their position in `only`
  * @property {AbortSignal} [signal]
  * @property {(id: string, error: Error) => void} [onUnreadable] a file that cannot be read any more and
  *   is left out: the id of a chosen image, or the name of a file on the server
@@ -119,10 +120,12 @@ function* chosenFiles(folders, images, wanted) {
   }
 }
 
+const idsOf = (collection) => [...collection.clusters.flatMap((group) => group.ids), ...collection.unclustered];
+
 /** The files of a saved collection, as the server lists them. */
 async function savedFiles(collection, { only, groups = [], signal, onUnreadable }) {
   const isPart = Boolean(only) || collection.showsHidden;
-  const ids = new Set(only ?? [...collection.clusters.flatMap((group) => group.ids), ...collection.unclustered]);
+  const ids = new Set(only ?? idsOf(collection));
   const files = (await collection.exportFiles(collection.showsHidden || (isPart && groups.length === 0), { signal }))
     .filter(({ image, group }) => !isPart || (image === null ? !only || groups.includes(String(group)) : ids.has(String(image))));
   files.forEach(({ image }) => ids.delete(String(image)));
@@ -134,12 +137,14 @@ async function savedFiles(collection, { only, groups = [], signal, onUnreadable 
 }
 
 /** Moves the files into one folder. Those of one photo keep a common name. */
-function inOneFolder(files, folder) {
+function inOneFolder(files, { folder, only, isNumbered }) {
   const names = new FileNames();
-  const photos = new Map();
-  files.forEach((file) => photos.set(file.owner, [...photos.get(file.owner) ?? [], file]));
-  return [...photos.values()].flatMap((own) => names.addAll(own.map(({ path }) => path))
-    .flatMap((name, i) => (name ? { ...own[i], name: `${safeName(folder)}/${name}` } : [])));
+  const photos = new Map(isNumbered ? only.map((id) => [id, []]) : []);
+  files.forEach((file) => photos.set(String(file.owner), [...photos.get(String(file.owner)) ?? [], file]));
+  const prefix = (at) => (isNumbered ? `${String(at + 1).padStart(Math.max(3, String(photos.size).length), "0")} ` : "");
+  return [...photos.values()].filter((own) => own.length > 0)
+    .flatMap((own, at) => names.addAll(own.map(({ path }) => (isNumbered ? prefix(at) + baseName(path) : path)))
+      .flatMap((name, i) => (name ? { ...own[i], name: `${safeName(folder)}/${name}` } : [])));
 }
 
 /** The files of an archive. With groups, their table comes first. */
@@ -149,9 +154,9 @@ async function groupFiles(collection, images, options) {
   const table = folder ? [] : [{ name: CSV_NAME, blob: exportCsv(collection, images, options), date: new Date() }];
   const grouped = collection.exportFiles ? await savedFiles(collection, options)
     : [...chosenFiles(foldersOf(collection, whole.clusters.length), images, only && new Set(only))];
-  const files = folder ? inOneFolder(grouped, folder) : grouped;
+  const files = folder ? inOneFolder(grouped, options) : grouped;
   for (const { path, name } of files) {
-    if (baseName(path) !== baseName(name)) {
+    if (!options.isNumbered && baseName(path) !== baseName(name)) {
       onRenamed?.(path, baseName(name));
     }
   }
@@ -211,6 +216,16 @@ const KINDS = {
   json: { extension: "json", make: exportJson },
 };
 
+/** Update a saved collection if need be. Returns options that leave out what the update has found or hidden. */
+async function bringUpToDate(collection, { only = idsOf(collection), sections, samples, signal }) {
+  if (!await collection.updateFor(only, { signal })) {
+    return {};
+  }
+  const seen = new Set(only.filter((id) => collection.showsHidden || !collection.isHidden(id)));
+  return { only: [...seen], sections: sections?.map(({ title, ids }) => ({ title, ids: ids.filter((id) => seen.has(id)) })),
+    samples: samples && (async () => (await samples()).filter(({ image }) => seen.has(String(image)))) };
+}
+
 /** Such as "Groups 2026-03-14.zip". */
 function suggestedName(kind, title) {
   const now = new Date();
@@ -224,18 +239,23 @@ function suggestedName(kind, title) {
  * browser can ask for a place to save, an archive is written there piece by piece.
  * @param {keyof KINDS} kind "folder" is a gallery's folder in an archive
  * @param {ExportOptions & Partial<import("./gallery.js").GalleryOptions>} [options]
- * @returns {Promise<{name: string, leftOut: string[], renamed: string[], stills: string[]}|null>} null if the
- *   reader closed the dialog; leftOut are images that could not be read any more, renamed such as
- *   "a:b.jpg → a_b.jpg", stills the videos that could not be converted
+ * @returns {Promise<{name: string, leftOut: string[], renamed: string[], stills: string[], twins: string[]}|null>} null
+ *   if the reader closed the dialog; leftOut are images that could not be read any more, renamed such as
+ *   "a:b.jpg → a_b.jpg", stills the videos that could not be converted, twins the other files of hidden photos
  */
 export async function exportAs(kind, collection, images, which = {}) {
   const { parts, make, isGallery } = KINDS[kind];
-  const made = { name: suggestedName(kind, which.title), leftOut: [], renamed: [], stills: [] };
+  const made = { name: suggestedName(kind, which.title), leftOut: [], renamed: [], stills: [], twins: [] };
   const options = { ...which, onUnreadable: (id) => made.leftOut.push(id), onStill: (path) => made.stills.push(path),
     onRenamed: (path, given) => made.renamed.push(`${path} → ${given}`) };
   const handle = parts && canSaveAs() ? await saveAs(made.name, { "application/zip": [".zip"] }) : undefined;
   if (handle === null) {
     return null;
+  }
+  if (collection.updateFor && (parts || isGallery)) {
+    Object.assign(options, await bringUpToDate(collection, options));
+    const { twins } = await collection.shots();
+    made.twins = (options.only ?? idsOf(collection)).filter((id) => twins.has(id));
   }
   if (!isGallery) {
     await collection.complete?.(); // A saved collection loads its images on demand.

@@ -8,6 +8,9 @@ const ONE_FILE_BYTES = 14_500_000; // As Base64, and with the page around them, 
 const MIN_SIDE = 320;
 const MAX_SIDE = 1600;
 const SIDE_PER_ROOT_BYTE = 3.5; // A typical photo of this size just fits its bytes.
+const PANORAMA_RATIO = 2;
+const ORDINARY_RATIO = 4 / 3;
+const MAX_PANORAMA_SIDE = 4096;
 const QUALITY = 0.7;
 
 /**
@@ -22,10 +25,11 @@ export const shareOf = (count) => ONE_FILE_BYTES / count;
 /** @param {Source} image @param {number} side */
 async function bitmapOf(image, side) {
   if ("record" in image) {
-    return createImageBitmap(await new RemoteFile(image.largerThumbnail(side), 0).load());
+    return createImageBitmap(await new RemoteFile(image.galleryPicture(side), 0).load());
   }
   // The server has made a thumbnail of a format that the browser cannot read.
   return createImageBitmap(image.file).catch(async () => {
+    await image.file.slice(0, 1).arrayBuffer(); // This rejects if the file has changed or is gone.
     const thumbnail = Object.assign(new Image(), { src: image.thumbnail ?? "" });
     await thumbnail.decode();
     return createImageBitmap(thumbnail);
@@ -49,6 +53,10 @@ async function encode(bitmap, side, ground) {
 export async function pictureOf(image, maxBytes) {
   let side = Math.max(MIN_SIDE, Math.min(MAX_SIDE, Math.floor(SIDE_PER_ROOT_BYTE * Math.sqrt(maxBytes))));
   const bitmap = await bitmapOf(image, side);
+  const ratio = Math.max(bitmap.width / bitmap.height, bitmap.height / bitmap.width);
+  if (ratio > PANORAMA_RATIO) { // It gets as many pixels as an ordinary photo.
+    side = Math.min(MAX_PANORAMA_SIDE, Math.floor(side * Math.sqrt(ratio / ORDINARY_RATIO)));
+  }
   try {
     for (;;) {
       const picture = await encode(bitmap, side, image.ground || "white");

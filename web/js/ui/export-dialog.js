@@ -29,6 +29,9 @@ const MANY = 200; // With more images, the pictures of one file are too small fo
 /** @type {(properties: object) => HTMLInputElement} */
 const input = (properties) => /** @type {HTMLInputElement} */ (element("input", properties));
 
+/** A sentence for each count that is not 0. @param {Record<string, number>} counts */
+const sentences = (counts) => Object.entries(counts).flatMap(([key, count]) => (count ? plural(`export.${key}`, count) : [])).join(" ");
+
 /** @param {any} images @param {Set<string>} leftOut @param {() => void} onChange */
 function tickGrid(images, leftOut, onChange) {
   const grid = new VirtualGrid();
@@ -64,6 +67,8 @@ export async function openExport({ collection, progress, images = collection.ima
   const leftOut = new Set();
   /** @type {string[]} */
   let strays = [];
+  /** @type {{shots: string[][], twins: Set<string>}} */
+  let known = { shots: [], twins: new Set() };
   const ticked = () => all.filter((id) => !leftOut.has(id));
 
   const name = input({ className: "input", type: "text", id: "export-title", value: title, autocomplete: "off",
@@ -73,6 +78,9 @@ export async function openExport({ collection, progress, images = collection.ima
   const chosen = () => kinds.find(({ checked }) => checked)?.value ?? first;
   const showsNames = input({ type: "checkbox" });
   const namesLine = element("label", { className: "check" }, showsNames, t("export.showNames"));
+  const isOneFolder = Boolean(title) && !groups;
+  const isNumbered = input({ type: "checkbox" });
+  const numbersLine = element("label", { className: "check" }, isNumbered, t("export.numbered"));
   const warning = element("p", { className: "notice warn", role: "status", hidden: true });
   const about = element("p", { className: "hint" });
   const count = element("span", { className: "export-count", role: "status" });
@@ -80,13 +88,20 @@ export async function openExport({ collection, progress, images = collection.ima
   const grid = tickGrid(images, leftOut, draw);
   const problem = problemLine();
 
+  /** The ticked images that a gallery leaves out for a better file of the same shot. */
+  function repeats() {
+    const left = new Set(chosen() === "zip" ? [] : ticked());
+    return new Set(known.shots.flatMap((shot) => shot.filter((id) => left.has(id)).slice(1)));
+  }
+
   function draw() {
     const left = ticked();
-    const nStrays = strays.filter((id) => leftOut.has(id)).length;
     const nClips = chosen() === "gallery" ? left.filter((id) => images.get(id)?.duration).length : 0;
-    warning.textContent = plural("export.strays", nStrays);
-    warning.hidden = nStrays === 0;
-    about.textContent = `${t(`export.about.${chosen()}`)} ${nClips > 0 ? plural("export.stills", nClips) : ""}`;
+    warning.textContent = sentences({ strays: strays.filter((id) => leftOut.has(id)).length,
+      twins: [...leftOut].filter((id) => known.twins.has(id)).length });
+    warning.hidden = !warning.textContent;
+    about.textContent = `${t(`export.about.${chosen()}`)} ${sentences({ stills: nClips, repeats: repeats().size })}`;
+    numbersLine.hidden = chosen() !== "zip" || !isOneFolder;
     count.textContent = plural("export.ticked", all.length, { ticked: left.length });
     namesLine.hidden = chosen() === "zip";
     submit.toggleAttribute("disabled", left.length === 0 || grid.items.length === 0);
@@ -97,12 +112,14 @@ export async function openExport({ collection, progress, images = collection.ima
     event.preventDefault();
     dialog.close();
     const given = name.value.trim();
+    const dropped = new Set([...leftOut, ...repeats()]);
     progress.run(chosen(), collection, images, {
       title: given || (chosen() === "zip" ? undefined : t("export.untitled")),
       only: isWhole && leftOut.size === 0 ? undefined : ticked(),
       groups,
-      folder: title && !groups ? given || title : undefined,
-      sections: sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !leftOut.has(id)) }))
+      folder: isOneFolder ? given || title : undefined,
+      isNumbered: isNumbered.checked,
+      sections: sections.map((section) => ({ ...section, ids: section.ids.filter((id) => !dropped.has(id)) }))
         .filter((section) => section.ids.length > 0),
       showsNames: showsNames.checked,
     });
@@ -114,18 +131,19 @@ export async function openExport({ collection, progress, images = collection.ima
     element("div", { className: "export-tiles" }, grid),
     element("div", { className: "export-kinds", role: "radiogroup", "aria-label": t("export.as") },
       ...kinds.map((radio) => element("label", { className: "check" }, radio, t(`export.kind.${radio.value}`)))),
-    about, namesLine,
+    about, namesLine, numbersLine,
     element("div", { className: "sheet-buttons" }, count, submit))], { className: "export" });
   draw();
 
   await problem.attempt(async () => {
     await (all.length > MANY ? collection.complete?.() : collection.loadImages?.(all));
+    known = await collection.shots?.() ?? known;
     all = listAll();
     const listed = (/** @type {string} */ id) => ({ id, path: images.get(id)?.path ?? id,
       tags: images.get(id)?.record?.tags ?? collection.image(id)?.tags?.map((/** @type {{name: string}} */ tag) => tag.name) ?? [] });
     strays = straysAmong(sections.map((section) => section.ids.map(listed))).map(({ id }) => id);
-    strays.forEach((id) => leftOut.add(id));
-    grid.items = [...strays, ...ticked()]; // The strays come first, right below the sentence about them.
+    [...strays, ...all.filter((id) => known.twins.has(id))].forEach((id) => leftOut.add(id));
+    grid.items = [...leftOut, ...ticked()]; // The unticked come first, right below the sentence about them.
     draw();
   });
 }

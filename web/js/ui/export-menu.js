@@ -13,9 +13,10 @@ import { ALONE } from "./route.js";
 
 const KINDS = ["zip", "gallery", "csv", "json"];
 
-function outcome({ name, leftOut, renamed, stills }) {
+function outcome({ name, leftOut, renamed, stills, twins }) {
   return [t("edit.exported", { name }),
-    leftOut.length > 0 && plural("edit.leftOut", leftOut.length),
+    leftOut.length > 0 && plural("edit.leftOut", leftOut.length, { first: leftOut[0] }),
+    twins.length > 0 && plural("export.twinsSent", twins.length),
     stills.length > 0 && plural("export.unconverted", stills.length),
     renamed.length > 0 && plural("edit.otherNames", renamed.length, { first: renamed[0] }),
   ].filter(Boolean).join(" ");

@@ -50,6 +50,8 @@ export class UndoBar extends HTMLElement {
     this.#open();
   });
   #open = null; // goes to the group or album that the last step led to
+  #hideTwins = button("button small edits", "", () => this.#actions.collection.hide(this.#twins, true), { hidden: true });
+  #twins = []; // the visible files of the shots that the last step has hidden
   #timer = 0;
 
   /** @param {import("./actions.js").Actions} actions */
@@ -68,7 +70,7 @@ export class UndoBar extends HTMLElement {
 
   connectedCallback() {
     if (!this.firstChild) {
-      this.append(this.#text, this.#button, this.#show, button("icon-button", icon("close", 18),
+      this.append(this.#text, this.#hideTwins, this.#button, this.#show, button("icon-button", icon("close", 18),
         () => this.#close(), { "aria-label": t("edit.dismiss"), title: t("edit.dismiss") }));
     }
   }
@@ -116,8 +118,28 @@ export class UndoBar extends HTMLElement {
     this.#open = undone ? null : this.#wayTo(action);
     this.#show.hidden = this.#open === null;
     this.hidden = false;
+    this.#hideTwins.hidden = true;
     say(text);
     this.#wait();
+    if (kind === "hide") {
+      this.#offerTwins().catch(() => {}); // Exports still warn of them.
+    }
+  }
+
+  async #offerTwins() {
+    const { collection } = this.#actions;
+    const { justHidden } = collection;
+    const text = this.#text.textContent;
+    const { shots, twins } = await collection.shots();
+    if (justHidden !== collection.justHidden || text !== this.#text.textContent) {
+      return;
+    }
+    this.#twins = shots.filter((shot) => shot.some((id) => justHidden.has(id))).flat().filter((id) => twins.has(id));
+    if (this.#twins.length > 0) {
+      this.#hideTwins.textContent = plural("export.hideTwins", this.#twins.length);
+      this.#hideTwins.hidden = this.hidden = false;
+      say(this.#hideTwins.textContent);
+    }
   }
 
   #wait() {
@@ -126,7 +148,7 @@ export class UndoBar extends HTMLElement {
   }
 
   #hide() {
-    if (!this.matches(":focus-within")) {
+    if (!this.matches(":focus-within") && this.#hideTwins.hidden) {
       this.#close();
     }
   }

@@ -60,6 +60,7 @@ export class SearchView extends CollectionView {
   #example = null;
   /** @type {Page} */
   #page = { found: 0, total: 0, images: [], next: null };
+  #isStale = false; // the results are those of an earlier query
   #address = ""; // the URL of the current results
   #asked = new AbortController();
   #timer = 0;
@@ -104,7 +105,7 @@ export class SearchView extends CollectionView {
   }
 
   shown() {
-    const { images } = this.#page;
+    const images = this.#isStale ? [] : this.#page.images;
     const idsOf = (/** @type {Image[]} */ some) => some.map(({ id }) => String(id));
     return { ids: idsOf(images), matches: idsOf(images.filter(({ match }) => match !== "weak")), title: capitalised(this.#words),
       focused: focusedIn(this.#grid), complete: () => this.#loadAll() };
@@ -255,7 +256,20 @@ export class SearchView extends CollectionView {
     this.#search();
   }
 
+  /** Until its own results are there, a query offers nothing to act on. @param {boolean} isStale */
+  #setStale(isStale) {
+    this.#isStale = this.#grid.inert = this.#more.inert = this.#showBetter.inert = isStale;
+    this.ariaBusy = String(isStale);
+    if (isStale) {
+      this.#count.textContent = t("find.searching");
+      this.#count.classList.remove("visually-hidden");
+      this.#empty.hidden = true;
+      this.actions.noteShown();
+    }
+  }
+
   #later() {
+    this.#setStale(true);
     this.#asked.abort();
     clearTimeout(this.#timer);
     this.#timer = window.setTimeout(() => this.#search(), TYPING_MS);
@@ -265,15 +279,12 @@ export class SearchView extends CollectionView {
   async #search() {
     clearTimeout(this.#timer);
     this.#keepAddress();
-    const isDone = await this.attempt(async () => {
+    return await this.attempt(async () => {
       await this.#loadFirstPage();
-      return true;
-    }) ?? false;
-    if (isDone) {
       this.contains(this.#grid) ? this.#write() : this.draw(); // Typing may have cancelled the first load.
       say(this.#count.textContent ?? "");
-    }
-    return isDone;
+      return true;
+    }) ?? false;
   }
 
   /** Read the first page, cancelling any earlier request. */
@@ -284,6 +295,21 @@ export class SearchView extends CollectionView {
     this.#better = null;
     this.#reach = FIRST_REACH;
     this.#refinement = new Refinement();
+    this.#setStale(true);
+    try {
+      await this.#ask(signal);
+      this.#setStale(signal.aborted);
+    } catch (error) {
+      if (!signal.aborted) {
+        this.ariaBusy = "false";
+        this.#count.textContent = "";
+      }
+      throw error;
+    }
+  }
+
+  /** @param {AbortSignal} signal */
+  async #ask(signal) {
     if (this.#example || this.#words) { // Dates and places need no text model.
       try {
         this.#page = await this.#findAlike(signal);
