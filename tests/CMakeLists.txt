@@ -293,6 +293,10 @@ if(NOT ICA_SANITIZE)
       set_property(TEST integration/${variant}/${name} APPEND PROPERTY LABELS extended)
     endforeach()
   endforeach()
+  ica_integration_test(remote_store/heirs test_collection_identity.py Heirs)
+  ica_integration_test(remote_store/takeout test_outside_facts.py -k hidden_until)
+  set_property(TEST integration/remote_store/heirs integration/remote_store/takeout APPEND PROPERTY ENVIRONMENT ICA_TEST_REMOTE_STORE=1)
+  set_property(TEST integration/remote_store/heirs integration/remote_store/takeout APPEND PROPERTY LABELS extended)
   set_property(TEST integration/failover integration/manifests APPEND PROPERTY LABELS extended)
   set_tests_properties(integration/failover PROPERTIES PROCESSORS 2)
 endif()
@@ -357,7 +361,8 @@ endforeach()
 # ctest starts the tests of the highest COST first. Long ones come before short ones, so that no core is idle
 # at the end. A test that takes two of ctest's slots comes first of all: once shorter tests run, slots
 # become free one at a time, and it would wait until they are all done.
-set(slow_tests integration/openapi_generated integration/v1 integration/cli integration/search integration/library
+set(slow_tests integration/collection_rules
+  integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/people integration/text_search integration/videos integration/workers integration/collection_faults
   browser/actions browser/collection-views browser/collections browser/same-search browser/saving browser/themes
   browser/timeline browser/videos-and-text browser/progress style/c unit/clustering fuzz/decoder)

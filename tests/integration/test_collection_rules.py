@@ -21,10 +21,11 @@ from drawn_pictures import SIDE, brighter, draw, encode
 
 FIRST_SEED = int(os.environ.get("ICA_TEST_SEED", "0"))
 MINUTES = float(os.environ.get("ICA_TEST_MINUTES", "0"))
-WALKS, STEPS = 2, 80
+WALKS, STEPS = 3, 80
 FOLDERS = ("2021", "2022", "DCIM", "Downloads")
 ALBUMS = ("Trip", "Best")
 SETTINGS = ({"strategy": "auto"}, {"strategy": "events"}, {"strategy": "kmeans", "clusters": 4})
+REVIEWED = 8  # One walk in so many imports enough for a review, which needs the slow default model.
 
 
 def render(picture, version):
@@ -74,7 +75,7 @@ class Decided:
 
 
 class Walk:
-    def __init__(self, test, server, seed):
+    def __init__(self, test, server, seed, settings):
         self.test, self.server, self.random = test, server, random.Random(seed)
         self.folder = test.photos / f"walk-{seed}"
         self.serial, self.pictures = itertools.count(), itertools.count(80)
@@ -88,15 +89,15 @@ class Walk:
             (self.folder / name).mkdir(parents=True)
         for _ in range(10):
             self.add_file()
-        self.collection = server.create(self.folder.name, folder=str(self.folder), settings=SETTINGS[seed % len(SETTINGS)])
+        self.collection = server.create(self.folder.name, folder=str(self.folder), settings=settings)
         self.update()
 
     def step(self):
         step = self.random.choice([
             self.add_file, self.move_file, self.edit_file, self.overwrite_file,
             *[self.copy_file, self.delete_file, self.update] * 3,
-            self.name_group, self.move_image, self.hide, self.favour, self.relabel, self.add_to_album,
-            self.remove_from_album, self.clean_up, self.undo, self.export])
+            self.name_group, self.move_image, self.merge, self.hide, self.favour, self.relabel, self.add_to_album,
+            self.remove_from_album, self.clean_up, self.clean_up, self.undo, self.export])
         self.log.append(step.__name__)
         step()
         self.check_decisions()
@@ -128,7 +129,10 @@ class Walk:
         return path
 
     def copy_file(self):
-        self.new_path().write_bytes(self.any_file().read_bytes())
+        """Clean-up keeps a copy whose name has another date."""
+        path, target = self.any_file(), self.new_path()
+        same_date = target.with_name(f"{path.stem} ({next(self.serial)}).png")
+        self.random.choice((target, same_date, same_date)).write_bytes(path.read_bytes())
 
     def move_file(self):
         self.any_file().rename(self.new_path())
@@ -204,6 +208,13 @@ class Walk:
         if groups := [group for group in self.groups() if group["named_by_user"]]:
             group, images = self.random.choice(groups), self.any_images(2)
             self.decide("gather", group=group["id"], images=images).groups.update(dict.fromkeys(images, group["name"]))
+
+    def merge(self):
+        groups = self.groups()
+        if targets := [group for group in groups if group["named_by_user"]]:
+            target, source = self.random.choice(targets), self.random.choice(groups)
+            named = self.decide("gather", group=target["id"], groups=[source["id"]]).groups
+            named.update(dict.fromkeys(source["members"], target["name"]))
 
     def hide(self):
         for image in self.any_images(1):
@@ -300,10 +311,14 @@ class Rules(CollectionTest):
     def test_random_steps(self):
         end = time.monotonic() + 60 * MINUTES
         for seed in itertools.takewhile(lambda seed: seed < FIRST_SEED + WALKS or time.monotonic() < end, itertools.count(FIRST_SEED)):
-            with self.subTest(seed=seed), self.serve("--library-interval", "1000000") as server:
-                walk = Walk(self, server, seed)
+            is_reviewed = (seed + 1) % REVIEWED == 0
+            self.model_flags = ("--describer", "concepts") if is_reviewed else support.SMALL_MODEL
+            with self.subTest(seed=seed), self.serve("--library-interval", "1000000", "--default-text", "off") as server:
+                walk = Walk(self, server, seed, SETTINGS[0 if is_reviewed else seed % len(SETTINGS)])
                 try:
-                    for _ in range(STEPS):
+                    for step in range(STEPS):
+                        for _ in range(40 if is_reviewed and step == STEPS * 2 // 3 else 0):
+                            walk.add_file()
                         walk.step()
                 except AssertionError as error:
                     raise AssertionError("\n".join([*walk.log, str(error)])) from error

@@ -207,7 +207,8 @@ class LockedAndBinned(CollectionTest):
     def test_an_export_does_not_wait_for_an_update(self):
         self.command("add", self.photos)
         self.add_flags()
-        self.assertIn(self.TOLD, self.run_command("show", "photos", "--copy-to", self.folder / "out").stderr)
+        self.assertRegex(self.run_command("show", "photos", "--copy-to", self.folder / "out").stderr,
+                         f"(?s)hid {self.TOLD}.*skipped {self.TOLD}")
         self.assertEqual([path.name for path in (self.folder / "out").rglob("*.png")], ["kept.png"])
 
     def test_cluster_and_search_skip_them(self):
