@@ -10,6 +10,7 @@
 #include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "cli/skipped.h"
 #include "exports/sidecars.h"
 
 #define MAX_NAMED 10
@@ -44,6 +45,7 @@ static void tell(const struct notice *notice, const char *heading)
 struct findings {
     struct notice outdated;
     struct notice twins;
+    size_t n_private;
 };
 
 /* Takeout's flags may be newer than the last update, or that was by a version that ignored them. */
@@ -96,6 +98,8 @@ static enum ica_status inspect(const struct ica_collection_command *command,
     }
     for (size_t i = 0; i < snapshot->images->n && !status; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
+        out->n_private +=
+            !list && image->is_hidden && (image->info.facts.traits & ICA_TRAIT_PRIVATE);
         if (image->is_hidden ||
             (list ? ica_number_find(listed.items, listed.n, image->number) == SIZE_MAX
                   : snapshot->marks[i].is_aside)) {
@@ -158,6 +162,7 @@ enum ica_status ica_export_check(struct ica_collection_command *command, ica_lis
             "Nothing was exported: %zu of the files cannot be read, such as %.300s.",
             found.outdated.n, found.outdated.paths[0]);
     }
+    ica_skipped_tell_private(command->settings->quiet ? 0 : found.n_private);
     tell(&found.twins, "warning: the export includes other files of photos that you have hidden");
     return ICA_OK;
 }
