@@ -77,6 +77,15 @@ class EventGroupings(CollectionTest):
         self.assertRegex(self.command("update", "photos") + self.command("show", "photos"),
                          r"\n +0 +6  Conference .*\n +1 +4  Wedding ")
 
+    def test_moved_photos_take_no_others_along_and_keep_the_name_alive(self):
+        self.write([*self.shoot("a", "2025-03-10 10:00", "Rome"), *self.shoot("b", "2025-07-14 10:00", "Lisbon")])
+        self.command("add", self.photos, "--strategy", "events")
+        self.command("rename", "photos", 0, "Ours")
+        self.command("move", "photos", "Ours", "b-0.jpg", "b-1.jpg")
+        for path in self.photos.glob("a-*"):
+            path.unlink()
+        self.assertRegex(self.command("update", "photos"), r"\n +0 +2  Ours .*\n +1 +2  ")
+
     def test_a_changed_date_moves_a_photo(self):
         self.write(self.roll())
         self.command("add", self.photos, "--strategy", "events")

@@ -18,6 +18,7 @@ struct fold {
     size_t *slots;       /* per image, or NOWHERE */
     uint32_t *positions; /* per image, within the group that it was placed in */
     int64_t *ids;        /* per slot */
+    bool *is_used;       /* per slot: an image was found in it, or moved into it later */
     size_t n_slots;
     size_t *sizes;                   /* per slot: its members among the first `n_counted` images */
     size_t n_counted;                /* images that existed at the time of the current decision */
@@ -101,6 +102,22 @@ static void init_slots(struct fold *fold, const struct ica_assignment assignment
     }
 }
 
+static void mark_used(struct fold *fold, const struct ica_decision decisions[], size_t n)
+{
+    for (size_t i = 0; i < fold->n; i++) {
+        if (fold->slots[i] != NOWHERE) {
+            fold->is_used[fold->slots[i]] = true;
+        }
+    }
+    for (size_t d = 0; d < n; d++) {
+        const struct ica_decision *move = &decisions[d];
+        if (move->kind == ICA_DECISION_GATHER && !move->is_undone && move->group_size > 0 &&
+            move->group >= 0) {
+            fold->is_used[ica_number_find(fold->ids, fold->n_slots, move->group)] = true;
+        }
+    }
+}
+
 static void init_themes(struct fold *fold, const struct ica_grouping *found)
 {
     const char *other = ica_grouping_other_theme(found);
@@ -130,13 +147,15 @@ static enum ica_status fold_init(struct fold *fold, const struct ica_grouping *f
     collect_ids(fold, found->assignments, found->n_assignments, decisions, n_decisions);
     fold->sizes = ica_array_new(fold->n_slots, sizeof *fold->sizes);
     fold->items = ica_array_new(fold->n_slots, sizeof *fold->items);
-    if (!fold->sizes || !fold->items) {
+    fold->is_used = ica_array_new(fold->n_slots, sizeof *fold->is_used);
+    if (!fold->sizes || !fold->items || !fold->is_used) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t slot = 0; slot < fold->n_slots; slot++) {
         fold->items[slot] = (struct ica_decided_group){.id = fold->ids[slot], .cover = NOWHERE};
     }
     init_slots(fold, found->assignments, found->n_assignments);
+    mark_used(fold, decisions, n_decisions);
     init_themes(fold, found);
     return ICA_OK;
 }
@@ -146,6 +165,7 @@ static void fold_clear(struct fold *fold)
     free(fold->slots);
     free(fold->positions);
     free(fold->ids);
+    free(fold->is_used);
     free(fold->sizes);
     free(fold->items);
 }
@@ -252,10 +272,8 @@ static struct ica_decided_group *find_target(struct fold *fold, const struct ica
     }
     struct majority group = find_majority(fold, decision->witnesses, decision->n_witnesses, slot);
     /* The group outlives its witnesses if other images have joined it. */
-    for (size_t i = 0; i < fold->n && group.n_present == 0 && slot != NOWHERE; i++) {
-        if (fold->slots[i] == slot) {
-            return &fold->items[slot];
-        }
+    if (group.n_present == 0 && slot != NOWHERE && fold->is_used[slot]) {
+        return &fold->items[slot];
     }
     if (group.slot == NOWHERE || 2 * group.n_in_slot <= group.n_present) {
         return NULL;

@@ -67,7 +67,6 @@ enum ica_status ica_edited_groups_find(struct ica_edited_groups *self,
 
 /* ---- Keeping them ---- */
 
-/* An edited group. */
 struct group {
     size_t n_rows;
     const struct ica_rows *home; /* the cluster that has most of them, or NULL */
@@ -78,7 +77,7 @@ struct group {
 struct keeper {
     struct ica_edited_groups *edited;
     const struct ica_collection_run *run;
-    int64_t *owners;      /* per row: the edited group that it stays in, or ICA_NO_CLUSTER */
+    int64_t *owners;      /* per row: its group, or ICA_NO_CLUSTER once it is released */
     struct group *groups; /* per id */
     int64_t *present;     /* the groups that have rows in the current cluster */
     size_t n_present;
@@ -145,15 +144,26 @@ static void count_owners(struct keeper *keeper, const struct ica_rows *cluster)
     }
 }
 
-/* A corrected date or place may take a photo out of its event. */
-static void release_corrected(const struct keeper *keeper, const struct ica_rows *cluster)
+/* Whether the row is in no group, or most of its group is in another cluster. */
+static bool is_stray(const struct keeper *keeper, size_t row, const struct ica_rows *cluster)
 {
+    int64_t id = keeper->edited->decided->groups[image_of(keeper, row)];
+    return id < 0 || (keeper->groups[id].home && keeper->groups[id].home != cluster);
+}
+
+/* Only edited groups own their rows. A photo that was moved to an event says nothing about the
+ * others of its day, and a corrected date or place may take one out. */
+static void release_rows(const struct keeper *keeper, const struct ica_rows *cluster)
+{
+    const struct ica_edited_groups *edited = keeper->edited;
     for (size_t i = 0; i < cluster->n; i++) {
-        int64_t *id = &keeper->owners[cluster->items[i]];
-        size_t image = image_of(keeper, cluster->items[i]);
-        if (*id >= 0 && keeper->edited->is_corrected[image] && !keeper->edited->is_moved[image] &&
-            keeper->groups[*id].home && keeper->groups[*id].home != cluster) {
-            *id = ICA_NO_CLUSTER;
+        size_t row = cluster->items[i];
+        size_t image = image_of(keeper, row);
+        bool is_loose = edited->is_moved[image] ||
+                        (edited->is_corrected[image] && is_stray(keeper, row, cluster));
+        if (keeper->owners[row] >= 0 &&
+            (!edited->is_edited[keeper->owners[row]] || (edited->is_by_event && is_loose))) {
+            keeper->owners[row] = ICA_NO_CLUSTER;
         }
     }
 }
@@ -162,15 +172,22 @@ static void release_corrected(const struct keeper *keeper, const struct ica_rows
 static bool is_claimed(const struct keeper *keeper, const struct ica_rows *cluster)
 {
     size_t n_owned = 0;
+    size_t n_free = 0;
     size_t n_new = 0;
     bool is_home = false;
     for (size_t i = 0; i < cluster->n; i++) {
-        int64_t id = keeper->owners[cluster->items[i]];
-        n_owned += id >= 0;
-        n_new += id < 0 && is_new(keeper, cluster->items[i]);
-        is_home |= id >= 0 && keeper->groups[id].home == cluster;
+        size_t row = cluster->items[i];
+        int64_t id = keeper->owners[row];
+        if (id >= 0) {
+            n_owned++;
+            is_home |= keeper->groups[id].home == cluster;
+        } else if (is_new(keeper, row)) {
+            n_new++;
+        } else {
+            n_free += !keeper->edited->is_moved[image_of(keeper, row)];
+        }
     }
-    return 2 * n_owned >= cluster->n - n_new && (is_home || 2 * n_owned >= n_new);
+    return n_owned > 0 && n_owned >= n_free && (is_home || 2 * n_owned >= n_new);
 }
 
 /* The nearest of the groups in the current cluster, or without embeddings the commonest. */
@@ -192,7 +209,7 @@ static int64_t choose_group(const struct keeper *keeper, size_t row)
 }
 
 /* The user has seen the older images of a claimed cluster and left them out, so they stay where
- * they were. But an event takes all photos of its time. */
+ * they were. But an event takes the photos whose dates have changed to its own. */
 static void place_cluster(struct keeper *keeper, const struct ica_rows *cluster,
                           const int64_t old_ids[], int32_t labels[])
 {
@@ -201,7 +218,10 @@ static void place_cluster(struct keeper *keeper, const struct ica_rows *cluster,
     for (size_t i = 0; i < cluster->n; i++) {
         size_t row = cluster->items[i];
         bool stays = keeper->owners[row] >= 0 || keeper->edited->is_moved[image_of(keeper, row)];
-        bool joins = !stays && (keeper->edited->is_by_event || is_new(keeper, row));
+        bool is_redated =
+            keeper->edited->is_by_event &&
+            (keeper->edited->is_corrected[image_of(keeper, row)] || is_stray(keeper, row, cluster));
+        bool joins = !stays && (is_redated || is_new(keeper, row));
         keeper->edited->kept[row] = ICA_NO_CLUSTER;
         if (stays || is_taken) {
             keeper->edited->kept[row] = joins ? choose_group(keeper, row) : old_ids[row];
@@ -228,7 +248,7 @@ enum ica_status ica_edited_groups_keep(struct ica_edited_groups *self,
     bool has_new = false;
     for (size_t row = 0; row < run->n && !memory->failed; row++) {
         int64_t id = self->decided->groups[image_of(&keeper, row)];
-        keeper.owners[row] = id >= 0 && self->is_edited[id] ? id : ICA_NO_CLUSTER;
+        keeper.owners[row] = id;
         if (id >= 0) {
             keeper.groups[id].n_rows++;
         }
@@ -245,9 +265,7 @@ enum ica_status ica_edited_groups_keep(struct ica_edited_groups *self,
         count_owners(&keeper, &clusters.items[c]);
     }
     for (size_t c = 0; c < clusters.n && !status; c++) {
-        if (self->is_by_event) {
-            release_corrected(&keeper, &clusters.items[c]);
-        }
+        release_rows(&keeper, &clusters.items[c]);
         place_cluster(&keeper, &clusters.items[c], old_ids, labels);
     }
     for (size_t row = 0; row < run->n && !status; row++) {
