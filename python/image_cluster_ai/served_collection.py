@@ -289,7 +289,12 @@ class Collection(Curation, Albums):
         if (source := self._read("")["folder"]) and Path(source).exists() and root.is_relative_to(source):
             raise InvalidInputError(f"{folder} is in the collection's folder. Choose a folder outside it.")
         samples = self._read("/dataset", **options)["images"]
-        twins = set(self._read("/shots")["hidden_twins"])
+        try:
+            twins = set(self._read("/shots")["hidden_twins"])
+        except Error as error:
+            if error.code != NOT_FOUND:  # A server of version 0.5.0 lacks this route.
+                raise
+            twins = set()
         if names := [sample["path"] for sample in samples if sample["image"] in twins]:
             warnings.warn(f"the export includes other files of photos that you have hidden: {', '.join(names)}", stacklevel=3)
         for sample in samples:
