@@ -74,6 +74,19 @@ class ExportContents(CollectionTest):
         self.assertEqual((bool(refused.returncode), refused.stdout), (True, ""))
         self.assertIn("day/same.jpg", refused.stderr)
 
+    def test_its_update_adds_no_excluded_photo_and_drops_none(self):
+        self.write((f"{name}.jpg", marked(f"{name}-1", mark)) for mark, name in enumerate(("mug", "clock", "candle", "balloon")))
+        self.command("add", self.photos, "--exclude", "mug.jpg")
+        (self.photos / "clock.jpg").unlink()
+        self.export((*SHOW, "--gallery", "out/", "--exclude", "candle.jpg"))
+        self.assertEqual(self.export((*SHOW, "--gallery", "out/"))[0], [2, 3])
+
+    def test_the_copy_of_a_deleted_hidden_photo_stays_out(self):
+        private = marked("mug-1", 1)
+        self.start({"private.jpg": private, "copy.jpg": private, "other.jpg": marked("clock-1", 2)}, hidden=["private.jpg"])
+        (self.photos / "day/private.jpg").unlink()
+        self.assertEqual(self.export(EXPORTS[0])[0], [2])
+
     def test_every_export_warns_of_a_hidden_photos_copies(self):
         private = marked("mug-1", 1)
         self.start({"private.jpg": private, "copy.jpg": private, "other.jpg": marked("clock-1", 2)}, hidden=["private.jpg"])

@@ -46,6 +46,7 @@ struct findings {
     struct notice outdated;
     struct notice twins;
     size_t n_private;
+    bool may_hide_more; /* an update may hide an image that is visible now */
 };
 
 /* Takeout's flags may be newer than the last update, or that was by a version that ignored them. */
@@ -112,18 +113,25 @@ static enum ica_status inspect(const struct ica_collection_command *command,
             note(&out->twins, image);
         }
     }
+    /* If a hidden file has gone, its copy is to take over. */
+    for (size_t i = 0; i < snapshot->images->n && out->twins.n > 0 && !out->may_hide_more; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        out->may_hide_more =
+            image->is_hidden && ica_image_is_outdated(collections, &snapshot->collection, image);
+    }
     ica_scratch_clear(&memory);
     free(listed.items);
     return status;
 }
 
-/* Nobody has had the chance to hide the images that this update finds. They count as set aside, in
- * this snapshot only. */
+/* A server that runs this update adds new files, which nobody has had the chance to hide. They
+ * count as set aside, in this snapshot only. */
 static enum ica_status update(struct ica_collection_command *command, struct ica_error *err)
 {
     struct ica_snapshot *before = command->loaded;
     struct notice unseen = {0};
     command->snapshot = command->loaded = NULL;
+    ica_collections_keep_extent(command->tools.collections);
     enum ica_status status = ica_collection_refresh(command, before->collection.id, err);
     status = status ? status : ica_collection_load_argument(command, err);
     for (size_t i = 0; !status && i < command->loaded->images->n; i++) {
@@ -143,9 +151,8 @@ enum ica_status ica_export_check(struct ica_collection_command *command, ica_lis
 {
     struct findings found;
     enum ica_status status = inspect(command, list, &found, err);
-    bool has_private = false;
-    status = status ? status : find_newly_private(command, &has_private, err);
-    if (!status && (found.outdated.n > 0 || has_private)) {
+    status = status ? status : find_newly_private(command, &found.may_hide_more, err);
+    if (!status && (found.outdated.n > 0 || found.may_hide_more)) {
         if (!command->settings->quiet) {
             tell(&found.outdated,
                  "updating the collection first, as files have changed or are gone");

@@ -126,6 +126,29 @@ static enum ica_status plan_siglip(const struct update *update, bool *feeds_sigl
     return status;
 }
 
+static void keep_extent(struct update *update)
+{
+    struct ica_image_work *work = &update->work;
+    size_t n_tasks = 0;
+    size_t n_lost = 0;
+    for (const struct ica_image_task *task = work->tasks; task < work->tasks + work->n_tasks;
+         task++) {
+        /* An image that came back at another path is stored already. */
+        if (task->known &&
+            (!task->known->is_gone || strcmp(task->known->path, task->file->path) != 0)) {
+            work->tasks[n_tasks++] = *task;
+        }
+    }
+    for (size_t i = 0; i < work->n_lost; i++) {
+        if (!ica_collection_excludes(update->collections, &update->collection,
+                                     work->lost[i]->path)) {
+            work->lost[n_lost++] = work->lost[i];
+        }
+    }
+    work->n_tasks = n_tasks;
+    work->n_lost = n_lost;
+}
+
 static enum ica_status ingest_images(struct update *update, struct ica_error *err)
 {
     struct ica_image_work *work = &update->work;
@@ -134,11 +157,14 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
         .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
-        .total = work->n_tasks,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
                                                                         work, update->summary, err)
                                             : ICA_OK;
+    if (update->folder && ica_collections_config(update->collections)->keeps_extent) {
+        keep_extent(update);
+    }
+    intake.total = work->n_tasks;
     status = status ? status : plan_siglip(update, &intake.feeds_siglip, err);
     if (!status) {
         status = update->jobs
