@@ -3,14 +3,17 @@
 import csv
 import io
 import json
+import os
+import pathlib
 import subprocess
+import unittest
 import urllib.parse
 from typing import Any
 
 import server as support
 from collection_server import CollectionTest, Keeper
-from drawn_pictures import draw, encode
 
+PHOTOS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS", pathlib.Path(__file__).parents[2] / "deps/photos")) / "data"
 THEMES = {"themes": "on"}
 
 
@@ -127,21 +130,26 @@ class WithThemes(Case):
 
 
 class WithoutThemes(Case):
+    @unittest.skipUnless((PHOTOS / "clothing").is_dir() and (PHOTOS / "objects").is_dir(), "no reference data at ICA_TEST_PHOTOS")
     def test_a_review_keeps_the_users_groups_and_brings_none(self) -> None:
+        def photos(pattern: str, part: slice) -> list[tuple[str, bytes]]:
+            return [(str(path.relative_to(PHOTOS)), path.read_bytes())
+                    for folder in sorted(PHOTOS.glob(pattern)) for path in sorted(folder.glob("*.jpg"))[part]]
+
         self.start({}, ("mug",))
-        pictures = [(f"{n}.png", encode(draw(n))) for n in range(40)]
-        self.server.send(self.path, pictures[:12])
-        self.change("groupings/1", {"settings": {"describer": "concepts", "noise": "assign"}}, "PATCH")
+        self.server.send(self.path, photos("clothing/*", slice(4)))
+        self.server.wait()
         filled, merged, *named = self.themes()
         for group in named:
             self.decide("name", group=group, text=f"Class {group}")
         unmerged = self.get(f"groups/{merged}")["members"]
         self.decide("gather", group=filled, groups=[merged])
-        before = {image["id"]: image["group"] for image in self.get("images")["images"]}
-        self.server.send(self.path, pictures[12:] + support.samples())
+        before = {image["id"]: image["group"] for image in self.get("images")["images"] if image["group"] is not None}
+        self.server.send(self.path, photos("clothing/*", slice(4, 7)) + photos("objects/*", slice(3)) + support.samples())
         self.server.wait()
-        after = {image["id"]: image["group"] for image in self.get("images")["images"]}
-        self.assertEqual({image: after[image] for image in before}, before)
+        after = {image["id"]: image["group"] for image in self.get("images", limit=1000)["images"]}
+        with self.subTest("members"):
+            self.assertEqual({image: after[image] for image in before}, before)
         self.assertTrue(any(after[image] in before.values() for image in after.keys() - before.keys()))
         self.assertEqual(set(self.themes().values()), {None})
         self.change("undo")
