@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, before } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -99,5 +99,12 @@ pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { tole
     await dialog.getByLabel(t("export.kind.zip")).check();
     await dialog.getByLabel(t("export.numbered")).check();
     assert.deepEqual(readArchive(await download()).map(({ name }) => name), [WIDE.replace("Trip/", "Gift/001 "), PLATE.replace("Trip/", "Gift/002 ")]);
+  });
+
+  await context.test("a scan says that it hid a locked photo", async () => {
+    writeFileSync(join(photos.path, `${WIDE}.json`), '{"inLockedFolder": true}');
+    await go("");
+    await client.button("kept.update").click();
+    await page.locator("ic-notices").getByText("Hid 1 photo that Google Takeout marks as locked or binned.").waitFor();
   });
 });
