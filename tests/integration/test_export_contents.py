@@ -105,6 +105,11 @@ class ExportContents(CollectionTest):
             self.assertEqual(server.get(self.url + "/outdated"), {"images": [other]})
             for image in (other, self.ids["private.jpg"]):
                 self.assertEqual(server.request("GET", f"{self.url}/images/{image}/picture").status, 404)
+            uploads = server.create("uploads")
+            server.send(uploads, [("cut.jpg", private[:40])])
+            server.wait()
+            self.assertEqual(server.names(uploads), {1: "cut.jpg"})
+            self.assertEqual(server.request("GET", f"{uploads}/images/1/picture").status, 404)
 
     def test_a_gallery_has_each_shot_once_and_copies_have_every_file(self):
         mug = marked("mug-1", 1)

@@ -356,7 +356,10 @@ static enum MHD_Result reply_rendered(struct ica_http_request *request,
     if (ica_preview_render(file->gate.collections, &file->collection, &file->image, side, &jpeg,
                            &error)) {
         ica_buffer_clear(&jpeg);
-        return ica_http_reply_collection_failure(request, &error);
+        /* An upload that no job has read yet may be damaged too. */
+        return file->image.is_embedded ? ica_http_reply_collection_failure(request, &error)
+                                       : ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
+                                                                "The image cannot be read.");
     }
     return reply_bytes(request, &jpeg, "image/jpeg");
 }
