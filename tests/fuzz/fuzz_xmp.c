@@ -56,7 +56,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     char *notes = NULL;
     ica_buffer_init(&once, MAX_BYTES);
     ica_buffer_init(&twice, MAX_BYTES);
-    ica_fuzz_check(ica_xmp_sidecar.read_turn(data, size).orientation <= 8);
+    if (ica_xmp_sidecar.read_turn(data, size).orientation > 8) {
+        abort();
+    }
     ica_xmp_sidecar.read(data, size, &info, &notes);
     if (size && !ica_xmp_sidecar.write("a.jpg", data, size, &change, &once, NULL)) {
         if (!strstr(ica_buffer_text(&once), "groups/birds") ||
