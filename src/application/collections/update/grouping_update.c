@@ -142,6 +142,15 @@ static void keep_absent_members(struct update *update, const struct ica_collecti
     }
 }
 
+static bool has_rows(const struct update *update, const struct ica_cluster *cluster)
+{
+    bool has_any = false;
+    for (size_t m = 0; m < cluster->n_members && !has_any; m++) {
+        has_any = update->labels[cluster->members[m]] != ICA_NOISE;
+    }
+    return has_any;
+}
+
 /* Images that the strategy leaves unclustered get no group. */
 static void convert_result(struct update *update, const struct ica_collection_run *run,
                            const struct ica_result *result)
@@ -149,15 +158,13 @@ static void convert_result(struct update *update, const struct ica_collection_ru
     struct ica_grouping *out = &update->out;
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         const struct ica_cluster *cluster = &result->clustering.clusters[c];
-        bool has_members = false;
         for (size_t m = 0; m < cluster->n_members; m++) {
-            has_members |= update->labels[cluster->members[m]] == (int32_t)c;
             update->assignments[out->n_assignments++] =
                 (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
                                         .group = group_of_row(update, cluster->members[m]),
                                         .position = (uint32_t)m};
         }
-        if (has_members && update->is_described) {
+        if (has_rows(update, cluster) && update->is_described) {
             const struct ica_description *description = &result->descriptions[c];
             struct ica_group_text *text = &update->texts[out->n_texts++];
             *text =
@@ -205,6 +212,18 @@ static enum ica_status identify_categories(struct update *update, const struct i
     return ICA_OK;
 }
 
+/* Clusters that edited groups have emptied would use up ids at every update. */
+static void close_id_gaps(struct update *update, const struct ica_clustering *clustering)
+{
+    int64_t first = update->next_group = update->snapshot->collection.next_group;
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        if (update->ids[c] >= first) {
+            update->ids[c] =
+                has_rows(update, &clustering->clusters[c]) ? update->next_group++ : ICA_NO_CLUSTER;
+        }
+    }
+}
+
 /* Give the clusters ids, reusing those of the old groups that they continue. */
 static enum ica_status assign_group_ids(struct update *update, const struct ica_collection_run *run,
                                         const struct ica_result *result, struct ica_error *err)
@@ -232,6 +251,9 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
         status = update->ids ? ica_cluster_ids_carry_over(old_ids, labels, run->n, n_clusters,
                                                           &update->next_group, update->ids, err)
                              : ica_error_nomem(err, "a grouping");
+    }
+    if (!status && update->edited.n > 0) {
+        close_id_gaps(update, &result->clustering);
     }
     free(old_ids);
     return status;

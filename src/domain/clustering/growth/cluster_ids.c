@@ -38,7 +38,6 @@ struct overlap {
     int64_t *row_ids;  /* per old cluster that has such rows */
     size_t *old_sizes; /* per old cluster */
     size_t *new_sizes; /* per new one */
-    bool *is_used;     /* per new one: it has any row */
 };
 
 static int compare_rows(const void *context, size_t a, size_t b)
@@ -54,11 +53,7 @@ static int compare_rows(const void *context, size_t a, size_t b)
 static bool sort_rows(struct overlap *o, size_t n, size_t n_new, size_t *n_old)
 {
     for (size_t i = 0; i < n; i++) {
-        if (o->labels[i] < 0 || (size_t)o->labels[i] >= n_new) {
-            continue;
-        }
-        o->is_used[o->labels[i]] = true;
-        if (o->old_ids[i] >= 0) {
+        if (o->old_ids[i] >= 0 && o->labels[i] >= 0 && (size_t)o->labels[i] < n_new) {
             o->rows[o->n_rows++] = i;
             o->new_sizes[o->labels[i]]++;
         }
@@ -136,8 +131,6 @@ static enum ica_status name_clusters(const struct node nodes[], size_t n_new,
     for (size_t c = 0; c < n_new; c++) {
         if (nodes[c].mate != NOBODY) {
             ids[c] = o->row_ids[nodes[c].mate - n_new];
-        } else if (!o->is_used[c]) {
-            ids[c] = ICA_NO_CLUSTER;
         } else if (next < INT64_MAX) {
             ids[c] = next++;
         } else {
@@ -169,7 +162,6 @@ enum ica_status ica_cluster_ids_carry_over(const int64_t *old_ids, const int32_t
         .row_ids = ica_scratch_array(&scratch, n, sizeof *o.row_ids),
         .old_sizes = ica_scratch_array(&scratch, n, sizeof *o.old_sizes),
         .new_sizes = ica_scratch_array(&scratch, n_clusters, sizeof *o.new_sizes),
-        .is_used = ica_scratch_array(&scratch, n_clusters, sizeof *o.is_used),
     };
     bool is_sorted = !scratch.failed && sort_rows(&o, n, n_clusters, &n_old);
     size_t n_nodes = n_clusters + n_old;

@@ -18,7 +18,6 @@
  * ignoring rows that are, or were, in no cluster. Of all ways to pair them off, one is chosen that
  * lets as many rows as possible keep their id; which one does not depend on the order of the rows.
  * The other new clusters receive the ids from `*next_id` on, by label, and `*next_id` is advanced.
- * One without rows gets ICA_NO_CLUSTER.
  *
  * ICA_EINVALID (an old id that is not below `*next_id`; no ids left), ICA_ENOMEM. */
 enum ica_status ica_cluster_ids_carry_over(const int64_t *old_ids, const int32_t *labels, size_t n,
