@@ -26,10 +26,11 @@ static struct path swap_separators(const char *text)
     return path;
 }
 
+/* People write "Travel / Rome", and a flat keyword is read without the space. */
 static const char *last_level(const char *path)
 {
     const char *bar = strrchr(path, '|');
-    return bar ? bar + 1 : path;
+    return bar ? bar + 1 + strspn(bar + 1, " ") : path;
 }
 
 /* Whether a level of one of the paths, not only the last, is that text. */
@@ -40,6 +41,7 @@ static bool has_level(const struct ica_text_set *paths, const char *text)
     while ((path = ica_text_set_next(paths, path))) {
         for (const char *level = path; level; level = strchr(level, '|')) {
             level += *level == '|';
+            level += strspn(level, " ");
             if (strcspn(level, "|") == size && memcmp(level, text, size) == 0) {
                 return true;
             }
