@@ -8,6 +8,8 @@
 
 #include "application/collections/grouping_settings.h"
 #include "base/text.h"
+#include "cli/console.h"
+#include "cli/progress.h"
 #include "domain/file_names/file_names.h"
 #include "exports/moves/photo_moves.h"
 
@@ -258,4 +260,29 @@ enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, s
         }
     }
     return n == 1 ? ICA_OK : ica_collection_refuse_name("Group", name, n, "show", err);
+}
+
+enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
+                                       struct ica_error *err)
+{
+    const struct ica_settings *settings = command->settings;
+    struct ica_collection_client *client = command->tools.client;
+    size_t n_missing = 0;
+    size_t n_private = 0;
+    struct ica_progress progress;
+    ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
+    enum ica_status status = client->ops->update(client, id, settings->forget_missing,
+                                                 &progress.monitor, &n_missing, &n_private, err);
+    ica_progress_erase(&progress);
+    if (!status && !settings->quiet && n_missing > 0) {
+        ica_complain("nearly all images (%zu) are missing. Is the disk mounted? They stay in the "
+                     "collection unless you use --forget-missing",
+                     n_missing);
+    }
+    if (!settings->quiet && n_private > 0) {
+        ica_complain("hid %zu %s that Google Takeout marks as locked or binned. The page shows "
+                     "hidden images under \"Adjust\"",
+                     n_private, n_private == 1 ? "photo" : "photos");
+    }
+    return status;
 }

@@ -82,4 +82,8 @@ enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, s
 /* A group's title in tables; never "". */
 const char *ica_collection_group_title(const struct ica_decided_group *group);
 
+/* Bring a collection up to date, with a progress line, and say if most images are gone. */
+enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
+                                       struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

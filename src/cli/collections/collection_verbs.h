@@ -46,10 +46,6 @@ enum ica_status ica_collection_search_for(const struct ica_collection_command *c
                                           struct ica_number_list *found,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Bring a collection up to date, with a progress line, and say if most images are gone. */
-enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
-                                       struct ica_error *err) ICA_MUST_CHECK;
-
 /* Fill the all-zero `out` with the local API keys; empty with --server. Call once per command. */
 enum ica_status ica_collection_load_keys(const struct ica_collection_command *command,
                                          struct ica_access_keys *out,

@@ -7,7 +7,6 @@
 #include "application/collections/derived/duplicate_sets.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "cli/collections/collection_verbs.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/skipped.h"
