@@ -137,7 +137,7 @@ enum ica_status ica_images_store_with_heirs(struct ica_collections *collections,
                 (struct ica_succession){.image = one->image->number, .heir = best->image->number};
         }
     }
-    for (size_t g = 0; change.n_successions > 0 && !status && g < now->groupings->n; g++) {
+    for (size_t g = 0; now && change.n_successions > 0 && !status && g < now->groupings->n; g++) {
         do {
             status = seat_heirs(collections, id, now->groupings->items[g].id, successions,
                                 change.n_successions, err);
