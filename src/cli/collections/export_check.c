@@ -129,6 +129,7 @@ static enum ica_status update(struct ica_collection_command *command, struct ica
 {
     struct ica_snapshot *before = command->loaded;
     struct notice unseen = {0};
+    struct notice gone = {0};
     command->snapshot = command->loaded = NULL;
     ica_collections_keep_extent(command->tools.collections);
     enum ica_status status = ica_collection_refresh(command, before->collection.id, err);
@@ -140,6 +141,15 @@ static enum ica_status update(struct ica_collection_command *command, struct ica
             note(&unseen, image);
         }
     }
+    for (size_t i = 0; !status && i < before->images->n; i++) {
+        const struct ica_collection_image *image = &before->images->items[i];
+        if (!image->is_hidden && !before->marks[i].is_aside &&
+            ica_snapshot_find_image(command->loaded, image->number) == SIZE_MAX) {
+            note(&gone, image);
+        }
+    }
+    tell(&gone,
+         "warning: the update found deleted or replaced files, which this export leaves out");
     tell(&unseen, "warning: the update found new pictures, which this export leaves out");
     ica_snapshot_release(before);
     return status;
