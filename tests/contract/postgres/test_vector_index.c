@@ -219,6 +219,7 @@ static void test_searches_see_changes_before_and_after_they_are_indexed(void **s
         {.image = {.number = 3, .path = "3", .sha256 = "original", .is_gone = true}},
     };
     entries[0].image.info.format = entries[1].image.info.format = "png";
+    entries[1].image.info.orientation = 1; /* as stored: another would drop its embedding */
     change(&(struct ica_collection_change){.model = &model, .images = entries, .n_images = 2});
     change(&(struct ica_collection_change){.gone = (const int64_t[]){4}, .n_gone = 1});
     require(f.store->vectors->ops->put(f.store->vectors, ID, &model,
