@@ -26,7 +26,7 @@ struct ica_feed {
     ica_takeout_read *takeout;
     char **private_paths; /* those photos; borrowed from `found` */
     size_t n_private;
-    const struct ica_engine *engine; /* that of the run */
+    const struct ica_engine *engine; /* reads the orientation from sidecars */
     const char *first_path;          /* for messages */
     struct ica_found_list found;
     struct ica_read_ahead ahead;

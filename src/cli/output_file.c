@@ -142,8 +142,8 @@ enum ica_status ica_output_file_write(const char *path, const void *bytes, size_
     if (status || !is_stream(path)) {
         return status ? status : ica_file_replace(path, bytes, size, err);
     }
-    /* Opened anew, standard output would have a second position, and the table would overwrite the
-     * page. */
+    /* Reopening standard output would give it a separate file offset, and the table would overwrite
+     * the page. */
     struct stat output;
     if (fstat(STDOUT_FILENO, &output) == 0 && is_same_file(&output, path)) {
         return ica_file_write_all(STDOUT_FILENO, bytes, size, err);

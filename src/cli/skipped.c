@@ -61,7 +61,7 @@ void ica_skipped_tell_folders(size_t n, const char *first)
 void ica_skipped_tell_private(size_t n)
 {
     if (n > 0) {
-        ica_complain("skipped %zu %s that Google Takeout marks as locked or binned", n,
-                     n == 1 ? "photo" : "photos");
+        ica_complain("skipped %zu photo%s that Google Takeout marks as locked or binned", n,
+                     ica_plural(n));
     }
 }

@@ -13,7 +13,7 @@
 #define MAX_SOURCES 16 /* other folders that a copy is compared with */
 
 struct folder {
-    const char *path; /* that of one of its images */
+    const char *path; /* the path of any image in this folder */
     size_t n_images;
     size_t n_shared; /* images with a copy in another folder */
 };

@@ -280,9 +280,10 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
                      n_missing);
     }
     if (!settings->quiet && n_private > 0) {
-        ica_complain("hid %zu %s that Google Takeout marks as locked or binned. The page shows "
-                     "hidden images under \"Adjust\"",
-                     n_private, n_private == 1 ? "photo" : "photos");
+        ica_complain(
+            "hid %zu photo%s that Google Takeout marks as locked or binned. The page shows "
+            "hidden images under \"Adjust\"",
+            n_private, ica_plural(n_private));
     }
     return status;
 }

@@ -36,7 +36,7 @@ struct gallery {
     const char **headings; /* per position */
     struct ica_shown_photo *photos;
     size_t n_photos;
-    int mark; /* of an unfinished folder, or -1 */
+    int mark; /* descriptor of the file that marks the folder as unfinished, or -1 */
 };
 
 static bool is_folder(const char *path)

@@ -71,7 +71,7 @@ struct group {
     size_t n_rows;
     const struct ica_rows *home; /* the cluster that has most of them, or NULL */
     size_t n_here;               /* its rows in the current cluster */
-    float *mean;                 /* of its embeddings, if they are compared */
+    float *mean;                 /* the mean embedding, or NULL if it is not needed */
 };
 
 struct keeper {
