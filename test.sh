@@ -44,7 +44,7 @@ main() {
             shift
             ;;
         all)
-            presets=("${all_presets[@]}") filter=(--label-exclude '^repeated$') # ASan runs those
+            presets=("${all_presets[@]}")
             shift
             ;;
         *)
@@ -58,6 +58,9 @@ main() {
             ;;
     esac
     "$root/tools/setup.sh" "${setup[@]}"
+    if command -v ccache >/dev/null; then # with relative paths, all checkouts share its objects
+        export CMAKE_C_COMPILER_LAUNCHER=ccache CCACHE_BASEDIR=$root CCACHE_NOHASHDIR=1
+    fi
     for preset in "${presets[@]}"; do
         report=$root/build/$preset.junit.xml build=$preset targets=(all) status=0
         if [[ $preset == debug ]]; then

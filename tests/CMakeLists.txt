@@ -39,6 +39,13 @@ set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_serve
 # These compare long computations with reference results. Shorter tests run the same threads.
 set(ICA_ONLY_COMPARES "/test_(growth_reference|parity)\\.c$")
 
+# The sanitizers repeat tests that the debug preset has run, so only these repeats give way to a deadline.
+# Scripts give way first, which leaves the time to the far shorter C tests of both sanitizers.
+if(ICA_SANITIZE)
+  set(if_time_for_c ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 5)
+  set(if_time_for_script ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 25)
+endif()
+
 # ica_tests(KIND libraries...): one executable and one test per KIND/test_*.c.
 function(ica_tests kind)
   file(GLOB sources CONFIGURE_DEPENDS ${kind}/test_*.c)
@@ -52,7 +59,7 @@ function(ica_tests kind)
     set(program ${kind}_${name})
     add_executable(${program} ${source})
     target_link_libraries(${program} PRIVATE ica_options ica_test_support ${ARGN})
-    add_test(NAME ${kind}/${name} COMMAND ${program})
+    add_test(NAME ${kind}/${name} COMMAND ${if_time_for_c} $<TARGET_FILE:${program}>)
     set_tests_properties(${kind}/${name} PROPERTIES
       SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS ${kind} ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
   endforeach()
@@ -66,21 +73,17 @@ ica_tests(contract ica_test_stores ica_application ica_support_sandbox ${ICA_ADA
 ica_tests(cli ica_cli)
 ica_tests(capi image_cluster_ai)
 
-# The label of debug tests that the tier `all` skips, because ASan runs them too.
-if(NOT ICA_SANITIZE)
-  set(repeated repeated)
-endif()
-
-add_test(NAME contract/s3/blob_store COMMAND Python3::Interpreter -B
+add_test(NAME contract/s3/blob_store COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} -B
   ${CMAKE_CURRENT_SOURCE_DIR}/integration/s3_server.py $<TARGET_FILE:contract_blob_store>)
 set_tests_properties(contract/s3/blob_store PROPERTIES
-  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended;${repeated}" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 
 # ica_postgres_test(NAME [--pgvector] COMMAND...): a test with a server of its own in ICA_TEST_POSTGRES.
 function(ica_postgres_test name)
-  add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/integration/postgres_server.py ${ARGN})
+  add_test(NAME ${name} COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} -B
+    ${CMAKE_CURRENT_SOURCE_DIR}/integration/postgres_server.py ${ARGN})
   set_tests_properties(${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;${repeated}" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 endfunction()
 
 # The contracts of the SQL stores again, on PostgreSQL.
@@ -219,7 +222,7 @@ endif()
 
 # ica_integration_test(NAME SCRIPT [unittest's arguments...])
 function(ica_integration_test name script)
-  add_test(NAME integration/${name} COMMAND Python3::Interpreter ${script} -v ${ARGN}
+  add_test(NAME integration/${name} COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} ${script} -v ${ARGN}
            WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/integration)
   set_tests_properties(integration/${name} PROPERTIES
     SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS integration
@@ -244,9 +247,6 @@ elseif(ICA_SANITIZE)
 endif()
 foreach(name IN LISTS integration)
   ica_integration_test(${name} ${CMAKE_CURRENT_SOURCE_DIR}/integration/test_${name}.py)
-  if(NOT name IN_LIST not_sanitized)
-    set_property(TEST integration/${name} APPEND PROPERTY LABELS ${repeated})
-  endif()
 endforeach()
 set_property(TEST integration/load APPEND PROPERTY LABELS extended)
 # With strict string checks, ASan would measure a list of 30,000 names again for each of them.
@@ -352,7 +352,7 @@ if(NOT ICA_SANITIZE)
 endif()
 foreach(script IN LISTS flows)
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME browser/${name} COMMAND ${ICA_WEB_RUN} browser ${script})
+  add_test(NAME browser/${name} COMMAND ${if_time_for_script} ${ICA_WEB_RUN} browser ${script})
   set_tests_properties(browser/${name} PROPERTIES
     SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS browser
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")

@@ -28,14 +28,18 @@ static struct picture new_picture(long width, long height)
     return picture;
 }
 
-// Coordinates outside the picture are mirrored back into it.
+// A coordinate outside the picture is mirrored back into it.
+static long mirror(long at, long size)
+{
+    if (at < 0 || at >= size) { // division is slow on older processors
+        at = labs(at) % (2 * size - 2);
+    }
+    return at < size ? at : 2 * size - 2 - at;
+}
+
 static unsigned char *pixel(struct picture picture, long x, long y)
 {
-    x = labs(x) % (2 * picture.width - 2);
-    y = labs(y) % (2 * picture.height - 2);
-    x = x < picture.width ? x : 2 * picture.width - 2 - x;
-    y = y < picture.height ? y : 2 * picture.height - 2 - y;
-    return picture.rgb + 3 * (y * picture.width + x);
+    return picture.rgb + 3 * (mirror(y, picture.height) * picture.width + mirror(x, picture.width));
 }
 
 static struct picture read_jpeg(void)
@@ -123,7 +127,8 @@ static struct picture blur(struct picture source, long radius, long dx, long dy)
             }
         }
         for (long c = 0; c < 3; c++) {
-            result.rgb[3 * at + c] = (unsigned char)((sums[c] + radius) / (2 * radius + 1));
+            result.rgb[3 * at + c] =
+                (unsigned char)((int)(sums[c] + radius) / (int)(2 * radius + 1));
         }
     }
     free(source.rgb);
