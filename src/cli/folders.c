@@ -43,6 +43,7 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
         .path = link ? settings->link_to : settings->copy_to,
         .link = link,
         .numbered = settings->numbered,
+        .is_export = settings->command == ICA_COMMAND_COLLECTIONS,
         .quiet = settings->quiet,
         .progress = progress,
     };
@@ -316,7 +317,7 @@ static enum ica_status open_subfolder(struct filling *filling, const struct subf
 static enum ica_status place_in(struct filling *filling, struct subfolder *group, const char *path,
                                 const struct ica_upload *upload, struct ica_error *err)
 {
-    if (group->is_absent) {
+    if (group->is_absent || (filling->is_rehearsal && group->failure.status)) {
         return ICA_OK;
     }
     return group->failure.status
@@ -373,24 +374,29 @@ static enum ica_status fill(struct filling *filling, struct ica_error *err)
     return filling->plan ? fill_groups(filling, err) : fill_root(filling, err);
 }
 
-/* Whether the folder may be filled: it is empty, unfinished, or holds nothing but what the same
- * command has put there. */
+/* Whether the folder may be filled: it holds nothing but what this command would put there now. */
 static enum ica_status check_contents(struct filling *filling, struct ica_error *err)
 {
     struct contents contents;
     enum ica_status status = look_into(filling->root, ".", is_group_folder, &contents, err);
-    if (status || contents.n == 0 || contents.is_unfinished) {
+    if (status || contents.n == 0) {
         return status;
     }
     filling->is_rehearsal = true;
     filling->n_there = contents.n;
     status = fill(filling, err);
     filling->is_rehearsal = false;
-    return status || filling->n_there == filling->n_expected
-               ? status
-               : ica_error_set(err, ICA_EINVALID,
-                               "It is not empty, and contains files that this command would not "
-                               "create. Choose a new or empty folder.");
+    if (status || filling->n_there == filling->n_expected) {
+        return status;
+    }
+    const char *strays =
+        "files that this command would not create, such as copies of photos that have changed";
+    if (contents.is_unfinished && !filling->folders->is_export) {
+        ica_complain("Folder %.300s contains %s. They stay there.", filling->folders->path, strays);
+        return ICA_OK;
+    }
+    return ica_error_set(err, ICA_EINVALID,
+                         "It is not empty, and contains %s. Choose a new or empty folder.", strays);
 }
 
 /* ---- From the first file to the last ----------------------------------------------------------
@@ -414,11 +420,16 @@ static enum ica_status begin(struct filling *filling, struct ica_error *err)
 {
     ica_copy_report_init(&filling->report);
     filling->root = open(filling->folders->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    enum ica_status status =
-        filling->root < 0 ? ica_error_set_errno(err, errno) : check_contents(filling, err);
-    if (!status) {
+    enum ica_status status = filling->root < 0 ? ica_error_set_errno(err, errno) : ICA_OK;
+    bool resumes = !status && faccessat(filling->root, MARK, F_OK, 0) == 0;
+    if (resumes) { /* partial files may only be removed under the lock */
         status = leave_mark(filling->root, &filling->mark, err);
     }
+    if (resumes && !status) {
+        ica_copy_clean(filling->root);
+    }
+    status = status ? status : check_contents(filling, err);
+    status = status || resumes ? status : leave_mark(filling->root, &filling->mark, err);
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", filling->folders->path)
                   : ICA_OK;
 }

@@ -18,9 +18,10 @@
 /* Where the images go. */
 struct ica_folders {
     const char *path;
-    bool link;                     /* absolute symbolic links instead of copies */
-    bool numbered;                 /* names begin with their position in a group's folder */
-    bool quiet;                    /* do not report renamed files */
+    bool link;      /* absolute symbolic links instead of copies */
+    bool numbered;  /* names begin with their position in a group's folder */
+    bool is_export; /* a collection's export never resumes beside a hidden or outdated copy */
+    bool quiet;     /* do not report renamed files */
     struct ica_progress *progress; /* may be NULL */
 };
 

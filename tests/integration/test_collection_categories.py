@@ -73,6 +73,18 @@ class Categories(CollectionTest):
         self.change("update")
         self.assertEqual(self.server.etag(self.path), etag)
 
+    def test_a_filled_category_keeps_its_members_when_photos_arrive(self) -> None:
+        self.write([one for one in support.samples() if one[0] != "clock-5.jpg"])
+        self.model_flags = ()
+        self.command("add", self.photos, "--into", ",".join(NAMES))
+        self.command("move", "photos", "Clocks", *shots("balloon", 3))
+        for example in shots("balloon", 3):  # the other two have followed them
+            (self.photos / example).unlink()
+        self.write([one for one in support.samples() if one[0] == "clock-5.jpg"])
+        self.command("update", "photos")
+        groups = json.loads(self.command("show", "photos", "--format", "json"))["clusters"]
+        self.assertEqual([len(group["image_ids"]) for group in groups if group["description"] == "Clocks"], [7])
+
     def test_editing_the_names_keeps_the_corrections_that_still_apply(self) -> None:
         self.move({"mushroom-1.jpg"}, "Clocks")
         self.move({"balloon-1.jpg"}, "mugs")

@@ -156,6 +156,21 @@ class Copies(unittest.TestCase):
         self.assertEqual(len(json.loads(answer)["images"]), 3)
         self.assertFalse((self.folder / "photos/sorted" / MARK).exists())
 
+    def test_an_export_does_not_resume_beside_an_outdated_copy(self):
+        for name, change in ("edited", lambda path: path.write_bytes(SAMPLES[4].read_bytes())), ("deleted", os.unlink):
+            for i, path in enumerate(SAMPLES[:3]):
+                self.put(f"{name}/{i}.jpg", path)
+            out = self.folder / f"{name} copies"
+            export = ("collections", "show", name, "--collections", "store", "--copy-to", str(out))
+            self.run_program("collections", "add", name, "--collections", "store")
+            for _ in range(2):
+                self.run_program(*export)
+                (out / MARK).touch()
+            change(self.folder / name / "0.jpg")
+            before = sorted(out.rglob("*"))
+            self.assertIn("copies of photos that have changed", self.run_program(*export, status=INVALID)[1])
+            self.assertEqual(sorted(out.rglob("*")), before)
+
     def kill_while_copying(self, command):
         """False if the program was faster."""
         with subprocess.Popen(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as child:
@@ -190,6 +205,7 @@ class Copies(unittest.TestCase):
         others.write_text("another's")
         _, messages = self.run_program(*grouping, "--copy-to", "out")
         self.assertIn("2 of 4 files were already in out", messages)
+        self.assertIn("copies of photos that have changed", messages)
         self.assertEqual(self.copied(), sorted([f"{first}.jpg", f"{second}.jpg", f"{second}.MOV", f"{third}.jpg",
                                                 f"{third} (2).jpg"]))
         self.assertEqual(others.read_text(), "another's")

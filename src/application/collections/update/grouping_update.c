@@ -101,8 +101,16 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     }
 }
 
-static int64_t group_of_row(const struct update *update, size_t row)
+static int64_t group_of_row(const struct update *update, const struct ica_collection_run *run,
+                            size_t row)
 {
+    if (update->is_by_category && update->edited.n > 0) {
+        const struct ica_assignment *old =
+            ica_grouping_find_assignment(update->edited.found, run->images[row]->number);
+        if (old && old->group >= 0 && update->edited.is_edited[old->group]) {
+            return old->group;
+        }
+    }
     return update->labels[row] != ICA_NOISE ? update->ids[update->labels[row]]
            : update->edited.kept            ? update->edited.kept[row]
                                             : ICA_NO_CLUSTER;
@@ -161,7 +169,7 @@ static void convert_result(struct update *update, const struct ica_collection_ru
         for (size_t m = 0; m < cluster->n_members; m++) {
             update->assignments[out->n_assignments++] =
                 (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
-                                        .group = group_of_row(update, cluster->members[m]),
+                                        .group = group_of_row(update, run, cluster->members[m]),
                                         .position = (uint32_t)m};
         }
         if (has_rows(update, cluster) && update->is_described) {
@@ -353,6 +361,21 @@ static enum ica_status add_new_images(const struct update *update, struct ica_er
         update->collections, update->snapshot, update->grouping, update->monitor, err);
 }
 
+/* The new images, plus those that growth has put into groups; 0 if none is new. */
+static size_t count_grown(const struct ica_snapshot *snapshot, const struct ica_grouping *grouping)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    size_t n_new = 0;
+    size_t n_placed = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        const struct ica_assignment *old =
+            ica_grouping_find_assignment(grouping, images->numbers[i]);
+        n_new += !old && images->items[i].is_embedded;
+        n_placed += old && old->group != ICA_NO_CLUSTER && old->position == ICA_LAST_POSITION;
+    }
+    return n_new > 0 ? n_new + n_placed : 0;
+}
+
 /* Group all embedded images from scratch. */
 static enum ica_status regroup(struct update *update, struct ica_error *err)
 {
@@ -381,11 +404,14 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         set_examples(update, &run);
     }
     update->is_growth = !update->out.is_due;
-    if (!status && update->is_growth && !update->is_by_category) {
+    /* A correction may draw images out of any category; new images and reviews may not. */
+    bool is_correction = update->is_by_category && update->n_reviewed == 0 &&
+                         count_grown(update->snapshot, &update->out) == 0;
+    if (!status && update->is_growth && !is_correction) {
         status = ica_edited_groups_find(&update->edited, update->snapshot, update->grouping, err);
     }
     /* A grouping that a user has arranged neither gains nor loses its themes. */
-    if (update->edited.n > 0 && options.themes == ICA_THEMES_AUTO) {
+    if (update->edited.n > 0 && !update->is_by_category && options.themes == ICA_THEMES_AUTO) {
         update->drops_themes = !ica_grouping_has_themes(&update->out);
         options.themes = update->drops_themes ? ICA_THEMES_AUTO : ICA_THEMES_ON;
     }
@@ -396,21 +422,6 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     ica_result_clear(&result);
     ica_collection_run_close(&run);
     return status;
-}
-
-/* The new images, plus those that growth has put into groups; 0 if none is new. */
-static size_t count_grown(const struct ica_snapshot *snapshot, const struct ica_grouping *grouping)
-{
-    const struct ica_snapshot_images *images = snapshot->images;
-    size_t n_new = 0;
-    size_t n_placed = 0;
-    for (size_t i = 0; i < images->n; i++) {
-        const struct ica_assignment *old =
-            ica_grouping_find_assignment(grouping, images->numbers[i]);
-        n_new += !old && images->items[i].is_embedded;
-        n_placed += old && old->group != ICA_NO_CLUSTER && old->position == ICA_LAST_POSITION;
-    }
-    return n_new > 0 ? n_new + n_placed : 0;
 }
 
 /* A process that lacks the grouping's describer or SigLIP would make it worse, so only grows it. */
