@@ -6,9 +6,10 @@ import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 
 import { assertAccessible, assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
-import { Client, plural, t } from "./support/client.mjs";
+import { Client, names as fileNames, plural, t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
+import { asEventStream, syntheticAnswer } from "./support/synthetic.mjs";
 
 const NAME = `<b>Ours</b> & "#1"`; // must stay text in the page and in its address
 let server;
@@ -143,6 +144,38 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.waitForTheme(name);
   await page.reload();
   await client.waitForTheme(name);
+});
+
+pageTest("single photos are in their theme, and rows show all groups theme by theme", () => server.url, {}, async (page) => {
+  const client = new ThemeClient(page);
+  const paths = samples().slice(0, 10);
+  const answer = syntheticAnswer(fileNames(paths), 6); // four pairs and two single photos
+  ["Home", "Fair", "Home", "Fair", "Home", "Street"].forEach((theme, c) => { answer.clusters[c].theme = theme; });
+  await page.route("**/v1/cluster", (route) => route.fulfill({ contentType: "text/event-stream", body: asEventStream(answer) }));
+  await client.cluster(paths);
+  await client.waitForPlace("unclustered", 1);
+  await client.themeCards.first().getByText(plural("wall.images", 5)).waitFor();
+  await client.link("Home").click();
+  await client.wall.getByRole("region", { name: t("themes.alone") }).getByText(answer.clusters[4].description).waitFor();
+  assert.equal(readFileSync(await client.exportTo("csv"), "utf8").match(/,Home\r\n/g).length, 5);
+  await page.goBack();
+
+  await client.tool("wall.rows").click();
+  await client.waitForCards(4);
+  const rows = await client.groups();
+  assert.deepEqual(rows.map(({ title }) => title.toLowerCase()), [0, 2, 1, 3].map((c) => answer.clusters[c].description));
+  await client.check("rows");
+  await client.rename(rows[0].key, "Cups");
+  await client.link("Cups").press("ArrowDown");
+  await client.hasFocus(client.link(rows[1].title));
+  await client.merge([rows[0].key, rows[1].key]);
+  await client.openGroup(0);
+  await client.waitForPhotos(4);
+  await client.backToWall();
+  await page.reload();
+  await client.wall.locator(".rows .card").first().waitFor();
+  await client.tool("wall.rows").click();
+  await client.waitForThemes(2);
 });
 
 pageTest("ungrouped photos share one place with the groups that fit no theme", () => server.url, { widths: [1440] }, async (page) => {

@@ -184,3 +184,22 @@ pageTest("the date and the place of a day's photos are corrected", at("timeline"
   await undo();
   await page.locator(".day-heading", { hasText: /25 Dec.*Berlin/ }).first().waitFor();
 });
+
+// This comes last, because the events that it makes would change the headings of the days.
+pageTest("dated snapshots open on their events, until the user chooses Themes", () => server.url, {}, async (page) => {
+  const client = new Client(page);
+  const open = async (grouping) => {
+    await page.getByRole("link", { name: "Roll", exact: true }).click();
+    await client.waitForGrouping(t(grouping));
+  };
+  await page.route("**/access", (route) => route.fulfill({ json: { role: "read" } }));
+  await open("groupBy.aspect.subject"); // A reader cannot make the events.
+  await page.unroute("**/access");
+  await page.evaluate(() => localStorage.clear());
+  await page.goBack();
+  await open("groupBy.event");
+  await client.openView("themes.title");
+  await client.waitForGrouping(t("groupBy.aspect.subject"));
+  await page.reload();
+  await client.waitForGrouping(t("groupBy.aspect.subject"));
+});

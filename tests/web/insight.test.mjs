@@ -6,6 +6,7 @@ import { test } from "node:test";
 
 import { makeGroup } from "../../web/js/collection/group.js";
 import { compareCopies } from "../../web/js/insight/copies.js";
+import { areSnapshots } from "../../web/js/insight/dates.js";
 import { filterOfPlace, nameOfPlace, shortNameOfPlace } from "../../web/js/insight/places.js";
 import { pathOf, toLines, toTable } from "../../web/js/insight/lists.js";
 import { MapPoints } from "../../web/js/insight/map-points.js";
@@ -109,4 +110,14 @@ test("the ground belongs to the group that lies there", async () => {
   assert.equal(owner[cell(0, 0)], -1);
   assert.ok(strength.every((value) => value >= 0 && value <= 1));
   assert.ok(Math.hypot(peaks[0].x + 0.5, peaks[0].y + 0.5) < 0.05, JSON.stringify(peaks));
+});
+
+test("snapshots are many photos, most of them taken a few at a time on many days", () => {
+  const are = (days, images, undated = 0) => areSnapshots({ total: days * images + undated,
+    periods: [...Array(days).fill({ date: "2025-07-12", images }), { date: null, images: undated }] });
+  assert.ok(are(20, 5, 30));
+  assert.ok(!are(5, 5), "a handful");
+  assert.ok(!are(2, 300), "a catalogue");
+  assert.ok(!are(300, 1), "photos from the web");
+  assert.ok(!are(20, 5, 200), "mostly undated");
 });

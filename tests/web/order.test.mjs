@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { inOrder, oldestFirst } from "../../web/js/collection/order.js";
+import { inOrder, oldestFirst, ranksOnMap, similarTogether } from "../../web/js/collection/order.js";
 
 test("pinned groups come first in every order, those that lack what it goes by last", () => {
   const groups = [{ key: "p", title: "Zoo", score: 0.1, date: "", pinned: true },
@@ -21,4 +21,15 @@ test("in an event, photos of one date are in the order of their files, and undat
   const paths = ["10.jpg", "3.jpg", "9.jpg", "1.jpg", "2.jpg"];
   assert.deepEqual(oldestFirst(paths, ["2022-07-01T10:00:00", "", "2022-07-01T10:00:00", "2022-07-03T10:00:00", "2022"], paths),
     ["2.jpg", "9.jpg", "10.jpg", "1.jpg", "3.jpg"]);
+});
+
+test("similar groups are sorted by theme and then by rank, after the pinned ones", () => {
+  const [a, b, c, p] = [{ key: "a", rank: 1 }, { key: "b", rank: 3 }, { key: "c", rank: 2 }, { key: "p", rank: 4, pinned: true }];
+  assert.deepEqual(similarTogether([a, b, c, p], [{ groups: [b, c] }, { groups: [a, p] }], ({ rank }) => rank), [p, c, b, a]);
+  assert.deepEqual(similarTogether([a, b, c], [], ({ rank }) => rank), [a, c, b]);
+});
+
+test("groups whose centres are close on the map get consecutive ranks", () => {
+  const places = [[1, -0.1, 1, 7], [2, -1, -1, 8], [3, 0.6, -1, 8], [4, 0.1, 1, 9], [5, -0.1, -1, 6], [6, 0, 0, null]];
+  assert.deepEqual([...ranksOnMap(places)], [[2, 0], [3, 0], [5, 1], [1, 2], [4, 3]]);
 });

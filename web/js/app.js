@@ -8,7 +8,7 @@ import { filesOfInput } from "./images/files.js";
 import { ImageStore } from "./images/image-store.js";
 import { describePhotos } from "./images/metadata.js";
 import { offerSharing, takeShared } from "./images/shared.js";
-import { kept as remembered, LAST_COLLECTION } from "./insight/kept.js";
+import { GROUPING, keep as remember, kept as remembered, LAST_COLLECTION } from "./insight/kept.js";
 import { button } from "./ui/element.js";
 import { keepNote } from "./ui/keep-note.js";
 import { say } from "./ui/live.js";
@@ -219,6 +219,7 @@ async function keepResult(view) {
       last.forget();
     }
     clearChoice();
+    remember(GROUPING, id, 0); // Dated photos must not switch to their events now.
     await openCollection(id, view);
     say(t("kept.done"));
   }

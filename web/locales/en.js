@@ -274,13 +274,18 @@ export default {
     order: "Sort groups",
     orders: {
       size: "Largest first",
+      similar: "Similar together",
       name: "By name",
       date: "Newest first",
       certainty: "By confidence",
     },
     adjust: "Adjust",
+    rows: "Rows",
+    rowsWhy: "Show each group as one row",
   },
   themes: {
+    alone: "Single photos",
+    aloneWhy: "These images fit the theme, but none of its groups.",
     title: "Themes",
     count: { one: "{count} theme", other: "{count} themes" },
     show: "Show themes",

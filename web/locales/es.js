@@ -280,13 +280,18 @@ export default {
     order: "Ordenar grupos",
     orders: {
       size: "Por tamaño",
+      similar: "Por similitud",
       name: "Por nombre",
       date: "Por fecha",
       certainty: "Por confianza",
     },
     adjust: "Ajustar",
+    rows: "Filas",
+    rowsWhy: "Mostrar cada grupo en una fila",
   },
   themes: {
+    alone: "Fotos sueltas",
+    aloneWhy: "Estas imágenes encajan en el tema, pero en ninguno de sus grupos.",
     title: "Temas",
     count: { one: "{count} tema", other: "{count} temas" },
     show: "Mostrar los temas",

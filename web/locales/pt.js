@@ -281,13 +281,18 @@ export default {
     order: "Ordenar grupos",
     orders: {
       size: "Por tamanho",
+      similar: "Por semelhança",
       name: "Por nome",
       date: "Por data",
       certainty: "Por confiança",
     },
     adjust: "Ajustar",
+    rows: "Linhas",
+    rowsWhy: "Mostrar cada grupo em uma linha",
   },
   themes: {
+    alone: "Fotos avulsas",
+    aloneWhy: "Estas imagens pertencem ao tema, mas a nenhum dos seus grupos.",
     title: "Temas",
     count: { one: "{count} tema", other: "{count} temas" },
     show: "Mostrar os temas",

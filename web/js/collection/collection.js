@@ -145,7 +145,9 @@ export class Collection extends EventTarget {
   get themes() {
     const state = this.#state;
     if (!this.#themes.has(state)) {
-      this.#themes.set(state, listThemes(state.groups, (group) => this.themeOf(group)));
+      const singles = new Set(this.#first.unclustered); // What the user moves to "Other photos" must arrive there.
+      this.#themes.set(state, listThemes(state.groups, (group) => this.themeOf(group),
+        state.unclustered, (id) => (singles.has(id) ? this.themeOf({ ids: [id] }) : null)));
     }
     return this.#themes.get(state);
   }
@@ -213,6 +215,12 @@ export class Collection extends EventTarget {
   dateOf({ ids }) {
     return this.byEvent ? startOf(ids.map((id) => this.#recordOf(id)))
       : this.datesOf(ids).reduce((last, date) => (date > last ? date : last));
+  }
+
+  /** @returns {(group: import("./group.js").Group) => number} similar groups have close ranks */
+  similarityRanks() {
+    const { tree, rows } = this.#answer;
+    return ({ cover }) => tree?.hierarchy.placeOf(rows.get(cover)) ?? 0;
   }
 
   /** @returns {string|null} the key of the group that an image is in */

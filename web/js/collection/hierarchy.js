@@ -55,6 +55,11 @@ export class Hierarchy {
     return this.#size[node];
   }
 
+  /** @returns {number} where `row` stands among the leaves */
+  placeOf(row) {
+    return this.#place[row];
+  }
+
   /** @returns {boolean} whether `row` is below `node` */
   has(node, row) {
     const place = this.#place[row] - this.#start[node];

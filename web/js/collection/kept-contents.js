@@ -7,6 +7,7 @@ import { knownDate } from "../insight/dates.js";
 import { isByCategory } from "./criterion.js";
 import { KeptImages } from "./kept-images.js";
 import { favouritesOf, groupKeysOf } from "./kept-state.js";
+import { ranksOnMap } from "./order.js";
 import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
 
 /**
@@ -38,6 +39,8 @@ export class KeptContents extends EventTarget {
   #loading = new Set();
   /** The descriptions of the ungrouped images, and what they were requested for. */
   #described = { key: "", texts: /** @type {Map<string, string>} */ (new Map()), loaded: Promise.resolve() };
+  /** Each image's rank by similarity, and what the map was requested for. */
+  #ranked = { key: "", ranks: /** @type {Map<number, number>} */ (new Map()) };
 
   /** @param {State} state */
   constructor(state) {
@@ -144,7 +147,7 @@ export class KeptContents extends EventTarget {
 
   /** Empty if the grouping has none. */
   get themes() {
-    return listThemes(this.clusters, this.themeOf);
+    return listThemes(this.clusters, this.themeOf, this.unclustered);
   }
 
   /** @param {KeptGroup} group */
@@ -289,7 +292,34 @@ export class KeptContents extends EventTarget {
     return (await api.suggestions(this.id, Number(key), this.grouping.id)).suggestions;
   }
 
+  /**
+   * Similar groups have close ranks. The first call loads the map, and "images" is sent when it is there.
+   * @returns {(group: {cover: string}) => number}
+   */
+  similarityRanks() {
+    this.#learnRanks();
+    return ({ cover }) => this.#ranked.ranks.get(Number(cover)) ?? this.count;
+  }
+
   // ---- Image details ----
+
+  /** Edits load no new ranks, so that the groups stay where they are. */
+  async #learnRanks() {
+    const { id, settings, due } = this.grouping;
+    const ranked = this.#ranked;
+    const key = JSON.stringify([id, settings, this.count]);
+    if (due || key === ranked.key) {
+      return;
+    }
+    ranked.key = key;
+    const { places } = await api.map(this.id, { grouping: id }).catch(() => ({ places: [] }));
+    if (places.length === 0) {
+      ranked.key = ""; // An import makes the map after the groups, so the next call asks again.
+    } else if (key === ranked.key) {
+      ranked.ranks = ranksOnMap(places);
+      this.dispatchEvent(new Event("images"));
+    }
+  }
 
   async #learnVideos() {
     const key = [this.count, this.hiddenCount, this.showsHidden].join();

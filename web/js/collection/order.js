@@ -5,12 +5,12 @@ import { language } from "../i18n.js";
 
 /** @typedef {import("./group.js").Group & {pinned?: boolean}} Group */
 
-export const ORDERS = ["size", "name", "date", "certainty"];
+export const ORDERS = ["size", "similar", "name", "date", "certainty"];
 
 /**
  * Pinned groups stay first; those without a name, date or score come last, the larger ones first.
  * @param {Group[]} groups the largest first
- * @param {string} order one of ORDERS
+ * @param {string} order one of ORDERS, except "similar"
  * @param {(group: Group) => string} dateOf ISO 8601, or ""
  */
 export function inOrder(groups, order, dateOf) {
@@ -25,6 +25,45 @@ export function inOrder(groups, order, dateOf) {
     ? (a, b) => Number(!a.title) - Number(!b.title) || compare(a.title, b.title)
     : (a, b) => Number(values.get(b)) - Number(values.get(a));
   return [...groups].sort((a, b) => Number(!a.pinned) - Number(!b.pinned) || before(a, b));
+}
+
+/**
+ * Pinned groups first, then theme by theme, and within a theme by rank.
+ * @param {Group[]} groups
+ * @param {{groups: Group[]}[]} themes
+ * @param {(group: Group) => number} rankOf
+ */
+export function similarTogether(groups, themes, rankOf) {
+  const homes = new Map(themes.flatMap((theme, index) => theme.groups.map(({ key }) => [key, index])));
+  const homeOf = (/** @type {Group} */ { key, pinned }) => (pinned ? -1 : homes.get(key) ?? themes.length);
+  return [...groups].sort((a, b) => homeOf(a) - homeOf(b) || rankOf(a) - rankOf(b));
+}
+
+/**
+ * Walk over the similarity map from its leftmost group, always to the nearest one that is left.
+ * @param {import("../insight/map-points.js").Place[]} places
+ * @returns {Map<number, number>} for each grouped image, the step that reaches its group
+ */
+export function ranksOnMap(places) {
+  /** @type {Map<number|null, {x: number, y: number, images: number[]}>} */
+  const centres = new Map();
+  for (const [image, x, y, group] of places) {
+    const centre = centres.get(group) ?? { x: 0, y: 0, images: [] };
+    const count = centre.images.push(image);
+    centre.x += (x - centre.x) / count;
+    centre.y += (y - centre.y) / count;
+    centres.set(group, centre);
+  }
+  centres.delete(null);
+  const rest = [...centres.values()].sort((a, b) => a.x - b.x);
+  const ranks = new Map();
+  for (let step = 0, next = 0; rest.length > 0; step++) {
+    const [{ x, y, images }] = rest.splice(next, 1);
+    images.forEach((image) => ranks.set(image, step));
+    const distances = rest.map((other) => (other.x - x) ** 2 + (other.y - y) ** 2);
+    next = distances.reduce((best, distance, index) => (distance < distances[best] ? index : best), 0);
+  }
+  return ranks;
 }
 
 /**

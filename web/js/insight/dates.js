@@ -7,6 +7,9 @@
  */
 
 const MAX_STRAY_MS = 31 * 24 * 3600 * 1000;
+const MIN_LIBRARY = 50; // photos
+const MIN_OCCASIONS = 5; // days
+const MIN_OCCASION = 3; // photos of one day
 
 /**
  * A photo's one date, its own or the one that the server inferred, as far as it is known:
@@ -32,4 +35,15 @@ export function startOf(photos) {
   const core = dated.reduce((best, one) => (one.reliability > best.reliability ? one : best));
   const { time } = dated.find((one) => one.time >= core.time - MAX_STRAY_MS) ?? core;
   return new Date(time).toISOString().slice(0, 16);
+}
+
+/**
+ * Whether photos are a library of dated snapshots: most were taken a few at a time, on many days. A catalogue
+ * is shot in a few days, and a dataset from the web has no dates, or another for each photo.
+ * @param {{total: number, periods: {date: string|null, images: number}[]}} timeline by day
+ */
+export function areSnapshots({ total, periods }) {
+  const occasions = periods.filter(({ date, images }) => date && images >= MIN_OCCASION);
+  return total >= MIN_LIBRARY && occasions.length >= MIN_OCCASIONS
+    && occasions.reduce((sum, { images }) => sum + images, 0) > total / 2;
 }

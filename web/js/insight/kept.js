@@ -4,6 +4,9 @@
 /** The last open collection, stored under the empty id. */
 export const LAST_COLLECTION = "last-collection";
 
+/** The id of the last grouping shown; 0 means the first. Without it, the page chooses what to open on. */
+export const GROUPING = "grouping";
+
 /** @type {(what: string, collection: string) => string} */
 const nameOf = (what, collection) => `${what}:${collection}`;
 

@@ -1,7 +1,7 @@
 // What the reader can do with the result, whichever button, key or gesture asks for it.
 
-import { inOrder, oldestFirst } from "../collection/order.js";
-import { cleanThemeName, isRestOf, OTHER_THEME } from "../collection/themes.js";
+import { inOrder, oldestFirst, similarTogether } from "../collection/order.js";
+import { cleanThemeName, isOtherTheme, isRestOf, OTHER_THEME } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { keep, kept } from "../insight/kept.js";
 import { countText } from "./count-text.js";
@@ -32,6 +32,8 @@ export class Actions extends EventTarget {
   images;
   collection;
   route;
+  /** Whether the wall has a row for each group rather than cards. One choice holds for all collections. */
+  inRows = kept("rows", "", false);
   #themes; // as they were before the last change
 
   /**
@@ -52,7 +54,7 @@ export class Actions extends EventTarget {
     Object.assign(this, { collection, images, signal, shown, route, save, selection: selection ?? new Selection() });
     collection.addEventListener("change", () => this.#forget(), { signal });
     this.#themes = collection.themes;
-    this.order = kept(this.#orderKey, collection.id ?? "", collection.byEvent ? "date" : "size");
+    this.order = this.#lastOrder;
     if (collection.selected && !selection) {
       const { kind, keys } = collection.selected;
       this.selection.set(keys.length ? kind : null, keys);
@@ -91,7 +93,18 @@ export class Actions extends EventTarget {
   }
 
   get #orderKey() {
-    return this.collection.byEvent ? "event-order" : "order";
+    return this.collection.byEvent ? "event-order" : this.inRows ? "row-order" : "order";
+  }
+
+  get #lastOrder() {
+    const { id = "", byEvent } = this.collection;
+    return kept(this.#orderKey, id, byEvent ? "date" : this.inRows ? "similar" : "size");
+  }
+
+  toggleRows() {
+    this.inRows = !this.inRows;
+    keep("rows", "", this.inRows);
+    this.order = this.#lastOrder;
   }
 
   /** Sort the groups differently from now on. @param {string} order */
@@ -108,7 +121,7 @@ export class Actions extends EventTarget {
 
   /** Whether the wall has the themes rather than groups. */
   get showsThemes() {
-    return this.collection.themes.length > 0 && this.route.place.theme !== ALL_GROUPS && !this.theme;
+    return !this.inRows && this.collection.themes.length > 0 && this.route.place.theme !== ALL_GROUPS && !this.theme;
   }
 
   /** The groups as the wall has them. */
@@ -123,8 +136,9 @@ export class Actions extends EventTarget {
   }
 
   #sorted(groups) {
-    const sorted = inOrder(groups, this.order, (group) => this.collection.dateOf(group));
-    const { theme, collection } = this;
+    const { theme, collection, order } = this;
+    const sorted = order === "similar" ? similarTogether(groups, collection.themes, collection.similarityRanks())
+      : inOrder(groups, order, (group) => collection.dateOf(group));
     const isLast = (group) => !group.pinned && (collection.byCategory
       ? group.title === OTHER_THEME[collection.language] : isRestOf(group, theme.name));
     return collection.byCategory || theme ? [...sorted].sort((a, b) => isLast(a) - isLast(b)) : sorted;
@@ -132,7 +146,19 @@ export class Actions extends EventTarget {
 
   /** The key of the words for the images that are in no group; with "Why" it explains them. */
   get aloneWords() {
-    return this.collection.byEvent ? "byEvent.alone" : "wall.alone";
+    return this.collection.byEvent ? "byEvent.alone" : this.isInNamedTheme ? "themes.alone" : "wall.alone";
+  }
+
+  /** Whether a theme other than "Other photos" is open. */
+  get isInNamedTheme() {
+    return this.theme !== null && !isOtherTheme(this.theme);
+  }
+
+  /** The ungrouped images, without those that the card of a named theme leads to. */
+  get #otherPhotos() {
+    const { themes, unclustered } = this.collection;
+    const placed = new Set(this.showsThemes ? themes.flatMap((theme) => (isOtherTheme(theme) ? [] : theme.alone)) : []);
+    return unclustered.filter((id) => !placed.has(id));
   }
 
   /** The name of a group, of the wall's other places, or of a group that has none. */
@@ -164,7 +190,7 @@ export class Actions extends EventTarget {
   /** Ids that a place shows, or null where there is no such place any more. */
   idsOf(key) {
     if (key === ALONE) {
-      return this.collection.unclustered;
+      return this.theme?.alone ?? this.#otherPhotos;
     }
     const { collection } = this;
     if (key === UNUSUAL) {

@@ -1,4 +1,5 @@
 // A group on the wall: its most typical picture large, different ones beside it, name and number.
+// As a row, it has as many small pictures as fit.
 
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
@@ -9,10 +10,21 @@ import { renameGroup } from "./rename-field.js";
 
 const TEXT_PX = 76; // below the pictures, with two lines for the name
 const MOSAIC_PX = 240; // A narrower card has one square picture; css/wall.css has the same limit.
+// The parts of a row, as in css/wall.css. A row narrower than `wide` has its name above the pictures.
+const ROW_PX = { wide: 520, tick: 36, name: 200, line: 26, picture: 58 };
 
 /** @param {number} width of a card in px */
 export function cardHeight(width) {
   return Math.round((width < MOSAIC_PX ? width : width * 3 / 4) + TEXT_PX);
+}
+
+/** @param {number} width of a row in px */
+export const rowHeight = (width) => ROW_PX.picture + (width < ROW_PX.wide ? ROW_PX.line : 0);
+
+/** The images that fit into a group's row, its covers first. @param {number} width of the row in px */
+export function rowCovers({ representatives, ids }, width) {
+  const room = Math.floor((width - ROW_PX.tick - (width < ROW_PX.wide ? 0 : ROW_PX.name)) / ROW_PX.picture);
+  return [...new Set([...representatives, ...ids.slice(0, room)])].slice(0, room);
 }
 
 /** What of a group is to be seen on its card; a card is made anew when it changes. */

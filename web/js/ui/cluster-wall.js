@@ -1,8 +1,8 @@
-// <ic-cluster-wall>: the themes or the groups as covers, and below them the places of what is in no group.
+// <ic-cluster-wall>: the themes or the groups as covers or rows, and below them the places of what is in no group.
 
 import { isOtherTheme } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
-import { cardHeight, cardVersion, clusterCard, renameOnCard } from "./cluster-card.js";
+import { cardHeight, cardVersion, clusterCard, renameOnCard, rowCovers, rowHeight } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
@@ -16,15 +16,17 @@ import { VirtualGrid } from "./virtual-grid.js";
 const PREVIEW_ROWS = 2;
 const UNGROUPED_ROWS = 6; // In a small set, half of the photos may be here.
 const GLIDE_MS = 320;
-const YEAR_PX = 40;
+const HEADING_PX = 40;
 const LAYOUT = { role: "list", minColumn: (width) => (width < 600 ? 136 : 270), gap: 14 };
+const CARDS = { ...LAYOUT, rowHeight: cardHeight };
+const ROWS = { minColumn: 560, gap: 6, rowHeight };
 
 /** One of the places below the wall: a few of its images, and the way to all of them. */
 class Place {
-  constructor(actions, key, words) {
+  constructor(actions, key) {
     this.key = key;
     this.actions = actions;
-    this.words = words;
+    this.hint = element("p", { className: "hint" });
     this.title = element("h3", { id: `place-${key}`, tabIndex: -1 });
     this.all = button("button quiet small", "", () => actions.route.go({ group: key }));
     this.grid = photoGrid(actions, { captions: true, maxRows: key === ALONE ? UNGROUPED_ROWS : PREVIEW_ROWS,
@@ -35,29 +37,30 @@ class Place {
     this.node = element("section", { className: "place", "data-place": key,
       "aria-labelledby": this.title.id },
     element("div", { className: "place-head" }, this.title, this.all),
-    element("p", { className: "hint" }, t(`${words}Why`)), this.grid);
+    this.hint, this.grid);
   }
 
   focus() {
     (this.all.hidden ? this.title : this.all).focus();
   }
 
-  /** Leftovers have one place: the theme "Other photos" if there is one, else the end of the wall. */
+  /** A theme shows its own ungrouped images. The rest end the wall, unless it has the theme "Other photos". */
   #belongsHere() {
     const { collection, showsThemes, theme } = this.actions;
-    const home = this.key === ALONE ? collection.themes.find(isOtherTheme) : undefined;
-    return theme ? theme.name === home?.name : !(showsThemes && home);
+    return this.key === ALONE ? !(showsThemes && collection.themes.some(isOtherTheme)) : !theme;
   }
 
   draw() {
     const ids = this.actions.idsOf(this.key);
     this.node.hidden = ids.length === 0 || this.actions.isPending || !this.#belongsHere();
-    this.title.replaceChildren(t(this.words), " ",
+    const words = this.key === ALONE ? this.actions.aloneWords : "wall.unusual";
+    this.hint.textContent = t(`${words}Why`);
+    this.title.replaceChildren(t(words), " ",
       element("small", {}, this.actions.countOf(ids)));
     this.all.replaceChildren(plural("wall.showAll", ids.length), icon("arrow", 16));
     this.grid.items = ids;
     this.all.hidden = ids.length <= this.grid.shown;
-    this.grid.setAttribute("aria-label", t(this.words));
+    this.grid.setAttribute("aria-label", t(words));
     this.grid.markAll();
   }
 }
@@ -82,10 +85,7 @@ export class ClusterWall extends HTMLElement {
     super();
     this.#actions = actions;
     const { selection, route } = actions;
-    this.#places = [
-      new Place(actions, ALONE, actions.aloneWords),
-      new Place(actions, UNUSUAL, "wall.unusual"),
-    ];
+    this.#places = [new Place(actions, ALONE), new Place(actions, UNUSUAL)];
     this.themes = new ThemeCards(actions, { ...LAYOUT,
       mark: (card, { groups }) => card.classList.toggle("has-selected", groups.some(({ key }) => this.#touched.has(key))) });
     this.#arrivals = photoGrid(actions, { open: (image) => route.go({ image }) });
@@ -121,15 +121,16 @@ export class ClusterWall extends HTMLElement {
 
   #setUpGrid() {
     const { selection, route } = this.#actions;
+    const asShown = (group) =>
+      (this.#actions.inRows ? { ...group, representatives: rowCovers(group, this.#grid.columnWidth) } : group);
     this.#grid.className = "wall";
     this.#grid.configure({
-      ...LAYOUT,
+      ...CARDS,
       label: t("wall.groups"),
-      rowHeight: cardHeight,
       key: ({ key }) => key,
-      version: (group) => cardVersion(group, this.#actions) + route.place.theme, // which is in its link
-      headings: (groups) => this.#yearHeadings(groups),
-      render: (group) => clusterCard(group, this.#actions),
+      version: (group) => cardVersion(asShown(group), this.#actions) + route.place.theme, // which is in its link
+      headings: (groups) => this.#headings(groups),
+      render: (group) => clusterCard(asShown(group), this.#actions),
       mark: (card, { key }) => {
         const selected = selection.kind === "group" && selection.has(key);
         card.classList.toggle("selected", selected);
@@ -139,13 +140,16 @@ export class ClusterWall extends HTMLElement {
     });
   }
 
-  /** Events in the order of their dates are divided by year; years with few events share a row. */
-  #yearHeadings(groups) {
-    const { collection, order } = this.#actions;
-    const names = !collection.byEvent || order !== "date" ? [] : groups.map((group) =>
-      (group.pinned ? t("byEvent.pinned") : collection.dateOf(group).slice(0, 4) || t("timeline.undated")));
+  /** Events in the order of their dates are divided by year, and similar groups by theme. Short parts share a row. */
+  #headings(groups) {
+    const { collection, order, theme } = this.#actions;
+    const byYear = collection.byEvent && order === "date";
+    const byTheme = order === "similar" && !theme && collection.themes.length > 0;
+    const nameOf = (group) => (byYear ? collection.dateOf(group).slice(0, 4) || t("timeline.undated")
+      : collection.themeOf(group) ?? t("wall.alone"));
+    const names = byYear || byTheme ? groups.map((group) => (group.pinned ? t("byEvent.pinned") : nameOf(group))) : [];
     return names.flatMap((name, start) => (name === names[start - 1] ? []
-      : [{ start, height: YEAR_PX, inline: true, render: () => element("div", { className: "grid-heading" }, name) }]));
+      : [{ start, height: HEADING_PX, inline: true, render: () => element("div", { className: "grid-heading" }, name) }]));
   }
 
   #acceptDrops() {
@@ -159,7 +163,7 @@ export class ClusterWall extends HTMLElement {
     });
     dropOn(this.#places[0].node, {
       find: () => this.#places[0].node,
-      accepts: (_, { kind, keys }) => kind === "image"
+      accepts: (_, { kind, keys }) => kind === "image" && !actions.isInNamedTheme // They would leave the theme.
         && keys.some((id) => actions.collection.clusterOf(id) !== null),
       drop: (_, { keys }) => actions.move(keys, ALONE),
     });
@@ -172,10 +176,14 @@ export class ClusterWall extends HTMLElement {
       grid.classList.add("gliding");
       setTimeout(() => grid.classList.remove("gliding"), GLIDE_MS);
     }
-    const { showsThemes, isPending, collection } = this.#actions;
+    const { showsThemes, isPending, inRows, collection } = this.#actions;
     this.#arrivals.hidden = !isPending;
     this.#arrivals.items = isPending ? collection.unclustered : [];
     grid.hidden = showsThemes;
+    if (inRows !== grid.classList.contains("rows")) {
+      grid.classList.toggle("rows", inRows);
+      grid.configure(inRows ? ROWS : CARDS);
+    }
     grid.items = showsThemes ? [] : this.#actions.groups;
     this.themes.draw(showsThemes ? collection.themes : []);
     this.#mark();

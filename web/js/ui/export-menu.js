@@ -121,7 +121,7 @@ export class ExportMenu extends HTMLElement {
     }
     const { theme, route: { place: { group } } } = actions;
     const isWithheld = (key) => actions.collection.cluster(key)?.hidden && !actions.collection.showsHidden;
-    const keys = group === null ? theme?.groups.map(({ key }) => key) : [group];
+    const keys = group === null ? theme?.groups.map(({ key }) => key).concat(theme.alone.length ? ALONE : []) : [group];
     return keys ? { only: keys.flatMap((key) => (isWithheld(key) ? [] : actions.idsOf(key))), groups: keys,
       title: group === null ? theme.name : actions.titleOf(group) } : {};
   }
@@ -158,7 +158,7 @@ export class ExportMenu extends HTMLElement {
     const sections = keys.map((key) => ({
       title: key === ALONE ? OTHER_THEME[collection.language] : actions.titleOf(key),
       get ids() {
-        return (actions.idsOf(key) ?? []).filter((id) => shown?.has(id) ?? true);
+        return (key === ALONE ? collection.unclustered : actions.idsOf(key) ?? []).filter((id) => shown?.has(id) ?? true);
       },
     }));
     openExport({ collection, images, progress: this.#progress, kind, sections, isWhole: !shown,

@@ -1,7 +1,6 @@
 // <ic-results>: the result as a whole, and its keys.
 
 import { ORDERS } from "../collection/order.js";
-import { isOtherTheme } from "../collection/themes.js";
 import { formatDuration, plural, t } from "../i18n.js";
 import { reasonOf } from "../reason.js";
 import { Actions } from "./actions.js";
@@ -18,7 +17,7 @@ import { LightBox } from "./light-box.js";
 import { disclosure } from "./menu.js";
 import { ALL_GROUPS, ALONE, UNUSUAL } from "./route.js";
 import { listenForKeys, showShortcuts } from "./shortcuts.js";
-import { countAlone, ThemeHead } from "./theme-views.js";
+import { ThemeHead } from "./theme-views.js";
 
 const WALL = { theme: null, group: null, image: null };
 
@@ -155,11 +154,24 @@ export class Results extends HTMLElement {
     this.#redo = button("icon-button edits redo", icon("redo"), () => actions.redo(), named("edit.redo"));
     return element("div", { className: "toolbar", role: "group", "aria-label": t("edit.tools") },
       this.#back, this.#title, this.#themeHead.node, element("div", { className: "toolbar-actions" },
-        this.#undo, this.#redo, this.#groupBy.node, disclosure(t("wall.adjust"), this.#panel),
+        this.#undo, this.#redo, this.#groupBy.node, this.#makeRowsSwitch(), disclosure(t("wall.adjust"), this.#panel),
         this.#group.tools, exports,
         this.#actions.collection.suggested && button("button restart",
           [icon("refresh", 18), element("span", {}, t("wall.newProcess"))],
           () => this.dispatchEvent(new Event("restart")))));
+  }
+
+  #makeRowsSwitch() {
+    const actions = this.#actions;
+    return button("button rows-switch", [icon("rows", 18), t("wall.rows")], ({ currentTarget }) => {
+      actions.toggleRows();
+      currentTarget.ariaPressed = actions.inRows;
+      this.#order.value = actions.order;
+      if (actions.showsThemes) {
+        this.#deselectGroups();
+      }
+      this.#draw();
+    }, { "aria-pressed": actions.inRows, title: t("wall.rowsWhy") });
   }
 
   #makeOrder() {
@@ -203,9 +215,10 @@ export class Results extends HTMLElement {
   #draw({ glide = false } = {}) {
     const { collection, showsThemes, isPending } = this.#actions;
     const { seconds } = this.#how;
-    const { clusters, themes, unclustered } = collection;
+    const { clusters, themes } = collection;
+    const unclustered = this.#actions.idsOf(ALONE);
     this.#arrange();
-    const grouped = [...clusters.flatMap(({ ids }) => ids), ...(showsThemes && themes.some(isOtherTheme) ? unclustered : [])];
+    const grouped = [...clusters.flatMap(({ ids }) => ids), ...(showsThemes ? themes.flatMap(({ alone }) => alone) : [])];
     this.classList.toggle("pending", isPending);
     const words = clusters.length
       ? t("wall.title", { images: this.#actions.countOf(grouped),
@@ -240,7 +253,7 @@ export class Results extends HTMLElement {
 
   /** Show the parts that belong to the place: the wall, the groups of a theme, or a group. */
   #arrange() {
-    const { collection, theme, showsThemes } = this.#actions;
+    const { collection, theme, showsThemes, inRows } = this.#actions;
     const inGroup = this.#place.group !== null;
     const isInside = inGroup || theme !== null;
     this.classList.toggle("in-group", inGroup);
@@ -253,7 +266,7 @@ export class Results extends HTMLElement {
     this.#wall.hidden = inGroup;
     this.#group.hidden = !inGroup;
     this.#order.hidden = showsThemes;
-    this.#themeSwitch.hidden = isInside || collection.themes.length === 0;
+    this.#themeSwitch.hidden = isInside || inRows || collection.themes.length === 0;
     this.#themeSwitch.textContent = t(showsThemes ? "themes.showGroups" : "themes.show");
     this.#themeHead.draw(inGroup ? null : theme);
   }
@@ -283,7 +296,8 @@ export class Results extends HTMLElement {
       return this.#actions.idsOf(group) ?? [];
     }
     const own = collection.clusterOf(image);
-    return own === null ? collection.unclustered : collection.outliers;
+    const alone = this.#actions.idsOf(ALONE);
+    return alone.includes(image) ? alone : own === null ? collection.unclustered : collection.outliers;
   }
 
   /** Follow the address. */
@@ -299,7 +313,7 @@ export class Results extends HTMLElement {
       now.theme = null;
     }
     const { theme } = this.#actions;
-    const only = theme?.groups.length === 1 && countAlone(theme, this.#actions) === 0 && theme.groups[0];
+    const only = theme?.groups.length === 1 && theme.alone.length === 0 && theme.groups[0];
     if (only && now.group === null && now.theme !== before.theme) { // its one card would only cost a click
       route.replace({ theme: null, group: only.key });
       now = { ...WALL, group: only.key };

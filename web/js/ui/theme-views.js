@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Themes on the wall: their cards, and the heading above the groups of one theme.
 
-import { isOtherTheme, isRestOf } from "../collection/themes.js";
+import { isRestOf } from "../collection/themes.js";
 import { plural, t } from "../i18n.js";
 import { cardHeight, coverCard } from "./cluster-card.js";
 import { dragFrom, dropOn } from "./drag.js";
@@ -19,12 +19,9 @@ const COVERS = 4;
 const NAMED_GROUPS = 4;
 const NAMES_PX = 20;
 
-/** The ungrouped images that a theme shows below its groups. @param {Theme} theme @param {Actions} actions */
-export const countAlone = (theme, { collection }) => (isOtherTheme(theme) ? collection.unclustered.length : 0);
-
 /** @param {Theme} theme @param {Actions} actions */
 function factsOf(theme, actions) {
-  const ids = [...theme.groups.flatMap((group) => group.ids), ...(isOtherTheme(theme) ? actions.collection.unclustered : [])];
+  const ids = [...theme.groups.flatMap((group) => group.ids), ...theme.alone];
   return `${actions.countOf(ids)} · ${plural("wall.groupCount", theme.groups.length)}`;
 }
 

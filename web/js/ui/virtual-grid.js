@@ -114,6 +114,10 @@ export class VirtualGrid extends HTMLElement {
     return this.#positions.get(key) ?? -1;
   }
 
+  get columnWidth() {
+    return this.#columnWidth;
+  }
+
   get layout() {
     return this.#layout;
   }

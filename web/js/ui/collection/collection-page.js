@@ -7,7 +7,8 @@ import { KeptCollection } from "../../collection/kept-collection.js";
 import { formatNumber, plural, t } from "../../i18n.js";
 import { sidecarOf } from "../../images/companions.js";
 import { sortOut } from "../../images/files.js";
-import { keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
+import { areSnapshots } from "../../insight/dates.js";
+import { GROUPING, keep, kept, LAST_COLLECTION } from "../../insight/kept.js";
 import { isRunning } from "../../insight/refinement.js";
 import { askForget, askNewFolder, askOptions, askSharing, askTextReading } from "./collection-dialogs.js";
 import { countText } from "../count-text.js";
@@ -54,7 +55,6 @@ const POLL_MS = 4000; // polling interval for other clients' changes
 const SCROLL_MS = 300;
 const ADDED_GROUPS = 12; // groups listed after an upload
 const SCROLL = "scroll"; // the scroll position
-const GROUPING = "grouping"; // the last grouping shown
 const THEMES = "themes"; // the last grouping of the tab Themes
 const NO_VIDEOS = "no-videos"; // the offer to include videos was declined
 
@@ -82,6 +82,29 @@ function groupByDefaultModel(collection) {
 
 /** @param {api.Grouping} grouping */
 const isByEvent = ({ settings }) => settings.strategy === "events";
+
+/** Whether neither the address nor an earlier visit says what to show. @param {KeptCollection} collection */
+const isUndecided = ({ id, address }) => location.hash === `#${address}` && kept(GROUPING, id, null) === null;
+
+/** @param {KeptCollection} collection */
+const awaitsGroups = ({ count, grouping }) => count === 0 || grouping.due;
+
+/**
+ * Point the address to the events of a library of dated snapshots, unless anyone has asked for something else.
+ * @param {KeptCollection} collection
+ * @returns {Promise<boolean>} whether it did
+ */
+async function turnToEvents(collection) {
+  const { id, address, grouping: { settings: { strategy = "auto" } }, groupings, byCategory, isReadOnly } = collection;
+  const turns = isUndecided(collection) && !awaitsGroups(collection) && strategy === "auto" && !byCategory
+    && (!isReadOnly || groupings.some(isByEvent))
+    && await api.timeline(id, { members: 0 }).then(areSnapshots, () => false)
+    && isUndecided(collection); // The user may have gone elsewhere meanwhile.
+  if (turns) {
+    history.replaceState(history.state, "", `#${address}/events`);
+  }
+  return turns;
+}
 
 /** Sends "gone" when the collection is deleted or missing. */
 export class CollectionPage extends HTMLElement {
@@ -136,15 +159,19 @@ export class CollectionPage extends HTMLElement {
     this.#work.show(t("kept.opening"));
     try {
       const collection = await KeptCollection.open(id, { signal: life.signal, grouping: kept(GROUPING, id, 0) });
+      const first = await turnToEvents(collection) ? "events" : view;
+      life.signal.throwIfAborted();
       this.#collection = collection;
       this.#notices.remove();
       this.#listen(collection, life.signal);
       keep(LAST_COLLECTION, "", id);
-      if (view !== "events") { // Older links to events have no "/events".
+      if (isUndecided(collection) && awaitsGroups(collection) && !collection.byEvent) {
+        this.#decideAfterImport(collection, life.signal);
+      } else if (first !== "events") { // Older links to events have no "/events".
         this.#noteGrouping(collection);
       }
       this.#write();
-      await this.#showView(view);
+      await this.#showView(first);
       if (!this.contains(document.activeElement)) {
         this.#bar.title.focus({ preventScroll: true });
       }
@@ -155,6 +182,19 @@ export class CollectionPage extends HTMLElement {
         this.#showError(error, () => this.open());
       }
     }
+  }
+
+  /**
+   * The dates are known only after the import, which may come in batches. A user who is at work is left alone.
+   * @param {KeptCollection} collection @param {AbortSignal} signal
+   */
+  #decideAfterImport(collection, signal) {
+    collection.addEventListener("change", async (event) => {
+      const isAtWork = collection.canUndo || collection.selected.keys.length > 0;
+      if (/** @type {CustomEvent} */ (event).detail.kind === "grown" && !isAtWork && await turnToEvents(collection)) {
+        this.#showView("events");
+      }
+    }, { signal });
   }
 
   close() {
@@ -234,6 +274,8 @@ export class CollectionPage extends HTMLElement {
     this.#drawViews();
     if (view === "") {
       this.#followTab(collection);
+    } else {
+      keep(GROUPING, collection.id, collection.grouping.id); // From here on, the user chooses the tabs.
     }
     if (view === before) {
       return;
