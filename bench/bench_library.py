@@ -9,7 +9,7 @@ opens the group with the most similar name. "Found" is the share of photos that 
 "Bits" credits each of them with log2(all photos / the group's size), so huge groups gain little.
 Groups with the same name share the credit, and a group of one photo earns none.
 --sheets draws contact sheets of 50 groups, on which to judge whether their names are true.
-needs: numpy pillow openvino tokenizers huggingface_hub
+needs: numpy pillow openvino "tokenizers<1" huggingface_hub
 """
 from __future__ import annotations
 

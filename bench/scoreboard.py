@@ -9,7 +9,9 @@ A cell is the score, the number of groups, the share of images whose group's nam
 their class, and the share under a number or another empty name.
 The score is the adjusted Rand index; for a single kind, or kinds among unrelated
 photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. No method is
-given the number of classes. The suites held-out and unseen run only if named: never tune on them.
+given the number of classes. Held-out, unseen and mixed-unseen run only if named: never tune on them.
+In draws of mixed photos, one is placed if at least three photos of its group, and more than half, are
+of its broad kind. It is misplaced if at most half are. A SET with a "/" is the folder of a library.
 needs: numpy pillow scikit-learn igraph, and what bench_library.py needs
 """
 from __future__ import annotations
@@ -47,7 +49,7 @@ SUITES = {
     "held-out": ["materials", "rooms", "waste", "scenes3k"],
     "unseen": ["pokemon80", "tinyimagenet"],
 }
-DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k", "uploads"]
+DEFAULT_SETS = ["six", "ten", "development", "planted", "grid", "flickr8k", "uploads", "mixed"]
 GRID_SETS = ["flowers102", "butterflies", "objects67", "shoes", "dishes3k"]
 GRID_KINDS, GRID_SIZES, WORST_CELLS = (1, 3, 10, 30, 100), (3, 10, 30, 100), 8
 PLANTED_KINDS = {"pokemon": 4, "medical": 2, "steel": 2, "charts": 2, "jewellery": 1,
@@ -59,6 +61,7 @@ NEIGHBOURS = 10
 MIN_NAME_COSINE = 0.5
 EMPTY_NAME = re.compile(r"\(\d+\)$|^(other|more|unnamed) |\bpictures?\b")
 UPLOAD_SIZES, UPLOAD_DRAWS = (20, 60, 150), 10
+MIXED_POOLS, MIXED_SIZES, MIXED_DRAWS, COMPANY = ("mixed", "mixed-unseen"), (12, 25, 60), 30, 3
 COLUMNS, CELL, TITLE = 8, 64, 16
 
 
@@ -261,12 +264,40 @@ def print_uploads(args: argparse.Namespace) -> None:
         print(f"| {size} ordinary photos, empty names | {' | '.join(f'{share:.0%}' for share in shares)} |")
 
 
+def print_mixed(args: argparse.Namespace, pool: str) -> None:
+    for size in MIXED_SIZES:
+        sets = [random.Random(f"{size} {seed}").sample(load(args.bin, pool), size) for seed in range(MIXED_DRAWS)]
+        cells = []
+        for effort in args.effort:
+            parts = [(n, len(group.rows)) for items, groups in zip(sets, run(args.bin, sets, effort), strict=True)
+                     for group in groups for n in collections.Counter(items[row].kind for row in group.rows).values()]
+            placed = sum(n for n, total in parts if n >= COMPANY and 2 * n > total)
+            misplaced = sum(n for n, total in parts if 2 * n <= total)
+            cells.append(f"{placed / size / MIXED_DRAWS:.2f}, {misplaced / size / MIXED_DRAWS:.2f}")
+        print(f"| {size} of {pool}: placed, misplaced | {' | '.join(cells)} |", flush=True)
+
+
+def print_folder(args: argparse.Namespace, folder: pathlib.Path) -> None:
+    """Its embeddings are cached under the folder's name."""
+    files = sorted(file for file in folder.rglob("*") if file.suffix.lower() in {".jpg", ".jpeg", ".png", ".webp"})
+    rows = np.load(embed_once(args.bin, folder, files, folder.name))
+    items = [Item(file, "", row) for file, row in zip(files, rows, strict=True)]
+    cells = []
+    for effort in args.effort:
+        groups = run(args.bin, [items], effort)[0]
+        alone, paired = (sum(size for group in groups if len(group.rows) == size) / len(items) for size in (1, 2))
+        cells.append(f"{alone:.0%}, {paired:.0%}, {empty_share(groups):.0%}")
+        if args.sheets:
+            draw_sheet(items, groups, args.sheets / f"{folder.name}-{effort}.png")
+    print(f"| {folder.name}, {len(items)} images: alone, in pairs, empty names | {' | '.join(cells)} |", flush=True)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
     parser.add_argument("sets", nargs="*", default=DEFAULT_SETS, metavar="SET",
-                        help=f"a photo set, or one of the suites {', '.join(SUITES)}, grid, uploads")
+                        help=f"a photo set, a folder, or one of the suites {', '.join(SUITES)}, grid, uploads")
     parser.add_argument("--effort", nargs="+", default=["auto", "normal", "quick"], metavar="LEVEL")
     parser.add_argument("--no-peers", dest="peers", action="store_const", const=[],
                         default=["Leiden", "Ward"])
@@ -278,6 +309,10 @@ def main() -> None:
             print_library(args)
         elif suite == "uploads":
             print_uploads(args)
+        elif suite in MIXED_POOLS:
+            print_mixed(args, suite)
+        elif "/" in suite:
+            print_folder(args, pathlib.Path(suite).resolve())
         else:
             print_suite(args, suite)
 
