@@ -17,8 +17,7 @@
 #define MIN_DESCRIPTION  11
 #define MAX_DESCRIPTION  44
 #define MAX_EVENT_TITLE  64 /* it ends with its date */
-#define MAX_UNCLUSTERED  60 /* lines; a longer list is cut to SOME_UNCLUSTERED */
-#define SOME_UNCLUSTERED 8
+#define MAX_UNCLUSTERED  10 /* single images that are shown without --all-groups */
 #define MAX_MORE_COLUMNS 12 /* of "... 12345 more" */
 #define MAX_TITLE        32
 #define MAX_NAMES_BYTES  1024 /* of a line, about: more than any screen is wide */
@@ -29,6 +28,9 @@ struct table {
     struct ica_writer *out;
     size_t prefix; /* bytes that all ids begin with, up to a "/" */
     size_t description_columns;
+    const struct ica_contents *contents;
+    size_t n_groups;  /* the clusters before the ungrouped images */
+    size_t n_listed;  /* the clusters that are shown */
     bool has_numbers; /* a table of contents has no column for the numbers of groups */
 };
 
@@ -129,27 +131,41 @@ static void head(struct table *table)
     ica_buffer_clear(&title);
 }
 
-/* What no group has: singletons or their one group. */
-static void unclustered(struct table *table, size_t first, bool lists_all, bool has_heading)
+/* The index of the listed theme that a single image is shown under, or SIZE_MAX. */
+static size_t theme_of_single(const struct table *table, size_t c)
+{
+    const char *theme = table->result->descriptions[c].theme;
+    for (size_t t = 0; t < table->contents->n_themes && !ica_theme_is_other(theme); t++) {
+        if (table->result->clustering.clusters[c].n_members == 1 &&
+            strcmp(theme, table->contents->themes[t].name) == 0) {
+            return t;
+        }
+    }
+    return SIZE_MAX;
+}
+
+/* What neither a group nor a theme has: singletons or their one group. */
+static void unclustered(struct table *table)
 {
     size_t n_clusters = table->result->clustering.n_clusters;
-    if (first == n_clusters) {
-        return;
-    }
-    if (has_heading) {
-        style(table, ICA_CONSOLE_DIM);
-        ica_write_text(table->out, ica_other_theme(table->result->language));
-        style(table, ICA_CONSOLE_PLAIN);
-        ica_write_text(table->out, "\n");
-    }
-    size_t end =
-        lists_all || n_clusters - first <= MAX_UNCLUSTERED ? n_clusters : first + SOME_UNCLUSTERED;
-    for (size_t c = first; c < end; c++) {
+    bool needs_heading = !ica_contents_end_with_other(table->contents);
+    for (size_t c = table->n_groups; c < table->n_listed; c++) {
+        if (theme_of_single(table, c) != SIZE_MAX) {
+            continue;
+        }
+        if (needs_heading) {
+            style(table, ICA_CONSOLE_DIM);
+            ica_write_text(table->out, ica_other_theme(table->result->language));
+            style(table, ICA_CONSOLE_PLAIN);
+            ica_write_text(table->out, "\n");
+        }
+        needs_heading = false;
         line(table, c);
     }
-    if (end < n_clusters) {
+    if (table->n_listed < n_clusters) {
         style(table, ICA_CONSOLE_DIM);
-        ica_write(table->out, "       and %zu more\n", n_clusters - end);
+        ica_write(table->out, "       and %zu more single photo%s (--all-groups)\n",
+                  n_clusters - table->n_listed, ica_plural(n_clusters - table->n_listed));
         style(table, ICA_CONSOLE_PLAIN);
     }
 }
@@ -307,6 +323,12 @@ static enum ica_status write_contents(const struct table *table,
                                             result->clustering.clusters[c].n_members,
                                             result->group_ids ? result->group_ids[c] : -1};
         }
+        for (size_t c = table->n_groups; c < table->n_listed; c++) {
+            if (theme_of_single(table, c) == t) {
+                entries[n++] = (struct ica_contents_entry){contents->themes[t].name,
+                                                           result->descriptions[c].text, 1, -1};
+            }
+        }
     }
     enum ica_status status =
         ica_contents_table_write(entries, n, table->console, table->out->buffer, table->out->err);
@@ -331,6 +353,10 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
         n_groups++;
     }
     struct ica_contents contents = {0};
+    table.contents = &contents;
+    table.n_groups = n_groups;
+    table.n_listed = ica_size_min(result->clustering.n_clusters,
+                                  all_groups ? SIZE_MAX : n_groups + MAX_UNCLUSTERED);
     table.out->status =
         all_groups ? ICA_OK : ica_contents_list_groups(result, n_groups, &contents, err);
     if (!table.out->status && contents.n_themes > 0) {
@@ -342,7 +368,7 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
             line(&table, c);
         }
     }
-    unclustered(&table, n_groups, all_groups, !ica_contents_end_with_other(&contents));
+    unclustered(&table);
     foot(&table, contents.n_themes, n_groups);
     ica_contents_clear(&contents);
     return table.out->status;

@@ -23,7 +23,8 @@
 #define MIN_NAME_COLUMNS   36
 #define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
 #define LEFT_COLUMNS       22 /* width before the image names, excluding the group's name */
-#define MAX_UNGROUPED      60 /* more are only counted */
+#define MAX_UNGROUPED      60 /* with --all-groups; more are only counted */
+#define FEW_UNGROUPED      10
 #define MAX_REPORTED_FILES 10
 
 /* ---- The table of groups --------------------------------------------------------------------- */
@@ -227,13 +228,13 @@ static void append_groups(struct ica_writer *out, const struct ica_snapshot *sna
 
 static void append_ungrouped(struct ica_writer *out, struct ica_collections *collections,
                              const struct ica_snapshot *snapshot, size_t grouping,
-                             const char *heading)
+                             const char *heading, size_t most)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    struct ica_member_sample samples[MAX_UNGROUPED + 1];
-    const char *paths[MAX_UNGROUPED + 1];
+    struct ica_member_sample samples[MAX_UNGROUPED];
+    const char *paths[MAX_UNGROUPED];
     size_t n = 0;
-    for (size_t i = 0; i < snapshot->images->n && n <= MAX_UNGROUPED; i++) {
+    for (size_t i = 0; i < snapshot->images->n && n < most; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
         if (groups->groups[i] == ICA_NO_CLUSTER && image->is_embedded && !image->is_hidden) {
             paths[n] = image->path;
@@ -242,7 +243,7 @@ static void append_ungrouped(struct ica_writer *out, struct ica_collections *col
     }
     struct ica_description texts[MAX_UNGROUPED] = {0};
     /* The stored groups can be shown even if describing fails. */
-    if (n == 0 || n > MAX_UNGROUPED ||
+    if (n == 0 ||
         ica_samples_describe(collections, snapshot->collection.id,
                              snapshot->groupings->items[grouping].id, samples, n, texts,
                              &(struct ica_error){0}) ||
@@ -298,7 +299,8 @@ enum ica_status ica_collection_print_groups(const struct ica_collection_command 
         ica_collections_config(command->tools.collections)->engine->embedder) {
         bool is_open = themes.n > 0 && ica_theme_is_other(themes.items[themes.n - 1].name);
         append_ungrouped(text, command->tools.collections, snapshot, grouping,
-                         is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN));
+                         is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN),
+                         settings->all_groups ? MAX_UNGROUPED : FEW_UNGROUPED);
     }
     if (themes.n > 0) {
         ica_write_text(text, "\n");
