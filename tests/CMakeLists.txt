@@ -243,7 +243,7 @@ if(ICA_SANITIZE MATCHES thread)
     workers shared_state shared_database) # heartbeats, the relay of events, the pool of connections
 elseif(ICA_SANITIZE)
   list(REMOVE_ITEM integration ${not_sanitized})
-  ica_integration_test(main_job test_main_job.py -k any_effort -k long_theme_is_divided)
+  ica_integration_test(main_job test_main_job.py -k any_effort -k long_theme_is_divided -k coarser_groups_are_broader)
 endif()
 foreach(name IN LISTS integration)
   ica_integration_test(${name} ${CMAKE_CURRENT_SOURCE_DIR}/integration/test_${name}.py)

@@ -11,7 +11,7 @@
 #include "domain/description/concept_text.h"
 #include "domain/events/calendar.h"
 #include "domain/result.h"
-#include "domain/themes/continuum.h"
+#include "domain/themes/broad_groups.h"
 #include "domain/vectors/dot.h"
 #include "support/cmocka_all.h"
 
@@ -126,7 +126,7 @@ static const char *describe(enum ica_language language)
                                            .clustering = &clustering,
                                            .scored = {tree, it.scores, NULL, it.captures,
                                                       it.images[0].id ? it.images : NULL,
-                                                      it.preferred},
+                                                      it.preferred, NULL},
                                            .language = language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';
@@ -551,7 +551,8 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
         .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};
     struct ica_visual_groups visual = {0};
     assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
-    assert_int_equal(ica_continuum_sort(&visual, tree, it.scores, it.theme_labels, NULL), ICA_OK);
+    assert_int_equal(ica_broad_groups_find(&visual, tree, it.scores, it.theme_labels, NULL),
+                     ICA_OK);
     for (size_t a = 0; a < N_DISTINCT; a++) {
         for (size_t b = 0; b < MAX_ROWS; b++) {
             assert_int_equal(visual.groups[a] == visual.groups[b], a / KIND_SIZE == b / KIND_SIZE);
@@ -578,8 +579,8 @@ static void test_small_kinds_among_people_stay_out_of_the_election(void **state)
         .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};
     struct ica_visual_groups visual = {0};
     assert_int_equal(ica_visual_groups_find(&features, ICA_WORK_ALONE, &visual, NULL), ICA_OK);
-    assert_true(ica_continuum_find(&visual, it.scores));
-    assert_int_equal(ica_continuum_sort(&visual, tree, it.scores, it.theme_labels, NULL), ICA_OK);
+    assert_int_equal(ica_broad_groups_find(&visual, tree, it.scores, it.theme_labels, NULL),
+                     ICA_OK);
     for (size_t a = 0; a < N_PAIRED; a++) {
         for (size_t b = 0; b < MAX_ROWS; b++) {
             assert_int_equal(visual.groups[a] == visual.groups[b], a / 2 == b / 2);

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The whole main job, from the stored embeddings of 1,148 real photos of 135 kinds to named groups."""
+"""The whole main job, from the stored embeddings of real photos to named groups."""
 import array
 import collections
 import functools
 import math
 import os
 import pathlib
+import random
 import re
 import struct
 import subprocess
@@ -28,7 +29,7 @@ def load(name):
                  for row, photo in enumerate(photo_sets.manifest(name)))
 
 
-GROCERIES, OBJECTS = load("groceries"), load("objects67")
+GROCERIES, OBJECTS, MIXED = load("groceries"), load("objects67"), load("mixed")
 ALL = GROCERIES + OBJECTS
 
 
@@ -68,9 +69,13 @@ class MainJob(unittest.TestCase):
     def test_a_few_kinds_stay_whole(self):
         self.assertGreater(adjusted_rand_index(cluster(OBJECTS[:80])), 0.85)
 
-    def test_twenty_photos_find_their_pairs_and_leave_the_rest_alone(self):
+    def test_a_set_of_pairs_keeps_them(self):
+        draws = [OBJECTS[start:start + 80:8] + OBJECTS[start + 1:start + 81:8] for start in range(0, 480, 120)]
+        self.assertGreater(sum(adjusted_rand_index(cluster(photos)) for photos in draws) / len(draws), 0.85)
+
+    def test_by_looks_twenty_photos_find_their_pairs_and_leave_the_rest_alone(self):
         draws = [OBJECTS[start:start + 120:8] + OBJECTS[start + 1:start + 41:8] for start in range(0, 480, 120)]
-        self.assertGreater(sum(adjusted_rand_index(cluster(photos)) for photos in draws) / len(draws), 0.72)
+        self.assertGreater(sum(adjusted_rand_index(cluster(photos, "--themes", "off")) for photos in draws) / len(draws), 0.72)
 
     def test_the_parts_of_a_long_theme_are_coarser_groups(self):
         groups = [group for group in cluster(GROCERIES, "--clusters", "150") if ": " in group.theme]
@@ -112,6 +117,50 @@ class MainJob(unittest.TestCase):
         sizes = collections.Counter(group.theme for group in groups)
         self.assertLessEqual(max(sizes.values()), 30)
         self.assertTrue([theme for theme in sizes if theme.startswith("Fruit") and ": " in theme], sizes)
+
+
+class MixedPhotos(unittest.TestCase):
+    def draws(self, size, count):
+        return [tuple(random.Random(f"{size} {seed}").sample(MIXED, size)) for seed in range(count)]
+
+    def test_most_find_company_of_their_broad_kind(self):
+        for size, count, options, floor in (25, 8, (), 0.6), (60, 3, (), 0.75), (60, 3, ("--effort", "quick"), 0.7):
+            with self.subTest(size=size, options=options):
+                parts = [(n, len(group.kinds)) for photos in self.draws(size, count) for group in cluster(photos, *options)
+                         for n in collections.Counter(group.kinds).values()]
+                self.assertGreater(sum(n for n, total in parts if n >= 3 and 2 * n > total) / size / count, floor)
+                self.assertLess(sum(n for n, total in parts if 2 * n <= total) / size / count, 0.2)
+
+    def test_a_library_has_few_strays_and_no_twins(self):
+        groups = cluster(MIXED)
+        self.assertLess(sum(len(group.rows) for group in groups if len(group.rows) < 3) / len(MIXED), 0.1)
+        self.assertEqual([group.name for group in groups if re.search(r"\d\)$|^unnamed", group.name)], [])
+
+    def test_neither_order_nor_language_matters(self):
+        self.assertEqual([group.kinds for group in cluster(MIXED)],
+                         [group.kinds for group in cluster(MIXED[::-1], "--language", "pt", "--threads", "1")])
+
+    def test_copies_stay_together_and_are_no_company(self):
+        groups = cluster(2 * self.draws(25, 1)[0])
+        self.assertLess(len(groups), 12)
+        for group in groups:
+            self.assertEqual({str((int(row) + 25) % 50) for row in group.rows}, group.rows)
+
+    def test_coarser_groups_are_broader_and_have_names(self):
+        coarse = cluster(MIXED, "--clusters", "8")
+        self.assertGreater(adjusted_rand_index(coarse), 0.55)
+        self.assertLessEqual({"animals", "food and drink"}, {group.name for group in coarse})
+        for group in coarse + cluster(MIXED, "--granularity", "-0.5"):
+            self.assertNotIn("unnamed", group.name)
+        for group in cluster(MIXED):
+            self.assertTrue(any(group.rows <= whole.rows for whole in coarse), group.name)
+
+    def test_without_themes_only_looks_count(self):
+        self.assertGreater(len(cluster(self.draws(25, 1)[0], "--themes", "off")), 15)
+
+    def test_products_that_share_a_name_stay_apart_among_them(self):
+        apples = tuple(photo for photo in GROCERIES if "apple" in photo[0].split())
+        self.assertGreaterEqual(sum("apple" in group.kinds[0] for group in cluster(apples + MIXED)), 2)
 
 
 if __name__ == "__main__":

@@ -220,7 +220,7 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
         status = classify(job, err);
     }
     status = status ? status : try_kinds(job, err);
-    const struct ica_found_groups found = {job->groups, job->n_groups, NULL};
+    const struct ica_found_groups found = {job->groups, job->n_groups, NULL, NULL};
     options.hierarchy = false; /* finer or coarser groups would not be the categories */
     return status ? status
                   : ica_clustering_of_found(scores->features, &found, &options, scores->work, out,

@@ -2,8 +2,8 @@
 /* Finds a run's groups and themes (parent categories). */
 #include "application/runs/run_steps.h"
 
+#include "domain/themes/broad_groups.h"
 #include "domain/themes/contents.h"
-#include "domain/themes/continuum.h"
 #include "domain/themes/theme_branches.h"
 
 #define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
@@ -32,22 +32,29 @@ static void keep_own_concepts(const struct ica_run_grouping *grouping,
     }
 }
 
-static enum ica_status sort_continuum(const struct ica_run_grouping *grouping,
-                                      struct ica_visual_groups *visual, struct ica_error *err)
+/* A group that a finer or coarser cut has changed loses its label, and is named again. */
+static enum ica_status follow_cut(struct ica_run_scores *scores, struct ica_visual_groups *visual,
+                                  const struct ica_clustering *cut, struct ica_theme_label labels[],
+                                  struct ica_error *err)
 {
-    struct ica_run_scores *scores = grouping->scores;
-    struct ica_theme_label *labels =
-        ica_scratch_array(&scores->scratch, visual->all.n, sizeof *labels);
-    if (!labels) {
-        return ica_error_nomem(err, "the themes");
+    size_t *sizes = ica_scratch_array(&visual->memory, visual->n_groups, sizeof *sizes);
+    bool *is_merged = ica_scratch_array(&scores->scratch, cut->n, sizeof *is_merged);
+    if (!sizes || !is_merged) {
+        return ica_error_nomem(err, "the groups");
     }
-    keep_own_concepts(grouping, visual);
-    enum ica_status status = ica_run_scores_update(scores, err);
-    if (status || !ica_continuum_find(visual, scores->scores)) {
-        return status;
+    for (size_t row = 0; row < cut->n; row++) {
+        if (visual->groups[row] != ICA_NOISE) {
+            sizes[visual->groups[row]]++;
+        }
     }
-    scores->rows.theme_labels = grouping->options->clustering.granularity == 0 ? labels : NULL;
-    return ica_continuum_sort(visual, scores->rows.tree, scores->scores, labels, err);
+    for (size_t row = 0; row < cut->n; row++) {
+        size_t before = visual->groups[row] == ICA_NOISE ? 1 : sizes[visual->groups[row]];
+        size_t after = cut->clusters[cut->memberships[row].cluster].n_members;
+        labels[row].is_visual |= after != before;
+        is_merged[row] = visual->topics && after > before;
+    }
+    scores->rows.is_merged = is_merged;
+    return ICA_OK;
 }
 
 static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
@@ -58,17 +65,28 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     const struct ica_features *features = NULL;
     struct ica_visual_groups visual = {0};
     struct ica_found_groups found = {0};
-    enum ica_status status = ica_clustering_options_check(&options->clustering, err);
+    struct ica_theme_label *labels =
+        ica_scratch_array(&scores->scratch, scores->features->n, sizeof *labels);
+    enum ica_status status = labels ? ica_clustering_options_check(&options->clustering, err)
+                                    : ica_error_nomem(err, "the groups");
     status = status ? status : ica_run_scores_embed_doubtful(scores, err);
     status = status ? status : ica_run_scores_best_features(scores, &features, err);
     status = status ? status : ica_visual_groups_find(features, scores->work, &visual, err);
-    if (!status && options->themes != ICA_THEMES_OFF && options->clustering.n_clusters == 0) {
-        status = sort_continuum(grouping, &visual, err);
+    if (!status && options->themes != ICA_THEMES_OFF) {
+        keep_own_concepts(grouping, &visual);
+        scores->rows.theme_labels = labels;
+        status = ica_run_scores_update(scores, err);
+        status =
+            status ? status
+                   : ica_broad_groups_find(&visual, scores->rows.tree, scores->scores, labels, err);
     }
     status = status ? status : ica_visual_groups_finish(&visual, &found, err);
     status = status ? status
                     : ica_clustering_of_found(features, &found, &options->clustering, scores->work,
                                               out, err);
+    if (!status && (options->clustering.n_clusters > 0 || options->clustering.granularity != 0)) {
+        status = follow_cut(scores, &visual, out, labels, err);
+    }
     ica_visual_groups_clear(&visual);
     return status;
 }
@@ -101,7 +119,8 @@ enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
     return status ? status : ica_run_scores_update(scores, err);
 }
 
-/* Themes shorten a long list, and "more dogs" makes sense only under its heading. */
+/* Themes shorten a long list. One of mixed photos is hard to read sooner than one of similar kinds.
+ */
 static bool needs_themes(const struct ica_clustering *clustering,
                          const struct ica_theme_label labels[])
 {
@@ -112,7 +131,8 @@ static bool needs_themes(const struct ica_clustering *clustering,
         n_groups += !cluster->unclustered;
         n_sorted += labels && !labels[cluster->medoid].is_visual ? cluster->n_members : 0;
     }
-    return n_groups > ICA_MAX_LISTED_GROUPS || 2 * n_sorted > clustering->n;
+    return n_groups >
+           (2 * n_sorted > clustering->n ? ICA_MAX_LISTED_GROUPS / 2 : ICA_MAX_LISTED_GROUPS);
 }
 
 enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,

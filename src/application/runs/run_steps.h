@@ -27,7 +27,7 @@ void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_fe
 
 /* ---- Groups and themes (run_groups.c) ----
  * The strategy `auto` keeps the groups that look distinct (visual_groups.h), and sorts the other
- * images by names (continuum.h). */
+ * images by names (broad_groups.h). */
 
 /* Everything is borrowed. */
 struct ica_run_grouping {

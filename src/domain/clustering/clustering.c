@@ -135,6 +135,7 @@ static enum ica_status take_groups(struct job *job, struct ica_found_groups foun
         status = ica_partition_compact(partition, err);
     }
     partition->joins = found.joins;
+    partition->topics = found.topics;
     return status ? status : ica_rate(partition, &job->rows, job->work, err);
 }
 
@@ -149,7 +150,8 @@ static enum ica_status run_auto(struct job *job, struct ica_error *err)
 static enum ica_status run_strategy(struct job *job, struct ica_error *err)
 {
     if (job->groups && job->options->strategy != ICA_STRATEGY_EVENTS) {
-        return take_groups(job, (struct ica_found_groups){job->groups, job->n_groups, NULL}, err);
+        return take_groups(job, (struct ica_found_groups){job->groups, job->n_groups, NULL, NULL},
+                           err);
     }
     (void)snprintf(job->out->strategy, sizeof job->out->strategy, "%s",
                    ica_strategy_name(job->options->strategy));

@@ -14,6 +14,7 @@
 
 #define ICA_NOISE     (-1) /* label of a row that is in no cluster */
 #define ICA_MAX_STOPS 2
+#define ICA_TOPIC_DIM 256
 
 /* Starts all zero. */
 struct ica_partition {
@@ -28,6 +29,9 @@ struct ica_partition {
     /* Borrowed, n, or NULL: the strategy's tree within its clusters. Row i is `a` of joins[i], and
      * also `b` if it is a root. The weights are comparable to Ward's costs. */
     const struct ica_edge *joins;
+    /* Borrowed, n x ICA_TOPIC_DIM, or NULL: the vectors for the tree above the clusters. The
+     * embeddings of mixed photos are all about equally far apart, so most would end in one heap. */
+    const float *topics;
     size_t stops[ICA_MAX_STOPS]; /* numbers of groups at which that tree has a natural cut, or 0 */
     /* Clusters follow one another in time. They keep their order, and the nearest other cluster is
      * the one before or the one after. */
@@ -39,6 +43,7 @@ struct ica_found_groups {
     const int32_t *groups; /* below `n_groups`, or ICA_NOISE; a group may be empty */
     size_t n_groups;
     const struct ica_edge *joins; /* as in struct ica_partition; may be NULL */
+    const float *topics;          /* as in struct ica_partition; may be NULL */
 };
 
 /* Allocate `n` zeroed rows and no clusters. Fails with ICA_ENOMEM. */

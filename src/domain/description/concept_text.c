@@ -16,6 +16,7 @@
 #include "domain/description/zero_shot/true_names.h"
 #include "domain/events/occasions.h"
 #include "domain/stages.h"
+#include "domain/themes/subjects.h"
 
 /* ---- Occasions ----
  * Recognises a group's occasion, such as a wedding, from zero-shot scores. An event's photos are
@@ -94,6 +95,7 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 
 #define MONITOR_STEP      64
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
+#define MIN_COVERAGE      0.7 /* the share of a group that its subjects must cover */
 #define ATTRIBUTE_SHARE   0.8
 #define RUNNER_UP         0.4 /* the share of the best name's worth that its stand-in needs */
 
@@ -113,6 +115,7 @@ struct namer {
     const struct ica_name_tree *tree;
     const struct ica_name_scores *scores;
     struct ica_name_tester tester;
+    struct ica_subjects subjects;
     struct occasion_finder occasions;
     bool *is_taken; /* per name */
     /* Per cluster: */
@@ -200,17 +203,6 @@ static void survey(const struct ica_tested_members *members, struct group *group
     group->shows_people = !is_nearly_all(members->n - n_people, members->n);
 }
 
-static bool is_alone_in_theme(const struct ica_naming_input *input, uint16_t theme)
-{
-    size_t n = 0;
-    for (size_t c = 0; c < input->clustering->n_clusters; c++) {
-        const struct ica_cluster *cluster = &input->clustering->clusters[c];
-        n += cluster->n_members > 1 && !cluster->unclustered &&
-             input->scored.theme_labels[cluster->medoid].theme == theme;
-    }
-    return n <= 1;
-}
-
 /* The images of a group with a label were chosen for it, so its text is given. The score is the
  * fraction of members that fit it. */
 static void take_label(struct namer *self, struct ica_theme_label label,
@@ -222,8 +214,7 @@ static void take_label(struct namer *self, struct ica_theme_label label,
                                                   &self->tester.image);
     }
     out->score = (double)n_fitting / (double)members->n;
-    ica_theme_label_write(self->tree, label, is_alone_in_theme(self->input, label.theme),
-                          self->input->language, out->text);
+    ica_theme_label_write(self->tree, label, true, self->input->language, out->text);
     out->is_broad = label.name == ICA_NO_NAME;
     self->is_taken[label.name] = true;
 }
@@ -242,6 +233,31 @@ static bool take_own_concept(const struct ica_naming_input *input,
                        input->own->items[own].name);
     }
     return own != ICA_NO_OWN_CONCEPT;
+}
+
+/* A group that no name fits may still have a theme, or consist of a few subjects. So does a coarse
+ * group of mixed photos, whose best name fits only its largest part. */
+static bool take_subjects(struct namer *self, size_t c)
+{
+    const struct ica_naming_input *input = self->input;
+    const struct ica_cluster *cluster = &input->clustering->clusters[c];
+    uint16_t name = self->groups[c].draft.name;
+    bool is_merged = input->scored.is_merged && input->scored.is_merged[cluster->medoid];
+    if (!input->scored.scores || input->features->captures || cluster->unclustered ||
+        cluster->n_members == 1 ||
+        !(name == ICA_NO_NAME ? is_merged || !self->groups[c].is_estimate
+                              : is_merged && name < self->tree->n_names)) {
+        return false;
+    }
+    struct ica_description text = {.is_broad = true};
+    text.score = ica_subjects_describe(&self->subjects,
+                                       (struct ica_rows){cluster->members, cluster->n_members},
+                                       input->language, text.text);
+    bool fits = text.score > (is_merged && name == ICA_NO_NAME ? 0 : MIN_COVERAGE);
+    if (fits) {
+        self->out[c] = text;
+    }
+    return fits;
 }
 
 static void name_group(struct namer *self, size_t c)
@@ -269,7 +285,7 @@ static void name_group(struct namer *self, size_t c)
         if (group->is_fixed) {
             take_label(self, *label, &members, out);
         }
-    } else if (take_own_concept(input, cluster, out)) {
+    } else if (take_own_concept(input, cluster, out) || take_subjects(self, c)) {
         group->is_fixed = true;
     } else if (group->draft.name == ICA_NO_NAME && !group->draft.attributes &&
                !group->draft.is_blank && !group->draft.is_single) {
@@ -497,6 +513,7 @@ enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
                          .groups = ica_scratch_array(&scratch, n, sizeof *self.groups),
                          .out = out,
                          .order = ica_scratch_array(&scratch, n, sizeof *self.order)};
+    self.subjects = ica_subjects_new(tree, self.scores, input->features->n, &scratch);
     enum ica_status status =
         scratch.failed ? ica_error_nomem(err, "the descriptions") : name_all(&self, monitor, err);
     ica_scratch_clear(&scratch);

@@ -23,6 +23,8 @@ struct ica_scored_rows {
     const struct ica_capture *captures;
     const struct ica_result_image *images; /* for their paths and keywords; may be NULL */
     struct ica_preferred_names preferred;
+    const bool *
+        is_merged; /* a coarser cut has joined its group of mixed photos with others; may be NULL */
 };
 
 /* Everything is borrowed; arrays have one entry per row of `features`. */

@@ -215,14 +215,13 @@ struct assigner {
     struct candidate *candidates; /* per name */
 };
 
-/* Nobody would make a group of "ingredients" or "hoofed animals". A broad name is allowed only if
- * it is also a theme below another: "drinks". */
-static bool may_name_group(const struct ica_name_tree *tree, uint16_t index)
+bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index)
 {
     const struct ica_name *name = &tree->names[index];
     const struct ica_theme *theme = &tree->themes[name->theme];
     if (theme->synonym == index) {
-        return name->is_sayable && theme->broader != ICA_NO_THEME;
+        return name->is_sayable && theme->broader != ICA_NO_THEME &&
+               name->level != ICA_CONCEPT_VAGUE;
     }
     return name->is_sayable && index < tree->n_everyday &&
            (name->level == ICA_CONCEPT_FINE || name->level == ICA_CONCEPT_BASIC);
@@ -249,6 +248,11 @@ static int best_first(const void *left, const void *right)
     return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
 }
 
+static bool has_group(const struct assigner *assigner, uint16_t name)
+{
+    return assigner->candidates[name].given && assigner->candidates[name].given->name == name;
+}
+
 static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_support *support)
 {
     const struct ica_label_assignment *in = assigner->in;
@@ -261,11 +265,13 @@ static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_
     for (size_t i = 0; i < support->n; i++) {
         uint16_t index = support->names[i];
         const struct ica_name *name = &in->tree->names[index];
+        bool is_umbrella = name->level > ICA_CONCEPT_BASIC &&
+                           has_group(assigner, index); /* "animals" span themes */
         bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
-                       themes[name->theme] >= MIN_THEME_SUPPORT &&
+                       (is_umbrella || themes[name->theme] >= MIN_THEME_SUPPORT) &&
                        (name->subject == ICA_NO_NAME ||
                         (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
-        if (is_true && may_name_group(in->tree, index)) {
+        if (is_true && (is_umbrella || ica_may_name_group(in->tree, index))) {
             const struct choice choice = {index,
                                           (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
                                           support->of[index] / sqrtf(name->size)};
@@ -363,7 +369,8 @@ static void assign_themes(const struct assigner *assigner, struct ica_theme_choi
     for (size_t row = 0; row < in->n; row++) {
         struct ica_theme_label *label = &assigner->out[row];
         if (label->name != ICA_NO_NAME && label->theme != ICA_NO_THEME &&
-            ica_theme_label_is_broad(in->tree, *label) && repeats_theme(in->tree, *label)) {
+            !has_group(assigner, label->name) && ica_theme_label_is_broad(in->tree, *label) &&
+            repeats_theme(in->tree, *label)) {
             label->name = ICA_NO_NAME;
         }
     }

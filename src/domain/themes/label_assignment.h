@@ -44,6 +44,10 @@ struct ica_label_assignment {
     bool has_presets; /* labels in the output that are visual or have a name are already decided */
 };
 
+/* Nobody would make a group of "ingredients" or "hoofed animals". A broad name is allowed only if
+ * it is also a theme below another: "drinks". */
+bool ica_may_name_group(const struct ica_name_tree *tree, uint16_t index);
+
 /* Fill out[i] for each image. ICA_ENOMEM. */
 enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
                                   struct ica_theme_label out[],

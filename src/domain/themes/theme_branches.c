@@ -27,7 +27,7 @@ struct cut {
     struct ica_scratch scratch;
 };
 
-/* A group that was sorted by names keeps its theme, which is part of its stored key. */
+/* A group that was sorted by names has the theme of its label. */
 static bool is_in_tree(const struct ica_result *result, size_t c)
 {
     return !result->clustering.clusters[c].unclustered && !*result->descriptions[c].label;
@@ -44,7 +44,7 @@ static uint16_t own_theme(const struct cut *self, size_t c)
     const struct ica_theme_evidence *evidence = self->evidence;
     const struct ica_cluster *cluster = &self->result->clustering.clusters[c];
     const struct ica_description *description = &self->result->descriptions[c];
-    if (evidence->labels) {
+    if (*description->label) {
         return evidence->labels[cluster->medoid].theme;
     }
     uint16_t theme =
@@ -70,12 +70,10 @@ static size_t count_groups(const struct cut *self, size_t c)
     return self->branches.sizes[ica_disjoint_sets_root(&self->branches, c)];
 }
 
-/* Only a lone group gives up its theme for a broader one, or "Furniture" would end in "Objects".
- * An election has chosen how narrow the themes of its library are. */
+/* Only a lone group gives up its theme for a broader one, or "Furniture" would end in "Objects". */
 static bool may_head(const struct cut *self, uint16_t theme, size_t c)
 {
-    return theme == *theme_of(self, c) ||
-           (theme != ICA_NO_THEME && count_groups(self, c) == 1 && !self->evidence->labels);
+    return theme == *theme_of(self, c) || (theme != ICA_NO_THEME && count_groups(self, c) == 1);
 }
 
 /* Join the branches of two clusters if they may be one, and return a cluster of the larger. So a
@@ -161,13 +159,20 @@ static void write_headings(const struct cut *self)
     for (size_t row = 0; row < clustering->n; row++) {
         self->labels[row].theme = *theme_of(self, (size_t)clustering->memberships[row].cluster);
     }
-    if (!self->evidence->labels) {
-        ica_theme_labels_list(self->evidence->tree, self->labels, clustering->n, clustering->n,
-                              &(struct ica_theme_choice){0});
-    }
+    ica_theme_labels_list(self->evidence->tree, self->labels, clustering->n, clustering->n,
+                          &(struct ica_theme_choice){0});
     for (size_t c = 0; c < clustering->n_clusters; c++) {
-        ica_theme_write(self->evidence->tree, *theme_of(self, c), self->result->language,
-                        self->result->descriptions[c].theme);
+        struct ica_description *description = &self->result->descriptions[c];
+        const struct ica_theme_label label = {
+            *theme_of(self, c),
+            *description->label ? self->evidence->labels[clustering->clusters[c].medoid].name
+                                : ICA_NO_NAME,
+            false};
+        ica_theme_write(self->evidence->tree, label.theme, self->result->language,
+                        description->theme);
+        if (label.name != ICA_NO_NAME) { /* a collection reads its headings from the keys */
+            ica_theme_label_key(self->evidence->tree, label, description->label);
+        }
     }
 }
 

@@ -23,6 +23,7 @@
 #define ANCHOR_COSINE  0.6
 #define MAX_NEW_VISUAL 1000 /* groups per update */
 #define MAX_WAITING    500  /* images without a name */
+#define SORTED_SHARE   0.2  /* a dataset may have a few labelled groups, and still grows by looks */
 
 /* State per group id. */
 struct group {
@@ -63,11 +64,11 @@ struct labelling {
 
 bool ica_grouping_is_sorted(const struct ica_grouping *grouping)
 {
-    bool is_sorted = false;
-    for (size_t i = 0; i < grouping->n_texts && !is_sorted; i++) {
-        is_sorted = grouping->texts[i].origin == ICA_TEXT_SORTED;
+    size_t n_labels = 0;
+    for (size_t i = 0; i < grouping->n_texts; i++) {
+        n_labels += grouping->texts[i].origin == ICA_TEXT_SORTED;
     }
-    return is_sorted;
+    return (double)n_labels > SORTED_SHARE * (double)grouping->n_texts;
 }
 
 bool ica_grouping_lacks_keys(const struct ica_grouping *grouping)
@@ -177,8 +178,8 @@ static void write_new_texts(struct labelling *self)
         for (size_t k = 0; k < self->out.n_texts; k++) {
             n_in_theme += self->texts[k].theme && strcmp(self->texts[k].theme, text->theme) == 0;
         }
-        ica_theme_label_write(self->tree, label, n_in_theme == 1, self->options.language,
-                              words[i].text);
+        ica_theme_label_write(self->tree, label, !has_themes || n_in_theme == 1,
+                              self->options.language, words[i].text);
         text->is_broad = label.name == ICA_NO_NAME;
         text->origin = label.is_visual ? ICA_TEXT_QUICK : ICA_TEXT_SORTED;
         if (label.is_visual) { /* a text about no member is outdated, so the group is named next */
@@ -208,9 +209,10 @@ static void place(struct labelling *self, size_t row, int64_t group)
     const struct ica_assignment *old = old_assignment(self, row);
     if (!old || (is_waiting(self, old) && group >= self->snapshot->collection.next_group)) {
         size_t at = old ? (size_t)(old - self->grouping->assignments) : self->out.n_assignments++;
-        self->assignments[at] = (struct ica_assignment){.image = self->run.images[row]->number,
-                                                        .group = self->groups[group].merged_into,
-                                                        .position = ICA_LAST_POSITION};
+        self->assignments[at] =
+            (struct ica_assignment){.image = self->run.images[row]->number,
+                                    .group = group < 0 ? group : self->groups[group].merged_into,
+                                    .position = ICA_LAST_POSITION};
     }
 }
 
@@ -299,19 +301,26 @@ static enum ica_status place_lookalikes(struct labelling *self, struct ica_run_s
     return status;
 }
 
-/* Only a new image starts a group; waiting ones then follow it. */
+/* Only a new image starts a group; waiting ones then follow it. One without company stays alone. */
 static void place_by_labels(struct labelling *self, const struct ica_theme_label labels[])
 {
-    for (size_t row = 0; row < self->run.n; row++) {
-        int64_t *id = &self->ids[ica_theme_label_number(self->tree, labels[row])];
-        if (!labels[row].is_visual && *id == ICA_NO_CLUSTER && !old_assignment(self, row)) {
-            *id = add_group(self, labels[row]);
+    size_t *sizes =
+        ica_scratch_array(&self->scratch, ica_theme_label_count(self->tree), sizeof *sizes);
+    for (size_t row = 0; row < self->run.n && sizes; row++) {
+        sizes[ica_theme_label_number(self->tree, labels[row])] +=
+            !labels[row].is_visual &&
+            (labels[row].name != ICA_NO_NAME || labels[row].theme != ICA_NO_THEME);
+    }
+    for (size_t row = 0; row < self->run.n && sizes; row++) {
+        size_t number = ica_theme_label_number(self->tree, labels[row]);
+        if (!labels[row].is_visual && self->ids[number] == ICA_NO_CLUSTER && sizes[number] > 1 &&
+            !old_assignment(self, row)) {
+            self->ids[number] = add_group(self, labels[row]);
         }
     }
     for (size_t row = 0; row < self->run.n; row++) {
-        int64_t id = self->ids[ica_theme_label_number(self->tree, labels[row])];
-        if (!labels[row].is_visual && id != ICA_NO_CLUSTER) {
-            place(self, row, id);
+        if (!labels[row].is_visual) {
+            place(self, row, self->ids[ica_theme_label_number(self->tree, labels[row])]);
         }
     }
     qsort(self->assignments, self->out.n_assignments, sizeof *self->assignments,

@@ -44,8 +44,8 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
 
 bool ica_grouping_is_sorted(const struct ica_grouping *grouping);
 
-/* Assign the images that the snapshot's grouping of that index lacks. Other images move only from
- * "more dogs" or "other photos" into a new group. Fails like a run, and like ica_grouping_put(). */
+/* Assign the images that the snapshot's grouping of that index lacks. Other images move only into
+ * a new group, and only if they had no name. Fails like a run, and like ica_grouping_put(). */
 enum ica_status ica_grouping_label_new(struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot, size_t grouping,
                                        const struct ica_monitor *monitor,

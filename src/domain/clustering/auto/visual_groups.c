@@ -15,6 +15,7 @@
 
 #include "domain/clustering/auto/kind_tree.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/vectors/dot.h"
 
 #define MIN_GROUP_SIZE   3
 #define GROUP_SIZE_SCALE 0.14 /* times the root of the set's size: 6 images of 400, 16 of 8,000 */
@@ -27,6 +28,7 @@
 #define SPLINTER_PENALTY 0.33 /* discounts branches below the typical size */
 #define CHANCE_COSINE    0.12 /* a few images are this alike by chance, divided by their number */
 #define MIN_SPREAD       0.02 /* keeps the cohesion of near-duplicates finite */
+#define COPY_COSINE      0.95 /* a leaf may also have other shots of the same thing */
 /* A group is distinct if it reaches either. Few groups of ordinary photos do. */
 #define DISTINCT_ISOLATION 0.9
 #define DISTINCT_COSINE    0.8
@@ -158,6 +160,14 @@ static size_t new_sibling(const struct cut *self, size_t leaf)
     return best.to;
 }
 
+static bool are_copies(const struct ica_features *features, size_t row, size_t other)
+{
+    size_t dim = features->dim;
+    const float *a = features->embeddings + row * dim;
+    const float *b = features->embeddings + other * dim;
+    return ica_dot(a, b, dim) >= COPY_COSINE * sqrt(ica_dot(a, a, dim) * ica_dot(b, b, dim));
+}
+
 static void list_joins(const struct cut *self, struct ica_visual_groups *out)
 {
     const struct ica_kind_tree *tree = &self->tree;
@@ -165,6 +175,9 @@ static void list_joins(const struct cut *self, struct ica_visual_groups *out)
     for (size_t i = 0; i < out->all.n; i++) {
         size_t leaf = tree->leaves[out->all.items[i]];
         join(self, i, leaf, 0, out->joins);
+        size_t row = out->all.items[i];
+        size_t first = out->all.items[self->heads[leaf]];
+        out->originals[row] = are_copies(out->features, row, first) ? first : row;
     }
     for (size_t b = 0; b < tree->n_branches; b++) {
         size_t parent = tree->branches[b].parent;
@@ -199,7 +212,6 @@ static void cut_tree(struct cut *self, struct ica_visual_groups *out)
     for (size_t row = 0; row < out->all.n; row++) {
         const struct ica_branch *group = &tree->branches[self->groups[tree->leaves[row]]];
         out->groups[row] = (int32_t)(group - tree->branches);
-        out->cosines[row] = group->cosine;
         out->is_distinct[row] =
             group->size >= (double)ica_min_group_size(out->all.n) &&
             (group->isolation >= DISTINCT_ISOLATION || group->cosine >= DISTINCT_COSINE);
@@ -220,7 +232,8 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
     out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
-    out->cosines = ica_scratch_array(&out->memory, n, sizeof *out->cosines);
+    out->originals = ica_scratch_array(&out->memory, n, sizeof *out->originals);
+    out->min_cosine = cut.min_cosine;
     out->joins = ica_scratch_array(&out->memory, n, sizeof *out->joins);
     enum ica_status status = out->memory.failed || scratch.failed
                                  ? ica_error_nomem(err, "the clustering")
@@ -245,7 +258,7 @@ enum ica_status ica_visual_groups_finish(struct ica_visual_groups *self,
             self->groups[groups.items[g].items[0]] = ICA_NOISE;
         }
     }
-    *out = (struct ica_found_groups){self->groups, self->n_groups, self->joins};
+    *out = (struct ica_found_groups){self->groups, self->n_groups, self->joins, self->topics};
     return self->memory.failed ? ica_error_nomem(err, "the clustering") : ICA_OK;
 }
 

@@ -16,8 +16,10 @@ struct ica_visual_groups {
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
     bool *is_distinct;      /* per row */
-    double *cosines;        /* per row: the mean cosine within its group, or 0 if it is alone */
+    size_t *originals;      /* per row: the row that it is a copy of, or else itself */
+    double min_cosine;      /* images that are less alike were never grouped */
     struct ica_edge *joins; /* the tree below the cut, as in struct ica_partition */
+    const float *topics;    /* for the tree above the cut; may be NULL */
 };
 
 /* The fewest images that are worth a theme, or a typical group, in a library of `n_images`. */

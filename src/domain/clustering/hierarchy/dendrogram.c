@@ -139,6 +139,25 @@ enum ica_status ica_dendrogram_above(const struct ica_means *rows, const size_t 
     return status;
 }
 
+static enum ica_status join_above(const struct groups *groups, const struct ica_means *rows,
+                                  const float *topics, struct ica_work work, struct ica_edge *edges,
+                                  struct ica_error *err)
+{
+    struct ica_cosine_distance vectors = {0};
+    struct ica_means means = {0};
+    enum ica_status status = ICA_OK;
+    if (topics) {
+        status = ica_cosine_distance_init(&vectors, topics, groups->n, ICA_TOPIC_DIM, NULL, err);
+        status = status ? status : ica_means_init_rows(&means, &vectors, err);
+    }
+    status = status ? status
+                    : ica_dendrogram_above(topics ? &means : rows, groups->members, groups->begins,
+                                           groups->n_groups, work, edges, err);
+    ica_means_clear(&means);
+    ica_cosine_distance_clear(&vectors);
+    return status;
+}
+
 enum ica_status ica_dendrogram_build(const struct ica_means *rows,
                                      const struct ica_partition *partition, struct ica_work work,
                                      struct ica_edge *edges, size_t *n_within,
@@ -156,10 +175,9 @@ enum ica_status ica_dendrogram_build(const struct ica_means *rows,
         memcpy(edges, partition->edges, (n - 1) * sizeof *edges);
     } else {
         status = join_within(&groups, rows, partition->joins, work, edges, err);
-        if (!status) {
-            status = ica_dendrogram_above(rows, groups.members, groups.begins, groups.n_groups,
-                                          work, edges + *n_within, err);
-        }
+        status = status
+                     ? status
+                     : join_above(&groups, rows, partition->topics, work, edges + *n_within, err);
         for (size_t i = *n_within; !status && i + 1 < n; i++) {
             edges[i].a = groups.members[groups.begins[edges[i].a]];
             edges[i].b = groups.members[groups.begins[edges[i].b]];

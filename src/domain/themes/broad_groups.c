@@ -1,0 +1,534 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The tree leaves mixed photos alone, in chance pairs, or in groups that no name tells apart. So:
+ *
+ *   elect  Loose groups dissolve, and their images elect names (label_assignment.h).
+ *   join   A stray, which is a single image or a loose pair, joins a group whose subject it shows.
+ *          So does a twin of that group.
+ *   rise   The other strays try ever broader subjects until they have company: dogs, pets, animals.
+ *
+ * How loose is loose grows with the set's variety, so a dataset of clear kinds stays as it is. The
+ * constants were chosen with bench/scoreboard.py and its contact sheets. */
+#include "domain/themes/broad_groups.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "domain/description/zero_shot/true_names.h"
+#include "domain/themes/subjects.h"
+#include "domain/vectors/dot.h"
+
+/* Mean cosines within a group: */
+#define RELATED_COSINE 0.3  /* the tree joins nothing below it */
+#define LOOSE_COSINE   0.45 /* a small group below it has met by chance */
+#define SPECIES_COSINE 0.56
+#define KIND_COSINE    0.65 /* few groups of snapshots reach it */
+#define SHOT_COSINE    0.8  /* shots of one thing */
+/* Cosines with a group, relative to those within it: */
+#define HOST_RATIO    0.45
+#define SPECIES_RATIO 0.7
+#define TWIN_RATIO    0.55
+/* An image's support for a subject: */
+#define SURE_SUPPORT   0.6
+#define PAIR_SUPPORT   0.4
+#define LIKELY_SUPPORT 0.28
+#define MIN_SUPPORT    0.08
+#define TWIN_SUPPORT   0.6 /* for a twin's subject, relative to that for a group's own */
+/* Shares of the set: */
+#define MIXED_SHARE      0.08 /* this many single images give full variety */
+#define SNAPSHOT_SHARE   0.6  /* so do this many people in loose groups */
+#define BROADENING_SHARE 0.01 /* fewer strays are not worth making a group's name vaguer */
+
+#define MIXED_VARIETY 0.5 /* with more, coarser groups go by subjects and not by looks */
+#define COSINE_WEIGHT 5   /* relative to support */
+#define ODD_IMAGES    2   /* any set may have this many without being mixed */
+#define COMPANY       3
+#define SMALL_GROUP   7
+
+/* What a stray needs to be with others. It needs more among many images, where some match by
+ * chance. */
+static const struct demands {
+    double n_images, cosine, fit;
+} among_few = {50, 0.03, 0.5}, among_many = {200, 0.08, 0.9};
+
+struct group {
+    struct ica_rows rows;
+    float *mean;     /* the mean of its embeddings, each of unit length */
+    double cohesion; /* the mean cosine of its pairs; 0 for a single image */
+    double people;   /* the share of its images that show people */
+    uint16_t subject;
+    double support; /* the support of that subject */
+    bool is_stray;
+    bool is_distinct;
+    bool is_species; /* a close group of animals, plants or products */
+    bool has_label;
+    bool is_host;
+    bool has_moved;
+};
+
+struct sorter {
+    struct ica_visual_groups *visual;
+    struct ica_theme_label *labels;
+    struct ica_rows originals; /* copies are no company, so only these rows are sorted */
+    struct ica_subjects subjects;
+    struct ica_subjects of_host; /* for weighing a second group at the same time */
+    struct demands demands;
+    double variety; /* from 0, if every image has a close group, to 1 or more for mixed photos */
+    /* These last for one step: */
+    struct ica_scratch scratch;
+    struct group *groups; /* the largest first */
+    size_t n_groups;
+};
+
+static const struct ica_theme_label no_label = {ICA_NO_THEME, ICA_NO_NAME, true};
+
+/* Put a cosine on the scale of SigLIP's joined features, which the constants are for. */
+static double rescale(const struct sorter *self, double cosine)
+{
+    return 1 - (1 - cosine) * (1 - RELATED_COSINE) / (1 - self->visual->min_cosine);
+}
+
+static double cosine_of(const struct sorter *self, const struct group *a, const struct group *b)
+{
+    return rescale(self, ica_dot(a->mean, b->mean, self->visual->features->dim));
+}
+
+static double blend(double from, double to, double share)
+{
+    return from + fmax(0, fmin(1, share)) * (to - from);
+}
+
+static struct demands demands_among(size_t n_images)
+{
+    double share =
+        log((double)n_images / among_few.n_images) / log(among_many.n_images / among_few.n_images);
+    return (struct demands){(double)n_images, blend(among_few.cosine, among_many.cosine, share),
+                            blend(among_few.fit, among_many.fit, share)};
+}
+
+/* Whether the group is less cohesive than `cosine`, which applies in full only to mixed photos. */
+static bool is_looser(const struct sorter *self, const struct group *group, double cosine)
+{
+    return !group->is_distinct && group->cohesion < blend(RELATED_COSINE, cosine, self->variety);
+}
+
+static void measure(const struct sorter *self, struct group *group)
+{
+    const struct ica_features *features = self->visual->features;
+    const struct ica_name_tree *tree = self->subjects.tree;
+    double n = (double)group->rows.n;
+    size_t n_things = 0;
+    for (size_t i = 0; i < group->rows.n; i++) {
+        const float *embedding = features->embeddings + group->rows.items[i] * features->dim;
+        double length = sqrt(ica_dot(embedding, embedding, features->dim));
+        float weight = length > 0 ? (float)(1 / (length * n)) : 0;
+        for (size_t k = 0; k < features->dim; k++) {
+            group->mean[k] += weight * embedding[k];
+        }
+        const struct ica_name_scores *scores = &self->subjects.scores[group->rows.items[i]];
+        const struct ica_name *best = &tree->names[scores->names[0]];
+        n_things += best->is_natural || tree->themes[best->theme].is_things;
+        group->people += scores->shows_person / n;
+        group->is_distinct |= self->visual->is_distinct[group->rows.items[i]];
+    }
+    group->cohesion = n > 1 ? (n * cosine_of(self, group, group) - 1) / (n - 1) : 0;
+    group->has_label = !self->labels[group->rows.items[0]].is_visual;
+    group->is_species =
+        2 * n_things > group->rows.n && (group->is_distinct || group->cohesion >= SPECIES_COSINE);
+    group->is_stray = n < COMPANY && !group->is_species && is_looser(self, group, SHOT_COSINE);
+}
+
+static int largest_first(const void *left, const void *right)
+{
+    const struct ica_rows *a = left;
+    const struct ica_rows *b = right;
+    return a->n != b->n ? (a->n > b->n ? -1 : 1) : (a->items > b->items) - (a->items < b->items);
+}
+
+/* Begin a step with the groups as they are now. There are none once memory is short. */
+static void list_groups(struct sorter *self)
+{
+    const struct ica_visual_groups *visual = self->visual;
+    if (!self->scratch.failed) {
+        ica_scratch_clear(&self->scratch);
+    }
+    const struct ica_row_groups parts =
+        ica_rows_divide(self->originals, visual->groups, visual->n_groups, &self->scratch);
+    float **means = ica_scratch_matrix(&self->scratch, parts.n, visual->features->dim);
+    self->groups = ica_scratch_array(&self->scratch, parts.n, sizeof *self->groups);
+    self->n_groups = self->scratch.failed ? 0 : parts.n;
+    if (self->n_groups > 0) {
+        qsort(parts.items, parts.n, sizeof *parts.items, largest_first);
+    }
+    for (size_t g = 0; g < self->n_groups; g++) {
+        self->groups[g] = (struct group){parts.items[g], means[g], .subject = ICA_NO_NAME};
+        measure(self, &self->groups[g]);
+    }
+}
+
+/* Images with the same label are one group, so the first group numbers are those of the subjects.
+ */
+static void give_subject(const struct sorter *self, struct ica_rows rows, uint16_t subject)
+{
+    for (size_t i = 0; i < rows.n; i++) {
+        self->labels[rows.items[i]] = ica_subject_label(self->subjects.tree, subject);
+        self->visual->groups[rows.items[i]] = subject;
+    }
+}
+
+static void put_with(const struct sorter *self, struct ica_rows rows, size_t other_row)
+{
+    for (size_t i = 0; i < rows.n; i++) {
+        self->labels[rows.items[i]] = self->labels[other_row];
+        self->visual->groups[rows.items[i]] = self->visual->groups[other_row];
+    }
+}
+
+/* Strong evidence for a subject makes up for a weak resemblance, and the other way round. Returns 0
+ * if the two together are too weak. */
+static double fit_of(const struct sorter *self, double support, double cosine)
+{
+    double fit = support + COSINE_WEIGHT * cosine;
+    return cosine >= self->demands.cosine && fit >= self->demands.fit ? fit : 0;
+}
+
+/* ---- Elect ---- */
+
+/* A kind is a tight group, which the vocabulary may have no name of its own for. */
+static bool is_kind(const struct group *group)
+{
+    return group->is_distinct ||
+           (group->cohesion >= KIND_COSINE && group->people < ICA_PEOPLE_SHARE);
+}
+
+/* Snapshots of people have no gaps between their kinds, so the tree cuts them at random. */
+static bool is_loose(const struct sorter *self, const struct group *group, double snapshots)
+{
+    double least = blend(RELATED_COSINE, SHOT_COSINE, snapshots * (1 + group->people));
+    return (group->rows.n <= SMALL_GROUP && is_looser(self, group, LOOSE_COSINE)) ||
+           (!is_kind(group) && group->cohesion < least);
+}
+
+/* A group that mostly finds no name stays as it is, unless it is a few dissimilar images. */
+static void dissolve(struct sorter *self, const struct group *group)
+{
+    size_t n_named = 0;
+    for (size_t i = 0; i < group->rows.n; i++) {
+        n_named += self->labels[group->rows.items[i]].name != ICA_NO_NAME;
+    }
+    bool stays = self->labels[group->rows.items[0]].is_visual ||
+                 (2 * n_named < group->rows.n &&
+                  (group->rows.n > SMALL_GROUP || group->cohesion >= LOOSE_COSINE));
+    for (size_t i = 0; i < group->rows.n; i++) {
+        size_t row = group->rows.items[i];
+        uint16_t name = self->labels[row].name;
+        self->labels[row] = no_label;
+        if (!stays && name != ICA_NO_NAME) {
+            give_subject(self, (struct ica_rows){&row, 1}, name);
+        } else if (!stays) {
+            self->visual->groups[row] = (int32_t)self->visual->n_groups++;
+        }
+    }
+}
+
+static void elect(struct sorter *self)
+{
+    const struct ica_label_assignment election = {self->subjects.tree, self->subjects.scores,
+                                                  self->visual->all.n, .has_presets = true};
+    double alone = -ODD_IMAGES / (double)self->originals.n;
+    double people = 0;
+    list_groups(self);
+    for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
+        double share = (double)group->rows.n / (double)self->originals.n;
+        alone += group->rows.n == 1 ? share : 0;
+        people += is_kind(group) ? 0 : share * group->people;
+    }
+    double snapshots = pow(people / SNAPSHOT_SHARE, 2);
+    self->variety = fmax(0, alone) / MIXED_SHARE + snapshots;
+    for (const struct group *group = self->groups; group < self->groups + self->n_groups; group++) {
+        for (size_t i = 0; i < group->rows.n; i++) {
+            self->labels[group->rows.items[i]].is_visual = !is_loose(self, group, snapshots);
+        }
+    }
+    self->scratch.failed |= ica_assign_labels(&election, self->labels, NULL) != ICA_OK;
+    for (size_t g = 0; g < self->n_groups; g++) {
+        dissolve(self, &self->groups[g]);
+    }
+}
+
+/* ---- Join ---- */
+
+static bool is_broad(const struct sorter *self, uint16_t subject)
+{
+    const struct ica_name_tree *tree = self->subjects.tree;
+    return subject >= tree->n_names || tree->names[subject].level > ICA_CONCEPT_BASIC;
+}
+
+/* What the group will be called, but never by the user's own names: they must not change groups. */
+static uint16_t find_subject(const struct sorter *self, const struct group *group,
+                             struct ica_name_tester *tester)
+{
+    if (group->has_label) {
+        return (uint16_t)self->visual->groups[group->rows.items[0]];
+    }
+    struct ica_candidate names[ICA_MAX_CANDIDATES];
+    const struct ica_tested_members members = ica_tested_members(
+        self->subjects.scores,
+        &(struct ica_cluster){.members = group->rows.items, .n_members = group->rows.n});
+    size_t n = ica_names_rank(tester, &members, names);
+    for (size_t i = 0; i < n && names[i].is_true; i++) {
+        if (names[i].name < tester->tree->n_names && names[i].second == ICA_NO_NAME) {
+            return is_broad(self, names[i].name) ? ica_subjects_best(&self->subjects)
+                                                 : names[i].name;
+        }
+    }
+    return ica_subjects_best(&self->subjects);
+}
+
+/* Twins do not clearly differ, and the subject of each is nearly as true of the other as its own.
+ */
+static bool are_twins(struct sorter *self, const struct group *group, const struct group *host,
+                      double cosine)
+{
+    const struct ica_name_tree *tree = self->subjects.tree;
+    bool is_scene = host->has_label && host->subject < tree->n_names &&
+                    tree->names[host->subject].subject != ICA_NO_NAME;
+    double cohesion = sqrt(fmax(0, group->cohesion * host->cohesion));
+    if (group->subject == ICA_NO_NAME || self->variety == 0 ||
+        (!is_scene && (group->is_species || host->is_species)) ||
+        cosine < blend(1, TWIN_RATIO, self->variety) * cohesion) {
+        return false;
+    }
+    return (double)self->subjects.support.of[host->subject] >= TWIN_SUPPORT * group->support &&
+           (double)ica_subjects_weigh(&self->of_host, host->rows)[group->subject] >=
+               TWIN_SUPPORT * host->support;
+}
+
+/* The best of the larger groups that would take this one, which was weighed last; or NULL. */
+static const struct group *find_host(struct sorter *self, const struct group *group)
+{
+    const struct group *best = NULL;
+    double highest = 0;
+    for (const struct group *host = self->groups; host < group; host++) {
+        double support = host->is_host ? (double)self->subjects.support.of[host->subject] : 0;
+        if (support < MIN_SUPPORT) {
+            continue;
+        }
+        double cosine = cosine_of(self, group, host);
+        double fit = fit_of(self, support, cosine);
+        if (fit > highest &&
+            (group->is_stray
+                 ? cosine >= (host->is_species ? SPECIES_RATIO : HOST_RATIO) * host->cohesion
+                 : are_twins(self, group, host, cosine))) {
+            best = host;
+            highest = fit;
+        }
+    }
+    return best;
+}
+
+/* Until the strays `have_risen`, a broad group takes none: they may yet find narrower company. */
+static void join(struct sorter *self, bool have_risen)
+{
+    list_groups(self);
+    struct ica_name_tester tester = ica_name_tester_new(self->subjects.tree, &self->scratch);
+    for (size_t g = 0; g < self->n_groups && !self->scratch.failed; g++) {
+        struct group *group = &self->groups[g];
+        const float *support = ica_subjects_weigh(&self->subjects, group->rows);
+        if (!group->is_stray || group->has_label) {
+            group->subject = find_subject(self, group, &tester);
+            group->support = group->subject == ICA_NO_NAME ? 0 : (double)support[group->subject];
+        }
+        const struct group *host = find_host(self, group);
+        if (host) {
+            if (is_broad(self, host->subject) &&
+                !is_kind(host)) { /* or each stray would make its name vaguer */
+                give_subject(self, host->rows, host->subject);
+            }
+            put_with(self, group->rows, host->rows.items[0]);
+        } else if (group->subject != ICA_NO_NAME) {
+            group->is_host = have_risen || !is_broad(self, group->subject);
+        }
+    }
+}
+
+/* ---- Rise ---- */
+
+struct pass {
+    double support; /* what a group needs to claim a subject */
+    size_t quorum;  /* the fewest images that make a group */
+    bool broadens;  /* a small group may take the strays in, under their broader subject */
+};
+
+/* A subject that is true of a group. */
+struct claim {
+    uint16_t breadth;
+    uint16_t subject;
+    double support;
+    struct group *group;
+};
+
+static int narrowest_first(const void *left, const void *right)
+{
+    const struct claim *a = left;
+    const struct claim *b = right;
+    return a->breadth != b->breadth   ? a->breadth - b->breadth
+           : a->subject != b->subject ? a->subject - b->subject
+                                      : (a->group > b->group) - (a->group < b->group);
+}
+
+/* Fill `out` unless it is NULL, and return the number of claims. */
+static size_t list_claims(struct sorter *self, struct pass pass, struct claim out[])
+{
+    const struct ica_subjects *subjects = &self->subjects;
+    size_t n = 0;
+    for (size_t g = 0; g < self->n_groups; g++) {
+        struct group *group = &self->groups[g];
+        bool is_small = group->rows.n <= SMALL_GROUP && is_looser(self, group, KIND_COSINE);
+        if (!group->is_stray && !(pass.broadens && is_small)) {
+            continue;
+        }
+        const float *support = ica_subjects_weigh(&self->subjects, group->rows);
+        for (size_t i = 0; i < subjects->support.n; i++) {
+            uint16_t subject = subjects->support.names[i];
+            const struct claim claim = {subjects->breadths[subject], subject,
+                                        (double)support[subject], group};
+            bool is_true = claim.breadth > 0 && claim.support >= pass.support;
+            if (is_true && out) {
+                out[n] = claim;
+            }
+            n += is_true;
+        }
+    }
+    return n;
+}
+
+/* The sum of the embeddings of some groups. */
+struct pool {
+    double *sum;
+    size_t dim;
+    size_t n_images;
+};
+
+static void pool_add(struct pool *pool, const struct group *group)
+{
+    ica_add_scaled(pool->sum, group->mean, (double)group->rows.n, pool->dim);
+    pool->n_images += group->rows.n;
+}
+
+/* The mean cosine of one of the pool's groups with the others. */
+static double pool_cosine(const struct pool *pool, const struct group *group)
+{
+    double own = (double)group->rows.n * ica_dot(group->mean, group->mean, pool->dim);
+    return (ica_dot_mixed(pool->sum, group->mean, pool->dim) - own) /
+           (double)(pool->n_images - group->rows.n);
+}
+
+/* The small group among the claims that is most like the pooled strays, or NULL. */
+static const struct group *find_partner(const struct pool *pool, const struct claim claims[],
+                                        size_t n)
+{
+    const struct group *best = NULL;
+    double highest = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct group *group = claims[i].group;
+        double dot = group->is_stray || group->has_moved
+                         ? 0
+                         : ica_dot_mixed(pool->sum, group->mean, pool->dim);
+        best = dot > highest ? group : best;
+        highest = fmax(highest, dot);
+    }
+    return best;
+}
+
+/* Make a group of the strays that claim one subject and resemble each other. */
+static void gather(const struct sorter *self, struct claim claims[], size_t n, size_t quorum,
+                   double sum[])
+{
+    struct pool pool = {sum, self->visual->features->dim, 0};
+    memset(sum, 0, pool.dim * sizeof *sum);
+    for (size_t i = 0; i < n; i++) {
+        if (claims[i].group->is_stray && !claims[i].group->has_moved) {
+            pool_add(&pool, claims[i].group);
+        }
+    }
+    bool are_enough = (double)pool.n_images >= BROADENING_SHARE * (double)self->originals.n;
+    const struct group *partner = are_enough ? find_partner(&pool, claims, n) : NULL;
+    if (partner) {
+        pool_add(&pool, partner);
+    }
+    size_t n_kept = 0;
+    size_t n_images = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct group *group = claims[i].group;
+        if ((group->is_stray || group == partner) && !group->has_moved &&
+            pool.n_images > group->rows.n &&
+            fit_of(self, claims[i].support, rescale(self, pool_cosine(&pool, group))) > 0) {
+            claims[n_kept++] = claims[i];
+            n_images += group->rows.n;
+        }
+    }
+    for (size_t i = 0; i < n_kept && n_kept > 1 && n_images >= quorum; i++) {
+        give_subject(self, claims[i].group->rows, claims[i].subject);
+        claims[i].group->has_moved = true;
+    }
+}
+
+static void rise(struct sorter *self, struct pass pass)
+{
+    list_groups(self);
+    size_t n = list_claims(self, pass, NULL);
+    struct claim *claims = ica_scratch_array(&self->scratch, n, sizeof *claims);
+    double *sum = ica_scratch_array(&self->scratch, self->visual->features->dim, sizeof *sum);
+    if (self->scratch.failed) {
+        return;
+    }
+    qsort(claims, list_claims(self, pass, claims), sizeof *claims, narrowest_first);
+    for (size_t start = 0, end = 0; start < n; start = end) {
+        while (end < n && claims[end].subject == claims[start].subject) {
+            end++;
+        }
+        gather(self, claims + start, end - start, pass.quorum, sum);
+    }
+}
+
+enum ica_status ica_broad_groups_find(struct ica_visual_groups *visual,
+                                      const struct ica_name_tree *tree,
+                                      const struct ica_name_scores scores[],
+                                      struct ica_theme_label labels[], struct ica_error *err)
+{
+    struct sorter self = {
+        visual, labels, .subjects = ica_subjects_new(tree, scores, visual->all.n, &visual->memory),
+        .of_host = ica_subjects_new(tree, scores, visual->all.n, &visual->memory)};
+    self.originals.items = ica_scratch_array(&visual->memory, visual->all.n, sizeof(size_t));
+    if (visual->memory.failed) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t i = 0; i < visual->all.n; i++) {
+        size_t row = self.originals.items[self.originals.n] = visual->all.items[i];
+        self.originals.n += visual->originals[row] == row;
+        labels[row] = no_label;
+        visual->groups[row] += (int32_t)ica_theme_label_count(tree);
+    }
+    visual->n_groups += ica_theme_label_count(tree);
+    self.demands = demands_among(self.originals.n);
+    size_t quorum = (size_t)fmax(COMPANY, (double)ica_min_group_size(self.originals.n) - 1);
+    elect(&self);
+    join(&self, false);
+    rise(&self, (struct pass){SURE_SUPPORT, quorum, false});
+    rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, false});
+    join(&self, true);
+    rise(&self, (struct pass){PAIR_SUPPORT, 2, false});
+    rise(&self, (struct pass){LIKELY_SUPPORT, COMPANY, true});
+    join(&self, true);
+    for (size_t row = 0; row < visual->all.n; row++) {
+        put_with(&self, (struct ica_rows){&row, 1}, visual->originals[row]);
+    }
+    if (self.variety >= MIXED_VARIETY) {
+        visual->topics = ica_subjects_embed(&self.subjects, visual->all, &visual->memory);
+    }
+    enum ica_status status =
+        self.scratch.failed || visual->memory.failed ? ica_error_nomem(err, "the groups") : ICA_OK;
+    ica_scratch_clear(&self.scratch);
+    return status;
+}
