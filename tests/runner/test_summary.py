@@ -166,7 +166,7 @@ class Times(unittest.TestCase):
 
 class Deadline(unittest.TestCase):
     def test_only_a_near_deadline_skips_a_test(self) -> None:
-        command = [pathlib.Path(__file__).with_name("if_time_left.sh"), "60", "sh", "-c", "exit 3"]
+        command = [str(pathlib.Path(__file__).with_name("if_time_left.sh")), "60", "sh", "-c", "exit 3"]
         for deadline, status in ("", 3), (int(time.time()) + 7200, 3), (int(time.time()) + 1800, 77):
             done = subprocess.run(command, env={**os.environ, "ICA_TEST_DEADLINE": str(deadline)}, capture_output=True, check=False)
             self.assertEqual(done.returncode, status)

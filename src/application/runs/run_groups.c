@@ -27,7 +27,7 @@ static void keep_own_concepts(const struct ica_run_grouping *grouping,
         size_t own = ica_own_concepts_match(grouping->own_concepts, grouping->scores->features,
                                             &cluster, &share);
         for (size_t m = 0; m < cluster.n_members && own != ICA_NO_OWN_CONCEPT; m++) {
-            visual->is_distinct[cluster.members[m]] = true;
+            visual->is_distinct[cluster.members[m]] = visual->is_taught[cluster.members[m]] = true;
         }
     }
 }

@@ -166,8 +166,7 @@ static void list_groups(struct sorter *self)
     }
 }
 
-/* Images with the same label are one group, so the first group numbers are those of the subjects.
- */
+/* Images with one label are one group, which has the number of their subject. */
 static void give_subject(const struct sorter *self, struct ica_rows rows, uint16_t subject)
 {
     for (size_t i = 0; i < rows.n; i++) {
@@ -285,12 +284,12 @@ static uint16_t find_subject(const struct sorter *self, const struct group *grou
     return ica_subjects_best(&self->subjects);
 }
 
-/* Twins do not clearly differ, and the subject of each is nearly as true of the other as its own.
- */
+/* Twins do not clearly differ, and each fits the other's subject nearly as well as its own. */
 static bool are_twins(struct sorter *self, const struct group *group, const struct group *host,
                       double cosine)
 {
     const struct ica_name_tree *tree = self->subjects.tree;
+    /* A close group of running dogs is no breed that "dogs running" must leave alone. */
     bool is_scene = host->has_label && host->subject < tree->n_names &&
                     tree->names[host->subject].subject != ICA_NO_NAME;
     double cohesion = sqrt(fmax(0, group->cohesion * host->cohesion));
@@ -309,7 +308,7 @@ static const struct group *find_host(struct sorter *self, const struct group *gr
 {
     const struct group *best = NULL;
     double highest = 0;
-    for (const struct group *host = self->groups; host < group; host++) {
+    for (const struct group *host = self->groups; host < group && host->rows.n > 1; host++) {
         double support = host->is_host ? (double)self->subjects.support.of[host->subject] : 0;
         if (support < MIN_SUPPORT) {
             continue;
@@ -335,7 +334,8 @@ static void join(struct sorter *self, bool have_risen)
     for (size_t g = 0; g < self->n_groups && !self->scratch.failed; g++) {
         struct group *group = &self->groups[g];
         const float *support = ica_subjects_weigh(&self->subjects, group->rows);
-        if (!group->is_stray || group->has_label) {
+        if ((!group->is_stray || group->has_label) &&
+            !self->visual->is_taught[group->rows.items[0]]) {
             group->subject = find_subject(self, group, &tester);
             group->support = group->subject == ICA_NO_NAME ? 0 : (double)support[group->subject];
         }

@@ -232,6 +232,7 @@ enum ica_status ica_visual_groups_find(const struct ica_features *features, stru
     out->all = (struct ica_rows){ica_scratch_array(&out->memory, n, sizeof(size_t)), n};
     out->groups = ica_scratch_array(&out->memory, n, sizeof *out->groups);
     out->is_distinct = ica_scratch_array(&out->memory, n, sizeof *out->is_distinct);
+    out->is_taught = ica_scratch_array(&out->memory, n, sizeof *out->is_taught);
     out->originals = ica_scratch_array(&out->memory, n, sizeof *out->originals);
     out->min_cosine = cut.min_cosine;
     out->joins = ica_scratch_array(&out->memory, n, sizeof *out->joins);

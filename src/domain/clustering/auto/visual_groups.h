@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups that images form by their looks alone, and which of them are distinct: so tight or so
- * well separated that no name may split or merge them. */
+ * well separated that no name may split them. */
 #ifndef ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 #define ICA_DOMAIN_CLUSTERING_AUTO_VISUAL_GROUPS_H
 
@@ -16,6 +16,7 @@ struct ica_visual_groups {
     int32_t *groups;     /* per row: below `n_groups` */
     size_t n_groups;
     bool *is_distinct;      /* per row */
+    bool *is_taught;        /* per row: the caller marks groups that have a name of the user's */
     size_t *originals;      /* per row: the row that it is a copy of, or else itself */
     double min_cosine;      /* images that are less alike were never grouped */
     struct ica_edge *joins; /* the tree below the cut, as in struct ica_partition */
