@@ -39,8 +39,8 @@ set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_serve
 # These compare long computations with reference results. Shorter tests run the same threads.
 set(ICA_ONLY_COMPARES "/test_(growth_reference|parity)\\.c$")
 
-# The sanitizers repeat tests that the debug preset has run, so only these repeats give way to a deadline.
-# Scripts give way first, which leaves the time to the far shorter C tests of both sanitizers.
+# The debug preset runs every functional test, so only the sanitizers give way to a deadline. Their scripts
+# are skipped first, which leaves the time to the fuzzers and the far shorter C tests.
 if(ICA_SANITIZE)
   set(if_time_for_c ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 5)
   set(if_time_for_script ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 25)
@@ -174,7 +174,7 @@ if(ICA_SANITIZE MATCHES fuzzer)
       set(ICA_FUZZ_CORPUS_${name} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
     endif()
     add_test(NAME fuzz/${name}
-      COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run.sh $<TARGET_FILE:${program}>
+      COMMAND ${if_time_for_c} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run.sh $<TARGET_FILE:${program}>
               ${CMAKE_CURRENT_BINARY_DIR}/corpus-${name} ${ICA_FUZZ_CORPUS_${name}})
     set_tests_properties(fuzz/${name} PROPERTIES # it watches the time itself
       TIMEOUT 1000000 LABELS "fuzz;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
@@ -373,7 +373,7 @@ foreach(test IN LISTS tests)
     set_tests_properties(${test} PROPERTIES COST 1000)
   elseif(test IN_LIST slow_tests)
     set_tests_properties(${test} PROPERTIES COST 100)
-  elseif(test MATCHES "^(integration|browser|python|style)/")
+  elseif(test MATCHES "^(integration|browser|python|style|fuzz)/")
     set_tests_properties(${test} PROPERTIES COST 20)
   endif()
 endforeach()
