@@ -260,7 +260,7 @@ static enum ica_status describe_hierarchy(const struct ica_describe_means *means
         .language = means->language,
         .own_concepts = means->own_concepts,
         .scored = {means->scored.tree, means->scored.scores, NULL, means->scored.captures,
-                   means->scored.images, means->scored.preferred},
+                   means->scored.images, means->scored.preferred, NULL},
         .features = features,
         .titles = titles,
         .hierarchy = &result->clustering.hierarchy,
