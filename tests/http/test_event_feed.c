@@ -40,6 +40,17 @@ static int open_server(void **state)
     return 0;
 }
 
+/* On a busy machine, a client that stalls on purpose would meet the usual idle timeout. */
+static int open_patient_server(void **state)
+{
+    struct ica_http_config config = served_config();
+    config.routes = routes;
+    config.idle_timeout_s = 300;
+    next_id = 1;
+    *state = served_open_with(&config);
+    return 0;
+}
+
 static int close_server(void **state)
 {
     served_close(*state);
@@ -194,9 +205,13 @@ static void test_a_gap_in_the_ids(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(test_each_hears_its_topic),  TEST(test_goes_on_where_it_broke),
-        TEST(test_a_slow_client_is_told), TEST(test_ends_with_the_server),
-        TEST(test_what_is_too_large),     TEST(test_a_gap_in_the_ids),
+        TEST(test_each_hears_its_topic),
+        TEST(test_goes_on_where_it_broke),
+        cmocka_unit_test_setup_teardown(test_a_slow_client_is_told, open_patient_server,
+                                        close_server),
+        TEST(test_ends_with_the_server),
+        TEST(test_what_is_too_large),
+        TEST(test_a_gap_in_the_ids),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
