@@ -30,10 +30,10 @@ struct fixture {
     struct ica_downloader *downloader;
     uint8_t *bytes; /* of the file */
     char sha256[ICA_SHA256_TEXT_SIZE];
-    size_t n_requests;
-    size_t first_byte; /* that the last request has asked for */
-    size_t breaks;     /* how often to break off in the middle */
-    unsigned drops;    /* a bit for each of the next requests: hang up before the headers */
+    _Atomic size_t n_requests;
+    size_t first_byte;      /* that the last request has asked for */
+    size_t breaks;          /* how often to break off in the middle */
+    _Atomic unsigned drops; /* a bit for each of the next requests: hang up before the headers */
     bool ignores_range;
     const char *etag;
     struct ica_error err;
