@@ -31,7 +31,7 @@ struct fixture {
     uint8_t *bytes; /* of the file */
     char sha256[ICA_SHA256_TEXT_SIZE];
     _Atomic size_t n_requests;
-    size_t first_byte;      /* that the last request has asked for */
+    size_t first_byte;      /* the start of the last request's range */
     size_t breaks;          /* how often to break off in the middle */
     _Atomic unsigned drops; /* a bit for each of the next requests: hang up before the headers */
     bool ignores_range;

@@ -23,7 +23,7 @@
 #define MIN_NAME_COLUMNS   36
 #define MAX_NAME_COLUMNS   56 /* fits an event title with two towns and two months */
 #define LEFT_COLUMNS       22 /* width before the image names, excluding the group's name */
-#define MAX_UNGROUPED      60 /* with --all-groups; more are only counted */
+#define MAX_UNGROUPED      60 /* --all-groups lists this many single photos, and counts the rest */
 #define FEW_UNGROUPED      10
 #define MAX_REPORTED_FILES 10
 

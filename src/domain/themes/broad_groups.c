@@ -39,7 +39,7 @@
 #define SNAPSHOT_SHARE   0.6  /* so do this many people in loose groups */
 #define BROADENING_SHARE 0.01 /* fewer strays are not worth making a group's name vaguer */
 
-#define MIXED_VARIETY 0.5 /* with more, coarser groups go by subjects and not by looks */
+#define MIXED_VARIETY 0.5 /* a more varied set gets coarser groups by subjects, not by looks */
 #define COSINE_WEIGHT 5   /* relative to support */
 #define ODD_IMAGES    2   /* any set may have this many without being mixed */
 #define COMPANY       3

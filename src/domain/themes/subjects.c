@@ -30,7 +30,7 @@ static const struct {
 } umbrellas[] = {
     {"animal", SIZE_MAX},
     {"vehicle", SIZE_MAX},
-    {"outdoor area", 100}, /* in a library it would be a heap */
+    {"outdoor area", 100}, /* "outdoor places" would be a heap in a larger set */
 };
 
 struct ica_subjects ica_subjects_new(const struct ica_name_tree *tree,
