@@ -61,7 +61,7 @@ function(ica_tests kind)
     target_link_libraries(${program} PRIVATE ica_options ica_test_support ${ARGN})
     add_test(NAME ${kind}/${name} COMMAND ${if_time_for_c} $<TARGET_FILE:${program}>)
     set_tests_properties(${kind}/${name} PROPERTIES
-      SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS ${kind} ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+      TIMEOUT 600 LABELS ${kind} ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
   endforeach()
 endfunction()
 
@@ -76,14 +76,14 @@ ica_tests(capi image_cluster_ai)
 add_test(NAME contract/s3/blob_store COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} -B
   ${CMAKE_CURRENT_SOURCE_DIR}/integration/s3_server.py $<TARGET_FILE:contract_blob_store>)
 set_tests_properties(contract/s3/blob_store PROPERTIES
-  SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+  TIMEOUT 600 LABELS "contract;extended" ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 
 # ica_postgres_test(NAME [--pgvector] COMMAND...): a test with a server of its own in ICA_TEST_POSTGRES.
 function(ica_postgres_test name)
   add_test(NAME ${name} COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/integration/postgres_server.py ${ARGN})
   set_tests_properties(${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
+    TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
 endfunction()
 
 # The contracts of the SQL stores again, on PostgreSQL.
@@ -207,12 +207,12 @@ if(NOT ICA_SANITIZE)
   foreach(language python javascript c shell)
     add_test(NAME style/${language}
       COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/style/lint.py ${language} ${CMAKE_BINARY_DIR})
-    set_tests_properties(style/${language} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS "style;extended")
+    set_tests_properties(style/${language} PROPERTIES TIMEOUT 900 LABELS "style;extended")
   endforeach()
   # CONFIGURATIONS hides this test from every test preset but `analyze`.
   add_test(NAME analyze/c CONFIGURATIONS Analyze
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/style/analyze.py --build ${CMAKE_BINARY_DIR})
-  set_tests_properties(analyze/c PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1800 LABELS analyze)
+  set_tests_properties(analyze/c PROPERTIES TIMEOUT 1800 LABELS analyze)
 endif()
 
 if(NOT ICA_SANITIZE)
@@ -225,7 +225,7 @@ function(ica_integration_test name script)
   add_test(NAME integration/${name} COMMAND ${if_time_for_script} ${Python3_EXECUTABLE} ${script} -v ${ARGN}
            WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/integration)
   set_tests_properties(integration/${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS integration
+    TIMEOUT 900 LABELS integration
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endfunction()
 
@@ -312,7 +312,7 @@ if(NOT ICA_SANITIZE)
     add_test(NAME published/${name} COMMAND Python3::Interpreter ${script} -v
              WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/published)
     set_tests_properties(published/${name} PROPERTIES
-      SKIP_RETURN_CODE 77 TIMEOUT 2400 LABELS "published;extended" RESOURCE_LOCK published PROCESSORS 2
+      TIMEOUT 2400 LABELS "published;extended" RESOURCE_LOCK published PROCESSORS 2
       ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=;ICA_TEST_MODELS=${ICA_DEPS_DIR}/published;PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/integration")
   endforeach()
 endif()
@@ -322,7 +322,7 @@ if(NOT ICA_SANITIZE)
   foreach(name package client curation datasets duplicates grouping people albums image_text distributed ray_cluster)
     add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
     set_tests_properties(python/${name} PROPERTIES
-      SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS python
+      TIMEOUT 900 LABELS python
       ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=")
   endforeach()
   # Ray starts a dozen processes, and the second test builds the wheel.
@@ -341,22 +341,25 @@ elseif(ICA_SANITIZE)
   list(FILTER flows INCLUDE REGEX "/original_client\\.test")
 else()
   add_test(NAME web/unit COMMAND ${ICA_WEB_RUN} unit ${modules})
-  set_tests_properties(web/unit PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS web)
+  set_tests_properties(web/unit PROPERTIES TIMEOUT 300 LABELS web)
 endif()
 if(NOT ICA_SANITIZE)
   add_test(NAME clients/javascript
     COMMAND ${ICA_WEB_RUN} unit ${CMAKE_CURRENT_SOURCE_DIR}/clients/javascript.test.mjs)
   set_tests_properties(clients/javascript PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 300 LABELS clients
+    TIMEOUT 300 LABELS clients
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>")
 endif()
 foreach(script IN LISTS flows)
   get_filename_component(name ${script} NAME_WE)
   add_test(NAME browser/${name} COMMAND ${if_time_for_script} ${ICA_WEB_RUN} browser ${script})
   set_tests_properties(browser/${name} PROPERTIES
-    SKIP_RETURN_CODE 77 TIMEOUT 900 LABELS browser
+    TIMEOUT 900 LABELS browser
     ENVIRONMENT "${ICA_TEST_ENVIRONMENT};ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;ICA_TEST_SANITIZE=${ICA_SANITIZE}")
 endforeach()
+
+get_property(tests DIRECTORY PROPERTY TESTS)
+set_tests_properties(${tests} PROPERTIES SKIP_RETURN_CODE 77)
 
 # ctest starts the tests of the highest COST first. Long ones come before short ones, so that no core is idle
 # at the end. A test that takes two of ctest's slots comes first of all: once shorter tests run, slots
@@ -366,7 +369,6 @@ set(slow_tests integration/collection_rules
   integration/people integration/text_search integration/videos integration/workers integration/collection_faults
   browser/actions browser/collection-views browser/collections browser/same-search browser/saving browser/themes
   browser/timeline browser/videos-and-text browser/progress style/c unit/clustering fuzz/decoder)
-get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)
   if(slots GREATER 1)
