@@ -53,7 +53,7 @@ enum ica_status ica_output_prepare(struct ica_output *output,
     if (*settings->gallery) {
         output->gallery = ica_report_find(reports, GALLERY);
         enum ica_status status =
-            output->gallery ? ica_output_file_check(settings->gallery, err)
+            output->gallery ? ica_output_check(settings->gallery, "html", err)
                             : ica_error_set(err, ICA_EUNAVAILABLE, "Not supported by this build.");
         if (status) {
             return ica_error_prefix(err, status, "--gallery %.200s: ", settings->gallery);
@@ -156,7 +156,7 @@ static enum ica_status write_gallery(const struct ica_output *output,
     struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = write_report(output, output->gallery, result, options, &page, err);
     if (!status) {
-        status = ica_output_file_write(path, page.data, page.size, err);
+        status = ica_output_file_write(path, "html", page.data, page.size, err);
     }
     ica_buffer_clear(&page);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;

@@ -21,6 +21,7 @@
 #include "cli/copies/copy_folder.h"
 #include "cli/copies/copy_report.h"
 #include "cli/interrupt.h"
+#include "cli/output_file.h"
 #include "exports/confined_path.h"
 #include "exports/copy_file.h"
 #include "support/files/system_folder.h"
@@ -113,16 +114,15 @@ static bool is_group_or_theme_folder(int parent, const char *name)
 static enum ica_status make_target(const char *path, struct contents *contents,
                                    struct ica_error *err)
 {
-    if (ica_path_check_outside_library(path, err)) {
-        return ICA_EINVALID;
+    enum ica_status status = ica_output_check(path, ICA_OUTPUT_FOLDER, err);
+    if (!status) {
+        char copy[PATH_MAX];
+        (void)snprintf(copy, sizeof copy, "%s", path);
+        ica_file_make_folders(copy);
+        status = mkdir(path, 0777) == 0 || errno == EEXIST
+                     ? look_into(AT_FDCWD, path, is_group_or_theme_folder, contents, err)
+                     : ica_error_set_errno(err, errno);
     }
-    char copy[PATH_MAX];
-    (void)snprintf(copy, sizeof copy, "%s", path);
-    ica_file_make_folders(copy);
-    enum ica_status status =
-        mkdir(path, 0777) == 0 || errno == EEXIST
-            ? look_into(AT_FDCWD, path, is_group_or_theme_folder, contents, err)
-            : ica_error_set_errno(err, errno);
     return status ? ica_error_prefix(err, status, "Folder %.300s: ", path) : ICA_OK;
 }
 

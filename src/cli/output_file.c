@@ -64,6 +64,9 @@ static const char *reason_to_keep(const char *path, const struct ica_buffer *hea
         ica_format_unread("", head->data, head->size)) {
         return "an image or a video";
     }
+    if (strcmp(format, "xmp") == 0 && strstr(text, "<rdf:RDF") && !strstr(text, "<svg")) {
+        return NULL;
+    }
     if (is_media_text(text)) {
         return "an image or a sidecar";
     }
@@ -111,15 +114,9 @@ static bool is_stream(const char *path)
            matches(path, "/dev/fd/*") || matches(path, "/proc/*/fd/*");
 }
 
-enum ica_status ica_output_file_check(const char *path, struct ica_error *err)
+/* Create the folders above `path`, and check that the last one can be written to. */
+static enum ica_status make_parent(const char *path, struct ica_error *err)
 {
-    struct stat facts;
-    if (stat(path, &facts) == 0 && S_ISDIR(facts.st_mode)) {
-        return ica_error_set(err, ICA_EINVALID, "It is a folder.");
-    }
-    if (ica_path_check_outside_library(path, err)) {
-        return ICA_EINVALID;
-    }
     char *folder = ica_text_copy(path);
     if (!folder) {
         return ica_error_nomem(err, "a path");
@@ -132,13 +129,24 @@ enum ica_status ica_output_file_check(const char *path, struct ica_error *err)
     bool writable = is_stream(path) || access(slash ? folder : ".", W_OK | X_OK) == 0;
     enum ica_status status = writable ? ICA_OK : ica_error_set_errno(err, errno);
     free(folder);
-    return status ? status : ica_output_file_may_replace(path, "html", NULL, 0, err);
+    return status;
 }
 
-enum ica_status ica_output_file_write(const char *path, const void *bytes, size_t size,
-                                      struct ica_error *err)
+enum ica_status ica_output_check(const char *path, const char *format, struct ica_error *err)
 {
-    enum ica_status status = ica_output_file_check(path, err);
+    bool is_file = strcmp(format, ICA_OUTPUT_FOLDER) != 0;
+    if (is_file && ica_path_is_folder(path)) {
+        return ica_error_set(err, ICA_EINVALID, "It is a folder.");
+    }
+    enum ica_status status = ica_path_check_outside_library(path, err);
+    status = status || !is_file ? status : make_parent(path, err);
+    return status ? status : ica_output_file_may_replace(path, format, NULL, 0, err);
+}
+
+enum ica_status ica_output_file_write(const char *path, const char *format, const void *bytes,
+                                      size_t size, struct ica_error *err)
+{
+    enum ica_status status = ica_output_check(path, format, err);
     if (status || !is_stream(path)) {
         return status ? status : ica_file_replace(path, bytes, size, err);
     }

@@ -61,6 +61,19 @@ class Outputs(CollectionTest):
                 self.assertNotRegex(self.program(f"{line} mine.jpg").stderr, "Unknown|Sanitizer")
                 self.assertTrue((self.folder / "mine.jpg").read_bytes() == content)
 
+    def test_folders_and_sidecars_follow_the_same_rule(self):
+        library = self.folder / "Mine.photoslibrary"
+        library.mkdir()
+        for line in ("collections backup", "collections sidecars photos", "cluster photos --copy-to",
+                     "collections migrate image-cluster-ai/collections"):
+            with self.subTest(line):
+                self.assertIn("read-only", self.program(f"{line} {library.name}/new").stderr)
+                self.assertEqual(list(library.iterdir()), [])
+        (self.folder / "xmp").mkdir()
+        (self.folder / "xmp/a.jpg.xmp").write_bytes(PHOTO)
+        self.assertIn("no sidecar for a.jpg", self.program("collections sidecars photos xmp").stderr)
+        self.assertTrue((self.folder / "xmp/a.jpg.xmp").read_bytes() == PHOTO)
+
     def test_media_are_known_by_content_or_by_name(self):
         examples = {path.suffix: path for path in sorted((ROOT / "tests/data/images").glob("*.*"))}
         files = {f"{suffix[1:]}.html": path.read_bytes() for suffix, path in examples.items()}

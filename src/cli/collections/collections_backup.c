@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `collections backup`, `restore` and `migrate`, which copy a whole store. */
 #include "cli/collections/collection_verbs.h"
+
+#include <string.h>
+
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
+#include "cli/output_file.h"
 #include "cli/progress.h"
 #include "cli/store_location.h"
 
@@ -39,7 +43,8 @@ static enum ica_status copy(const struct ica_collection_command *command, bool i
 enum ica_status ica_collections_backup_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    return copy(command, false, err);
+    enum ica_status status = ica_output_check(command->arguments[0], ICA_OUTPUT_FOLDER, err);
+    return status ? status : copy(command, false, err);
 }
 
 enum ica_status ica_collections_restore_verb(struct ica_collection_command *command,
@@ -76,6 +81,9 @@ enum ica_status ica_collections_migrate_verb(struct ica_collection_command *comm
     struct ica_migration_summary summary = {0};
     enum ica_status status = ica_store_location_check(request.from.collections, "Source", err);
     status = status ? status : ica_store_location_check(request.to.collections, "Target", err);
+    status = status || strstr(request.to.collections, "://")
+                 ? status
+                 : ica_output_check(request.to.collections, ICA_OUTPUT_FOLDER, err);
     status =
         status ? status : command->program->migrate_collections(settings, &request, &summary, err);
     ica_progress_erase(&progress);

@@ -19,6 +19,7 @@
 #include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
+#include "cli/output_file.h"
 #include "domain/places/photo_place.h"
 #include "exports/companions.h"
 #include "exports/confined_path.h"
@@ -305,7 +306,8 @@ static enum ica_status compose(const struct exporter *exporter,
 static void mark_outdated(const char *target)
 {
     char *outdated = NULL;
-    if (target && access(target, F_OK) == 0 && asprintf(&outdated, "%s" OUTDATED, target) >= 0) {
+    if (target && !ica_output_file_may_replace(target, "xmp", NULL, 0, NULL) &&
+        asprintf(&outdated, "%s" OUTDATED, target) >= 0) {
         if (rename(target, outdated) == 0) {
             ica_complain("the earlier export is renamed to %s", outdated);
         }
@@ -322,7 +324,7 @@ static enum ica_status write_sidecar(struct exporter *exporter,
     enum ica_status status =
         sources_read_photo(exporter->command, &exporter->snapshot->collection, image, sources, err);
     status = status ? status : compose(exporter, image, group, sources, naming, target, &text, err);
-    status = status ? status : ica_file_replace(target, text.data, text.size, err);
+    status = status ? status : ica_output_file_write(target, "xmp", text.data, text.size, err);
     ica_buffer_clear(&text);
     return status;
 }
@@ -482,7 +484,7 @@ enum ica_status ica_collections_sidecars_verb(struct ica_collection_command *com
                           "Choose another folder, then copy the sidecars next to the photos.",
                           exporter.target.path);
     }
-    status = status ? status : ica_path_check_outside_library(exporter.target.path, err);
+    status = status ? status : ica_output_check(exporter.target.path, ICA_OUTPUT_FOLDER, err);
     status = status ? status : find_companions(&exporter, &scratch, err);
     status = status ? status : load_people(&exporter, err);
     status = status ? status : export_all(&exporter, groups, err);

@@ -59,7 +59,7 @@ static enum ica_status save(const struct gallery *self, const char *name,
     if (snprintf(path, sizeof path, "%s%s", self->command->settings->gallery, name) >= PATH_MAX) {
         return ica_error_set(err, ICA_EINVALID, "The path is too long.");
     }
-    return ica_output_file_write(path, content->data, content->size, err);
+    return ica_output_file_write(path, "html", content->data, content->size, err);
 }
 
 /* A video that cannot be converted stays a still picture. */
@@ -236,7 +236,7 @@ static enum ica_status prepare_target(struct gallery *self, struct ica_error *er
 {
     const char *path = self->command->settings->gallery;
     if (!is_folder(path)) {
-        return ica_output_file_check(path, err);
+        return ica_output_check(path, "html", err);
     }
     enum ica_status status =
         ica_target_check(self->command->tools.collections, self->collection, path, err);

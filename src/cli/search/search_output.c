@@ -96,7 +96,7 @@ enum ica_status ica_search_output_prepare(struct ica_search_output *output,
     };
     enum ica_status status = check_format(output, reports, err);
     if (!status && *settings->gallery) {
-        status = ica_output_file_check(settings->gallery, err);
+        status = ica_output_check(settings->gallery, "html", err);
         status = status ? ica_error_prefix(err, status, "--gallery %.200s: ", settings->gallery)
                         : ICA_OK;
     }
@@ -228,7 +228,7 @@ static enum ica_status write_gallery(const struct ica_search_output *output,
     struct ica_buffer page = {.max_bytes = MAX_REPORT_BYTES};
     enum ica_status status = output->gallery->write(answer, &page, err);
     if (!status) {
-        status = ica_output_file_write(path, page.data, page.size, err);
+        status = ica_output_file_write(path, "html", page.data, page.size, err);
     }
     ica_buffer_clear(&page);
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
