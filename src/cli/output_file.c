@@ -134,12 +134,12 @@ static enum ica_status make_parent(const char *path, struct ica_error *err)
 
 enum ica_status ica_output_check(const char *path, const char *format, struct ica_error *err)
 {
-    bool is_file = strcmp(format, ICA_OUTPUT_FOLDER) != 0;
-    if (is_file && ica_path_is_folder(path)) {
-        return ica_error_set(err, ICA_EINVALID, "It is a folder.");
-    }
     enum ica_status status = ica_path_check_outside_library(path, err);
-    status = status || !is_file ? status : make_parent(path, err);
+    if (status || strcmp(format, ICA_OUTPUT_FOLDER) == 0) { /* mkdir() replaces nothing */
+        return status;
+    }
+    status = ica_path_is_folder(path) ? ica_error_set(err, ICA_EINVALID, "It is a folder.")
+                                      : make_parent(path, err);
     return status ? status : ica_output_file_may_replace(path, format, NULL, 0, err);
 }
 
