@@ -35,12 +35,18 @@ struct table {
     const uint8_t *rows;
 };
 
+static bool has_hash(const uint8_t *bytes, size_t size, const char expected[HASH_DIGITS])
+{
+    char sha256[ICA_SHA256_TEXT_SIZE];
+    ica_sha256_of(bytes, size, sha256);
+    return memcmp(expected, sha256, HASH_DIGITS) == 0;
+}
+
 /* False unless `content` is a complete file for the requested model. */
 static bool parse(const struct ica_buffer *content, const struct ica_text_rows *request,
-                  struct table *table)
+                  bool is_checked, struct table *table)
 {
     struct head head;
-    char sha256[ICA_SHA256_TEXT_SIZE];
     if (content->size < sizeof head) {
         return false;
     }
@@ -48,11 +54,10 @@ static bool parse(const struct ica_buffer *content, const struct ica_text_rows *
     const uint8_t *body = content->data + sizeof head;
     size_t body_bytes = content->size - sizeof head;
     size_t range_bytes = request->dim * sizeof(float);
-    ica_sha256_of(body, body_bytes, sha256);
     if (memcmp(head.magic, "ICATEXT1", sizeof head.magic) != 0 || head.dim != request->dim ||
         body_bytes != 2 * range_bytes + head.n_rows * (KEY_DIGITS + (uint64_t)head.dim) ||
         strncmp(head.weights_sha256, request->weights_sha256, HASH_DIGITS) != 0 ||
-        memcmp(head.body_sha256, sha256, HASH_DIGITS) != 0) {
+        !(is_checked || has_hash(body, body_bytes, head.body_sha256))) {
         return false;
     }
     *table = (struct table){.n_rows = head.n_rows,
@@ -86,8 +91,8 @@ static bool find_row(const struct table *table, const char *text, float *out)
 
 /* Returns whether the next file is worth reading. Number 0 is the one file of version 0.4.0, whose
  * name has no number. */
-static bool search_file(const char *folder, int number, const struct ica_text_rows *request,
-                        size_t *n_found)
+static bool search_file(const char *folder, atomic_int *n_checked, int number,
+                        const struct ica_text_rows *request, size_t *n_found)
 {
     char path[PATH_MAX];
     struct ica_buffer content = {.max_bytes = MAX_FILE_BYTES};
@@ -97,7 +102,10 @@ static bool search_file(const char *folder, int number, const struct ica_text_ro
     bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s%.0d.i8", folder, KEY_DIGITS,
                            request->weights_sha256, -number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;
-    if (exists && parse(&content, request, &table)) {
+    if (exists && parse(&content, request, number < *n_checked, &table)) {
+        if (number >= *n_checked) {
+            *n_checked = number + 1;
+        }
         for (size_t i = 0; i < request->n; i++) {
             if (!request->found[i] && *request->texts[i]) {
                 request->found[i] =
@@ -113,15 +121,16 @@ static bool search_file(const char *folder, int number, const struct ica_text_ro
     return lacks_texts;
 }
 
-size_t ica_precomputed_vectors_find(const char *folder, const struct ica_text_rows *request)
+size_t ica_precomputed_vectors_find(const char *folder, atomic_int *n_checked,
+                                    const struct ica_text_rows *request)
 {
     size_t n_found = 0;
     int number = 1;
-    while (search_file(folder, number, request, &n_found)) {
+    while (search_file(folder, n_checked, number, request, &n_found)) {
         number++;
     }
     if (n_found == 0) {
-        (void)search_file(folder, 0, request, &n_found);
+        (void)search_file(folder, n_checked, 0, request, &n_found);
     }
     return n_found;
 }

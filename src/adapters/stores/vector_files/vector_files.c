@@ -28,6 +28,7 @@ struct vector_files {
     struct ica_vector_cache base;
     char *folder;             /* owned; may be NULL */
     char *precomputed_folder; /* likewise */
+    atomic_int n_checked;
 };
 
 static char *path_of(const struct vector_files *files, const char *key)
@@ -106,8 +107,9 @@ static enum ica_status save(struct ica_vector_cache *self, const char key[ICA_SH
 
 static size_t find_precomputed(struct ica_vector_cache *self, const struct ica_text_rows *request)
 {
-    const char *folder = ((const struct vector_files *)self)->precomputed_folder;
-    return folder ? ica_precomputed_vectors_find(folder, request) : 0;
+    struct vector_files *files = (struct vector_files *)self;
+    const char *folder = files->precomputed_folder;
+    return folder ? ica_precomputed_vectors_find(folder, &files->n_checked, request) : 0;
 }
 
 static void destroy(struct ica_vector_cache *self)
