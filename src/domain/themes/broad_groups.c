@@ -32,7 +32,6 @@
 #define SURE_SUPPORT   0.6
 #define PAIR_SUPPORT   0.4
 #define LIKELY_SUPPORT 0.28
-#define MIN_SUPPORT    0.08
 #define TWIN_SUPPORT   0.6 /* for a twin's subject, relative to that for a group's own */
 /* Shares of the set: */
 #define MIXED_SHARE      0.08 /* this many single images give full variety */
@@ -48,8 +47,8 @@
 /* What a stray needs to be with others. It needs more among many images, where some match by
  * chance. */
 static const struct demands {
-    double n_images, cosine, fit;
-} among_few = {50, 0.03, 0.5}, among_many = {200, 0.08, 0.9};
+    double n_images, cosine, fit, support;
+} among_few = {50, 0.03, 0.5, 0.08}, among_many = {200, 0.08, 0.9, 0.15};
 
 struct group {
     struct ica_rows rows;
@@ -103,7 +102,8 @@ static struct demands demands_among(size_t n_images)
     double share =
         log((double)n_images / among_few.n_images) / log(among_many.n_images / among_few.n_images);
     return (struct demands){(double)n_images, blend(among_few.cosine, among_many.cosine, share),
-                            blend(among_few.fit, among_many.fit, share)};
+                            blend(among_few.fit, among_many.fit, share),
+                            blend(among_few.support, among_many.support, share)};
 }
 
 /* Whether the group is less cohesive than `cosine`, which applies in full only to mixed photos. */
@@ -310,7 +310,7 @@ static const struct group *find_host(struct sorter *self, const struct group *gr
     double highest = 0;
     for (const struct group *host = self->groups; host < group && host->rows.n > 1; host++) {
         double support = host->is_host ? (double)self->subjects.support.of[host->subject] : 0;
-        if (support < MIN_SUPPORT) {
+        if (support < self->demands.support) {
             continue;
         }
         double cosine = cosine_of(self, group, host);
