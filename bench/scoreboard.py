@@ -6,7 +6,8 @@ usage: scoreboard.py BIN [SET ...] [--effort LEVEL ...] [--no-peers] [--sheets F
 
 BIN has image-cluster-ai, which embeds each set once, and group_embeddings of the debug build.
 A cell is the score, the number of groups, the share of images whose group's name points to
-their class, and the share under a number or another empty name.
+their class, in brackets the same for the word nearest to each group's mean embedding, and the
+share under a number or another empty name.
 The score is the adjusted Rand index; for a single kind, or kinds among unrelated
 photos, it is the mean F1 of each kind's best group. The peers get SigLIP's embeddings. No method is
 given the number of classes. Held-out, unseen and mixed-unseen run only if named: never tune on them.
@@ -26,6 +27,7 @@ import pathlib
 import random
 import re
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from typing import Any, NamedTuple, TypeAlias
@@ -37,6 +39,9 @@ import photo_sets
 from PIL import Image, ImageDraw, ImageOps
 from sklearn.metrics import adjusted_rand_score, silhouette_score
 from sklearn.neighbors import kneighbors_graph
+
+sys.path.insert(0, str(photo_sets.ROOT / "tools/training"))
+import vocabulary
 
 Matrix: TypeAlias = npt.NDArray[Any]
 
@@ -203,6 +208,18 @@ def named_share(items: list[Item], groups: list[Group]) -> float:
     return n_right / sum(bool(item.kind) for item in items)
 
 
+own_words = functools.cache(vocabulary.all_names)
+
+
+def nearest_words(items: list[Item], groups: list[Group]) -> list[Group]:
+    """The plainest namer."""
+    words, vectors = own_words()
+    rows = np.array([item.embeddings[-SIGLIP_DIM:] for item in items])
+    rows /= np.linalg.norm(rows, axis=1, keepdims=True)
+    nearest = (np.array([rows[group.rows].mean(axis=0) for group in groups]) @ vectors.T).argmax(axis=1)
+    return [Group(group.name and words[word], group.rows) for group, word in zip(groups, nearest, strict=True)]
+
+
 def empty_share(groups: list[Group]) -> float:
     return float(np.mean([group.has_empty_name for group in groups for _ in group.rows]))
 
@@ -221,8 +238,8 @@ def draw_sheet(items: list[Item], groups: list[Group], file: pathlib.Path) -> No
 
 
 def print_row(name: str, cells: Matrix) -> None:
-    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} {empty:.0%}" if named else "")
-             for value, count, named, empty in cells)
+    texts = (f"{value:.3f} ({count:.0f})" + (f" {named:.0%} [{nearest:.0%}] {empty:.0%}" if named or nearest else "")
+             for value, count, named, nearest, empty in cells)
     print(f"| {name} | {' | '.join(texts)} |", flush=True)
 
 
@@ -234,7 +251,8 @@ def print_suite(args: argparse.Namespace, suite: str) -> None:
     results += [[run_peer(peer, items) for items in sets.values()] for peer in args.peers]
     table = {}
     for (name, items), partitions in zip(sets.items(), zip(*results, strict=True), strict=True):
-        table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups), empty_share(groups))
+        table[name] = np.array([(score(items, groups), len(groups), named_share(items, groups),
+                                 named_share(items, nearest_words(items, groups)), empty_share(groups))
                                 for groups in partitions])
         if args.sheets:
             draw_sheet(items, partitions[0], args.sheets / f"{name}.png")
@@ -303,7 +321,7 @@ def main() -> None:
                         default=["Leiden", "Ward"])
     parser.add_argument("--sheets", type=pathlib.Path, metavar="FOLDER")
     args = parser.parse_args()
-    print(f"| score (groups) named empty | {' | '.join(args.effort + args.peers)} |")
+    print(f"| score (groups) named [nearest word] empty | {' | '.join(args.effort + args.peers)} |")
     for suite in args.sets:
         if suite == "flickr8k":
             print_library(args)

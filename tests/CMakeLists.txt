@@ -115,6 +115,10 @@ target_link_libraries(find_faces PRIVATE ica_options ica_program)
 add_executable(group_embeddings tools/group_embeddings.c)
 target_link_libraries(group_embeddings PRIVATE ica_options ica_test_support ica_program)
 
+# Nor one that prints the evidence for names, which tools/training/fit_names.py learns from.
+add_executable(weigh_names tools/weigh_names.c)
+target_link_libraries(weigh_names PRIVATE ica_options ica_test_support ica_program)
+
 # A captioner as it is published, but very small and with made-up weights.
 set(ICA_TEST_FLORENCE ${CMAKE_CURRENT_BINARY_DIR}/florence)
 set(florence_tool ${PROJECT_SOURCE_DIR}/tools/fixtures/make_tiny_florence.py)

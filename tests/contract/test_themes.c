@@ -28,6 +28,7 @@ static float mean_name[DIM];
 static struct fixture {
     size_t n;
     float vectors[MAX_ROWS][DIM];
+    const float *siglip[MAX_ROWS];
     struct ica_capture captures[MAX_ROWS];
     struct ica_colour_shares colours[MAX_ROWS];
     struct ica_name_scores scores[MAX_ROWS];
@@ -103,11 +104,10 @@ static void join(void)
 static struct ica_features score(void)
 {
     const struct ica_features features = {.n = it.n, .dim = DIM, .embeddings = it.vectors[0]};
-    const float *siglip[MAX_ROWS];
     for (size_t row = 0; row < MAX_ROWS; row++) {
-        siglip[row] = it.vectors[row];
+        it.siglip[row] = it.vectors[row];
     }
-    const struct ica_scoring scoring = {tree,        &features,  NULL,        siglip,
+    const struct ica_scoring scoring = {tree,        &features,  NULL,        it.siglip,
                                         it.captures, it.colours, it.preferred};
     assert_int_equal(ica_name_scores_compute(&scoring, NULL, ICA_WORK_ALONE, it.scores, NULL),
                      ICA_OK);
@@ -126,7 +126,7 @@ static const char *describe(enum ica_language language)
                                            .clustering = &clustering,
                                            .scored = {tree, it.scores, NULL, it.captures,
                                                       it.images[0].id ? it.images : NULL,
-                                                      it.preferred, NULL},
+                                                      it.preferred, NULL, it.siglip},
                                            .language = language};
     assert_int_equal(ica_concept_text_describe(&input, NULL, it.out, NULL), ICA_OK);
     texts[0] = '\0';
@@ -182,7 +182,7 @@ static void test_a_name_that_fits_only_a_part_gives_way(void **state)
 static void test_an_untranslated_name_stands_beside_its_parent(void **state)
 {
     (void)state;
-    assert_true(tree->n_names > 12000);
+    assert_true(tree->n_names > 25000);
     add(5, "gladiolus", "");
     assert_string_equal(describe(ICA_LANGUAGE_EN), "gladioli");
     assert_string_equal(describe(ICA_LANGUAGE_PT), "flores (gladiolus)");
@@ -327,7 +327,7 @@ static void expect_only_with(struct ica_capture right, struct ica_capture wrong,
 static struct ica_capture taken_on(int month, int day)
 {
     int64_t number = ica_day_number((struct ica_date){2024, month, day});
-    return (struct ica_capture){.has_date = true, .clock_s = number * ICA_DAY_S};
+    return (struct ica_capture){.has_date = true, .clock_s = number * ICA_DAY_S, .camera = 1};
 }
 
 static void test_a_festival_needs_its_date(void **state)
@@ -342,6 +342,75 @@ static void test_a_landmark_needs_its_position(void **state)
     expect_only_with((struct ica_capture){.has_position = true, .position = {-22.95, -43.16}},
                      (struct ica_capture){.has_position = true, .position = {46.0, 8.95}},
                      "mountain", "Sugarloaf Mountain");
+}
+
+static void test_a_deep_name_is_for_groups_alone(void **state)
+{
+    (void)state;
+    add(5, "Hyundai Accent", "");
+    assert_non_null(strstr(describe(ICA_LANGUAGE_EN), "Hyundai Accent"));
+    assert_non_null(strstr(describe(ICA_LANGUAGE_PT), "(Hyundai Accent)"));
+    for (size_t i = 0; i < it.scores[0].n; i++) {
+        assert_true(it.scores[0].names[i] < tree->n_shallow);
+    }
+}
+
+static void test_no_evidence_outweighs_a_wrong_position(void **state)
+{
+    (void)state;
+    add(12, "Taj Mahal", "");
+    add(12, "Buckingham Palace", "");
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "Taj Mahal; Buckingham Palace");
+    for (size_t row = 0; row < it.n; row += 3) {
+        it.captures[row] = (struct ica_capture){.has_position = true, .position = {46.0, 8.95}};
+    }
+    assert_null(strstr(describe(ICA_LANGUAGE_EN), "Taj"));
+    assert_null(strstr(describe(ICA_LANGUAGE_EN), "Buckingham"));
+}
+
+/* Each image is nearest to what it depicts. */
+static void test_a_shared_style_adds_up(void **state)
+{
+    static const char *const things[] = {"teapot", "bicycle", "owl", "violin"};
+    (void)state;
+    for (size_t row = 0; row < sizeof things / sizeof *things; row++) {
+        const float *thing = tree->names[find(things[row], "")].embedding;
+        add(1, "line drawing", "");
+        for (score(); it.scores[row].names[0] == find("line drawing", ""); score()) {
+            for (size_t k = 0; k < DIM; k++) {
+                it.vectors[row][k] += 0.05F * (thing[k] - mean_name[k]);
+            }
+        }
+    }
+    while (it.n_clusters > 1) {
+        join();
+    }
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "line drawings");
+}
+
+static void test_health_is_not_guessed_from_things(void **state)
+{
+    (void)state;
+    add(4, "pregnancy test", "");
+    add(4, "insulin pen", "");
+    assert_null(strstr(describe(ICA_LANGUAGE_EN), "pregnancy"));
+    assert_null(strstr(describe(ICA_LANGUAGE_EN), "insulin"));
+}
+
+static void test_dates_that_explain_nothing_are_left_out(void **state)
+{
+    (void)state;
+    add(3, "kitchen", "");
+    add(3, "kitchen", "");
+    for (int row = 0; row < 6; row++) { /* their days overlap */
+        it.captures[row] = taken_on(5, 1 + row % 3 + row / 3);
+    }
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "kitchens; kitchens (2)");
+    for (int row = 0; row < 6; row++) { /* exported on two days */
+        it.captures[row] = taken_on(row < 3 ? 5 : 9, 3);
+        it.captures[row].camera = 0;
+    }
+    assert_string_equal(describe(ICA_LANGUAGE_EN), "kitchens; kitchens (2)");
 }
 
 static void test_namesakes_are_told_apart_by_their_dates(void **state)
@@ -607,6 +676,11 @@ int main(void)
         TEST(test_an_estimate_of_an_animal_needs_the_classifier),
         TEST(test_a_festival_needs_its_date),
         TEST(test_a_landmark_needs_its_position),
+        TEST(test_a_deep_name_is_for_groups_alone),
+        TEST(test_no_evidence_outweighs_a_wrong_position),
+        TEST(test_a_shared_style_adds_up),
+        TEST(test_health_is_not_guessed_from_things),
+        TEST(test_dates_that_explain_nothing_are_left_out),
         TEST(test_namesakes_are_told_apart_by_their_dates),
         TEST(test_sorting_keeps_the_rest_of_a_theme_together),
         TEST(test_small_groups_pass_their_images_to_a_broader_name),

@@ -27,10 +27,11 @@ CROP_SIDE = (0.65, 0.9)  # the range of a crop's side, as a share of the photo's
 FILES_PER_RUN = 1000
 
 Photo = photo_sets.Photo
+by_label, load_all = photo_sets.by_label, photo_sets.load
 
 
 class Embedded(NamedTuple):
-    rows: Matrix          # one unit vector per file
+    rows: Matrix          # one vector per file, of unit length unless raw
     line: dict[str, Any]  # a line of the program's output, for the model's name and hash
 
 
@@ -49,7 +50,7 @@ def unit(rows: Matrix) -> Matrix:
     return rows / np.linalg.norm(rows, axis=1, keepdims=True)
 
 
-def embed_files(program: str, files: Sequence[pathlib.Path], model: str) -> Embedded:
+def embed_files(program: str, files: Sequence[pathlib.Path], model: str, *, is_raw: bool = False) -> Embedded:
     """The program caches embeddings, so only the first table that needs a photo waits for it."""
     rows: dict[str, Matrix] = {}
     line: dict[str, Any] = {}
@@ -58,7 +59,8 @@ def embed_files(program: str, files: Sequence[pathlib.Path], model: str) -> Embe
                                           *files[start:start + FILES_PER_RUN]])
         for line in map(json.loads, output.splitlines()):
             rows[line["path"]] = np.array(line["embedding"], np.float32)
-    return Embedded(unit(np.array([rows[str(file)] for file in files])), line)
+    matrix = np.array([rows[str(file)] for file in files])
+    return Embedded(matrix if is_raw else unit(matrix), line)
 
 
 def embed(program: str, photos: list[Photo], model: str = DEFAULT_MODEL) -> Embedded:

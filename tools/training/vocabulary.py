@@ -12,6 +12,7 @@ import numpy as np
 import numpy.typing as npt
 
 TABLES = pathlib.Path(__file__).resolve().parents[2] / "data/concepts"
+NARROW_TABLES = ("specific-names.tsv", "deep-names.tsv")
 NO_PROMPT = "-"
 KEY_DIGITS = 16
 FILE_ROWS = 5000  # keeps a file below 4 MB
@@ -55,12 +56,17 @@ def aspect_prompts() -> list[str]:
     return [prompt for *_, prompts in table("aspects.tsv", 5) for prompt in prompts.split(", ")]
 
 
+def narrow_names(file: str) -> dict[str, str]:
+    """The prompt of each singular."""
+    return {row[0]: name_prompt(row[0], row[4]) for row in table(file, 5)}
+
+
 def prompts_by_file() -> list[list[str]]:
     """The first file has all that a run without SigLIP needs."""
     first = {entry.prompt for entry in entries()} | {row[4] for row in table("attributes.tsv", 5)}
-    specific = [name_prompt(row[0], row[4]) for row in table("specific-names.tsv", 5)]
+    tables = [list(narrow_names(file).values()) for file in NARROW_TABLES]
     return [sorted({*first, *scene_prompts(), *aspect_prompts()} - {""}),
-            *(specific[start:start + FILE_ROWS] for start in range(0, len(specific), FILE_ROWS))]
+            *(prompts[start:start + FILE_ROWS] for prompts in tables for start in range(0, len(prompts), FILE_ROWS))]
 
 
 def embeddings_path(weights_sha256: str, number: int) -> pathlib.Path:
@@ -109,3 +115,11 @@ def read_embeddings(weights_sha256: str, texts: list[str]) -> Matrix:
     rows = np.array([known[text_key(text)] if text else np.zeros(dim) for text in texts], np.float32)
     unit: Matrix = rows / np.maximum(np.linalg.norm(rows, axis=1, keepdims=True), 1e-12)
     return unit
+
+
+def all_names() -> tuple[list[str], Matrix]:
+    """Every singular that has an embedding, and those embeddings."""
+    prompts = {entry.english: entry.prompt for entry in entries() if entry.is_name and entry.prompt}
+    for file in NARROW_TABLES:
+        prompts |= narrow_names(file)
+    return list(prompts), read_embeddings(next(table("vocabulary-biases.tsv", 3))[2], list(prompts.values()))

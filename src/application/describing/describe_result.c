@@ -259,14 +259,14 @@ static enum ica_status describe_hierarchy(const struct ica_describe_means *means
         .scores = scores,
         .language = means->language,
         .own_concepts = means->own_concepts,
-        .scored = {means->scored.tree, means->scored.scores, NULL, means->scored.captures,
-                   means->scored.images, means->scored.preferred, NULL},
+        .scored = means->scored,
         .features = features,
         .titles = titles,
         .hierarchy = &result->clustering.hierarchy,
         .share = share,
         .out = result->node_descriptions,
     };
+    levels.scored.theme_labels = NULL; /* they are those of the chosen level */
     enum ica_status status = levels_init(&levels, err);
     if (!status) {
         status = describe_levels(&levels, result, err);

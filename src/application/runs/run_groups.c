@@ -34,12 +34,12 @@ static void keep_own_concepts(const struct ica_run_grouping *grouping,
 
 /* A group that a finer or coarser cut has changed loses its label, and is named again. */
 static enum ica_status follow_cut(struct ica_run_scores *scores, struct ica_visual_groups *visual,
-                                  const struct ica_clustering *cut, struct ica_theme_label labels[],
-                                  struct ica_error *err)
+                                  const struct ica_clustering *cut, bool is_other_cut,
+                                  struct ica_theme_label labels[], struct ica_error *err)
 {
     size_t *sizes = ica_scratch_array(&visual->memory, visual->n_groups, sizeof *sizes);
-    bool *is_merged = ica_scratch_array(&scores->scratch, cut->n, sizeof *is_merged);
-    if (!sizes || !is_merged) {
+    size_t *before = ica_scratch_array(&scores->scratch, cut->n, sizeof *before);
+    if (!sizes || !before) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t row = 0; row < cut->n; row++) {
@@ -48,12 +48,11 @@ static enum ica_status follow_cut(struct ica_run_scores *scores, struct ica_visu
         }
     }
     for (size_t row = 0; row < cut->n; row++) {
-        size_t before = visual->groups[row] == ICA_NOISE ? 1 : sizes[visual->groups[row]];
-        size_t after = cut->clusters[cut->memberships[row].cluster].n_members;
-        labels[row].is_visual |= after != before;
-        is_merged[row] = visual->topics && after > before;
+        int32_t now = cut->memberships[row].cluster;
+        before[row] = visual->groups[row] == ICA_NOISE ? 1 : sizes[visual->groups[row]];
+        labels[row].is_visual |= is_other_cut && cut->clusters[now].n_members != before[row];
     }
-    scores->rows.is_merged = is_merged;
+    scores->rows.sorted_sizes = visual->topics ? before : NULL;
     return ICA_OK;
 }
 
@@ -84,9 +83,8 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     status = status ? status
                     : ica_clustering_of_found(features, &found, &options->clustering, scores->work,
                                               out, err);
-    if (!status && (options->clustering.n_clusters > 0 || options->clustering.granularity != 0)) {
-        status = follow_cut(scores, &visual, out, labels, err);
-    }
+    bool is_other_cut = options->clustering.n_clusters > 0 || options->clustering.granularity != 0;
+    status = status ? status : follow_cut(scores, &visual, out, is_other_cut, labels, err);
     ica_visual_groups_clear(&visual);
     return status;
 }

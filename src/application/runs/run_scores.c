@@ -121,6 +121,7 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
         }
     }
     self->rows.captures = captures;
+    self->rows.siglip = self->siglip;
     return status;
 }
 

@@ -95,9 +95,10 @@ static struct ica_occasion_guess find_occasion(const struct occasion_finder *fin
 
 #define MONITOR_STEP      64
 #define MAX_SUBJECT_NAMES 200 /* narrower names: "dogs" are a subject, "people" are not */
+#define MAX_SUBJECTS      3
 #define MIN_COVERAGE      0.7 /* the share of a group that its subjects must cover */
 #define ATTRIBUTE_SHARE   0.8
-#define RUNNER_UP         0.4 /* the share of the best name's worth that its stand-in needs */
+#define RUNNER_UP         0.7 /* the share of the best name's worth that its stand-in needs */
 
 struct group {
     struct ica_candidate candidates[ICA_MAX_CANDIDATES];
@@ -119,6 +120,7 @@ struct namer {
     struct occasion_finder occasions;
     bool *is_taken; /* per name */
     /* Per cluster: */
+    const struct ica_tested_members *members;
     struct group *groups;
     struct ica_description *out;
     size_t *order;
@@ -136,13 +138,14 @@ static uint64_t find_sayable(const struct namer *self, const struct group *group
         !group->shows_people && (second == ICA_NO_NAME || self->tree->names[second].has_material);
     /* Pixels alone tell only the colour of what fills the picture, as clothes and furniture do. */
     bool knows_colour = !group->is_estimate || name->has_material || name == &unknown;
+    bool is_placed = *name->phrases[ICA_LANGUAGE_EN] || strstr(noun, " from above");
     bool allows[ICA_ATTRIBUTE_KINDS] = {
         [ICA_ATTRIBUTE_COLOUR] =
             is_thing && name->has_colour && knows_colour && (to_contrast || !name->is_natural),
         [ICA_ATTRIBUTE_PATTERN] = is_thing && name->has_material,
-        [ICA_ATTRIBUTE_MATERIAL] = is_thing && name->has_material,
-        [ICA_ATTRIBUTE_SETTING] = to_contrast && !*name->phrases[ICA_LANGUAGE_EN],
-        [ICA_ATTRIBUTE_VIEW] = to_contrast && !*name->phrases[ICA_LANGUAGE_EN],
+        [ICA_ATTRIBUTE_MATERIAL] = is_thing && name->has_material && !group->draft.is_single,
+        [ICA_ATTRIBUTE_SETTING] = to_contrast && !is_placed,
+        [ICA_ATTRIBUTE_VIEW] = to_contrast && !is_placed,
     };
     const struct ica_attribute *attributes = self->tree->attributes;
     uint64_t sayable = 0;
@@ -235,25 +238,30 @@ static bool take_own_concept(const struct ica_naming_input *input,
     return own != ICA_NO_OWN_CONCEPT;
 }
 
-/* A group that no name fits may still have a theme, or consist of a few subjects. So does a coarse
- * group of mixed photos, whose best name fits only its largest part. */
+/* A group that no name fits may still have a theme. Among mixed photos it may consist of a few
+ * subjects, which also say more than "outdoor places", or than the name of a coarse group's largest
+ * part. */
 static bool take_subjects(struct namer *self, size_t c)
 {
     const struct ica_naming_input *input = self->input;
     const struct ica_cluster *cluster = &input->clustering->clusters[c];
     uint16_t name = self->groups[c].draft.name;
-    bool is_merged = input->scored.is_merged && input->scored.is_merged[cluster->medoid];
-    if (!input->scored.scores || input->features->captures || cluster->unclustered ||
-        cluster->n_members == 1 ||
-        !(name == ICA_NO_NAME ? is_merged || !self->groups[c].is_estimate
-                              : is_merged && name < self->tree->n_names)) {
+    bool is_mixed = input->scored.sorted_sizes != NULL;
+    bool is_merged = is_mixed && cluster->n_members > input->scored.sorted_sizes[cluster->medoid];
+    bool is_weak = name == ICA_NO_NAME
+                       ? is_merged || !self->groups[c].is_estimate
+                       : is_mixed && name < self->tree->n_names &&
+                             (is_merged || (self->tree->names[name].size > MAX_SUBJECT_NAMES &&
+                                            self->subjects.breadths[name] == 0));
+    if (!is_weak || !input->scored.scores || input->features->captures || cluster->unclustered ||
+        cluster->n_members == 1) {
         return false;
     }
     struct ica_description text = {.is_broad = true};
     text.score = ica_subjects_describe(&self->subjects,
                                        (struct ica_rows){cluster->members, cluster->n_members},
-                                       input->language, text.text);
-    bool fits = text.score > (is_merged && name == ICA_NO_NAME ? 0 : MIN_COVERAGE);
+                                       is_mixed ? MAX_SUBJECTS : 1, input->language, text.text);
+    bool fits = text.score > (is_mixed && name == ICA_NO_NAME ? 0 : MIN_COVERAGE);
     if (fits) {
         self->out[c] = text;
     }
@@ -265,7 +273,7 @@ static void name_group(struct namer *self, size_t c)
     static const struct ica_candidate none = {.name = ICA_NO_NAME, .second = ICA_NO_NAME};
     const struct ica_naming_input *input = self->input;
     const struct ica_cluster *cluster = &input->clustering->clusters[c];
-    const struct ica_tested_members members = ica_tested_members(self->scores, cluster);
+    const struct ica_tested_members *members = &self->members[c];
     struct group *group = &self->groups[c];
     struct ica_description *out = &self->out[c];
     *out = (struct ica_description){0};
@@ -273,8 +281,8 @@ static void name_group(struct namer *self, size_t c)
     for (size_t m = 0; m < cluster->n_members && group->draft.is_blank; m++) {
         group->draft.is_blank = ica_features_is_blank(input->features, cluster->members[m]);
     }
-    survey(&members, group);
-    group->n_candidates = ica_names_rank(&self->tester, &members, group->candidates);
+    survey(members, group);
+    group->n_candidates = ica_names_rank(&self->tester, members, group->candidates);
     take_name(self, c, group->candidates[0].is_true ? group->candidates : &none);
     const struct ica_theme_label *label =
         input->scored.theme_labels ? &input->scored.theme_labels[cluster->medoid] : NULL;
@@ -283,7 +291,7 @@ static void name_group(struct namer *self, size_t c)
         group->is_fixed =
             group->draft.name < self->tree->n_names || group->draft.name == ICA_NO_NAME;
         if (group->is_fixed) {
-            take_label(self, *label, &members, out);
+            take_label(self, *label, members, out);
         }
     } else if (take_own_concept(input, cluster, out) || take_subjects(self, c)) {
         group->is_fixed = true;
@@ -295,7 +303,7 @@ static void name_group(struct namer *self, size_t c)
         group->is_fixed = true;
     }
     if (input->features->captures) {
-        out->occasion = find_occasion(&self->occasions, &members);
+        out->occasion = find_occasion(&self->occasions, members);
         if (!out->is_broad && group->draft.second == ICA_NO_NAME &&
             strlen(out->text) < sizeof out->subject) {
             memcpy(out->subject, out->text, strlen(out->text) + 1);
@@ -461,10 +469,8 @@ static enum ica_status name_all(struct namer *self, const struct ica_monitor *mo
         occasion_finder_init(&self->occasions, self->tree);
     }
     for (size_t c = 0; c < n && !are_events; c++) {
-        const struct ica_tested_members members =
-            ica_tested_members(self->scores, &clustering->clusters[c]);
-        if (members.n > 1) {
-            ica_name_tester_add_sibling(&self->tester, &members);
+        if (self->members[c].n > 1) {
+            ica_name_tester_add_sibling(&self->tester, &self->members[c]);
         }
     }
     for (size_t c = 0; c < n; c++) {
@@ -514,6 +520,12 @@ enum ica_status ica_concept_text_describe(const struct ica_naming_input *input,
                          .out = out,
                          .order = ica_scratch_array(&scratch, n, sizeof *self.order)};
     self.subjects = ica_subjects_new(tree, self.scores, input->features->n, &scratch);
+    if (!scratch.failed) {
+        const struct ica_scoring images = {
+            tree, .siglip = input->scored.scores ? input->scored.siglip : NULL,
+            .captures = input->scored.captures};
+        self.members = ica_groups_score(&images, self.scores, input->clustering, &scratch);
+    }
     enum ica_status status =
         scratch.failed ? ica_error_nomem(err, "the descriptions") : name_all(&self, monitor, err);
     ica_scratch_clear(&scratch);

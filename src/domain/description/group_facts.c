@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the words, town and dates that a group's files share. */
+/* Finds the words, town and dates that explain a group: its files share them, and few others do. */
 #include "domain/description/group_facts.h"
 
 #include <stdio.h>
@@ -9,6 +9,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/events/albums.h"
+#include "domain/events/calendar.h"
 #include "domain/events/period.h"
 #include "domain/image/photo_notes.h"
 #include "domain/places/gazetteer.h"
@@ -16,7 +17,25 @@
 
 #define MAX_SAMPLE      20
 #define MIN_SHARE       0.75 /* the share of the members that a fact must be true of */
-#define MAX_PERIOD_DAYS 366
+#define MAX_PERIOD_DAYS 14   /* an occasion or a trip */
+
+/* Fill `rows` with an even sample of the images outside cluster `c`, and return their number. */
+static size_t sample_others(const struct ica_clustering *clustering, size_t c,
+                            size_t rows[MAX_SAMPLE])
+{
+    size_t n_others = clustering->n_clusters - 1;
+    for (size_t i = 0; i < MAX_SAMPLE && n_others > 0; i++) {
+        size_t k = i * n_others / MAX_SAMPLE;
+        const struct ica_cluster *other = &clustering->clusters[k + (k >= c)];
+        rows[i] = other->members[i * n_others % MAX_SAMPLE * other->n_members / MAX_SAMPLE];
+    }
+    return n_others > 0 ? MAX_SAMPLE : 0;
+}
+
+static bool are_few(size_t part, size_t n)
+{
+    return n > 0 && (double)(n - part) >= MIN_SHARE * (double)n;
+}
 
 static void append(char text[ICA_MAX_DESCRIPTION], const char *fact)
 {
@@ -105,19 +124,20 @@ static void find_shared_words(const struct ica_result_image images[],
     struct phrases members[MAX_SAMPLE];
     struct phrases others[MAX_SAMPLE];
     size_t n = ica_size_min(cluster->n_members, MAX_SAMPLE);
-    size_t n_others = ica_size_min(clustering->n_clusters - 1, MAX_SAMPLE);
+    size_t rows[MAX_SAMPLE];
+    size_t n_others = sample_others(clustering, c, rows);
     for (size_t i = 0; i < n; i++) {
         read_phrases(&images[cluster->members[i * cluster->n_members / n]], &members[i]);
     }
     for (size_t i = 0; i < n_others; i++) {
-        read_phrases(&images[clustering->clusters[i + (i >= c)].medoid], &others[i]);
+        read_phrases(&images[rows[i]], &others[i]);
     }
     *out = '\0';
     for (size_t i = 0; i < n && !*out; i++) {
         for (size_t k = 0; k < members[i].n && !*out; k++) {
             const char *phrase = members[i].items[k];
             if ((double)count_with_phrase(members, n, phrase) >= MIN_SHARE * (double)n &&
-                2 * count_with_phrase(others, n_others, phrase) < n_others) {
+                are_few(count_with_phrase(others, n_others, phrase), n_others)) {
                 memcpy(out, phrase, strlen(phrase) + 1);
             }
         }
@@ -149,6 +169,21 @@ static void append_town(const struct ica_naming_input *input, size_t c,
     }
 }
 
+static bool is_own_period(const struct ica_naming_input *input, size_t c,
+                          const struct ica_period *period)
+{
+    size_t rows[MAX_SAMPLE];
+    size_t n = sample_others(input->clustering, c, rows);
+    size_t n_within = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct ica_capture *other = &input->scored.captures[rows[i]];
+        int64_t day = ica_day_of_time(other->clock_s);
+        n_within += other->has_date && day >= period->first_day && day <= period->last_day;
+    }
+    return are_few(n_within, n);
+}
+
+/* Without a camera, a date may only tell when a file was exported. */
 static void append_dates(const struct ica_naming_input *input, size_t c,
                          char text[ICA_MAX_DESCRIPTION])
 {
@@ -156,11 +191,12 @@ static void append_dates(const struct ica_naming_input *input, size_t c,
     struct ica_period period;
     size_t n_dated = 0;
     for (size_t m = 0; m < cluster->n_members; m++) {
-        n_dated += input->scored.captures[cluster->members[m]].has_date;
+        const struct ica_capture *capture = &input->scored.captures[cluster->members[m]];
+        n_dated += ica_capture_is_dated(capture) && capture->camera != 0;
     }
     if ((double)n_dated >= MIN_SHARE * (double)cluster->n_members &&
         ica_period_find(input->scored.captures, cluster->members, cluster->n_members, &period) &&
-        ica_period_days(&period) <= MAX_PERIOD_DAYS) {
+        ica_period_days(&period) <= MAX_PERIOD_DAYS && is_own_period(input, c, &period)) {
         char dates[ICA_PERIOD_TEXT_SIZE];
         ica_period_write(&period, input->language, dates);
         append(text, dates);

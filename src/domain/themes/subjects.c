@@ -13,7 +13,6 @@
 #define BREADTH_POWER 0.15 /* how much a narrow subject is preferred */
 #define THEME_WEIGHT  5.0F /* a theme weighs as much as a name with 150 others below it */
 /* Lists of subjects: */
-#define MAX_PARTS      3
 #define MAIN_PART      0.5  /* the mean support that makes a subject the main one */
 #define MIN_PART       0.08 /* the mean support that any listed subject needs */
 #define PART_POWER     0.05 /* without a main subject, coverage matters more than detail */
@@ -146,7 +145,7 @@ struct ica_theme_label ica_subject_label(const struct ica_name_tree *tree, uint1
                : (struct ica_theme_label){(uint16_t)(subject - tree->n_names), ICA_NO_NAME, false};
 }
 
-double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows,
+double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows, size_t max_parts,
                              enum ica_language language, char text[ICA_MAX_DESCRIPTION])
 {
     size_t sample[MAX_SAMPLE] = {0};
@@ -156,7 +155,7 @@ double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows,
     }
     double coverage = 0;
     *text = '\0';
-    for (size_t part = 0, n_left = n; part < MAX_PARTS && coverage < FULL_COVERAGE; part++) {
+    for (size_t part = 0, n_left = n; part < max_parts && coverage < FULL_COVERAGE; part++) {
         (void)weigh(self, (struct ica_rows){sample, n_left}, shows_people(self, rows));
         uint16_t subject = find_best(self, MAIN_PART, BREADTH_POWER);
         subject = subject == ICA_NO_NAME ? find_best(self, MIN_PART, PART_POWER) : subject;

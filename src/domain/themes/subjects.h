@@ -32,9 +32,9 @@ uint16_t ica_subjects_best(const struct ica_subjects *self);
 
 struct ica_theme_label ica_subject_label(const struct ica_name_tree *tree, uint16_t subject);
 
-/* Write up to three subjects of a mixed group: "animals, vehicles". Returns the share of its images
- * that they cover. */
-double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows,
+/* Write up to `max_parts` subjects of a mixed group: "animals, vehicles". Returns the share of its
+ * images that they cover. */
+double ica_subjects_describe(struct ica_subjects *self, struct ica_rows rows, size_t max_parts,
                              enum ica_language language, char text[ICA_MAX_DESCRIPTION]);
 
 /* For each of `rows`, a vector of ICA_TOPIC_DIM that is similar for images with similar subjects.

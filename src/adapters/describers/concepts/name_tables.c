@@ -184,6 +184,7 @@ static void mark_kinds(struct ica_name_tree *tree)
         name->is_animal = ica_name_implies(name, animal);
         name->is_pet = ica_name_implies(name, pet);
         name->is_variety = is_variety(tree, name, food);
+        name->rarity = name->level == ICA_CONCEPT_BREED ? ICA_MAX_RARITY : name->is_variety;
         name->is_natural =
             name->is_animal || ica_name_implies(name, plant) || ica_name_implies(name, food);
         /* Jewellery has names of its own for gold and silver. */
@@ -207,7 +208,7 @@ enum ica_status ica_name_tables_read(struct ica_name_tree *tree,
     if (status) {
         ica_name_tree_clear(tree);
     } else {
-        tree->n_everyday = tree->n_names;
+        tree->n_everyday = tree->n_shallow = tree->n_names;
         mark_kinds(tree);
     }
     return status;

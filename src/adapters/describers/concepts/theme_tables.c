@@ -134,6 +134,14 @@ static enum ica_status assign_themes(const struct reader *reader, struct ica_err
                : ICA_OK;
 }
 
+bool ica_place_condition_parse(char *const fields[], struct ica_condition *out)
+{
+    out->kind = ICA_CONDITION_PLACE;
+    return ica_text_parse_double(fields[0], -90, 90, &out->position.latitude) &&
+           ica_text_parse_double(fields[1], -180, 180, &out->position.longitude) &&
+           ica_text_parse_double(fields[2], 0, 20000, &out->radius_km);
+}
+
 static bool parse_condition(char *const fields[], struct ica_condition *out)
 {
     uint64_t first = 0;
@@ -145,10 +153,7 @@ static bool parse_condition(char *const fields[], struct ica_condition *out)
         return true;
     }
     if (strcmp(fields[0], "place") == 0) {
-        out->kind = ICA_CONDITION_PLACE;
-        return ica_text_parse_double(fields[2], -90, 90, &out->position.latitude) &&
-               ica_text_parse_double(fields[3], -180, 180, &out->position.longitude) &&
-               ica_text_parse_double(fields[4], 0, 20000, &out->radius_km);
+        return ica_place_condition_parse(fields + 2, out);
     }
     out->kind = ICA_CONDITION_RARE;
     return strcmp(fields[0], "rare") == 0;

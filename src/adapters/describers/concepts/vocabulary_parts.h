@@ -25,8 +25,8 @@ enum ica_status ica_prompts_look_up(const struct ica_vocabulary *vocabulary,
 
 /* ---- Specific names (specific_names.c) ---- */
 
-/* Make `*out` the everyday tree followed by the specific names. It borrows from that tree and from
- * `memory`. After a failure both are all zero: ICA_EMODEL, ICA_ENOMEM. */
+/* Make `*out` the everyday tree followed by the specific and deep names. It borrows from that tree
+ * and from `memory`. After a failure both are all zero: ICA_EMODEL, ICA_ENOMEM. */
 enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, const char *data_dir,
                                         struct ica_vector_cache *embeddings,
                                         struct ica_scratch *memory, struct ica_name_tree *out,
@@ -35,6 +35,9 @@ enum ica_status ica_specific_names_read(const struct ica_name_tree *everyday, co
 /* ---- Themes, conditions, scenes and aspects (theme_tables.c) --------------------------------- */
 
 #define ICA_MAX_SCENES 512
+
+/* Read three fields: latitude, longitude, and radius in km. False if one is invalid. */
+bool ica_place_condition_parse(char *const fields[], struct ica_condition *out);
 
 /* Complete a tree that has the vocabulary's names, linked and translated, and room for the scenes.
  * ICA_EMODEL (the message names the file and the line), ICA_ENOMEM. */

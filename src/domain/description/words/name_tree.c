@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "domain/events/calendar.h"
+
 #define MAX_NARROWER_NAMES 50 /* "cars" have fewer, "children" and "dogs" more */
 
 const struct ica_choice ica_aspects[] = {
@@ -17,6 +19,29 @@ const struct ica_choice ica_aspects[] = {
     {"time-of-day", ICA_ASPECT_TIME_OF_DAY},
     {0},
 };
+
+static bool is_in_season(const struct ica_condition *season, const struct ica_capture *capture)
+{
+    struct ica_date date = ica_date_of_day(ica_day_of_time(capture->clock_s));
+    int day = 100 * date.month + date.day;
+    return season->first_day <= season->last_day
+               ? day >= season->first_day && day <= season->last_day
+               : day >= season->first_day || day <= season->last_day;
+}
+
+enum ica_confirmation ica_condition_check(const struct ica_condition *condition,
+                                          const struct ica_capture *capture)
+{
+    if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
+        capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
+        return is_in_season(condition, capture) ? ICA_CONFIRMED : ICA_CONTRADICTED;
+    }
+    if (condition->kind == ICA_CONDITION_PLACE && capture->has_position) {
+        double km = ica_position_distance_km(condition->position, capture->position);
+        return km <= condition->radius_km ? ICA_CONFIRMED : ICA_CONTRADICTED;
+    }
+    return ICA_UNCONFIRMED;
+}
 
 bool ica_name_implies(const struct ica_name *name, uint16_t broader)
 {

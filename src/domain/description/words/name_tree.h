@@ -22,6 +22,7 @@
 #define ICA_MAX_ASPECT_VALUES 256
 #define ICA_MAX_ATTRIBUTES    64
 #define ICA_MAX_BROADER_NAMES 24
+#define ICA_MAX_RARITY        2  /* a specialist's word */
 #define ICA_MAX_PHRASE        48 /* bytes with the final 0 */
 
 /* What a name needs besides a resemblance: data/concepts/conditions.tsv. */
@@ -38,6 +39,12 @@ struct ica_condition {
     double radius_km;
 };
 
+enum ica_confirmation { ICA_CONTRADICTED = -1, ICA_UNCONFIRMED, ICA_CONFIRMED };
+
+/* What a photo's date and position say about the condition. */
+enum ica_confirmation ica_condition_check(const struct ica_condition *condition,
+                                          const struct ica_capture *capture);
+
 struct ica_name {
     struct ica_noun nouns[ICA_LANGUAGE_COUNT];
     /* What follows the noun in a scene, such as "in the snow"; else "". An untranslated name has
@@ -51,6 +58,8 @@ struct ica_name {
     float reward;  /* what saying it is worth to a reader, if it is true */
     uint16_t theme;
     uint16_t subject; /* a scene's noun as a name of its own; else ICA_NO_NAME */
+    uint16_t field;   /* a deep name's nearest ancestor that is not deep */
+    uint16_t rarity;  /* 0 for a word that everybody uses */
     enum ica_concept_level level;
     struct ica_condition condition;
     bool is_sayable; /* may name a group; otherwise it only adds evidence to broader names */
@@ -114,9 +123,10 @@ struct ica_attribute {
 /* Starts all zero. */
 struct ica_name_tree {
     const struct ica_vocabulary *vocabulary; /* borrowed */
-    struct ica_name *names; /* owned: the vocabulary's, the scenes, the specific names */
+    struct ica_name *names; /* owned: the vocabulary's, the scenes, specific and deep names */
     size_t n_names;
-    size_t n_everyday;       /* the names before the specific ones */
+    size_t n_everyday; /* the names before the specific ones */
+    size_t n_shallow;  /* the names before the deep ones, which only groups are scored against */
     float *scene_embeddings; /* owned */
     uint16_t *class_names;   /* owned: the narrowest name of each class of the default model */
     size_t n_classes;

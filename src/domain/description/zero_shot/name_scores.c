@@ -23,7 +23,6 @@
 #include "base/top_k.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/description/zero_shot/estimator.h"
-#include "domain/events/calendar.h"
 #include "domain/vectors/dot.h"
 
 #define SHARPNESS             0.8 /* below 1, because several names can be true at once */
@@ -70,33 +69,24 @@ static int best_first(const void *left, const void *right)
     return a->logit != b->logit ? (a->logit > b->logit ? -1 : 1) : (int)a->name - (int)b->name;
 }
 
-static bool is_in_season(const struct ica_condition *season, const struct ica_capture *capture)
+double ica_name_penalty(const struct ica_name *name, enum ica_confirmation verdict)
 {
-    struct ica_date date = ica_date_of_day(ica_day_of_time(capture->clock_s));
-    int day = 100 * date.month + date.day;
-    return season->first_day <= season->last_day
-               ? day >= season->first_day && day <= season->last_day
-               : day >= season->first_day || day <= season->last_day;
+    if (name->condition.kind == ICA_CONDITION_NONE) {
+        /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
+        bool is_unusable = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
+        return is_unusable ? UNUSABLE_PENALTY : 0;
+    }
+    return verdict == ICA_CONFIRMED     ? 0
+           : verdict == ICA_UNCONFIRMED ? UNCONFIRMED_PENALTY
+                                        : CONTRADICTED_PENALTY;
 }
 
 static double penalty(const struct ica_name *name, const struct ica_capture *capture,
                       bool is_estimate)
 {
-    const struct ica_condition *condition = &name->condition;
-    if (condition->kind == ICA_CONDITION_NONE) {
-        /* "Couple" or "tourist" would take the evidence of names that descriptions may use. */
-        bool is_unusable = name->is_person && !name->is_sayable && name->subject == ICA_NO_NAME;
-        return is_unusable ? UNUSABLE_PENALTY : 0;
-    }
-    if (condition->kind == ICA_CONDITION_SEASON && capture->has_date &&
-        capture->precision != ICA_PRECISION_YEAR && !ica_capture_has_default_date(capture)) {
-        return is_in_season(condition, capture) ? 0 : CONTRADICTED_PENALTY;
-    }
-    if (condition->kind == ICA_CONDITION_PLACE && capture->has_position) {
-        double km = ica_position_distance_km(condition->position, capture->position);
-        return km <= condition->radius_km ? 0 : CONTRADICTED_PENALTY;
-    }
-    return is_estimate ? CONTRADICTED_PENALTY : UNCONFIRMED_PENALTY;
+    enum ica_confirmation verdict = ica_condition_check(&name->condition, capture);
+    return ica_name_penalty(name,
+                            is_estimate && verdict == ICA_UNCONFIRMED ? ICA_CONTRADICTED : verdict);
 }
 
 static bool has_classes(const struct ica_scoring *scoring)
@@ -116,7 +106,7 @@ static void penalise_animals(const struct ica_scoring *scoring, size_t row, doub
         animal += name != ICA_NO_NAME && tree->names[name].is_animal ? (double)probabilities[c] : 0;
     }
     double doubt = CONTRADICTED_PENALTY * fmax(0, 1 - animal / ANIMAL_PROBABILITY);
-    for (size_t i = 0; i < tree->n_names; i++) {
+    for (size_t i = 0; i < tree->n_shallow; i++) {
         logits[i] -= tree->names[i].is_animal && !tree->names[i].is_pet ? doubt : 0;
     }
 }
@@ -127,13 +117,13 @@ static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name
     return scores->shows_person && tree->themes[tree->names[name].theme].is_things;
 }
 
-/* Rule out all breeds but the best. The other names of its theme are raised to within BREED_LEAD of
+/* The other names of the best breed's theme are raised to within BREED_LEAD of
  * it; lowering it instead would turn Chihuahuas into foxes. */
-static void keep_best_breed(const struct ica_name_tree *tree, double logits[])
+void ica_keep_best_breed(const struct ica_name_tree *tree, double logits[], size_t n)
 {
     struct candidate breed = {.logit = -HUGE_VAL};
-    for (uint16_t i = 0; i < tree->n_names; i++) {
-        if (tree->names[i].level == ICA_CONCEPT_BREED) {
+    for (uint16_t i = 0; i < n; i++) {
+        if (isfinite(logits[i]) && tree->names[i].level == ICA_CONCEPT_BREED) {
             breed = logits[i] > breed.logit ? (struct candidate){i, logits[i]} : breed;
             logits[i] = -HUGE_VAL;
         }
@@ -149,14 +139,13 @@ static void keep_best_breed(const struct ica_name_tree *tree, double logits[])
     logits[breed.name] = breed.logit;
 }
 
-/* `logits` has one per name. */
-static void list_best(const struct ica_name_tree *tree, const double logits[], double weight,
-                      struct ica_name_scores *out)
+void ica_list_best_names(const struct ica_name_tree *tree, const double logits[], size_t n,
+                         double weight, struct ica_name_scores *out)
 {
     struct candidate best[N_BEST];
     struct ica_top_k top = {best, 0, N_BEST, sizeof *best, best_first};
     double highest = -HUGE_VAL;
-    for (uint16_t i = 0; i < tree->n_names; i++) {
+    for (uint16_t i = 0; i < n; i++) {
         bool is_better =
             top.n < N_BEST || logits[i] > best[0].logit; /* the heap's worst is first */
         if (is_better && isfinite(logits[i]) && !is_ruled_out(tree, out, i)) {
@@ -198,7 +187,8 @@ static void list_names(const struct ica_scoring *scoring, size_t row, const doub
 {
     const struct ica_features *features = scoring->features;
     double weight = out->is_estimate ? ESTIMATE_CLASS_WEIGHT : CLASS_WEIGHT;
-    list_best(scoring->tree, logits, has_classes(scoring) ? 1 - weight : 1, out);
+    ica_list_best_names(scoring->tree, logits, scoring->tree->n_shallow,
+                        has_classes(scoring) ? 1 - weight : 1, out);
     if (has_classes(scoring)) {
         add_classes(scoring->tree, features->probabilities + row * features->n_classes,
                     features->n_classes, weight, out);
@@ -228,6 +218,12 @@ static struct subjects weigh_subjects(const struct ica_name_tree *tree,
     return (struct subjects){sums.people / total, sums.clothing / total, sums.pets / total};
 }
 
+double ica_people_prior(const struct ica_name_tree *tree, const struct ica_name *name, double odds)
+{
+    return (odds > 0 ? tree->themes[name->theme].is_people : name->is_person) ? PEOPLE_WEIGHT * odds
+                                                                              : 0;
+}
+
 /* Text prompts are poor at telling whether anybody is there: an empty slope matches "people on a
  * snowy mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to
  * the logits, and decides alone where it is sure. It is not trusted that far with pets, whose play
@@ -238,12 +234,10 @@ static void detect_people(const struct ica_scoring *scoring, size_t row, const f
     const struct ica_name_tree *tree = scoring->tree;
     const struct ica_weight_rows *people = &tree->vocabulary->people;
     double odds = ica_dot(embedding, people->weights, people->dim) + (double)people->biases[0];
-    for (size_t i = 0; i < tree->n_names; i++) {
-        const struct ica_name *name = &tree->names[i];
-        if (odds > 0 ? tree->themes[name->theme].is_people : name->is_person) {
-            logits[i] += PEOPLE_WEIGHT * odds;
-        }
+    for (size_t i = 0; i < tree->n_shallow; i++) {
+        logits[i] += ica_people_prior(tree, &tree->names[i], odds);
     }
+    out->people_odds = (float)odds;
     list_names(scoring, row, logits, out);
     const struct subjects subjects = weigh_subjects(tree, out);
     out->shows_person =
@@ -279,7 +273,7 @@ static void list_preferred(const double cosines[], size_t n, double rival,
 /* Estimates cannot tell specific names apart. */
 static size_t count_names(const struct ica_name_tree *tree, bool is_estimate)
 {
-    return is_estimate ? tree->n_everyday : tree->n_names;
+    return is_estimate ? tree->n_everyday : tree->n_shallow;
 }
 
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row)
@@ -311,7 +305,7 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
     double sum = 0;
     double n_summed = 0;
     double highest = -HUGE_VAL;
-    for (size_t i = 0; i < tree->n_names; i++) {
+    for (size_t i = 0; i < tree->n_shallow; i++) {
         const struct ica_name *name = &tree->names[i];
         double logit = ICA_LOGIT_PER_COSINE * (cosines[i] - (double)name->bias);
         cosines[i] = -HUGE_VAL;
@@ -322,12 +316,12 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
             n_summed += i < tree->n_everyday;
         }
     }
-    list_preferred(cosines + tree->n_names, scoring->preferred.n, highest, out);
+    list_preferred(cosines + tree->n_shallow, scoring->preferred.n, highest, out);
     out->mean_logit = (float)(sum / n_summed);
     if (out->is_estimate && has_classes(scoring)) {
         penalise_animals(scoring, row, cosines);
     }
-    keep_best_breed(tree, cosines);
+    ica_keep_best_breed(tree, cosines, tree->n_shallow);
     list_names(scoring, row, cosines, out);
     out->clothing = (float)weigh_subjects(tree, out).clothing;
     if ((double)out->clothing < CLOTHING_SHARE) {
@@ -335,15 +329,13 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
     }
 }
 
-/* An image's row of cosines has the tree's names, and then the user's. */
 static size_t count_columns(const struct ica_scoring *scoring)
 {
-    return scoring->tree->n_names + scoring->preferred.n;
+    return scoring->tree->n_shallow + scoring->preferred.n;
 }
 
-/* Fill the columns from `first` to `end`. */
-static void compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
-                               const float *const images[], size_t n, double cosines[])
+void ica_compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
+                            const float *const images[], size_t n, double cosines[])
 {
     const struct ica_name_tree *tree = scoring->tree;
     size_t dim = tree->vocabulary->dim;
@@ -352,9 +344,10 @@ static void compare_with_names(const struct ica_scoring *scoring, size_t first, 
         const float *names[BLOCK_NAMES];
         double tile[BLOCK_NAMES * ICA_ESTIMATE_BLOCK];
         for (size_t k = 0; k < width; k++) {
-            const float *embedding = first < tree->n_names ? tree->names[first + k].embedding
-                                                           : scoring->preferred.embeddings +
-                                                                 (first + k - tree->n_names) * dim;
+            const float *embedding =
+                first < tree->n_shallow
+                    ? tree->names[first + k].embedding
+                    : scoring->preferred.embeddings + (first + k - tree->n_shallow) * dim;
             names[k] = embedding ? embedding : images[0]; /* the product is not used */
         }
         ica_dot_block_fast(names, width, images, n, dim, tile);
@@ -381,8 +374,8 @@ static void score_block(const struct job *job, size_t first, size_t n, const flo
         images[k] = embeddings + k * tree->vocabulary->dim;
         are_estimates &= !job->scoring->siglip[first + k];
     }
-    compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
-    compare_with_names(job->scoring, tree->n_names, n_columns, images, n, cosines);
+    ica_compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
+    ica_compare_with_names(job->scoring, tree->n_shallow, n_columns, images, n, cosines);
     for (size_t k = 0; k < n; k++) {
         score_image(job->scoring, first + k, images[k], cosines + k * n_columns,
                     &job->out[first + k]);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Zero-shot classification of single images: the names that each one matches best. Groups are found
- * and named from these short lists alone. */
+ * from these short lists alone. */
 #ifndef ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_NAME_SCORES_H
 #define ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_NAME_SCORES_H
 
@@ -33,6 +33,7 @@ struct ica_name_scores {
     struct ica_attributes attributes;
     float mean_logit;  /* over all names */
     float clothing;    /* the share of garments, before a person ruled them out */
+    float people_odds; /* the log-odds of the classifier of people; 0 for garments */
     uint16_t n;        /* 0 for a blank image, or if nothing is known */
     bool is_estimate;  /* based on an estimated SigLIP embedding */
     bool shows_person; /* a person is the subject, so names of things are excluded */
@@ -68,6 +69,26 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
 /* The scores of a row by its classes and colours alone, for a model that SigLIP's embeddings cannot
  * be estimated from. */
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row);
+
+/* ---- The steps that a group's mean embedding takes too (group_scores.h) ---- */
+
+/* Fill the columns from `first` to `end`, for `n` embeddings, at most ICA_ESTIMATE_BLOCK. A row of
+ * `cosines` has the tree's shallow names, and then the user's. */
+void ica_compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
+                            const float *const images[], size_t n, double cosines[]);
+
+/* What a name's logit loses by its condition, and gains by the log-odds of people. */
+double ica_name_penalty(const struct ica_name *name, enum ica_confirmation verdict);
+double ica_people_prior(const struct ica_name_tree *tree, const struct ica_name *name, double odds);
+
+/* Of the first `n` names, rule out all breeds but the best. */
+void ica_keep_best_breed(const struct ica_name_tree *tree, double logits[], size_t n);
+
+/* List the best of the first `n` names, with shares that sum to at most `weight`. */
+void ica_list_best_names(const struct ica_name_tree *tree, const double logits[], size_t n,
+                         double weight, struct ica_name_scores *out);
+
+/* ---- Reading scores ---- */
 
 #define ICA_NAME_VECTOR_DIM 256
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Ranks the names of a group. A name's support is its share of the members' evidence, together with
- * that of all narrower names. Its worth is
+/* Ranks the names of a group. A name's support is its share of the group's evidence, together with
+ * that of all narrower names. From this and a few other features comes the chance that it is true.
+ * Of the names that are likely enough, the best has the highest
  *
- *     support x reward x contrast.
+ *     chance x reward x contrast.
  *
  * The reward grows with specificity, so a doubtful name gives way to a broader one (Deng et al.,
  * "Hedging your bets", CVPR 2012). The contrast falls with the name's support in the sibling
@@ -17,38 +18,25 @@
 #include "base/memory.h"
 #include "base/top_k.h"
 
-#define MIN_EMBEDDED          5   /* real SigLIP embeddings needed to ignore the estimated ones */
 #define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
-#define MIN_SUPPORT           0.2
-#define MIN_ESTIMATE_SUPPORT  0.3
+#define MIN_CHANCE            0.3  /* below a half, because labels omit much that is true */
+#define WHOLE_WEIGHT          6    /* the weight of the mean embedding, per member in it */
+#define SMOOTHING             0.01 /* keeps the log-odds of a share finite */
 #define MIN_PREFERRED_SUPPORT 0.3
-#define DOUBT_POWER           0.3 /* low, since SigLIP puts catalogue shots far from every text */
-#define CONTRAST_POWER        0.3
+#define CONTRAST_POWER        0.4
 #define SCENE_WEIGHT          0.4 /* people would rather name a group's activity than its setting */
 #define BREED_WEIGHT          2.0 /* an image's scores limit the lead of its breed */
+#define RARE_REWARD           1.5 /* a species or model, over its parent; not for one photo or a pet */
 #define PREFERRED_REWARD      10.0
 #define MIN_PART              0.25 /* the share of the members that each of two names needs for itself */
 #define PAIR_REWARD           0.8
 
-struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
-                                             const struct ica_cluster *cluster)
-{
-    struct ica_tested_members out = {0};
-    size_t n_embedded = 0;
-    for (size_t m = 0; m < cluster->n_members; m++) {
-        n_embedded += !scores[cluster->members[m]].is_estimate;
-    }
-    bool takes_all = n_embedded < MIN_EMBEDDED;
-    size_t n = takes_all ? cluster->n_members : n_embedded;
-    size_t n_wanted = ica_size_min(n, ICA_MAX_TESTED_MEMBERS);
-    for (size_t m = 0, rank = 0; out.n < n_wanted; m++) {
-        const struct ica_name_scores *member = &scores[cluster->members[m]];
-        if ((takes_all || !member->is_estimate) && rank++ == (2 * out.n + 1) * n / (2 * n_wanted)) {
-            out.scores[out.n++] = member;
-        }
-    }
-    return out;
-}
+/* A logistic regression on ica_name_features(), from tools/training/fit_names.py: for SigLIP's
+ * embeddings, and for estimates of them. */
+static const double weights[2][ICA_NAME_FEATURES] = {
+    {-3.71, 0.85, 2.78, 1.02, -0.19, 1.14},
+    {-2.94, 1.17, 2.08, 1.26, 0.00, 0.84},
+};
 
 struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
                                            struct ica_scratch *scratch)
@@ -63,20 +51,22 @@ struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
 }
 
 /* Raising the members' mean shares to a power favours what they have in common over what is
- * incidental to each. Returns the mean probability that any name fits. */
-static double pool_evidence(struct ica_name_tester *tester,
-                            const struct ica_tested_members *members)
+ * incidental to each. */
+static void pool_evidence(struct ica_name_tester *tester, const struct ica_tested_members *members)
 {
     const struct ica_name *names = tester->tree->names;
     struct ica_support *mean = &tester->image;
     double fit = 0;
     double total = 0;
     ica_support_reset(mean);
-    for (size_t m = 0; m < members->n; m++) {
-        const struct ica_name_scores *member = members->scores[m];
+    double whole_weight = WHOLE_WEIGHT * (double)members->n_in_whole;
+    for (size_t m = 0; m <= members->n; m++) {
+        const struct ica_name_scores *member =
+            m < members->n ? members->scores[m] : &members->whole;
         for (size_t k = 0; k < member->n; k++) {
-            ica_support_add(mean, member->names[k], member->shares[k]);
-            fit += (double)member->shares[k];
+            double share = (double)member->shares[k] * (m < members->n ? 1 : whole_weight);
+            ica_support_add(mean, member->names[k], (float)share);
+            fit += share;
         }
     }
     for (size_t i = 0; i < mean->n; i++) {
@@ -84,7 +74,7 @@ static double pool_evidence(struct ica_name_tester *tester,
         const struct ica_name *name = &names[mean->names[i]];
         bool is_breed = name->is_pet && name->level == ICA_CONCEPT_BREED && members->n > 1;
         double weight = is_breed ? BREED_WEIGHT : name->subject != ICA_NO_NAME ? SCENE_WEIGHT : 1;
-        *share = (float)pow((double)*share / fit * weight, 2 - 1 / (double)members->n);
+        *share = (float)pow((double)*share / fit * weight, 2 - 1 / members->n_different);
         total += (double)*share;
     }
     ica_support_reset(&tester->group);
@@ -95,13 +85,13 @@ static double pool_evidence(struct ica_name_tester *tester,
                             (float)((double)mean->of[mean->names[i]] / total));
         }
     }
-    return fit / (double)members->n;
+    tester->fit = fit / ((double)members->n + whole_weight);
 }
 
 void ica_name_tester_add_sibling(struct ica_name_tester *tester,
                                  const struct ica_tested_members *members)
 {
-    (void)pool_evidence(tester, members);
+    pool_evidence(tester, members);
     for (size_t i = 0; i < tester->group.n; i++) {
         tester->totals[tester->group.names[i]] += (double)tester->group.of[tester->group.names[i]];
     }
@@ -120,6 +110,12 @@ static void find_agreeing(struct ica_name_tester *tester, const struct ica_teste
             tester->agreeing[name] |= (uint32_t)((double)tester->image.of[name] >= least) << m;
         }
     }
+    for (size_t i = 0; i < members->whole.n; i++) {
+        const struct ica_name *name = &tester->tree->names[members->whole.names[i]];
+        for (size_t k = 0; k < name->n_broader; k++) {
+            tester->agreeing[name->broader[k]] |= members->agreeing[i];
+        }
+    }
 }
 
 int ica_candidates_by_worth(const void *left, const void *right)
@@ -136,13 +132,53 @@ static int best_first(const void *left, const void *right)
     return a->is_true != b->is_true ? b->is_true - a->is_true : ica_candidates_by_worth(a, b);
 }
 
-static struct ica_candidate weigh(const struct ica_name_tester *tester, uint16_t name)
+void ica_name_features(const struct ica_name_tester *tester,
+                       const struct ica_tested_members *members,
+                       const struct ica_candidate *candidate, double out[ICA_NAME_FEATURES])
 {
+    uint16_t second = candidate->second == ICA_NO_NAME ? candidate->name : candidate->second;
+    uint32_t agreeing = tester->agreeing[candidate->name] | tester->agreeing[second];
+    double lead = log((candidate->support + SMOOTHING) / (1 - candidate->support + SMOOTHING));
+    const double features[ICA_NAME_FEATURES] = {
+        1,
+        lead,
+        __builtin_popcount(agreeing) / (double)members->n,
+        1 / members->n_different,
+        tester->tree->names[candidate->name].rarity,
+        tester->fit,
+    };
+    memcpy(out, features, sizeof features);
+}
+
+/* Complete a candidate that has its names and support, and is worth `value` if it is true. */
+static struct ica_candidate judge(const struct ica_name_tester *tester,
+                                  const struct ica_tested_members *members,
+                                  struct ica_candidate candidate, double value)
+{
+    double features[ICA_NAME_FEATURES];
+    double odds = 0;
+    ica_name_features(tester, members, &candidate, features);
+    for (size_t i = 0; i < ICA_NAME_FEATURES; i++) {
+        odds += weights[members->scores[0]->is_estimate][i] * features[i];
+    }
+    candidate.chance = 1 / (1 + exp(-odds));
+    candidate.worth = candidate.chance * value;
+    candidate.is_true &= candidate.chance >= MIN_CHANCE;
+    return candidate;
+}
+
+static struct ica_candidate weigh(const struct ica_name_tester *tester,
+                                  const struct ica_tested_members *members, uint16_t name)
+{
+    const struct ica_name *entry = &tester->tree->names[name];
     double support = fmin(1, (double)tester->group.of[name]);
     double contrast = pow(1 + fmax(0, tester->totals[name] - support), -CONTRAST_POWER);
-    return (struct ica_candidate){name, ICA_NO_NAME, .support = support,
-                                  .worth = support * (double)tester->tree->names[name].reward *
-                                           contrast};
+    bool earns_more =
+        entry->rarity == ICA_MAX_RARITY && entry->level != ICA_CONCEPT_BREED && members->n > 1;
+    bool fits_most = 2 * (size_t)__builtin_popcount(tester->agreeing[name]) > members->n;
+    return judge(tester, members,
+                 (struct ica_candidate){name, ICA_NO_NAME, fits_most, .support = support},
+                 (double)entry->reward * (earns_more ? RARE_REWARD : 1) * contrast);
 }
 
 static bool is_part(uint32_t members, size_t n)
@@ -167,21 +203,25 @@ static bool is_plain_noun(const struct ica_name *name)
  * Doubt within each image, as between a cannon and a tractor, makes no pair. */
 static struct ica_candidate find_pair(const struct ica_name_tester *tester,
                                       const struct ica_candidate names[], size_t n,
-                                      size_t n_members)
+                                      const struct ica_tested_members *members)
 {
+    size_t n_members = members->n;
     struct ica_candidate best = {0};
     for (size_t i = 0; i < n * n; i++) {
         const struct ica_candidate *a = &names[i / n];
         const struct ica_candidate *b = &names[i % n];
         uint32_t of_a = tester->agreeing[a->name];
         uint32_t of_b = tester->agreeing[b->name];
-        double worth = PAIR_REWARD * (a->worth + b->worth);
-        if (worth > best.worth && may_join(tester->tree, a->name, b->name) &&
-            a->support >= b->support && is_part(of_a & ~of_b, n_members) &&
-            is_part(of_b & ~of_a, n_members) && !is_part(of_a & of_b, n_members) &&
+        if (may_join(tester->tree, a->name, b->name) && a->support >= b->support &&
+            is_part(of_a & ~of_b, n_members) && is_part(of_b & ~of_a, n_members) &&
+            !is_part(of_a & of_b, n_members) &&
             __builtin_popcount(of_a | of_b) >= (1 - MIN_PART) * (double)n_members) {
-            best = (struct ica_candidate){a->name, b->name, true, fmin(1, a->support + b->support),
-                                          worth};
+            double support = fmin(1, a->support + b->support);
+            double value = a->support * a->worth / a->chance + b->support * b->worth / b->chance;
+            const struct ica_candidate pair = judge(
+                tester, members, (struct ica_candidate){a->name, b->name, true, .support = support},
+                PAIR_REWARD * value);
+            best = best_first(&pair, &best) < 0 ? pair : best;
         }
     }
     return best;
@@ -209,61 +249,50 @@ static void offer_preferred(const struct ica_name_tree *tree,
             ica_top_k_offer(top,
                             &(struct ica_candidate){(uint16_t)(tree->n_names + own->name),
                                                     ICA_NO_NAME, support >= MIN_PREFERRED_SUPPORT,
-                                                    support, PREFERRED_REWARD * support});
+                                                    support, .worth = PREFERRED_REWARD * support});
         }
     }
 }
 
-/* Doubt between two flowers matters less than doubt between a lamp and a ghost, so a name needs
- * more support where its broader names have little. A photo of people has many true names, which
- * share its evidence. The small model is often sure of a wrong thing. */
-static double min_support(const struct ica_name_tester *tester, const struct ica_name *name,
-                          const struct ica_tested_members *members)
-{
-    if (members->n == 1) { /* pooling does not sharpen the evidence of one image */
-        return MIN_SUPPORT / 4;
-    }
-    bool is_estimate = members->scores[0]->is_estimate;
-    float field = 0;
-    for (size_t k = 0; k < name->n_broader; k++) {
-        field = fmaxf(field, tester->group.of[name->broader[k]]);
-    }
-    double least =
-        is_estimate && name->level != ICA_CONCEPT_BROAD ? MIN_ESTIMATE_SUPPORT : MIN_SUPPORT;
-    return (name->is_person || name->subject != ICA_NO_NAME ? least / 2 : least) / (double)field;
-}
-
-size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
-                      struct ica_candidate out[ICA_MAX_CANDIDATES])
+static size_t rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
+                   struct ica_candidate out[ICA_MAX_CANDIDATES])
 {
     struct ica_candidate nouns[ICA_MAX_CANDIDATES];
     struct ica_top_k top_nouns = {nouns, 0, ICA_MAX_CANDIDATES, sizeof *nouns, best_first};
     struct ica_top_k top = {out, 0, ICA_MAX_CANDIDATES, sizeof *out, best_first};
-    bool are_estimates = members->scores[0]->is_estimate && members->n > 1;
-    double trust = pow(pool_evidence(tester, members), are_estimates ? 1 : DOUBT_POWER);
+    pool_evidence(tester, members);
     find_agreeing(tester, members);
     for (size_t i = 0; i < tester->group.n; i++) {
-        struct ica_candidate candidate = weigh(tester, tester->group.names[i]);
-        const struct ica_name *name = &tester->tree->names[candidate.name];
-        double least = min_support(tester, name, members);
-        if (!name->is_sayable) {
+        const struct ica_name *name = &tester->tree->names[tester->group.names[i]];
+        if (!name->is_sayable ||
+            (name->condition.kind == ICA_CONDITION_PLACE &&
+             ica_members_check(members, &name->condition) == ICA_CONTRADICTED)) {
             continue;
         }
-        /* In a mixed group, both a name and its broader ones have half the support. */
-        if (is_plain_noun(name) && 4 * candidate.support * trust >= least) {
+        const struct ica_candidate candidate = weigh(tester, members, tester->group.names[i]);
+        /* Pooling squares the share of a part. */
+        if (is_plain_noun(name) && candidate.support >= MIN_PART * MIN_PART) {
             ica_top_k_offer(&top_nouns, &candidate);
         }
-        candidate.is_true =
-            candidate.support * trust >= least &&
-            2 * (size_t)__builtin_popcount(tester->agreeing[candidate.name]) > members->n;
         ica_top_k_offer(&top, &candidate);
     }
     ica_top_k_sort(&top_nouns);
-    const struct ica_candidate pair = find_pair(tester, nouns, top_nouns.n, members->n);
+    const struct ica_candidate pair = find_pair(tester, nouns, top_nouns.n, members);
     if (pair.is_true) {
         ica_top_k_offer(&top, &pair);
     }
     offer_preferred(tester->tree, members, &top);
     ica_top_k_sort(&top);
     return top.n;
+}
+
+/* The mean of a group of two kinds speaks only for one of them, so the members are asked first. */
+size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
+                      struct ica_candidate out[ICA_MAX_CANDIDATES])
+{
+    struct ica_tested_members alone = *members;
+    alone.n_in_whole = alone.whole.n = 0;
+    size_t n = rank(tester, &alone, out);
+    bool is_mixed = n > 0 && out[0].second != ICA_NO_NAME;
+    return is_mixed || members->n_in_whole == 0 ? n : rank(tester, members, out);
 }

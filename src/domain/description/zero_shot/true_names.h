@@ -3,22 +3,9 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_TRUE_NAMES_H
 #define ICA_DOMAIN_DESCRIPTION_ZERO_SHOT_TRUE_NAMES_H
 
-#include "domain/clustering/clustering.h"
-#include "domain/description/zero_shot/name_scores.h"
+#include "domain/description/zero_shot/group_scores.h"
 
-#define ICA_MAX_TESTED_MEMBERS 24
-#define ICA_MAX_CANDIDATES     12
-
-/* The members that names are tested on. */
-struct ica_tested_members {
-    const struct ica_name_scores *scores[ICA_MAX_TESTED_MEMBERS];
-    size_t n;
-};
-
-/* An even sample of the cluster's members, restricted to those with a real SigLIP embedding if
- * there are enough. */
-struct ica_tested_members ica_tested_members(const struct ica_name_scores scores[],
-                                             const struct ica_cluster *cluster);
+#define ICA_MAX_CANDIDATES 12
 
 struct ica_candidate {
     uint16_t name;   /* an index into the tree's names, followed by the user's preferred ones */
@@ -26,6 +13,7 @@ struct ica_candidate {
     bool is_true;    /* if not, it is only worth suggesting */
     double support;
     double worth;
+    double chance; /* that it is true */
 };
 
 /* For qsort(): the highest worth first. */
@@ -38,6 +26,7 @@ struct ica_name_tester {
     struct ica_support group;
     uint32_t *agreeing; /* per name, a bit for each member that it fits */
     double *totals;     /* per name, its support summed over the siblings */
+    double fit;         /* the probability that any name fits the group */
 };
 
 struct ica_name_tester ica_name_tester_new(const struct ica_name_tree *tree,
@@ -50,5 +39,12 @@ void ica_name_tester_add_sibling(struct ica_name_tester *tester,
 /* List the true names, best first, and then the others. Returns how many there are. */
 size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_members *members,
                       struct ica_candidate out[ICA_MAX_CANDIDATES]);
+
+#define ICA_NAME_FEATURES 6
+
+/* What the chance of a name is estimated from, for the members that were ranked last. */
+void ica_name_features(const struct ica_name_tester *tester,
+                       const struct ica_tested_members *members,
+                       const struct ica_candidate *candidate, double out[ICA_NAME_FEATURES]);
 
 #endif
