@@ -606,7 +606,7 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
         N_KINDS = 12,
         KIND_SIZE = 8,
         N_DISTINCT = N_KINDS * KIND_SIZE,
-        LOOKS = N_KINDS + MAX_ROWS
+        LOOKS = N_KINDS + MAX_ROWS + 1
     };
     static float looks[MAX_ROWS][LOOKS];
     (void)state;
@@ -615,6 +615,7 @@ static void test_distinct_kinds_are_not_merged_by_their_name(void **state)
     for (size_t row = 0; row < MAX_ROWS; row++) {
         looks[row][N_KINDS + row] = 1;
         looks[row][row / KIND_SIZE % N_KINDS] = row < N_DISTINCT ? 2 : 0;
+        looks[row][LOOKS - 1] = row / KIND_SIZE < 2 ? 2.5F : 0; /* two kinds are alike */
     }
     const struct ica_features features = {
         .n = MAX_ROWS, .dim = LOOKS, .embeddings = looks[0], .is_mapped = true};

@@ -59,7 +59,8 @@ struct group {
     double support; /* the support of that subject */
     bool is_stray;
     bool is_distinct;
-    bool is_species; /* a close group of animals, plants or products */
+    bool is_estimate; /* SigLIP has seen none of its images */
+    bool is_species;  /* a close group of animals, plants or products */
     bool has_label;
     bool is_host;
     bool has_moved;
@@ -118,6 +119,7 @@ static void measure(const struct sorter *self, struct group *group)
     const struct ica_name_tree *tree = self->subjects.tree;
     double n = (double)group->rows.n;
     size_t n_things = 0;
+    group->is_estimate = true;
     for (size_t i = 0; i < group->rows.n; i++) {
         const float *embedding = features->embeddings + group->rows.items[i] * features->dim;
         double length = sqrt(ica_dot(embedding, embedding, features->dim));
@@ -128,6 +130,7 @@ static void measure(const struct sorter *self, struct group *group)
         const struct ica_name_scores *scores = &self->subjects.scores[group->rows.items[i]];
         const struct ica_name *best = &tree->names[scores->names[0]];
         n_things += best->is_natural || tree->themes[best->theme].is_things;
+        group->is_estimate &= scores->is_estimate;
         group->people += scores->shows_person / n;
         group->is_distinct |= self->visual->is_distinct[group->rows.items[i]];
     }
@@ -284,6 +287,15 @@ static uint16_t find_subject(const struct sorter *self, const struct group *grou
     return ica_subjects_best(&self->subjects);
 }
 
+/* Two cartoon figures or two defects of steel may share their name, as two species do. The names of
+ * estimated embeddings are so coarse that any two kinds may. */
+static bool is_apart(const struct group *group)
+{
+    bool may_be_kind = group->is_distinct ||
+                       (group->is_estimate && !group->has_label && group->rows.n > SMALL_GROUP);
+    return group->is_species || (may_be_kind && group->people < ICA_PEOPLE_SHARE);
+}
+
 /* Twins do not clearly differ, and each fits the other's subject nearly as well as its own. */
 static bool are_twins(struct sorter *self, const struct group *group, const struct group *host,
                       double cosine)
@@ -294,11 +306,13 @@ static bool are_twins(struct sorter *self, const struct group *group, const stru
                     tree->names[host->subject].subject != ICA_NO_NAME;
     double cohesion = sqrt(fmax(0, group->cohesion * host->cohesion));
     if (group->subject == ICA_NO_NAME || self->variety == 0 ||
-        (!is_scene && (group->is_species || host->is_species)) ||
+        (!is_scene && (is_apart(group) || is_apart(host))) ||
         cosine < blend(1, TWIN_RATIO, self->variety) * cohesion) {
         return false;
     }
-    return (double)self->subjects.support.of[host->subject] >= TWIN_SUPPORT * group->support &&
+    /* The scenes of one subject share its evidence. */
+    double least = is_scene && !group->has_label ? LIKELY_SUPPORT : TWIN_SUPPORT;
+    return (double)self->subjects.support.of[host->subject] >= least * group->support &&
            (double)ica_subjects_weigh(&self->of_host, host->rows)[group->subject] >=
                TWIN_SUPPORT * host->support;
 }
