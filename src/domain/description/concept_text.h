@@ -23,7 +23,7 @@ struct ica_scored_rows {
     const struct ica_capture *captures;
     const struct ica_result_image *images; /* for their paths and keywords; may be NULL */
     struct ica_preferred_names preferred;
-    /* if the images are mixed photos, the size of each one's group before any coarser cut; else
+    /* for mixed photos, the size of each one's group before a coarser cut; else
      * NULL */
     const size_t *sorted_sizes;
     const float *const *siglip; /* an image's SigLIP embedding or NULL; may be NULL itself */
