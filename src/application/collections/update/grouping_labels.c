@@ -190,13 +190,15 @@ static void write_new_texts(struct labelling *self)
     }
 }
 
-/* Whether an image has no name yet, and no user has put it where it is. */
+/* Whether an image has no name yet, or only one as broad as "animals", and no user has put it where
+ * it is. */
 static bool is_waiting(const struct labelling *self, const struct ica_assignment *old)
 {
     const struct group *group = old->group < 0 ? NULL : &self->groups[old->group];
+    uint16_t name = group && group->has_label ? group->theme_label.name : ICA_NO_NAME;
+    bool is_broad = name == ICA_NO_NAME || self->tree->names[name].level > ICA_CONCEPT_BASIC;
     return !self->is_user_placed[ica_snapshot_find_image(self->snapshot, old->image)] &&
-           (!group ||
-            (group->has_label && !group->is_edited && group->theme_label.name == ICA_NO_NAME));
+           (!group || (group->has_label && !group->is_edited && is_broad));
 }
 
 static const struct ica_assignment *old_assignment(const struct labelling *self, size_t row)
