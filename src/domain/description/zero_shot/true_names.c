@@ -291,7 +291,7 @@ size_t ica_names_rank(struct ica_name_tester *tester, const struct ica_tested_me
                       struct ica_candidate out[ICA_MAX_CANDIDATES])
 {
     struct ica_tested_members alone = *members;
-    alone.n_in_whole = alone.whole.n = 0;
+    alone.n_in_whole = 0; /* it still tells which members a name fits */
     size_t n = rank(tester, &alone, out);
     bool is_mixed = n > 0 && out[0].second != ICA_NO_NAME;
     return is_mixed || members->n_in_whole == 0 ? n : rank(tester, members, out);
