@@ -67,6 +67,8 @@ main() {
             targets=("${debug_targets[@]}")
         elif [[ $preset == analyze ]]; then
             build=debug targets=(build.ninja) # The analyser needs only the compiler flags.
+        elif [[ $preset == ?san ]] && ! "$root/tests/runner/if_time_left.sh" 5 true; then
+            targets=(build.ninja) # Every test will be skipped, and counted as such.
         fi
         rm -f "$report"
         echo "== $preset"
