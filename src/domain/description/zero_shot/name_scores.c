@@ -122,9 +122,9 @@ static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name
 void ica_keep_best_breed(const struct ica_name_tree *tree, double logits[], size_t n)
 {
     struct candidate breed = {.logit = -HUGE_VAL};
-    for (uint16_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         if (isfinite(logits[i]) && tree->names[i].level == ICA_CONCEPT_BREED) {
-            breed = logits[i] > breed.logit ? (struct candidate){i, logits[i]} : breed;
+            breed = logits[i] > breed.logit ? (struct candidate){(uint16_t)i, logits[i]} : breed;
             logits[i] = -HUGE_VAL;
         }
     }
@@ -145,11 +145,11 @@ void ica_list_best_names(const struct ica_name_tree *tree, const double logits[]
     struct candidate best[N_BEST];
     struct ica_top_k top = {best, 0, N_BEST, sizeof *best, best_first};
     double highest = -HUGE_VAL;
-    for (uint16_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
         bool is_better =
             top.n < N_BEST || logits[i] > best[0].logit; /* the heap's worst is first */
-        if (is_better && isfinite(logits[i]) && !is_ruled_out(tree, out, i)) {
-            ica_top_k_offer(&top, &(struct candidate){i, logits[i]});
+        if (is_better && isfinite(logits[i]) && !is_ruled_out(tree, out, (uint16_t)i)) {
+            ica_top_k_offer(&top, &(struct candidate){(uint16_t)i, logits[i]});
             highest = fmax(highest, logits[i]);
         }
     }
