@@ -287,12 +287,13 @@ static uint16_t find_subject(const struct sorter *self, const struct group *grou
     return ica_subjects_best(&self->subjects);
 }
 
-/* Two cartoon figures or two defects of steel may share their name, as two species do. The names of
- * estimated embeddings are so coarse that any two kinds may. */
-static bool is_apart(const struct group *group)
+/* Two cartoon figures or two defects of steel may share their name, as two species do. Estimated
+ * embeddings give most kinds the same few names, though they do know pets. */
+static bool is_apart(const struct ica_name_tree *tree, const struct group *group)
 {
-    bool may_be_kind = group->is_distinct ||
-                       (group->is_estimate && !group->has_label && group->rows.n > SMALL_GROUP);
+    bool is_pet = group->subject < tree->n_names && tree->names[group->subject].is_pet;
+    bool may_be_kind = group->is_distinct || (group->is_estimate && !group->has_label && !is_pet &&
+                                              group->rows.n > SMALL_GROUP);
     return group->is_species || (may_be_kind && group->people < ICA_PEOPLE_SHARE);
 }
 
@@ -306,7 +307,7 @@ static bool are_twins(struct sorter *self, const struct group *group, const stru
                     tree->names[host->subject].subject != ICA_NO_NAME;
     double cohesion = sqrt(fmax(0, group->cohesion * host->cohesion));
     if (group->subject == ICA_NO_NAME || self->variety == 0 ||
-        (!is_scene && (is_apart(group) || is_apart(host))) ||
+        (!is_scene && (is_apart(tree, group) || is_apart(tree, host))) ||
         cosine < blend(1, TWIN_RATIO, self->variety) * cohesion) {
         return false;
     }
