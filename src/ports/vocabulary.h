@@ -20,8 +20,8 @@ struct ica_vocabulary_source_ops {
                                          const struct ica_search_tables **out,
                                          struct ica_error *err);
 
-    /* Like `get`, for the hierarchy of possible group names. Specific and deep names are most of it,
-     * and only SigLIP can tell them apart. They come last, so other indices stay the same. */
+    /* Like `get`, for the hierarchy of possible group names. Specific and deep names are most of
+     * it, and only SigLIP can tell them apart. They come last, so other indices stay the same. */
     enum ica_status (*get_name_tree)(struct ica_vocabulary_source *self, bool is_specific,
                                      const struct ica_name_tree **out, struct ica_error *err);
 

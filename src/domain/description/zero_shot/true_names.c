@@ -19,7 +19,7 @@
 #include "base/top_k.h"
 
 #define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
-#define MIN_CHANCE            0.3  /* below a half, because labels omit much that is true */
+#define MIN_CHANCE            0.3  /* a likelier parent wins unless it says much less */
 #define WHOLE_WEIGHT          6    /* the weight of the mean embedding, per member in it */
 #define SMOOTHING             0.01 /* keeps the log-odds of a share finite */
 #define MIN_PREFERRED_SUPPORT 0.3
