@@ -20,7 +20,7 @@
 #define DIFFERENT_COSINE  0.87  /* images count in full up to this mean cosine */
 #define SUBJECT_PENALTY   6     /* for a thing, if a person is the subject */
 #define LANDMARK_PENALTY  7     /* for a landmark without a position */
-#define LANDMARK_COSINE   0.112 /* it needs this too: a lookalike may lead, but stays below */
+#define LANDMARK_COSINE   0.112 /* lookalikes of a landmark stay below this cosine */
 #define DEEP_PENALTY      7     /* a few images match one of so many names by chance */
 #define CONTEXT_WEIGHT    4     /* what a name gains if all other images have its theme */
 #define BACKGROUND_WEIGHT 0.4   /* how much of the set's mean is subtracted from a group's */
@@ -40,10 +40,10 @@ struct scorer {
 struct group {
     const struct ica_cluster *cluster;
     struct ica_tested_members *members;
-    float *mean;        /* of unit length, less some background */
-    double subtracted;  /* how much background */
+    float *mean;        /* the unit mean embedding, minus a part of the set's */
+    double subtracted;  /* the share of the set's mean that was subtracted */
     double people;      /* the share of the members whose subject is a person */
-    double people_odds; /* the members' mean */
+    double people_odds; /* the members' mean log-odds of showing people */
     double doubt;       /* how much is left of the priors that members can overcome */
     double context[ICA_MAX_THEMES];
 };

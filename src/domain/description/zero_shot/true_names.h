@@ -13,7 +13,7 @@ struct ica_candidate {
     bool is_true;    /* if not, it is only worth suggesting */
     double support;
     double worth;
-    double chance; /* that it is true */
+    double chance; /* the probability that the name is true of the group */
 };
 
 /* For qsort(): the highest worth first. */
