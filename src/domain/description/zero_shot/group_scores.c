@@ -69,11 +69,13 @@ struct ica_tested_members ica_tested_members(const struct ica_name_scores scores
     return out;
 }
 
-/* Only these count as context, or a few cats among many dogs would become dogs. */
+/* Only these count as context, or a few cats among many dogs would become dogs. A catch-all
+ * without a name of its own does not count: mugs and clocks make no other "object" likelier. */
 static uint16_t broadest_theme(const struct ica_name_tree *tree, const struct ica_name *name)
 {
     uint16_t theme = name->theme;
-    while (tree->themes[theme].broader != ICA_NO_THEME) {
+    while (tree->themes[theme].broader != ICA_NO_THEME &&
+           tree->themes[tree->themes[theme].broader].synonym != ICA_NO_NAME) {
         theme = tree->themes[theme].broader;
     }
     return theme;
