@@ -20,6 +20,7 @@
 
 #define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
 #define MIN_CHANCE            0.3  /* a likelier parent wins unless it says much less */
+#define GUESS_REWARD          0.25 /* for a name that is more likely false than true */
 #define WHOLE_WEIGHT          6    /* the weight of the mean embedding, per member in it */
 #define SMOOTHING             0.01 /* keeps the log-odds of a share finite */
 #define MIN_PREFERRED_SUPPORT 0.3
@@ -162,7 +163,9 @@ static struct ica_candidate judge(const struct ica_name_tester *tester,
         odds += weights[members->scores[0]->is_estimate][i] * features[i];
     }
     candidate.chance = 1 / (1 + exp(-odds));
-    candidate.worth = candidate.chance * value;
+    /* The mean always has a nearest word, even for a species that the vocabulary lacks. */
+    bool is_guess = members->n_in_whole > 0 && 2 * candidate.chance < 1;
+    candidate.worth = candidate.chance * value * (is_guess ? GUESS_REWARD : 1);
     candidate.is_true &= candidate.chance >= MIN_CHANCE;
     return candidate;
 }
