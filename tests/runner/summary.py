@@ -22,6 +22,7 @@ EXPECTED_SKIPS = ROOT / "tests/expected-skips.txt"
 # Ordinary runs may lack the model hub and a processor with VNNI; a release run must have both.
 REQUIRED_FOR_RELEASE = ("published/", "contract/int8")
 N_SLOWEST = 20
+N_FAILURE_LINES = 40  # repeated at the end, since CI may keep only that part of a long log
 NO_REASON = "no reason given"
 
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
@@ -62,6 +63,7 @@ class Result:
     status: str  # passed, failed or skipped
     seconds: float = 0
     skips: Sequence[Skip] = ()
+    output: str = ""
 
     @property
     def label(self) -> str:
@@ -127,7 +129,7 @@ def parse_report(preset: str, report: str) -> Iterator[Result]:
             status, skips = "skipped", [Skip("", last_reason(output))]
         else:
             status = "passed" if test.get("status") == "run" else "failed"
-        yield Result(preset, test.get("name", "?"), status, float(test.get("time", 0)), skips)
+        yield Result(preset, test.get("name", "?"), status, float(test.get("time", 0)), skips, output)
 
 
 def results_of(preset: str, exit_status: int, report: str) -> list[Result]:
@@ -167,14 +169,15 @@ def summarise(results: Sequence[Result], rules: Sequence[Rule],
             is_expected = not is_required and any(rule.allows(result, skip) for rule in rules)
             (expected if is_expected else unexpected).append(f"{result.preset} {name}: {skip.reason}")
     slowest = sorted(results, key=lambda result: -result.seconds)[:N_SLOWEST]
-    failed = [f"{result.preset} {result.name}" for result in results if result.status == "failed"]
+    failed = [result for result in results if result.status == "failed"]
     sections = {
         "Time by preset": times_by_preset(durations),
         "Time by label, summed over tests that run side by side (number of tests)": times_by_label(results),
         "Slowest tests": [f"{result.seconds:6.1f} s  {result.preset} {result.name}" for result in slowest],
         "Skipped": expected,
         "Unexpected skips, counted as failed (see tests/expected-skips.txt)": unexpected,
-        "Failed": failed,
+        **{f"The last output of {one.preset} {one.name}": one.output.splitlines()[-N_FAILURE_LINES:] for one in failed},
+        "Failed": [f"{one.preset} {one.name}" for one in failed],
     }
     lines = []
     for title, entries in sections.items():

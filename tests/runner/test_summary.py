@@ -91,6 +91,11 @@ class InnerSkips(unittest.TestCase):
 class Totals(unittest.TestCase):
     WHOLE = case("unit/b", "notrun", "skipped: too slow here\n", "SKIP_RETURN_CODE=77")
 
+    def test_the_cause_of_a_failure_is_repeated(self) -> None:
+        lines, _ = run(case("unit/a", "fail", "first\n" + "noise\n" * 100 + "1 != 2\n"))
+        self.assertIn("  1 != 2", lines)
+        self.assertNotIn("  first", lines)
+
     def assert_totals(self, outcome: tuple[list[str], bool], line: str, succeeded: bool) -> None:
         self.assertEqual((outcome[0][-1], outcome[1]), (line, succeeded))
 
