@@ -31,11 +31,14 @@ for (const screen of SCREENS) {
     const search = async (words) => {
       await client.searchField.fill(words);
       await client.searchField.press("Enter");
+      await page.locator("ic-search[aria-busy=false]").waitFor();
     };
 
     await client.openView("byEvent.title");
     await client.waitForGrouping(t("groupBy.event"));
     await client.searchField.fill("Rome");
+    const dates = Promise.withResolvers(); // The album is in order even if they come late.
+    await page.route(/\/images\?/, (route) => dates.promise.then(() => route.continue()), { times: 1 });
     await page.getByRole("option", { name: /Rome, .*2024/ }).click();
     await client.waitForPhotos(9);
     assert.equal(await client.view.getByText(t("kept.broad")).count(), 0);
@@ -43,9 +46,10 @@ for (const screen of SCREENS) {
     await client.moveDialog.getByRole("searchbox").fill(name);
     await page.keyboard.press("Enter");
     await client.dock.getByText(t("albums.did.new", { title: name })).waitFor();
-    const ofTrip = await idsIn(client.photos);
-    assert.equal(ofTrip.length, 9, "the trip keeps its photos");
-    assert.deepEqual((await albumNamed(name)).images, ofTrip);
+    dates.resolve();
+    const ofTrip = (await albumNamed(name)).images;
+    assert.equal(ofTrip.length, 9);
+    await eventually(async () => assert.deepEqual(await idsIn(client.photos), ofTrip));
 
     await search("Sintra");
     await page.locator(".found").getByText(/^7 /).waitFor();
@@ -91,6 +95,7 @@ for (const screen of SCREENS) {
       await eventually(async () => assert.equal(await page.locator("main img").count(), 16));
       await page.locator("main img").first().evaluate((img) => img.decode());
     } finally {
+      Object.assign(family.server, { port: 0, webPort: 0 }); // Another test may have taken the old ones.
       await family.server.start();
     }
     await family.ask("undo", "POST"); // The next width hides the screenshot again.

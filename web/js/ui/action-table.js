@@ -92,6 +92,13 @@ export function inViewOrder(ids, shown) {
   return [...new Set([...shown.ids.filter((id) => wanted.has(id)), ...ids])];
 }
 
+/** An event is in order of time only once its dates have loaded, so the server is asked. @param {Target} target */
+async function inAlbumOrder({ ids, groups, shown, collection }) {
+  const ordered = inViewOrder(ids, shown);
+  return groups.length > 0 && collection.byEvent && collection.byDate
+    ? collection.byDate(ordered, "oldest").catch(() => ordered) : ordered;
+}
+
 /** @param {Target} target */
 function useAsCover({ ids, shown, collection }) {
   if (shown.album) { // An album's cover is its first photo.
@@ -119,7 +126,7 @@ export const ACTIONS = [
     run: ({ actions, groups }) => actions.merge(groups) },
   { id: "album", words: "albums.add", icon: "album", key: "a", places: EVERYWHERE, edits: true,
     applies: ({ collection, actions, place, shown }) => (collection.albums || actions.save) && !(place === "view" && shown.album),
-    run: async (target) => await addToAlbum(target.actions, inViewOrder(target.ids, target.shown), titleOf(target)) && release(target) },
+    run: async (target) => await addToAlbum(target.actions, await inAlbumOrder(target), titleOf(target)) && release(target) },
   { id: "rename", words: "edit.rename", icon: "pencil", key: "F2", places: LISTS, edits: true,
     applies: ({ groups }) => groups.length === 1,
     run: ({ shown, groups }) => shown.rename?.(groups[0]) },
