@@ -29,9 +29,10 @@ struct table {
     size_t prefix; /* bytes that all ids begin with, up to a "/" */
     size_t description_columns;
     const struct ica_contents *contents;
-    size_t n_groups;  /* the clusters before the ungrouped images */
-    size_t n_listed;  /* the clusters that are shown */
-    bool has_numbers; /* a table of contents has no column for the numbers of groups */
+    size_t other_theme; /* the index of "Other photos", or else the number of themes */
+    size_t n_groups;    /* the clusters before the ungrouped images */
+    size_t n_listed;    /* the clusters that are shown */
+    bool has_numbers;   /* a table of contents has no column for the numbers of groups */
 };
 
 static void style(struct table *table, const char *sequence)
@@ -131,26 +132,14 @@ static void head(struct table *table)
     ica_buffer_clear(&title);
 }
 
-/* The index of the listed theme that a single image is shown under, or SIZE_MAX. */
-static size_t theme_of_single(const struct table *table, size_t c)
-{
-    const char *theme = table->result->descriptions[c].theme;
-    for (size_t t = 0; t < table->contents->n_themes && !ica_theme_is_other(theme); t++) {
-        if (table->result->clustering.clusters[c].n_members == 1 &&
-            strcmp(theme, table->contents->themes[t].name) == 0) {
-            return t;
-        }
-    }
-    return SIZE_MAX;
-}
-
 /* What neither a group nor a theme has: singletons or their one group. */
 static void unclustered(struct table *table)
 {
     size_t n_clusters = table->result->clustering.n_clusters;
-    bool needs_heading = !ica_contents_end_with_other(table->contents);
+    bool needs_heading = table->other_theme == table->contents->n_themes;
     for (size_t c = table->n_groups; c < table->n_listed; c++) {
-        if (theme_of_single(table, c) != SIZE_MAX) {
+        if (ica_contents_theme_of_ungrouped(table->contents, table->result, c) !=
+            table->other_theme) {
             continue;
         }
         if (needs_heading) {
@@ -324,7 +313,8 @@ static enum ica_status write_contents(const struct table *table,
                                             result->group_ids ? result->group_ids[c] : -1};
         }
         for (size_t c = table->n_groups; c < table->n_listed; c++) {
-            if (theme_of_single(table, c) == t) {
+            if (t != table->other_theme &&
+                ica_contents_theme_of_ungrouped(contents, result, c) == t) {
                 entries[n++] = (struct ica_contents_entry){contents->themes[t].name,
                                                            result->descriptions[c].text, 1, -1};
             }
@@ -359,6 +349,7 @@ enum ica_status ica_table_write(const struct ica_result *result, bool all_groups
                                   all_groups ? SIZE_MAX : n_groups + MAX_UNCLUSTERED);
     table.out->status =
         all_groups ? ICA_OK : ica_contents_list_groups(result, n_groups, &contents, err);
+    table.other_theme = contents.n_themes - ica_contents_end_with_other(&contents);
     if (!table.out->status && contents.n_themes > 0) {
         table.out->status = write_contents(&table, &contents);
     } else {

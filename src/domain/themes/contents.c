@@ -80,6 +80,18 @@ enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t
     return ICA_OK;
 }
 
+size_t ica_contents_theme_of_ungrouped(const struct ica_contents *contents,
+                                       const struct ica_result *result, size_t c)
+{
+    for (size_t t = 0; t < contents->n_themes && result->clustering.clusters[c].n_members == 1;
+         t++) {
+        if (strcmp(result->descriptions[c].theme, contents->themes[t].name) == 0) {
+            return t;
+        }
+    }
+    return contents->n_themes - ica_contents_end_with_other(contents);
+}
+
 bool ica_contents_end_with_other(const struct ica_contents *contents)
 {
     return contents->n_themes > 0 &&

@@ -35,13 +35,17 @@ bool ica_theme_is_other(const char *name);
 enum ica_status ica_contents_list(const struct ica_result *result, struct ica_contents *out,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The same for the first `n` clusters alone: readers get the ungrouped images in a section of their
- * own. */
+/* The same for the first `n` clusters alone: the groups, without the ungrouped images. */
 enum ica_status ica_contents_list_groups(const struct ica_result *result, size_t n,
                                          struct ica_contents *out,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Whether the last theme is "Other photos". Readers then get the ungrouped images as part of it. */
+/* The index of the theme that the ungrouped cluster `c` is shown under: a single image's own, or
+ * else "Other photos". It is `n_themes` if neither is listed. */
+size_t ica_contents_theme_of_ungrouped(const struct ica_contents *contents,
+                                       const struct ica_result *result, size_t c);
+
+/* Whether the last theme is "Other photos". */
 bool ica_contents_end_with_other(const struct ica_contents *contents);
 
 void ica_contents_clear(struct ica_contents *contents);

@@ -151,31 +151,44 @@ static void group(struct page *page, size_t c, bool is_open)
     ica_page_html(&page->base, "</section>\n");
 }
 
-static size_t count_unclustered(const struct page *page)
+/* How many images of the ungrouped cluster `c` are shown under theme `t`: all or none. */
+static size_t count_under(const struct page *page, size_t t, size_t c)
+{
+    return ica_contents_theme_of_ungrouped(&page->contents, page->result, c) == t
+               ? page->result->clustering.clusters[c].n_members
+               : 0;
+}
+
+static size_t count_unclustered(const struct page *page, size_t t)
 {
     const struct ica_clustering *clustering = &page->result->clustering;
     size_t n_alone = 0;
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
-        n_alone += clustering->clusters[c].n_members;
+        n_alone += count_under(page, t, c);
     }
     return n_alone;
 }
 
-static void unclustered(struct page *page)
+/* The ungrouped images of theme `t`, or those of no theme if `t` is the number of themes. */
+static void unclustered(struct page *page, size_t t)
 {
     const struct ica_clustering *clustering = &page->result->clustering;
-    size_t n_alone = count_unclustered(page);
+    size_t n_alone = count_unclustered(page, t);
     if (n_alone == 0) {
         return;
     }
-    ica_page_html(&page->base, "<section class=\"wide\" id=\"none\">");
-    ica_page_html(&page->base, "<div class=\"title\"><h2>Other photos</h2><p>");
+    bool is_other =
+        t == page->contents.n_themes || ica_theme_is_other(page->contents.themes[t].name);
+    ica_page_html(&page->base, "<section class=\"wide\"");
+    ica_page_html(&page->base, is_other
+                                   ? " id=\"none\"><div class=\"title\"><h2>Other photos</h2><p>"
+                                   : "><div class=\"title\"><h2>Single photos</h2><p>");
     count(page, n_alone, " image", " images");
     ica_page_html(&page->base, strcmp(clustering->strategy, "person") == 0 ? " without these people"
                                                                            : " unlike the others");
     ica_page_html(&page->base, "</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
-        size_t n = clustering->clusters[c].n_members;
+        size_t n = count_under(page, t, c);
         for (size_t m = 0; m < n && !page->base.out->status; m++) {
             captioned(page, clustering->clusters[c].members[m],
                       n == 1 ? page->result->descriptions[c].text : "");
@@ -201,14 +214,14 @@ static void theme_cover(struct page *page, const struct ica_listed_theme *theme)
     (void)cover(page, images, n > 0 ? n : 1);
 }
 
-static void theme_title(struct page *page, const struct ica_listed_theme *theme)
+static void theme_title(struct page *page, size_t t)
 {
+    const struct ica_listed_theme *theme = &page->contents.themes[t];
     size_t n_groups = theme->n_clusters;
     ica_page_html(&page->base, "<h2>");
     ica_page_text(&page->base, theme->name);
     ica_page_html(&page->base, "</h2><p>");
-    count(page, theme->n_images + (ica_theme_is_other(theme->name) ? count_unclustered(page) : 0),
-          " image", " images");
+    count(page, theme->n_images + count_unclustered(page, t), " image", " images");
     if (n_groups > 1) {
         ica_page_html(&page->base, " in ");
         count(page, n_groups, " group", " groups");
@@ -225,7 +238,7 @@ static void theme_card(struct page *page, size_t t)
     ica_page_html(&page->base, "\">");
     theme_cover(page, theme);
     ica_page_html(&page->base, "<div class=\"title\">");
-    theme_title(page, theme);
+    theme_title(page, t);
     if (n_groups > 1) {
         for (size_t i = 0; i < n_groups && i < GROUPS_ON_CARD; i++) {
             ica_page_html(&page->base, i ? ", " : "<p>");
@@ -243,14 +256,12 @@ static void theme_view(struct page *page, size_t t)
     ica_page_html(&page->base, "<div class=\"theme-view\" id=\"t");
     ica_page_number(&page->base, t);
     ica_page_html(&page->base, "\"><div class=\"theme-head\"><a href=\"#\">&larr; All themes</a>");
-    theme_title(page, theme);
+    theme_title(page, t);
     ica_page_html(&page->base, "</div>\n");
     for (size_t i = 0; i < n_groups && !page->base.out->status; i++) {
         group(page, theme->clusters[i], n_groups == 1);
     }
-    if (ica_theme_is_other(theme->name)) {
-        unclustered(page);
-    }
+    unclustered(page, t);
     ica_page_html(&page->base, "</div>\n");
 }
 
@@ -267,9 +278,7 @@ static void wall(struct page *page)
             group(page, c, false);
         }
     }
-    if (!ica_contents_end_with_other(&page->contents)) {
-        unclustered(page);
-    }
+    unclustered(page, page->contents.n_themes);
 }
 
 static void videos(struct page *page, const struct ica_buffer *paths)
