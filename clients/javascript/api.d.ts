@@ -430,6 +430,8 @@ export interface components {
                 score?: number;
                 /** @description The name is only a broad one: no specific name sets the group apart. */
                 broad?: boolean;
+                /** @description The cluster's `label_key`, which lets new images join the group by their subject. */
+                label_key?: string;
                 /** @description Their numbers, the most central first. */
                 images: number[];
             }[];
@@ -699,6 +701,8 @@ export interface components {
                 id: number;
                 /** @description What it shows; empty with the describer `none`. */
                 description: string;
+                /** @description The theme that it is listed under; null for "Other photos", or if there are no themes. */
+                theme?: string | null;
             }[];
         };
         CollectionThemes: {
@@ -1323,6 +1327,8 @@ export interface components {
             score: number;
             /** @description The name is only a broad one: no specific name sets the group apart. */
             broad?: boolean;
+            /** @description Only if its images were sorted by names: an opaque key to pass on when the group is stored in a collection. */
+            label_key?: string;
             /** @description The next best names, best first. */
             suggestions?: string[];
             /** @description The concepts behind the description, strongest first. */

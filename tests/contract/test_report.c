@@ -58,11 +58,27 @@ static void test_text_is_as_recorded(void **state)
     }
 }
 
+static void test_a_gallery_has_a_single_photo_in_its_theme(void **state)
+{
+    struct ica_buffer text;
+    ica_sample_result_set_themes(*state, (const char *[]){"Ours", "Pets", "Pets", "Ours"});
+    write_report(&ica_gallery_report, *state, &no_options, &text);
+    const char *html = ica_buffer_text(&text);
+    const char *single = strstr(html, "<strong>castle");
+    assert_non_null(single);
+    assert_non_null(strstr(single, "id=\"t1\""));
+    assert_non_null(strstr(html, "<h2>Ours</h2><p>4 images"));
+    assert_null(strstr(html, "Other photos"));
+    ica_buffer_clear(&text);
+}
+
 static void test_themes_are_as_recorded(void **state)
 {
     static const char *const themes[] = {"Other photos", "=Pets, \"<b>\"", "=Pets, \"<b>\"",
                                          "Other photos"};
-    ica_sample_result_set_themes(*state, themes);
+    struct ica_result *result = *state;
+    ica_sample_result_set_themes(result, themes);
+    (void)snprintf(result->descriptions[1].label, ICA_MAX_LABEL_KEY, "dogs/dog/");
     for (size_t r = 0; r < N_REPORTS; r++) {
         if (reports[r] == &ica_fiftyone_report) { /* the format has one label per image */
             continue;
@@ -257,6 +273,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_names_differ),
         cmocka_unit_test_setup_teardown(test_text_is_as_recorded, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_a_gallery_has_a_single_photo_in_its_theme, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(test_themes_are_as_recorded, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_only_excel_gets_a_byte_order_mark, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_no_name_is_a_formula, set_up, tear_down),

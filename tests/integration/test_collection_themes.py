@@ -40,6 +40,9 @@ class Case(CollectionTest):
     def decide(self, kind: str, **members: Any) -> Any:
         return self.change("decisions", {"kind": kind, **members})["group"]
 
+    def save(self, *groups: dict[str, Any]) -> None:
+        self.change("groupings/1", {"settings": {"describer": "concepts"}, "groups": groups}, "PATCH")
+
 
 class WithThemes(Case):
     def setUp(self) -> None:
@@ -127,6 +130,36 @@ class WithThemes(Case):
         shown = subprocess.check_output([support.PROGRAM, "collections", "show", "Things", "-f", "json", "--collections", self.store])
         clusters = json.loads(shown)["clusters"]
         self.assertEqual({cluster["group_id"]: cluster["theme"] for cluster in clusters}, {**self.themes(), None: "Other photos"})
+
+
+class SavedResult(Case):
+    @support.no_new_threads
+    def test_a_single_photo_is_under_its_theme(self) -> None:
+        def singles() -> dict[int, str | None]:
+            return {image["id"]: image["theme"] for image in self.get("ungrouped")["images"]}
+
+        self.start({}, ("clock",))
+        self.save({"name": "ours", "theme": "Objects", "images": [2, 3]}, {"name": "theirs", "theme": "Dogs", "images": [4, 5]})
+        self.assertEqual(singles(), {1: "Objects"})
+        self.decide("theme", theme="Objects", text="Time")
+        self.decide("gather", into="none", images=[4])
+        self.assertEqual(singles(), {1: "Time", 4: None})
+        show = [support.PROGRAM, "collections", "show", "Things", "--collections", self.store]
+        self.assertRegex(subprocess.check_output(show, text=True), r"\nTime\n.*\n.*clock-1.jpg\n\nDogs\n.*\n\nOther photos\n.*clock-4.jpg\n")
+        clusters = json.loads(subprocess.check_output([*show, "-f", "json"]))["clusters"]
+        self.assertEqual({cluster["medoid"]: cluster["theme"] for cluster in clusters if cluster["unclustered"]},
+                         {"clock-1.jpg": "Time", "clock-4.jpg": "Other photos"})
+        self.decide("hide", images=[2, 3])
+        self.assertEqual(singles(), {1: None, 4: None})
+
+    @support.no_new_threads
+    def test_a_group_grows_by_subject_only_with_its_label(self) -> None:
+        self.start({}, ("mug",))
+        for name, label in (("clock-1", {}), ("clock-2", {"label_key": "/clock/"})):
+            self.save({"name": "clocks", "images": [1, 2, 3, 4, 5], **label})  # No clock looks like these mugs.
+            self.server.send(self.path, [sample for sample in support.samples() if sample[0].startswith(name)])
+            self.server.wait()
+            self.assertEqual(self.get("groups/0")["images"], 6 if label else 5)
 
 
 class WithoutThemes(Case):

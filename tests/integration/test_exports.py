@@ -48,7 +48,7 @@ class Exports(CollectionTest):
                 return server.send_json("PATCH", collection + "/groupings/1", body, server.etag(collection)).status
 
             good = {"name": "odd", "theme": "Numbers", "images": [3, 1]}
-            for wrong in ({"images": []}, {"score": 2}, {"name": "n" * 320}, {"theme": 1}, {"colour": "red"}):
+            for wrong in ({"images": []}, {"score": 2}, {"name": "n" * 320}, {"theme": 1}, {"label_key": "k" * 144}, {"colour": "red"}):
                 self.assertEqual(store(good | wrong), 400, wrong)
             self.assertEqual((store(good | {"images": [9]}), store(good, strategy="none")), (404, 400))
             self.assertEqual(store(good, good | {"name": "even", "images": [2]}), 202)

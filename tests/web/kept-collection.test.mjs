@@ -20,6 +20,7 @@ class SmallServer {
   revision = 1;
   groups = [{ id: 0, name: "cats", members: [1, 2, 3] }, { id: 4, name: "dogs", members: [4, 5] }];
   granularity = "0.3";
+  theme = null;
   decisions = [];
   asked = [];
 
@@ -33,6 +34,8 @@ class SmallServer {
       redoable: false, holds: true });
     if (kind === "name") {
       this.groups.find(({ id }) => id === group).named = text;
+    } else if (kind === "theme") {
+      this.theme = text;
     }
     return { revision: this.revision, group };
   }
@@ -46,7 +49,10 @@ class SmallServer {
     if (path.includes("/groups")) {
       return { total: this.groups.length, next: null, ungrouped: [6],
         groups: this.groups.map(({ id, name, named, members }) => ({ id, members, cover: members[0],
-          name: named ?? name, named_by_user: Boolean(named), hidden: false, pinned: false })) };
+          name: named ?? name, named_by_user: Boolean(named), theme: this.theme, hidden: false, pinned: false })) };
+    }
+    if (path.includes("/ungrouped")) {
+      return { images: [{ id: 6, description: "rabbit", theme: this.theme }] };
     }
     if (path.endsWith("/albums")) {
       return { albums: [] };
@@ -71,8 +77,8 @@ class SmallServer {
   }
 }
 
-async function open() {
-  server = new SmallServer();
+async function open(state = {}) {
+  server = Object.assign(new SmallServer(), state);
   globalThis.fetch = (path, how) => server.fetch(path, how);
   const collection = await KeptCollection.open("c");
   const heard = [];
@@ -91,6 +97,15 @@ test("it shows what the server has", async () => {
     ["4", null, null]);
   assert.equal(collection.levels[collection.levelIndex], 0.3);
   assert.equal(collection.images.get("7").path, "torn.jpg");
+});
+
+test("a single photo is listed and exported with its theme, also after a rename", async () => {
+  const { collection } = await open({ theme: "Pets" });
+  await collection.complete();
+  assert.deepEqual(collection.themes.map(({ name, alone }) => [name, alone]), [["Pets", ["6"]]]);
+  await collection.renameTheme("Pets", "Ours");
+  await collection.complete();
+  assert.deepEqual(collection.toDocument().themes, [{ description: "Ours", clusters: [0, 1, 2] }]);
 });
 
 test("an event has the date on which it began, and a photo the date that the server inferred", async () => {

@@ -47,6 +47,12 @@ test("a result without themes gets none by editing", () => {
   assert.ok(!("themes" in document) && document.clusters.every(({ theme }) => theme === null));
 });
 
+test("a group is saved with the label that it was sorted by", () => {
+  const answer = makeAnswer({ n: 30, groups: 2 });
+  answer.clusters[0].label_key = "dogs/dog/";
+  assert.deepEqual(new Collection(answer).uneditedGroups.map(({ labelKey }) => labelKey), ["dogs/dog/", undefined]);
+});
+
 test("a theme that is not a string is refused", () => {
   assert.throws(() => new Collection(themedAnswer([7, "Dogs"])), /theme of clusters\[0\]/);
 });

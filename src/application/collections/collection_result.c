@@ -15,6 +15,7 @@
 #include "application/collections/derived/stored_scores.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/naming/group_names.h"
+#include "application/collections/naming/single_themes.h"
 #include "application/collections/shown_images.h"
 #include "application/runs/copy_confirmation.h"
 #include "base/memory.h"
@@ -77,6 +78,38 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
     }
     set_themes(&out->result, &snapshot->groups[grouping], shown);
     return ICA_OK;
+}
+
+/* Move the single images, which are the last clusters, from "Other photos" to their own themes. */
+static enum ica_status place_singles(struct ica_collection_result *out,
+                                     struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot, size_t grouping,
+                                     struct ica_error *err)
+{
+    struct ica_result *result = &out->result;
+    const struct ica_cluster *clusters = result->clustering.clusters;
+    size_t end = result->clustering.n_clusters;
+    int64_t *images = ica_array_new(end, sizeof *images);
+    if (!images) {
+        return ica_error_nomem(err, "the themes");
+    }
+    size_t first = end;
+    while (first > 0 && result->group_ids[first - 1] == ICA_NO_CLUSTER &&
+           clusters[first - 1].n_members == 1 && *result->descriptions[first - 1].theme) {
+        first--;
+        images[first] = out->images[clusters[first].members[0]]->number;
+    }
+    enum ica_status status = ica_single_themes_write(
+        collections, snapshot->collection.id, snapshot->groupings->items[grouping].id,
+        images + first, end - first, result->descriptions + first, err);
+    for (size_t c = first; c < end; c++) {
+        if (!*result->descriptions[c].theme) {
+            copy_truncated(result->descriptions[c].theme, ICA_MAX_THEME,
+                           ica_other_theme(result->language));
+        }
+    }
+    free(images);
+    return status;
 }
 
 static enum ica_status add_previews(struct ica_collection_result *out,
@@ -461,6 +494,8 @@ static enum ica_status build_result(struct ica_collection_result *out,
         status = find_scores(out, collections, snapshot, result_options, shown, &options, err);
         status =
             status ? status : name_clusters(out, snapshot, result_options->grouping, shown, err);
+        status = status ? status
+                        : place_singles(out, collections, snapshot, result_options->grouping, err);
     }
     if (status) {
         return status;

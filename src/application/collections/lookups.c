@@ -274,3 +274,30 @@ enum ica_status ica_lookup_phrase(struct ica_collection_queries *queries, const 
                                            &(struct phrase_lookup){phrase, whole, begun}, err)
                : ICA_OK;
 }
+
+struct visible_themes {
+    struct ica_theme_list *list;
+    struct ica_hidden_images hidden;
+};
+
+static enum ica_status add_to_theme(void *context, const struct ica_group *group,
+                                    struct ica_error *err)
+{
+    struct visible_themes *themes = context;
+    struct ica_group shown = *group;
+    enum ica_status status = ica_lookup_visible_part(&themes->hidden, &shown, 0, NULL, err);
+    return status || group->is_hidden || shown.n_images == 0
+               ? status
+               : ica_theme_list_add(themes->list, group->theme, group->id, shown.n_images, err);
+}
+
+enum ica_status ica_lookup_themes(struct ica_collection_queries *queries, int64_t grouping,
+                                  struct ica_theme_list *out, struct ica_error *err)
+{
+    const struct ica_group_query all = {.grouping = grouping};
+    struct visible_themes themes = {.list = out};
+    enum ica_status status = ica_lookup_hidden(queries, grouping, &themes.hidden, err);
+    status = status ? status : queries->ops->groups(queries, &all, add_to_theme, &themes, err);
+    free(themes.hidden.items);
+    return status;
+}

@@ -3,6 +3,7 @@
 #ifndef ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 #define ICA_APPLICATION_COLLECTIONS_LOOKUPS_H
 
+#include "domain/collection/theme_list.h"
 #include "domain/collection/user_albums.h"
 #include "ports/collection_queries.h"
 
@@ -97,5 +98,9 @@ enum ica_status ica_lookup_visible_part(const struct ica_hidden_images *hidden,
                                         struct ica_group *group, size_t limit,
                                         struct ica_number_list *members,
                                         struct ica_error *err) ICA_MUST_CHECK;
+
+/* Add the themes of the visible groups to `out`, which is to be cleared whatever is returned. */
+enum ica_status ica_lookup_themes(struct ica_collection_queries *queries, int64_t grouping,
+                                  struct ica_theme_list *out, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -5,6 +5,7 @@
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
 #include "application/collections/naming/group_names.h"
+#include "application/collections/naming/single_themes.h"
 #include "base/memory.h"
 #include "cli/cluster_output.h"
 #include "cli/collections/collection_verbs.h"
@@ -226,39 +227,56 @@ static void append_groups(struct ica_writer *out, const struct ica_snapshot *sna
     }
 }
 
-static void append_ungrouped(struct ica_writer *out, struct ica_collections *collections,
-                             const struct ica_snapshot *snapshot, size_t grouping,
-                             const char *heading, size_t most)
+/* The ungrouped images that the table lists. */
+struct singles {
+    size_t n;
+    const char *paths[MAX_UNGROUPED];
+    struct ica_description texts[MAX_UNGROUPED];
+};
+
+/* None is listed if describing fails: the stored groups can be shown even then. */
+static void describe_singles(struct singles *out, struct ica_collections *collections,
+                             const struct ica_snapshot *snapshot, size_t grouping, size_t most)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
     struct ica_member_sample samples[MAX_UNGROUPED];
-    const char *paths[MAX_UNGROUPED];
+    int64_t numbers[MAX_UNGROUPED];
     size_t n = 0;
     for (size_t i = 0; i < snapshot->images->n && n < most; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
         if (groups->groups[i] == ICA_NO_CLUSTER && image->is_embedded && !image->is_hidden) {
-            paths[n] = image->path;
+            out->paths[n] = image->path;
+            numbers[n] = image->number;
             samples[n++] = ica_member_sample_take(&image->number, 1);
         }
     }
-    struct ica_description texts[MAX_UNGROUPED] = {0};
-    /* The stored groups can be shown even if describing fails. */
-    if (n == 0 ||
-        ica_samples_describe(collections, snapshot->collection.id,
-                             snapshot->groupings->items[grouping].id, samples, n, texts,
-                             &(struct ica_error){0}) ||
-        !*texts[0].text) {
-        return;
+    const char *id = snapshot->collection.id;
+    int64_t grouping_id = snapshot->groupings->items[grouping].id;
+    struct ica_error ignored = {0};
+    if (n > 0 &&
+        !ica_samples_describe(collections, id, grouping_id, samples, n, out->texts, &ignored) &&
+        *out->texts[0].text &&
+        !ica_single_themes_write(collections, id, grouping_id, numbers, n, out->texts, &ignored)) {
+        out->n = n;
     }
-    size_t columns = name_columns_of(groups);
-    if (heading) {
-        append_heading(out, heading);
-    }
-    for (size_t i = 0; i < n; i++) {
+}
+
+/* The single images of `theme`, under `heading` unless that is NULL. */
+static void append_singles(struct ica_writer *out, const struct singles *singles, const char *theme,
+                           const char *heading, size_t name_columns)
+{
+    for (size_t i = 0; i < singles->n; i++) {
+        if (strcmp(singles->texts[i].theme, theme) != 0) {
+            continue;
+        }
+        if (heading) {
+            append_heading(out, heading);
+        }
+        heading = NULL;
         ica_write(out, "%16d  ", 1);
-        ica_write_cell(out, texts[i].text, columns);
+        ica_write_cell(out, singles->texts[i].text, name_columns);
         ica_write_text(out, "  ");
-        ica_write_line(out, paths[i], SIZE_MAX);
+        ica_write_line(out, singles->paths[i], SIZE_MAX);
     }
 }
 
@@ -285,23 +303,26 @@ enum ica_status ica_collection_print_groups(const struct ica_collection_command 
         ica_theme_list_clear(&themes);
         return status;
     }
+    struct singles singles = {0};
+    if (!before && command->tools.collections &&
+        ica_collections_config(command->tools.collections)->engine->embedder) {
+        describe_singles(&singles, command->tools.collections, snapshot, grouping,
+                         settings->all_groups ? MAX_UNGROUPED : FEW_UNGROUPED);
+    }
     const size_t name_columns = name_columns_of(groups);
     struct ica_writer *text = ICA_OUTPUT(err);
     ica_write(text, "%6s   %7s  %-*s  %s\n", "group", "images", (int)name_columns, "name",
               "examples");
     for (size_t t = 0; t < themes.n; t++) {
         append_groups(text, snapshot, grouping, before, themes.items[t].name, name_columns);
+        append_singles(text, &singles, themes.items[t].name, NULL, name_columns);
     }
     if (themes.n == 0) {
         append_groups(text, snapshot, grouping, before, NULL, name_columns);
     }
-    if (!before && command->tools.collections &&
-        ica_collections_config(command->tools.collections)->engine->embedder) {
-        bool is_open = themes.n > 0 && ica_theme_is_other(themes.items[themes.n - 1].name);
-        append_ungrouped(text, command->tools.collections, snapshot, grouping,
-                         is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN),
-                         settings->all_groups ? MAX_UNGROUPED : FEW_UNGROUPED);
-    }
+    bool is_open = themes.n > 0 && ica_theme_is_other(themes.items[themes.n - 1].name);
+    append_singles(text, &singles, "", is_open ? NULL : ica_other_theme(ICA_LANGUAGE_EN),
+                   name_columns);
     if (themes.n > 0) {
         ica_write_text(text, "\n");
     }

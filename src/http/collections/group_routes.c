@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "application/collections/naming/group_names.h"
+#include "application/collections/naming/single_themes.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/theme_list.h"
@@ -276,15 +277,19 @@ enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
     for (size_t i = 0; i < images.n; i++) {
         samples[i] = ica_member_sample_take(&images.items[i], 1);
     }
-    if (!status) {
-        status = ica_samples_describe(request->service->config.collections,
-                                      ica_http_path_part(&request->parts, "id"), grouping.id,
-                                      samples, images.n, descriptions, &error);
-    }
+    struct ica_collections *collections = request->service->config.collections;
+    const char *id = ica_http_path_part(&request->parts, "id");
+    status = status ? status
+                    : ica_samples_describe(collections, id, grouping.id, samples, images.n,
+                                           descriptions, &error);
+    status = status ? status
+                    : ica_single_themes_write(collections, id, grouping.id, images.items, images.n,
+                                              descriptions, &error);
     json_t *list = json_array();
     for (size_t i = 0; i < images.n; i++) {
-        ica_json_add(&list, json_pack("{s:I, s:s}", "id", (json_int_t)images.items[i],
-                                      "description", descriptions[i].text));
+        ica_json_add(&list, json_pack("{s:I, s:s, s:s?}", "id", (json_int_t)images.items[i],
+                                      "description", descriptions[i].text, "theme",
+                                      *descriptions[i].theme ? descriptions[i].theme : NULL));
     }
     free(images.items);
     free(samples);
@@ -294,22 +299,6 @@ enum MHD_Result ica_http_ungrouped_reply(struct ica_http_request *request)
 
 /* ---- GET /v1/collections/{id}/themes --------------------------------------------------------- */
 
-struct visible_themes {
-    struct ica_theme_list list;
-    struct ica_hidden_images hidden;
-};
-
-static enum ica_status add_to_theme(void *context, const struct ica_group *group,
-                                    struct ica_error *err)
-{
-    struct visible_themes *themes = context;
-    struct ica_group shown = *group;
-    enum ica_status status = ica_lookup_visible_part(&themes->hidden, &shown, 0, NULL, err);
-    return status || group->is_hidden || shown.n_images == 0
-               ? status
-               : ica_theme_list_add(&themes->list, group->theme, group->id, shown.n_images, err);
-}
-
 enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
 {
     struct ica_found_grouping grouping;
@@ -318,16 +307,13 @@ enum MHD_Result ica_http_themes_reply(struct ica_http_request *request)
     if (!queries || ica_http_close_if_unchanged(request, queries)) {
         return ica_http_reply_early(request);
     }
-    const struct ica_group_query all = {.grouping = grouping.id};
-    struct visible_themes themes = {0};
-    enum ica_status status = ica_lookup_hidden(queries, grouping.id, &themes.hidden, &error);
-    status = status ? status : queries->ops->groups(queries, &all, add_to_theme, &themes, &error);
+    struct ica_theme_list themes = {0};
+    enum ica_status status = ica_lookup_themes(queries, grouping.id, &themes, &error);
     json_t *answer = NULL;
     if (!status) {
-        ica_theme_list_sort(&themes.list);
-        answer = json_pack("{s:o}", "themes", ica_json_themes(&themes.list));
+        ica_theme_list_sort(&themes);
+        answer = json_pack("{s:o}", "themes", ica_json_themes(&themes));
     }
-    ica_theme_list_clear(&themes.list);
-    free(themes.hidden.items);
+    ica_theme_list_clear(&themes);
     return ica_http_reply_queried(request, queries, answer, status, &error);
 }

@@ -106,16 +106,18 @@ static enum ica_status read_found_group(json_t *json, struct ica_scratch *memory
                                         struct ica_adopted_group *out, struct ica_error *err)
 {
     json_t *images = NULL;
-    if (json_unpack(json, "{s:s, s?s, s?F, s?b, s:o !}", "name", &out->text, "theme", &out->theme,
-                    "score", &out->score, "broad", &out->is_broad, "images", &images) ||
+    if (json_unpack(json, "{s:s, s?s, s?F, s?b, s?s, s:o !}", "name", &out->text, "theme",
+                    &out->theme, "score", &out->score, "broad", &out->is_broad, "label_key",
+                    &out->label, "images", &images) ||
         json_array_size(images) == 0 || out->score < 0 || out->score > 1 ||
         strlen(out->text) >= ICA_MAX_DESCRIPTION ||
-        (out->theme && strlen(out->theme) >= ICA_MAX_THEME)) {
+        (out->theme && strlen(out->theme) >= ICA_MAX_THEME) ||
+        (out->label && strlen(out->label) >= ICA_MAX_LABEL_KEY)) {
         return ica_error_set(
             err, ICA_EINVALID,
             "A group must have a \"name\" of under %d bytes and some \"images\". It may have a "
-            "\"theme\" of under %d bytes and a \"score\" from 0 to 1.",
-            ICA_MAX_DESCRIPTION, ICA_MAX_THEME);
+            "\"theme\" of under %d bytes, a \"label_key\" of under %d and a \"score\" from 0 to 1.",
+            ICA_MAX_DESCRIPTION, ICA_MAX_THEME, ICA_MAX_LABEL_KEY);
     }
     out->n_images = json_array_size(images);
     int64_t *numbers = ica_scratch_array(memory, out->n_images, sizeof *numbers);

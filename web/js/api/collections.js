@@ -227,7 +227,7 @@ export const group = (id, number, which, how) =>
 /** @type {(id: string, number: number, grouping: number) => Promise<{suggestions: string[]}>} */
 export const suggestions = (id, number, grouping) => ask(withQuery(pathOf(id, "groups", number, "suggestions"), { grouping }));
 
-/** @type {(id: string, grouping: number) => Promise<{images: {id: number, description: string}[]}>} */
+/** @type {(id: string, grouping: number) => Promise<{images: {id: number, description: string, theme: string|null}[]}>} */
 export const ungrouped = (id, grouping) => ask(withQuery(pathOf(id, "ungrouped"), { grouping }));
 
 /**

@@ -200,10 +200,17 @@ export class Collection extends EventTarget {
     return this.#texts.shown(this.#first);
   }
 
-  /** @returns {(import("./group.js").Group & {theme: string|null})[]} the groups of this level before any edit */
+  /** @returns {(import("./group.js").Group & {theme: string|null, labelKey?: string})[]} this level's groups before any edit */
   get uneditedGroups() {
     return this.#texts.shown(cutState(this.#cutter, this.levelIndex)).groups
-      .map((group) => ({ ...group, theme: this.#themeAfter([], group.ids) }));
+      .map((group) => ({ ...group, theme: this.#themeAfter([], group.ids), labelKey: this.#labelKeyOf(group.ids) }));
+  }
+
+  /** A group that a finer or coarser level has changed has no label. */
+  #labelKeyOf(ids) {
+    const { document: { clusters }, home, rows } = this.#answer;
+    const cluster = clusters[home[rows.get(ids[0])]];
+    return cluster.image_ids.length === ids.length ? cluster.label_key : undefined;
   }
 
   /** @returns {import("./group.js").Group|null} */

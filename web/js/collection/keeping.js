@@ -147,8 +147,8 @@ async function decideAll(id, shown, numbers) {
  * @param {Record<string, string>} settings
  */
 async function storeGroups(id, shown, numbers, settings) {
-  const groups = shown.uneditedGroups.map(({ ids, cover, description, theme, score, broad }) => ({
-    name: description, theme: theme ?? undefined, score: score ?? undefined, broad,
+  const groups = shown.uneditedGroups.map(({ ids, cover, description, theme, score, broad, labelKey }) => ({
+    name: description, theme: theme ?? undefined, score: score ?? undefined, broad, label_key: labelKey,
     images: [...new Set([cover, ...ids])].flatMap((image) => numbers.get(image) ?? []),
   })).filter(({ images }) => images.length > 0);
   const reason = shown.levelIndex === shown.chosenLevelIndex ? shown.reason : !shown.rearranged && reasonOf(shown).text;

@@ -27,6 +27,7 @@ export class KeptContents extends EventTarget {
   selected = { kind: null, keys: [] };
   /** @type {Set<string>} loaded after the groups */
   videoIds = new Set();
+  isDescribing = false; // Single photos may yet join a theme.
   #videosKey = ""; // what they were loaded for
   /** @type {Set<number>} */
   #favourites = new Set();
@@ -37,8 +38,9 @@ export class KeptContents extends EventTarget {
   #nearest = new Map();
   /** @type {Set<string|null>} keys of the groups being loaded */
   #loading = new Set();
-  /** The descriptions of the ungrouped images, and what they were requested for. */
-  #described = { key: "", texts: /** @type {Map<string, string>} */ (new Map()), loaded: Promise.resolve() };
+  /** The descriptions and themes of the ungrouped images, and what they were requested for. */
+  #described = { key: "", loaded: Promise.resolve(),
+    images: /** @type {Map<string, {description: string, theme: string|null}>} */ (new Map()) };
   /** Each image's rank by similarity, and what the map was requested for. */
   #ranked = { key: "", ranks: /** @type {Map<number, number>} */ (new Map()) };
 
@@ -147,12 +149,17 @@ export class KeptContents extends EventTarget {
 
   /** Empty if the grouping has none. */
   get themes() {
-    return listThemes(this.clusters, this.themeOf, this.unclustered);
+    return listThemes(this.clusters, this.themeOf, this.unclustered, (id) => this.#themeOfSingle(id));
   }
 
   /** @param {KeptGroup} group */
   themeOf({ theme }) {
     return theme;
+  }
+
+  /** Null until it is loaded; the event "themes" follows. @param {string} id */
+  #themeOfSingle(id) {
+    return this.#described.images.get(id)?.theme ?? null;
   }
 
   get hiddenCount() {
@@ -284,7 +291,7 @@ export class KeptContents extends EventTarget {
       taken_at: record?.taken_at, date_precision: record?.date_precision, inferred_date: record?.inferred_date,
       width: record?.width, height: record?.height,
       duration: record?.duration ?? undefined, camera: record?.camera, place: record?.place, quality: record?.quality,
-      nearest: this.#nearest.get(id) ?? null, copies: [], description: this.#described.texts.get(id) ?? "" };
+      nearest: this.#nearest.get(id) ?? null, copies: [], description: this.#described.images.get(id)?.description ?? "" };
   }
 
   /** Names to offer for a group. @param {string} key */
@@ -340,22 +347,32 @@ export class KeptContents extends EventTarget {
   }
 
   #describeUngrouped() {
-    const { grouping, loose } = this.#state;
+    const { grouping, groups, loose, decisions } = this.#state;
     const described = this.#described;
-    const key = JSON.stringify([grouping?.settings, loose]);
+    const themes = [...new Set(groups.filter(({ hidden }) => !hidden).map(this.themeOf))].sort();
+    const edits = decisions.filter(({ kind, group, undone }) => ["theme", "gather"].includes(kind) && group === null && !undone);
+    const key = JSON.stringify([grouping?.settings, loose, themes, edits.map(({ id }) => id)]);
     if (loose.length === 0 || grouping.due || key === described.key) {
       return;
     }
     described.key = key;
-    described.loaded = described.loaded.then(async () => {
+    this.isDescribing = true;
+    const loaded = described.loaded.then(async () => {
       if (key === described.key) {
         const { images } = await api.ungrouped(this.id, grouping.id);
-        described.texts = new Map(images.map(({ id, description }) => [String(id), description]));
+        const hasMoved = images.some(({ id, theme }) => theme !== this.#themeOfSingle(String(id)));
+        described.images = new Map(images.map((image) => [String(image.id), image]));
         this.dispatchEvent(new Event("images"));
+        if (hasMoved) {
+          this.dispatchEvent(new Event("themes"));
+        }
       }
     }).catch(() => {
       described.key = ""; // File names are shown until the next attempt.
+    }).finally(() => {
+      this.isDescribing = described.loaded !== loaded;
     });
+    described.loaded = loaded;
   }
 
   /**
@@ -428,8 +445,8 @@ export class KeptContents extends EventTarget {
   toDocument() {
     const other = this.themes.length > 0 ? OTHER_THEME[this.language] : null;
     const parts = [...this.clusters.map((group) => ({ ...group, group: Number(group.key), loose: false })),
-      ...this.unclustered.map((id) => ({ ids: [id], title: this.#described.texts.get(id) ?? "", cover: id,
-        group: null, loose: true, theme: other }))];
+      ...this.unclustered.map((id) => ({ ids: [id], title: this.#described.images.get(id)?.description ?? "", cover: id,
+        group: null, loose: true, theme: this.#themeOfSingle(id) ?? other }))];
     const nameOf = (/** @type {string} */ id) => this.images.get(id).path;
     return withThemes({
       language: this.language,

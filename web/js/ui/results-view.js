@@ -80,6 +80,7 @@ export class Results extends HTMLElement {
     this.#build();
     collection.addEventListener("change", ({ detail }) => this.#edited(detail.kind), { signal });
     collection.addEventListener("images", () => this.#learned(), { signal });
+    collection.addEventListener("themes", () => this.#draw(), { signal });
     collection.addEventListener("level", () => this.#slider.draw(), { signal });
     collection.addEventListener("grouping", () => this.#regrouped(), { signal });
     this.#actions.route.addEventListener("change", () => this.#go());
@@ -313,7 +314,7 @@ export class Results extends HTMLElement {
       now.theme = null;
     }
     const { theme } = this.#actions;
-    const only = theme?.groups.length === 1 && theme.alone.length === 0 && theme.groups[0];
+    const only = theme?.groups.length === 1 && theme.alone.length === 0 && !collection.isDescribing && theme.groups[0];
     if (only && now.group === null && now.theme !== before.theme) { // its one card would only cost a click
       route.replace({ theme: null, group: only.key });
       now = { ...WALL, group: only.key };

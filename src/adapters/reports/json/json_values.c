@@ -117,6 +117,9 @@ json_t *ica_json_cluster(const struct ica_result *result, const struct ica_captu
         "broad", description->is_broad,                                                          //
         "evidence", evidence_list(description));
     ica_json_set(&json, "suggestions", ica_json_suggestions(description));
+    if (*description->label) {
+        ica_json_set(&json, "label_key", json_string(description->label));
+    }
     add_group(&json, result, c);
     if (ica_clustering_has_events(&result->clustering)) {
         add_dates(&json, captures, cluster);

@@ -3,6 +3,7 @@
  * their options, so later updates treat them like any others. */
 #include "application/collections/update/grouping_adoption.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "application/collections/grouping_settings.h"
@@ -116,6 +117,10 @@ enum ica_status ica_grouping_adopt(struct ica_collections *collections,
                                            .score = group->score,
                                            .is_broad = group->is_broad != 0,
                                            .origin = origin};
+        if (origin == ICA_TEXT_FINAL && group->label && *group->label) {
+            (void)snprintf(texts[g].label, sizeof texts[g].label, "%s", group->label);
+            texts[g].origin = ICA_TEXT_SORTED;
+        }
     }
     if (origin == ICA_TEXT_FINAL &&
         find_labels(ica_collections_config(collections), groups->settings, texts, groups->n)) {

@@ -13,6 +13,7 @@ struct ica_adopted_groups {
     struct ica_adopted_group {
         const char *text;
         const char *theme; /* may be NULL */
+        const char *label; /* the key of the label that its images were sorted by; may be NULL */
         double score;
         int is_broad;
         const int64_t *images; /* their numbers, the most central first */
