@@ -15,6 +15,8 @@
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
 
+#define PENALTY 1.5 /* results are flat from 1 to 3 */
+
 /* The sharpnesses that are tried, from 1/4 to 64 in quarter octaves. The least says that the
  * classes cannot be told apart. */
 #define N_SHARPNESSES   33
@@ -61,8 +63,12 @@ static enum ica_status choose_rows(struct search *search, const struct ica_featu
             n_classes += is_last;
         }
     }
-    search->ridge = (struct ica_ridge){
-        .rows = rows, .classes = classes, .n = n, .dim = images->dim, .n_classes = n_classes};
+    search->ridge = (struct ica_ridge){.rows = rows,
+                                       .classes = classes,
+                                       .n = n,
+                                       .dim = images->dim,
+                                       .n_classes = n_classes,
+                                       .penalty = PENALTY};
     return ICA_OK;
 }
 

@@ -6,15 +6,14 @@
 
 #include <float.h>
 #include <math.h>
+#include <string.h>
 
 #include "base/memory.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/vectors/dot.h"
 
-/* The penalty, in mean squared lengths of the centred rows. Results are flat from 1 to 3. */
-#define PENALTY 1.5
-#define CHUNK   512 /* rows that are added to the scatter matrix at a time */
-#define BATCH   ICA_RIDGE_BATCH
+#define CHUNK 512 /* rows that are added to the scatter matrix at a time */
+#define BATCH ICA_RIDGE_BATCH
 
 struct fit {
     struct ica_ridge *ridge;
@@ -85,7 +84,7 @@ static void factorise(struct ica_ridge *ridge, const double *scatter)
     size_t dim = ridge->dim;
     double penalty = (double)FLT_EPSILON; /* all rows may be the same */
     for (size_t k = 0; k < dim; k++) {
-        penalty += PENALTY * scatter[k * dim + k] / (double)ridge->n;
+        penalty += ridge->penalty * scatter[k * dim + k] / (double)ridge->n;
     }
     for (size_t i = 0; i < dim; i++) {
         float *line = ridge->factor + i * dim;
@@ -165,4 +164,18 @@ void ica_ridge_score(const struct ica_ridge *ridge, size_t first, size_t n, floa
                      fmax(1 - leverage, (double)FLT_EPSILON);
         }
     }
+}
+
+double ica_ridge_weights(const struct ica_ridge *ridge, size_t c, float weights[])
+{
+    memcpy(weights, ridge->sums[c], ridge->dim * sizeof *weights);
+    for (size_t i = ridge->dim; i-- > 0;) { /* back substitution */
+        const float *line = ridge->factor + i * ridge->dim;
+        float solved = weights[i] /= line[i];
+        for (size_t k = 0; k < i; k++) {
+            weights[k] -= solved * line[k];
+        }
+    }
+    return (double)ridge->sizes[c] / (double)ridge->n -
+           ica_dot_mixed(ridge->mean, weights, ridge->dim);
 }

@@ -14,11 +14,12 @@
 
 struct ica_ridge {
     /* Set by the caller, and borrowed. */
-    const float **rows;    /* n >= 2 embeddings of any length */
+    const float **rows;    /* n >= 1 embeddings of any length */
     const size_t *classes; /* per row, below n_classes */
     size_t n;
     size_t dim;
     size_t n_classes;
+    double penalty; /* in mean squared lengths of the centred rows */
 
     /* Set by the fit. */
     double *mean;  /* the mean of the normalised rows */
@@ -37,5 +38,8 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
  * `n` rows. Thread-safe. */
 void ica_ridge_score(const struct ica_ridge *ridge, size_t first, size_t n, float *buffer,
                      double *scores);
+
+/* Fill the `dim` weights of class `c` and return its bias, to score new rows of unit length. */
+double ica_ridge_weights(const struct ica_ridge *ridge, size_t c, float weights[]);
 
 #endif

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Few-shot classification: learns classes from example images, and sorts new images into them or
+ * into none. No result depends on the order of the images. */
+#ifndef ICA_DOMAIN_AGREEMENT_CLASSIFIER_H
+#define ICA_DOMAIN_AGREEMENT_CLASSIFIER_H
+
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/parallel.h"
+#include "base/scratch.h"
+#include "domain/features.h"
+
+#define ICA_NONE_OF_THESE (-1)
+
+/* Everything is borrowed. */
+struct ica_classifier_images {
+    const struct ica_features *features;
+    const float *const *siglip; /* per row; a row without one is no example, and fits no class */
+    size_t siglip_dim;          /* 0 to use `features` alone */
+};
+
+/* An image's vector is its two embeddings, joined and of unit length. */
+struct ica_learnt_class {
+    float *weights; /* the class's score is their product with the vector, plus the bias */
+    float *mean;    /* the mean vector of its examples */
+    float bias;
+    float reach; /* the largest squared distance from the mean at which an image can fit */
+};
+
+struct ica_classifier {
+    struct ica_learnt_class *classes;
+    size_t n_classes;
+    size_t dim; /* of both embeddings together */
+};
+
+/* Both functions fail with ICA_ECANCELLED or ICA_ENOMEM, and take O(n dim^2 + dim^3). */
+
+/* labels[row] is below `n_classes`, or ICA_NONE_OF_THESE to leave the row out. Every class needs an
+ * example (ICA_EINVALID). The arrays of `*out` belong to `memory`. */
+enum ica_status ica_classifier_learn(struct ica_classifier *out,
+                                     const struct ica_classifier_images *examples,
+                                     const int32_t labels[], size_t n_classes, struct ica_work work,
+                                     struct ica_scratch *memory,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+/* Give each image its class or ICA_NONE_OF_THESE, and the chance that a class is right. The images
+ * need the embeddings that the examples had. They are evidence for each other, so a doubtful one
+ * may get another class in another set. */
+enum ica_status ica_classifier_apply(const struct ica_classifier *self,
+                                     const struct ica_classifier_images *images,
+                                     struct ica_work work, int32_t labels[], float chances[],
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
+#endif
