@@ -17,11 +17,14 @@
 #define PENALTY      0.3
 #define PEER_WEIGHT  0.5 /* with more, a class with one new image loses it to a large one */
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
-/* A spread is the mean squared distance of a class's images from their mean. */
-#define SIGLIP_SPREAD 0.3  /* assumed if every class has only one example */
-#define PLAIN_SPREAD  0.5  /* the same without SigLIP */
-#define PRIOR_IMAGES  3    /* a class's spread starts as that of all classes, with this weight */
-#define MARGIN        0.25 /* how far a class reaches beyond its spread */
+#define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
+#define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
+
+/* A spread is the mean squared distance of images from a class's mean. */
+static const struct spreads {
+    double usual; /* assumed if every class has only one example */
+    double unrelated;
+} with_siglip = {0.3, 0.72}, without_siglip = {0.5, 0.87};
 
 /* The rows of a regression. */
 struct table {
@@ -76,9 +79,9 @@ static double scatter_of(const float *mean, size_t n, size_t dim)
 }
 
 static void find_reaches(const struct ica_classifier *self, const struct ica_ridge *ridge,
-                         double prior)
+                         struct spreads prior)
 {
-    double scatter = prior;
+    double scatter = prior.usual;
     for (size_t c = 0; c < self->n_classes; c++) {
         scatter += scatter_of(self->classes[c].mean, ridge->sizes[c], self->dim);
     }
@@ -88,7 +91,8 @@ static void find_reaches(const struct ica_classifier *self, const struct ica_rid
         double own = scatter_of(self->classes[c].mean, ridge->sizes[c], self->dim);
         double spread = (own + PRIOR_IMAGES * usual) / (n - 1 + PRIOR_IMAGES);
         /* The mean of a few examples is itself off the class's. */
-        self->classes[c].reach = (float)(spread * (1 + 1 / n) + MARGIN);
+        self->classes[c].reach =
+            (float)(spread * (1 + 1 / n) + MARGIN * fmax(0, prior.unrelated - spread));
     }
 }
 
@@ -129,7 +133,7 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
                                  : ica_ridge_fit(&ridge, work, &scratch, err);
     status = status ? status : take_classes(out, &ridge, weights, means, err);
     if (!status) {
-        find_reaches(out, &ridge, examples->siglip_dim > 0 ? SIGLIP_SPREAD : PLAIN_SPREAD);
+        find_reaches(out, &ridge, examples->siglip_dim > 0 ? with_siglip : without_siglip);
     }
     ica_scratch_clear(&scratch);
     return status;
