@@ -99,7 +99,9 @@ class Engine:
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
                 **options: Option) -> Result:
         """Group images by content, and name the groups. `thumbnails` are for displaying the result; by default they are
-        made only in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns."""
+        made only in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns.
+        `like` sorts them as examples are sorted: it is the path of a folder with a subfolder per class, or of a file
+        that `save_classifier` wrote."""
         inputs = Inputs(images, options)
         if inputs.are_embeddings:
             return cluster_embeddings(inputs, progress)

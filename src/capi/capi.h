@@ -6,6 +6,7 @@
 
 #include "base/parallel.h"
 #include "cli/feed.h"
+#include "cli/like.h"
 #include "cli/settings.h"
 #include "domain/result.h"
 #include "image_cluster_ai.h"
@@ -59,6 +60,7 @@ struct icai_run {
     struct ica_capi_monitor monitor;
     struct ica_engine engine;
     struct ica_feed feed; /* supplies the images given by path */
+    struct ica_like like;
     struct ica_run *run;
     size_t n_contents;   /* images that were given as bytes or features */
     size_t max_pictures; /* the most pictures that the run keeps for SigLIP */

@@ -19,13 +19,15 @@
 #define N_LAST  2
 
 /* Options that runs accept in addition to the grouping options. */
-static const char *const run_options[] = {"recursive", "exclude", "max-images", "max-file-size",
-                                          "pixels",    "videos",  NULL};
+static const char *const run_options[] = {"recursive",     "exclude",         "max-images",
+                                          "max-file-size", "pixels",          "videos",
+                                          "like",          "save-classifier", NULL};
 static const char *const engine_and_run_options[] = {"model", NULL};
 static const char *const of_engines_and_vectors[] = {"threads", NULL};
 /* Options that only make sense on the command line. */
-static const char *const of_nobody[] = {"format", "gallery", "copy-to", "link-to", "quiet",
-                                        "config", "version", "help",    NULL};
+static const char *const of_nobody[] = {"format",      "gallery", "copy-to",  "link-to",
+                                        "quiet",       "config",  "version",  "help",
+                                        "collections", "blobs",   "grouping", NULL};
 
 static bool contains(const char *const names[], const char *name)
 {

@@ -75,6 +75,11 @@ int icai_run_open(struct icai_run **out, struct icai_engine *engine, enum icai_p
         ica_capi_monitor_init(&run->monitor, monitor);
         status = choose_model(run, engine, &reason);
     }
+    if (!status && *run->settings.base.like) {
+        run->like.examples.monitor = &run->monitor.base;
+        run->like.examples.takeout = ica_takeout_json_read;
+        status = ica_like_open(&run->like, &run->engine, &run->settings.base, &reason);
+    }
     if (!status) {
         status = open_run(run, purpose, &reason);
     }
@@ -108,6 +113,7 @@ int icai_run_add_paths(struct icai_run *run, const char *const paths[], size_t n
         ica_run_drop_pictures(run->run); /* SigLIP reads its sample again */
     }
     if (!status) {
+        ica_like_separate(&run->like, &run->feed, (char *const *)(uintptr_t)paths, n);
         status = ica_feed_run(&run->feed, &run->engine, run->run, &reason);
     }
     return ica_capi_finish(status, &reason, err);
@@ -189,6 +195,13 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     } else if (icai_run_size(run) > run->max_pictures) {
         ica_run_drop_pictures(run->run); /* or the groups would depend on which came first */
     }
+    if (!status && *run->settings.base.like) {
+        status = groups ? ica_error_set(&reason, ICA_EINVALID,
+                                        "like is not a valid option for describing groups.")
+                        : ica_like_learn(&run->like, &run->monitor.base, &reason);
+        ica_like_warn(&run->like);
+        ica_run_set_classes(run->run, &run->like.classes);
+    }
     if (!status) {
         options->clustering.hierarchy = !groups;
         status = groups ? ica_run_finish_groups(run->run, groups, n_groups, NULL, options,
@@ -232,6 +245,7 @@ void icai_run_close(struct icai_run *run)
 {
     if (run) {
         ica_run_close(run->run);
+        ica_like_clear(&run->like);
         ica_feed_clear(&run->feed);
         ica_capi_settings_clear(&run->settings);
         free(run);

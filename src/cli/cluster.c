@@ -12,6 +12,7 @@
 #include "cli/console.h"
 #include "cli/feed.h"
 #include "cli/interrupt.h"
+#include "cli/like.h"
 #include "cli/listing.h"
 #include "cli/progress.h"
 #include "exports/copy_inspection.h"
@@ -21,6 +22,7 @@ struct job {
     const struct ica_settings *settings;
     struct ica_engine engine;
     struct ica_feed feed;
+    struct ica_like like;
     struct ica_sidecars sidecars;
     struct ica_progress progress;
     struct ica_run *run;
@@ -71,19 +73,50 @@ static enum ica_status finish_by_person(struct job *job, struct ica_error *err)
     return status;
 }
 
+static enum ica_status open_engine(struct job *job, struct ica_program *program,
+                                   const struct ica_settings *settings, struct ica_error *err)
+{
+    if (!ica_like_names_collection(settings)) {
+        return program->open_engine(program, settings, &job->engine, err);
+    }
+    struct ica_collection_tools *tools = &job->like.collection.tools;
+    enum ica_status status = program->open_collections(program, settings, true, tools, err);
+    if (!status) {
+        job->engine = *ica_collections_config(tools->collections)->engine;
+    }
+    return status;
+}
+
+static enum ica_status learn(struct job *job, struct ica_settings *settings, struct ica_error *err)
+{
+    enum ica_status status = ica_like_open(&job->like, &job->engine, settings, err);
+    if (status) {
+        return status;
+    }
+    ica_like_separate(&job->like, &job->feed, settings->paths, settings->n_paths);
+    ica_progress_init(&job->progress, job->engine.clock, job->like.examples.found.n_items,
+                      settings->quiet);
+    status = ica_like_learn(&job->like, &job->progress.monitor, err);
+    ica_progress_erase(&job->progress);
+    if (!settings->quiet) {
+        ica_like_warn(&job->like);
+    }
+    return status;
+}
+
 static enum ica_status run(struct job *job, const struct ica_output *output, struct ica_error *err)
 {
     struct ica_grouping_options grouping = job->settings->grouping;
     grouping.clustering.hierarchy = ica_output_has_hierarchy(output);
     ica_progress_init(&job->progress, job->engine.clock, job->feed.found.n_items,
                       job->settings->quiet);
-    job->engine.has_siglip_stage = true;
     job->progress.may_suggest_effort = !job->settings->quiet && grouping.effort == ICA_EFFORT_AUTO;
     uint32_t thumbnail_side = ica_output_thumbnail_side(job->settings, job->feed.found.n_items);
     enum ica_status status =
         ica_cluster_run_open(&job->run, &job->engine, job->settings, thumbnail_side,
                              &job->feed.files, &job->progress.monitor, err);
     if (!status) {
+        ica_run_set_classes(job->run, *job->settings->like ? &job->like.classes : NULL);
         ica_run_expect(job->run, &grouping, ica_feed_count_images(&job->feed));
         status = ica_feed_run(&job->feed, &job->engine, job->run, err);
     }
@@ -113,6 +146,7 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     struct job job = {.settings = &settled,
                       .is_by_person = strstr(settings->grouping.by, ICA_BY_PERSON) != NULL,
                       .feed.takeout = program->takeout,
+                      .like.examples.takeout = program->takeout,
                       .sidecars.readers = {program->sidecar, program->takeout}};
     struct ica_output output = {0};
     ica_interrupt_watch();
@@ -122,7 +156,11 @@ enum ica_status ica_command_cluster(struct ica_program *program,
         status = ica_feed_find(&job.feed, settings, settings->paths, settings->n_paths, err);
     }
     if (!status) {
-        status = program->open_engine(program, settings, &job.engine, err);
+        status = open_engine(&job, program, settings, err);
+        job.engine.has_siglip_stage = true;
+    }
+    if (!status && *settings->like) {
+        status = learn(&job, &settled, err);
     }
     if (!status && job.is_by_person) {
         status = ica_person_groups_prepare(&job.engine, false, NULL, err);
@@ -151,10 +189,11 @@ enum ica_status ica_command_cluster(struct ica_program *program,
             ica_output_warn(&output, &job.result, job.feed.found.n_repeated);
         }
     }
-    if (!status && !job.is_by_person) {
+    if (!status && !job.is_by_person && !*settings->like) {
         program->hint(program, settings);
     }
     ica_result_clear(&job.result);
+    ica_like_clear(&job.like);
     ica_feed_clear(&job.feed);
     return status;
 }

@@ -9,7 +9,7 @@
 #include "cli/settings.h"
 
 #define ICA_MAX_USAGES         2
-#define ICA_MAX_COMMON_OPTIONS 15
+#define ICA_MAX_COMMON_OPTIONS 16
 
 /* An option that the short help lists. */
 struct ica_common_option {

@@ -87,7 +87,7 @@ static void complete_values(const struct line *line, struct ica_writer *out)
         ica_write(out, ICA_COMPLETE_FORMATS "%s\n", ica_command_name(line->command));
         return;
     }
-    if (strncmp(argument, "FILE", 4) == 0) {
+    if (strncmp(argument, "FILE", 4) == 0 || strcmp(argument, "PATH") == 0) {
         ica_write_text(out, ICA_COMPLETE_FILES "\n");
         return;
     }

@@ -166,11 +166,11 @@ const struct ica_option ica_options[] = {
      .help = "search index; by default, in the user's data folder"},
 
     {.name = "collections", .type = ICA_OPTION_TEXT, INTO(collections),
-     .commands = COLLECTIONS | SERVE | WORKER | DOCTOR | KEYS, .group = "Collections", .argument = "DIR",
+     .commands = CLUSTER | COLLECTIONS | SERVE | WORKER | DOCTOR | KEYS, .group = "Collections", .argument = "DIR",
      .help = "collection store: a folder or postgres://USER@HOST/DATABASE; by default, in the "
              "user's data folder"},
     {.name = "blobs", .type = ICA_OPTION_TEXT, INTO(blobs),
-     .commands = COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "PLACE",
+     .commands = CLUSTER | COLLECTIONS | SERVE | WORKER | DOCTOR, .group = "Collections", .argument = "PLACE",
      .help = "store uploaded images in s3://BUCKET/PREFIX or in this folder, instead of with the "
              "collections; the AWS_* variables configure S3"},
     {.name = "server", .type = ICA_OPTION_TEXT, INTO(server),
@@ -255,7 +255,7 @@ const struct ica_option ica_options[] = {
      .fallback = "auto", .choices = text_modes,
      .help = "which images of new collections have their text read, if Tesseract is installed"},
     {.name = "grouping", .type = ICA_OPTION_TEXT, INTO(grouping_name),
-     .commands = COLLECTIONS, .group = "Collections", .argument = "NAME",
+     .commands = CLUSTER | COLLECTIONS, .group = "Collections", .argument = "NAME",
      .help = "name or number of the grouping to use; by default, the first"},
     {.name = "embeddings", .type = ICA_OPTION_TEXT, INTO(embeddings),
      .commands = COLLECTIONS, .group = "Collections", .argument = "MODEL",
@@ -275,6 +275,13 @@ const struct ica_option ica_options[] = {
      .fallback = "fast", .choices = pixels_choices,
      .help = "how to resize images for the model: fast scales while decoding; exact matches "
              "PyTorch's transforms, and is slower for large photos"},
+    {.name = "like", .type = ICA_OPTION_TEXT, INTO(like),
+     .commands = CLUSTER, .group = "Model and descriptions", .argument = "PATH",
+     .help = "sort as these examples are sorted: a folder with a subfolder per class, a saved "
+             "classifier, or the name of a collection"},
+    {.name = "save-classifier", .type = ICA_OPTION_TEXT, INTO(save_classifier),
+     .commands = CLUSTER, .group = "Model and descriptions", .argument = "FILE",
+     .help = "save what --like has learnt, to use it without the examples"},
     {.name = "phrases", .type = ICA_OPTION_TEXT, INTO(phrases),
      .commands = CLUSTER | COLLECTIONS | SERVE | WORKER, .group = "Model and descriptions", .argument = "FILE",
      .help = "zero-shot: name each group with the best-matching line of FILE, such as \"running "

@@ -264,23 +264,25 @@ static enum ica_status read_defaults(struct reading *reading, struct ica_error *
     return status;
 }
 
-/* The gallery must not replace what the arguments or any other option name. */
-static enum ica_status check_gallery(const struct ica_settings *settings, struct ica_error *err)
+/* The file of the option `name` must not replace what the arguments or any other option name. */
+static enum ica_status check_output(const struct ica_settings *settings, const char *name,
+                                    const char *const *output, const char *format,
+                                    struct ica_error *err)
 {
-    const char *path = settings->gallery;
+    const char *path = *output;
     enum ica_status status = ica_output_file_may_replace(
-        path, "html", (const char *const *)settings->paths, settings->n_paths, err);
+        path, format, (const char *const *)settings->paths, settings->n_paths, err);
     const struct ica_option *option;
     for (size_t i = 0; *path && !status && (option = ica_option_at(i)); i++) {
         const void *member = (const char *)settings + option->offset;
         const char *input = option->type == ICA_OPTION_TEXT   ? *(const char *const *)member
                             : option->type == ICA_OPTION_LIST ? member
                                                               : "";
-        if (*input && member != &settings->gallery) {
-            status = ica_output_file_may_replace(path, "html", &input, 1, err);
+        if (*input && member != output) {
+            status = ica_output_file_may_replace(path, format, &input, 1, err);
         }
     }
-    return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
+    return status ? ica_error_prefix(err, status, "--%s %.200s: ", name, path) : ICA_OK;
 }
 
 /* A missing file with a usual suffix is an error, not the name of a group. */
@@ -337,6 +339,27 @@ static void note_given(const struct reading *reading, struct ica_grouping_option
         bool is_given = source > SOURCE_DEFAULT && source >= reading->sources[strategy];
         grouping->given |= (unsigned)is_given << i;
     }
+}
+
+static enum ica_status check_like(const struct ica_settings *settings, struct ica_error *err)
+{
+    const struct ica_grouping_options *grouping = &settings->grouping;
+    const struct ica_clustering_options *clustering = &grouping->clustering;
+    if (*settings->save_classifier &&
+        (!*settings->like || strcmp(settings->save_classifier, settings->gallery) == 0)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--save-classifier needs --like, and a file of its own.");
+    }
+    if (*settings->like &&
+        (ica_grouping_has_categories(grouping) || clustering->strategy != ICA_STRATEGY_AUTO ||
+         clustering->n_clusters > 0 || clustering->granularity != 0 || *grouping->vocabulary ||
+         *settings->phrases || grouping->themes == ICA_THEMES_ON)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--like takes the groups and their names from the examples, so it "
+                             "cannot be used with --by, --into, --strategy, --clusters, "
+                             "--granularity, --vocabulary, --phrases or --themes on.");
+    }
+    return ICA_OK;
 }
 
 /* What no single value can show. */
@@ -397,7 +420,11 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     if (!status) {
         status = read_defaults(&reading, err);
     }
-    status = status ? status : check_gallery(settings, err); /* while the lists are still paths */
+    /* Outputs are checked while the lists are still paths. */
+    status = status ? status : check_output(settings, "gallery", &settings->gallery, "html", err);
+    status =
+        status ? status
+               : check_output(settings, "save-classifier", &settings->save_classifier, "json", err);
     status = status ? status : read_names_file(settings, err);
     status = status ? status : read_vocabulary(settings, err);
     note_given(&reading, &settings->grouping);
@@ -406,6 +433,7 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
         reading.sources[offsetof(struct ica_settings, format)] == SOURCE_FLAG;
     status =
         status ? status : ica_store_location_check(settings->collections, "--collections", err);
+    status = status ? status : check_like(settings, err);
     return status ? status : check_together(settings, err);
 }
 

@@ -134,6 +134,8 @@ struct ica_settings {
     const char *model; /* "": the store's default; search and index pick a suitable one */
     int exact_pixels;  /* bool */
     bool detailed_captions;
+    const char *like;            /* class folders, a saved classifier or a collection; "": none */
+    const char *save_classifier; /* a file; "": none */
     const char *phrases;         /* a file; "": the built-in vocabulary */
     const char *own_concepts;    /* "": in the user's data folder */
     uint64_t threads;            /* 0: one per processor */

@@ -154,6 +154,10 @@ class Guides(unittest.TestCase):
         self.assertIn("mug-1.jpg", groups["Gift ideas"])
         self.assertIn("candle-5.jpg", self.groups("shop --grouping aisles")["Candles"])
         self.assertIn("candle-1.jpg", next(names for names in groups.values() if "candle-5.jpg" in names))
+        (self.home / "delivery").mkdir()
+        shutil.copy(products / "clock-1.jpg", self.home / "delivery")
+        self.step("--like")
+        self.assertEqual(len(list(self.home.glob("delivery-sorted/*Clocks/clock-1.jpg"))), 1)
         self.assertEqual(self.blocks, [])
 
     def test_dataset(self):
@@ -187,6 +191,9 @@ class Guides(unittest.TestCase):
             for name, index in image_folder(out / "clean" / split).items():
                 self.assertEqual(coco.cats[index + 1]["name"], name.rpartition("-")[0])
         self.assertEqual(len((out / "embeddings.ndjson").read_text(encoding="utf-8").splitlines()), len(clean))
+        shutil.copytree(data / "test/mushroom", self.home / "new")
+        self.step("--like")
+        self.assertEqual({row["description"] for row in self.table("out/new.csv")}, {"mushroom"})
         self.assertEqual(self.blocks, [])
 
 

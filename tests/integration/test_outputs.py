@@ -17,7 +17,8 @@ GALLERIES = ("cluster photos", "search --image photos/a.jpg photos", "collection
 COMMANDS = ("keys create me", *GALLERIES[:3], "models add photos", "serve --listen 127.0.0.1 --port 0 --web-port 0 --tls-certificate none")
 USED_BY = {"gallery": GALLERIES, "copy-to": GALLERIES, "link-to": GALLERIES, "own-concepts": ["concepts add mugs photos"],
            "collections": ["collections add photos"], "cache-dir": ["cluster photos"], "move-rest": ["collections duplicates photos"],
-           "move-to": ["collections clean-up photos --accept all"], "move-back": ["collections clean-up photos"]}
+           "move-to": ["collections clean-up photos --accept all"], "move-back": ["collections clean-up photos"],
+           "save-classifier": ["cluster photos --like ."], "blobs": ["collections show photos"]}
 
 
 class Outputs(CollectionTest):

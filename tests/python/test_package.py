@@ -182,6 +182,17 @@ class Failures(unittest.TestCase):
             hits = ica.search("dec 2025", folder, index=f"{folder}/index.db", models_dir=folder)
         self.assertEqual((len(hits), hits.filters), (1, (ica.SearchFilter("date", "dec 2025", "December 2025", 1, ""),)))
 
+    def test_photos_are_sorted_like_examples(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, sample in (("A", SAMPLES[0]), ("A", SAMPLES[1]), ("B", SAMPLES[10]), ("B", SAMPLES[11])):
+                os.makedirs(f"{folder}/{name}", exist_ok=True)
+                shutil.copy(sample, f"{folder}/{name}")
+            saved = pathlib.Path(folder, "classes.json")
+            results = ica.cluster([SAMPLES[12]], like=folder, save_classifier=saved), ica.cluster([SAMPLES[12].read_bytes()], like=saved)
+            self.assertEqual([result.groups[0].description for result in results], ["B", "B"])
+            with self.assertRaisesRegex(ica.InvalidInputError, "like is not a valid option"):
+                ica.cluster(ica.embed(SAMPLES[:2]), like=saved)
+
     def test_photos_are_grouped_into_events(self):
         with tempfile.TemporaryDirectory() as folder:
             for i, sample in enumerate(SAMPLES[:12]):

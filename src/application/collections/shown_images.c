@@ -191,3 +191,45 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
     shown->is_narrowed = result_options->only_duplicates && shown->sets && shown->n > 0;
     return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;
 }
+
+enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
+                                       struct ica_collections *collections,
+                                       const struct ica_snapshot *snapshot,
+                                       const struct ica_result_options *result_options,
+                                       struct ica_writer *warnings, struct ica_error *err)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[result_options->grouping];
+    struct ica_shown_images shown = {0};
+    struct ica_collection_run run = {0};
+    const char **names = ica_array_new(snapshot->images->n, sizeof *names);
+    enum ica_status status =
+        names ? ica_shown_images_find(&shown, collections, snapshot, result_options, err)
+              : ica_error_nomem(err, "the examples");
+    size_t n = 0;
+    for (size_t i = 0; i < shown.n && !status; i++) {
+        if (shown.labels[i] != ICA_NOISE) {
+            move_shown(&shown, n++, i);
+        }
+    }
+    shown.n = n;
+    if (!status && n > 0) {
+        status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, n,
+                                         result_options->monitor, err);
+    }
+    if (!status && run.n == 0) {
+        status =
+            ica_error_set(err, ICA_EINVALID,
+                          "The collection shows no grouped image that this model has embedded.");
+    }
+    ica_shown_images_match(&shown, &run);
+    for (size_t i = 0; i < shown.n && !status; i++) {
+        names[i] = ica_snapshot_group_name(&groups->items[shown.labels[i]]);
+    }
+    status = status ? status : ica_learnt_classes_name(classes, names, shown.n, err);
+    status = status ? status : ica_collection_run_add_siglip(&run, collections, err);
+    status = status ? status : ica_learnt_classes_learn(classes, run.run, names, warnings, err);
+    ica_collection_run_close(&run);
+    ica_shown_images_clear(&shown);
+    free(names);
+    return status;
+}

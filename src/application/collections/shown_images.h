@@ -5,6 +5,7 @@
 
 #include "application/collections/collection_result.h"
 #include "application/collections/collection_run.h"
+#include "application/runs/learnt_classes.h"
 
 /* The included images, each with a zero-based group label. */
 struct ica_shown_images {
@@ -25,6 +26,14 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
 
 /* Drop the images that the run lacks because they are not embedded yet. */
 void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_collection_run *run);
+
+/* ica_learnt_classes_learn() from the shown images, labelled with the names of their groups. */
+enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
+                                       struct ica_collections *collections,
+                                       const struct ica_snapshot *snapshot,
+                                       const struct ica_result_options *result_options,
+                                       struct ica_writer *warnings,
+                                       struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_shown_images_clear(struct ica_shown_images *shown);
 

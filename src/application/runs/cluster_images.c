@@ -33,7 +33,8 @@ struct ica_run {
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
     struct ica_siglip_store siglip_store;
-    const char *const *examples; /* per file; may be NULL */
+    const char *const *examples;              /* per file; may be NULL */
+    const struct ica_learnt_classes *classes; /* may be NULL */
     struct ica_task_queue *lane;
     double started_s;
     bool has_loaded_model;
@@ -331,6 +332,11 @@ void ica_run_set_examples(struct ica_run *run, const char *const texts[])
     run->examples = texts;
 }
 
+void ica_run_set_classes(struct ica_run *run, const struct ica_learnt_classes *classes)
+{
+    run->classes = classes;
+}
+
 struct ica_run_counts ica_run_counts(const struct ica_run *run)
 {
     return (struct ica_run_counts){
@@ -526,7 +532,8 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
         return cancel(run, err);
     }
     enum ica_status status =
-        known.of ? adopt_groups(known, &options->clustering, work, features, result, err)
+        known.of       ? adopt_groups(known, &options->clustering, work, features, result, err)
+        : run->classes ? ica_run_sort_like(grouping, run->classes, result, err)
         : ica_grouping_has_categories(options)
             ? ica_run_classify(grouping, run->examples, result, err)
             : ica_run_find_groups(grouping, &result->clustering, err);

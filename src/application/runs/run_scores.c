@@ -96,6 +96,7 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
 {
     const struct ica_features *features = &images->view;
     *self = (struct ica_run_scores){.engine = engine,
+                                    .result = result,
                                     .colours = images->colours,
                                     .features = features,
                                     .pictures = pictures,

@@ -17,6 +17,7 @@ struct ica_run_scores {
     bool is_default_model;
     bool is_siglip_model;
     const struct ica_engine *engine;
+    const struct ica_result *result; /* its images and errors */
     const struct ica_features *features;
     const struct ica_colour_shares *colours;
     struct ica_features joined;

@@ -3,6 +3,7 @@
 #ifndef ICA_APPLICATION_RUNS_RUN_STEPS_H
 #define ICA_APPLICATION_RUNS_RUN_STEPS_H
 
+#include "application/runs/learnt_classes.h"
 #include "application/runs/run_features.h"
 #include "application/runs/run_item.h"
 #include "application/runs/run_scores.h"
@@ -63,6 +64,11 @@ enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
 enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
                                  const char *const examples[], struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Likewise for classes that were learnt from examples (learnt_classes.c). */
+enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
+                                  const struct ica_learnt_classes *classes,
+                                  struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Quality (run_quality.c) ---- */
 

@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cli/like.h"
+
+#include <dirent.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "application/collections/shown_images.h"
+#include "base/text.h"
+#include "base/text_file.h"
+#include "cli/cluster_run.h"
+#include "cli/console.h"
+#include "cli/output_file.h"
+#include "exports/classifier_file.h"
+
+#define MAX_WARNINGS      20
+#define MAX_WARNING_BYTES ((size_t)256 << 20)
+
+/* ---- A folder ---- */
+
+/* The rest of `path` if it is below `folder`; else NULL. */
+static const char *below(const char *folder, const char *path)
+{
+    size_t n = strlen(folder);
+    while (n > 0 && folder[n - 1] == '/') {
+        n--;
+    }
+    return path && strncmp(path, folder, n) == 0 && path[n] == '/'
+               ? path + n + strspn(path + n, "/")
+               : NULL;
+}
+
+static void leave_out(struct ica_feed *feed, const char *outer, const char *inner)
+{
+    char real[2][PATH_MAX];
+    const char *rest = realpath(outer, real[0]) ? below(real[0], realpath(inner, real[1])) : NULL;
+    for (size_t i = 0; rest && i < feed->found.n_items; i++) {
+        struct ica_found *found = &feed->found.items[i];
+        found->is_ignored |= below(rest, below(outer, found->path)) != NULL;
+    }
+}
+
+void ica_like_separate(struct ica_like *self, struct ica_feed *feed, char *const paths[], size_t n)
+{
+    for (size_t i = 0; i < n && self->examples.first_path; i++) {
+        if (ica_path_is_folder(paths[i])) {
+            leave_out(feed, paths[i], self->settings.like);
+            leave_out(&self->examples, self->settings.like, paths[i]);
+        }
+    }
+}
+
+/* Read the labels of the example files from their folders, as for any dataset. They are checked,
+ * and with a `run` of these files also learnt. */
+static enum ica_status use_labels(struct ica_like *self, const char *const paths[], size_t n,
+                                  struct ica_run *run, struct ica_error *err)
+{
+    struct ica_scratch memory = {0};
+    struct ica_dataset dataset = {0};
+    struct ica_collection_image *images = ica_scratch_array(&memory, n, sizeof *images);
+    const char **labels = ica_scratch_array(&memory, n, sizeof *labels);
+    for (size_t i = 0; i < n && !memory.failed; i++) {
+        const char *path = below(self->settings.like, paths[i]);
+        images[i].path = ica_text_copy_utf8(path ? path : "", path ? strlen(path) : 0);
+        memory.failed = !images[i].path;
+    }
+    enum ica_status status = memory.failed ? ica_error_nomem(err, "the examples")
+                                           : ica_dataset_make(&dataset, images, NULL, n,
+                                                              &(struct ica_decisions){0}, err);
+    for (size_t i = 0; i < n && !status; i++) {
+        labels[i] = dataset.samples[i].label;
+    }
+    if (!status) {
+        status = run ? ica_learnt_classes_learn(&self->classes, run, labels,
+                                                ICA_WRITER(&self->warnings, NULL), err)
+                     : ica_learnt_classes_name(&self->classes, labels, n, err);
+    }
+    for (size_t i = 0; i < n && images; i++) {
+        free((void *)(uintptr_t)images[i].path);
+    }
+    ica_dataset_clear(&dataset);
+    ica_scratch_clear(&memory);
+    return status;
+}
+
+static void note_empty_folders(struct ica_like *self)
+{
+    const struct ica_feed *feed = &self->examples;
+    const char *root = self->settings.like;
+    DIR *folder = opendir(root);
+    if (!folder) {
+        return;
+    }
+    for (const struct dirent *entry; (entry = readdir(folder));) {
+        bool is_empty = entry->d_type == DT_DIR && *entry->d_name != '.';
+        for (size_t i = 0; i < feed->n_names && is_empty; i++) {
+            is_empty = !below(entry->d_name, below(root, feed->names[i]));
+        }
+        if (is_empty) {
+            ica_write(ICA_WRITER(&self->warnings, NULL),
+                      "\"%s\" in %s is no class: it has no examples\n", entry->d_name, root);
+        }
+    }
+    (void)closedir(folder);
+}
+
+static enum ica_status find_examples(struct ica_like *self, struct ica_error *err)
+{
+    struct ica_feed *feed = &self->examples;
+    char *folder = (char *)(uintptr_t)self->settings.like;
+    self->settings.recursive = true;
+    feed->every_name = true; /* a link can put a photo in two classes */
+    enum ica_status status = ica_feed_find(feed, &self->settings, &folder, 1, err);
+    size_t n = 0;
+    for (size_t i = 0; i < feed->found.n_items && !status; i++) {
+        feed->names[n] = feed->found.items[i].path; /* until the run fills them in */
+        n += feed->found.items[i].named;
+    }
+    return status || n == 0 ? status : use_labels(self, feed->names, n, NULL, err);
+}
+
+static enum ica_status learn_folder(struct ica_like *self, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    struct ica_feed *feed = &self->examples;
+    struct ica_run *run = NULL;
+    enum ica_status status =
+        ica_cluster_run_open(&run, self->engine, &self->settings, 0, &feed->files, monitor, err);
+    if (!status) {
+        ica_run_expect(run, &self->settings.grouping, ica_feed_count_images(feed));
+        status = ica_feed_run(feed, self->engine, run, err);
+    }
+    if (!status) {
+        note_empty_folders(self);
+        status = use_labels(self, feed->names, feed->n_names, run, err);
+    }
+    ica_run_close(run);
+    return status;
+}
+
+/* ---- A collection ---- */
+
+bool ica_like_names_collection(const struct ica_settings *settings)
+{
+    return *settings->like && !strchr(settings->like, '/') && access(settings->like, F_OK) != 0;
+}
+
+static enum ica_status find_collection(struct ica_like *self, struct ica_error *err)
+{
+    self->collection.settings = &self->settings;
+    self->collection.arguments = (char *const *)(uintptr_t)&self->settings.like;
+    enum ica_status status = ica_collection_load_argument(&self->collection, err);
+    return status == ICA_ENOTFOUND && !self->collection.snapshot
+               ? ica_error_prefix(err, status, "No such file or folder. ")
+               : status;
+}
+
+static enum ica_status learn_collection(struct ica_like *self, const struct ica_monitor *monitor,
+                                        struct ica_error *err)
+{
+    const struct ica_collection_command *from = &self->collection;
+    const struct ica_result_options options = {.grouping = from->grouping, .monitor = monitor};
+    return ica_shown_images_learn(&self->classes, from->tools.collections, from->snapshot, &options,
+                                  ICA_WRITER(&self->warnings, NULL), err);
+}
+
+/* ---- A saved classifier ---- */
+
+static enum ica_status read_saved(struct ica_like *self, struct ica_error *err)
+{
+    struct ica_buffer file = {.max_bytes = ICA_MAX_CLASSIFIER_BYTES};
+    enum ica_status status = ica_file_read(self->settings.like, &file, err);
+    status =
+        status ? status
+               : ica_classifier_file_parse(&self->classes, ica_buffer_text(&file), file.size, err);
+    ica_buffer_clear(&file);
+    return status;
+}
+
+/* Without `classes`, only check that they could be saved. */
+static enum ica_status save(const char *path, const struct ica_learnt_classes *classes,
+                            struct ica_error *err)
+{
+    if (!*path) {
+        return ICA_OK;
+    }
+    char *text = classes ? ica_classifier_file_text(classes) : NULL;
+    enum ica_status status = !classes ? ica_output_check(path, "json", err)
+                             : text   ? ica_output_file_write(path, "json", text, strlen(text), err)
+                                      : ica_error_nomem(err, "the classifier");
+    free(text);
+    return status ? ica_error_prefix(err, status, "--save-classifier %.200s: ", path) : ICA_OK;
+}
+
+/* ---- Any of them ---- */
+
+enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *engine,
+                              struct ica_settings *settings, struct ica_error *err)
+{
+    struct ica_describer *describer = NULL;
+    self->engine = engine;
+    self->settings = *settings;
+    ica_buffer_init(&self->warnings, MAX_WARNING_BYTES);
+    enum ica_status status =
+        ica_engine_settle_options(engine, &self->settings.grouping, &describer, err);
+    if (status) {
+        return status;
+    }
+    status = self->collection.tools.client        ? find_collection(self, err)
+             : ica_path_is_folder(settings->like) ? find_examples(self, err)
+                                                  : read_saved(self, err);
+    status =
+        status ? status
+               : ica_learnt_classes_settle(&self->classes, engine, &settings->grouping.effort, err);
+    self->settings.grouping.effort = settings->grouping.effort;
+    return status ? ica_error_prefix(err, status, "--like %.200s: ", settings->like)
+                  : save(settings->save_classifier, NULL, err);
+}
+
+enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *monitor,
+                               struct ica_error *err)
+{
+    enum ica_status status = self->collection.snapshot   ? learn_collection(self, monitor, err)
+                             : self->examples.first_path ? learn_folder(self, monitor, err)
+                                                         : ICA_OK;
+    return status ? ica_error_prefix(err, status, "--like %.200s: ", self->settings.like)
+                  : save(self->settings.save_classifier, &self->classes, err);
+}
+
+void ica_like_warn(struct ica_like *self)
+{
+    struct ica_text_lines lines = {.rest = (char *)self->warnings.data};
+    size_t n = 0;
+    for (const char *line; self->warnings.data && (line = ica_text_lines_next(&lines));) {
+        if (n++ < MAX_WARNINGS) {
+            ica_complain("%s", line);
+        }
+    }
+    if (n > MAX_WARNINGS) {
+        ica_complain("and %zu more", n - MAX_WARNINGS);
+    }
+    ica_feed_tell_skipped(&self->examples);
+}
+
+void ica_like_clear(struct ica_like *self)
+{
+    ica_snapshot_release(self->collection.loaded);
+    ica_feed_clear(&self->examples);
+    ica_scratch_clear(&self->classes.memory);
+    ica_buffer_clear(&self->warnings);
+}
