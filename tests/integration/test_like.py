@@ -24,7 +24,7 @@ class Like(unittest.TestCase):
         self.home = pathlib.Path(folder.name)
         for name, kind in CLASSES.items():
             self.put(f"sorted/{name}", *(f"{kind}-{n}" for n in (1, 2, 3)))
-            self.put("new", f"{kind}-1")  # a copy, since accuracy is not tested here
+            self.put("new", f"{kind}-1")
         self.expected = {name: [f"{kind}-1"] for name, kind in CLASSES.items()}
 
     def put(self, folder, *samples):
@@ -51,9 +51,9 @@ class Like(unittest.TestCase):
             self.assertNotIn("Sanitizer", done.stderr)
 
     def test_a_folder_and_its_saved_classifier_sort_alike(self):
-        self.put("new", "mushroom-1")
+        self.put("new", "mushroom-1", "balloon-5", "clock-5")
         groups = self.groups("cluster new --like sorted/ --save-classifier saved --copy-to out")
-        self.assertEqual(groups, {**self.expected, "Other photos": ["mushroom-1"]})
+        self.assertEqual(groups, {name: [f"{kind}-1", f"{kind}-5"] for name, kind in CLASSES.items()} | {"Other photos": ["mushroom-1"]})
         self.assertEqual(len(list(self.home.glob("out/*SKU 4711/clock-1.jpg"))), 1)
         learnt = self.clusters
         shutil.rmtree(self.home / "sorted")
