@@ -3,7 +3,7 @@
  * classes, judges each image by the others (self-training). Scores only rank the classes, so an
  * image's distance from their means decides whether any fits.
  *
- * bench/quality.md lists the sets that the constants were chosen on. */
+ * The constants were chosen on the tuning sets of bench/quality.md. */
 #include "domain/agreement/classifier.h"
 
 #include <math.h>
