@@ -290,6 +290,58 @@ static void test_sent_images(void **state)
                      ICA_ENOTFOUND);
 }
 
+/* Another client, whose upload comes just before each of the next changes. */
+static struct {
+    struct ica_collections *collections;
+    const struct ica_collection_store_ops *real_ops;
+    struct ica_uploaded_file file;
+    size_t n_left;
+} rival;
+
+static enum ica_status change_after_rival(struct ica_collection_store *store, const char *id,
+                                          int64_t revision,
+                                          const struct ica_collection_change *change, int64_t *now,
+                                          struct ica_error *err)
+{
+    if (rival.n_left > 0 && change->images[0].image.path != rival.file.name) {
+        rival.file.size_bytes = rival.n_left--;
+        assert_int_equal(
+            ica_collections_upload(rival.collections, id, &rival.file, 1, &(int64_t){0}, err),
+            ICA_OK);
+    }
+    return rival.real_ops->change(store, id, revision, change, now, err);
+}
+
+static void test_an_upload_that_loses_races(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_collection shop;
+    struct ica_uploaded_file files[2] = {{.name = "a.jpg"}, {.name = "b.jpg", .size_bytes = 2}};
+    struct ica_collection_store_ops ops = *f->config.store->ops;
+    int64_t numbers[2];
+    memset(files[0].sha256, 'a', sizeof files->sha256 - 1);
+    memset(files[1].sha256, 'b', sizeof files->sha256 - 1);
+    assert_int_equal(ica_collections_create(f->collections, "Shop", "", "", "", &shop, &f->err),
+                     ICA_OK);
+    rival.collections = f->collections;
+    rival.real_ops = f->config.store->ops;
+    rival.file = files[1];
+    ops.change = change_after_rival;
+    f->config.store->ops = &ops;
+
+    rival.n_left = 3; /* its second file is our second one */
+    assert_int_equal(ica_collections_upload(f->collections, shop.id, files, 2, numbers, &f->err),
+                     ICA_OK);
+    assert_int_equal(numbers[0], 4);
+    assert_int_equal(numbers[1], 2);
+
+    rival.n_left = 1000;
+    files[0].name = "c.jpg";
+    assert_int_equal(ica_collections_upload(f->collections, shop.id, files, 1, numbers, &f->err),
+                     ICA_EBUSY);
+    f->config.store->ops = rival.real_ops;
+}
+
 static void test_files_that_nobody_needs(void **state)
 {
     struct fixture *f = *state;
@@ -366,6 +418,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_growth_moves_and_losses, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_decisions_survive, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_sent_images, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_an_upload_that_loses_races, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_files_that_nobody_needs, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_news_of_the_killed, set_up, tear_down),
     };

@@ -130,7 +130,7 @@ struct ica_uploaded_file {
 /* Add uploads to a collection, to be embedded by the next update. `numbers` gets their image
  * numbers. A file with the name and bytes of an image is that image; it only gains a sidecar that
  * comes with it. Fails with ICA_EINVALID (the collection is folder-based or full), ICA_ENOTFOUND,
- * or an error of the store. */
+ * ICA_EBUSY (other changes kept coming first), or an error of the store. */
 enum ica_status ica_collections_upload(struct ica_collections *self, const char *id,
                                        const struct ica_uploaded_file files[], size_t n,
                                        int64_t numbers[], struct ica_error *err) ICA_MUST_CHECK;

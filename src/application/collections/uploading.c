@@ -16,6 +16,8 @@ struct upload {
     const struct ica_uploaded_file *files;
     size_t n;
     int64_t *numbers;
+    int64_t
+        first_new; /* the first number that the previous attempt gave out; 0 if there was none */
     struct ica_image_entry *entries; /* owned while a change is made */
     char **texts; /* strings for entries of known images, MAX_TEXTS each; owned like `entries` */
     size_t n_texts;
@@ -55,6 +57,7 @@ struct upload_item {
     const struct ica_uploaded_file *file;
     struct ica_collection_change *change;
     int64_t number; /* image number; 0 until found */
+    bool is_absent; /* the collection is known to lack the file */
 };
 
 static const char *retain_string(struct upload *upload, const char *text, bool *ok)
@@ -103,7 +106,10 @@ static enum ica_status add_file(struct upload_item *upload_item,
             return ICA_OK;
         }
     }
-    enum ica_status status = queries->ops->images(queries, &query, match_known, upload_item, err);
+    enum ica_status status =
+        upload_item->is_absent
+            ? ICA_OK
+            : queries->ops->images(queries, &query, match_known, upload_item, err);
     if (!status && !upload_item->number) {
         upload_item->number = change->next_image++;
         upload_item->upload->entries[change->n_images++] = new_entry(file, upload_item->number);
@@ -111,6 +117,21 @@ static enum ica_status add_file(struct upload_item *upload_item,
     return status;
 }
 
+/* A file that another client has added since the previous attempt must be looked up again. */
+static enum ica_status forget_added(void *context, const struct ica_collection_image *image,
+                                    const struct ica_assignment *assignment, struct ica_error *err)
+{
+    const struct upload *upload = context;
+    (void)assignment;
+    (void)err;
+    for (size_t i = 0; i < upload->n; i++) {
+        upload->numbers[i] = is_image_of(image, &upload->files[i]) ? 0 : upload->numbers[i];
+    }
+    return ICA_OK;
+}
+
+/* A retry reads only the images that were added meanwhile. With a query per file, a large upload
+ * would lose every race against small ones. */
 static enum ica_status make_entries(struct ica_change_maker *base,
                                     struct ica_collection_queries *queries,
                                     struct ica_collection_change *change, struct ica_error *err)
@@ -131,11 +152,17 @@ static enum ica_status make_entries(struct ica_change_maker *base,
     }
     change->images = upload->entries;
     change->next_image = collection->next_image;
+    if (upload->first_new > 0) {
+        const struct ica_image_query added = {.after = upload->first_new - 1, .limit = SIZE_MAX};
+        status = queries->ops->images(queries, &added, forget_added, upload, err);
+    }
     for (size_t i = 0; i < upload->n && !status; i++) {
-        struct upload_item upload_item = {upload, &upload->files[i], change, 0};
+        bool is_absent = upload->first_new > 0 && upload->numbers[i] >= upload->first_new;
+        struct upload_item upload_item = {upload, &upload->files[i], change, 0, is_absent};
         status = add_file(&upload_item, queries, err);
         upload->numbers[i] = upload_item.number;
     }
+    upload->first_new = collection->next_image;
     size_t n_new = (size_t)(change->next_image - collection->next_image);
     return !status && collection->n_images + n_new > ICA_MAX_COLLECTION_IMAGES
                ? ica_error_set(err, ICA_EINVALID, "A collection can have at most %d images.",
@@ -165,5 +192,8 @@ enum ica_status ica_collections_upload(struct ica_collections *self, const char 
         .n = n,
         .numbers = numbers,
     };
-    return ica_optimistic_change(self, id, 0, &upload.base, err);
+    enum ica_status status = ica_optimistic_change(self, id, 0, &upload.base, err);
+    return status == ICA_ECONFLICT
+               ? ica_error_set(err, ICA_EBUSY, "The collection is busy: send the images again.")
+               : status;
 }
