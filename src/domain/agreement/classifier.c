@@ -15,7 +15,7 @@
 
 #define MODEL_WEIGHT 0.4F /* beside SigLIP's embedding */
 #define PENALTY      0.3
-#define PEER_WEIGHT  0.5 /* with more, a class with one new image loses it to a large one */
+#define PEER_WEIGHT  0.5 /* a stronger second regression would swallow rare classes */
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */

@@ -31,7 +31,7 @@ struct ica_learnt_class {
 struct ica_classifier {
     struct ica_learnt_class *classes;
     size_t n_classes;
-    size_t dim; /* of both embeddings together */
+    size_t dim; /* the length of both embeddings together */
 };
 
 /* Both functions fail with ICA_ECANCELLED or ICA_ENOMEM, and take O(n dim^2 + dim^3). */

@@ -19,7 +19,7 @@ struct ica_ridge {
     size_t n;
     size_t dim;
     size_t n_classes;
-    double penalty; /* in mean squared lengths of the centred rows */
+    double penalty; /* the L2 penalty, relative to the total variance of the rows */
 
     /* Set by the fit. */
     double *mean;  /* the mean of the normalised rows */
