@@ -84,6 +84,7 @@ static void clear_grouping(struct ica_grouping *grouping)
     }
     free((void *)grouping->texts);
     free((void *)grouping->assignments);
+    free((void *)grouping->drafts);
     free((void *)grouping->name);
     free((void *)grouping->settings);
     free((void *)grouping->reason);
@@ -133,8 +134,10 @@ static enum ica_status add_grouping(void *context, const struct ica_grouping *gr
     copy->reason = ica_text_copy(grouping->reason);
     copy->assignments =
         copy_array(grouping->assignments, grouping->n_assignments, sizeof *grouping->assignments);
+    copy->drafts = copy_array(grouping->drafts, grouping->n_drafts, sizeof *grouping->drafts);
     copy->texts = texts;
-    bool ok = copy->name && copy->settings && copy->reason && copy->assignments && texts;
+    bool ok =
+        copy->name && copy->settings && copy->reason && copy->assignments && copy->drafts && texts;
     for (size_t i = 0; i < grouping->n_texts && texts; i++) {
         texts[i] = grouping->texts[i];
         texts[i].text = ica_text_copy(grouping->texts[i].text);

@@ -33,7 +33,6 @@ struct ica_run {
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
     struct ica_siglip_store siglip_store;
-    const char *const *examples;              /* per file; may be NULL */
     const struct ica_learnt_classes *classes; /* may be NULL */
     struct ica_task_queue *lane;
     double started_s;
@@ -327,11 +326,6 @@ void ica_run_set_siglip_store(struct ica_run *run, struct ica_siglip_store store
     run->siglip_store = store;
 }
 
-void ica_run_set_examples(struct ica_run *run, const char *const texts[])
-{
-    run->examples = texts;
-}
-
 void ica_run_set_classes(struct ica_run *run, const struct ica_learnt_classes *classes)
 {
     run->classes = classes;
@@ -535,7 +529,7 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
         known.of       ? adopt_groups(known, &options->clustering, work, features, result, err)
         : run->classes ? ica_run_sort_like(grouping, run->classes, result, err)
         : ica_grouping_has_categories(options)
-            ? ica_run_classify(grouping, run->examples, result, err)
+            ? ica_run_classify(grouping, result, err)
             : ica_run_find_groups(grouping, &result->clustering, err);
     if (!status && (!run->has_known_images || run->options.rescores_foreign)) {
         status = ica_run_judge_quality(&features->view, work, result, err);

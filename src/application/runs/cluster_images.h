@@ -186,10 +186,6 @@ struct ica_run_fact_source {
 
 void ica_run_set_fact_source(struct ica_run *run, struct ica_run_fact_source source);
 
-/* For a grouping with categories: per file that is added, the text of the group that a user put it
- * in, or NULL. It stays there and draws similar images along. Borrowed until the run is closed. */
-void ica_run_set_examples(struct ica_run *run, const char *const texts[]);
-
 /* Where a run finds SigLIP embeddings that were computed earlier, and stores those it computes. */
 struct ica_siglip_store {
     const float *const *known; /* one or NULL for each file that is added */

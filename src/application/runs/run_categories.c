@@ -19,7 +19,6 @@
 struct level {
     const struct ica_categories *categories;
     struct ica_theme_label *theme_labels; /* only for the aspect `subject` */
-    int32_t *examples;
     int32_t *labels;
     float *confidences;
     size_t n_labels;
@@ -35,30 +34,7 @@ struct job {
     struct ica_categories kinds; /* a second reading of the user's names; see try_kinds() */
 };
 
-/* The category that a group's text begins with at the outer level, or ends with at the inner. */
-static int32_t find_example(const struct ica_categories *categories, bool is_inner,
-                            const char *text)
-{
-    const size_t gap = strlen(SEPARATOR);
-    int32_t found = ICA_NO_EXAMPLE;
-    size_t longest = 0;
-    for (size_t c = 0, size = strlen(text); c < categories->n; c++) {
-        const char *name = categories->items[c].name;
-        size_t length = strlen(name);
-        bool is_part =
-            size > length + gap &&
-            memcmp(text + (is_inner ? size - length : 0), name, length) == 0 &&
-            memcmp(text + (is_inner ? size - length - gap : length), SEPARATOR, gap) == 0;
-        if ((is_part || (!is_inner && strcmp(text, name) == 0)) && length > longest) {
-            longest = length;
-            found = (int32_t)c;
-        }
-    }
-    return found;
-}
-
-static void add_level(struct job *job, const struct ica_categories *categories,
-                      const char *const examples[], const struct ica_result *result)
+static void add_level(struct job *job, const struct ica_categories *categories)
 {
     struct ica_scratch *scratch = &job->grouping->scores->scratch;
     struct level *level = &job->levels[job->n_levels++];
@@ -66,16 +42,10 @@ static void add_level(struct job *job, const struct ica_categories *categories,
     level->categories = categories;
     level->theme_labels =
         is_subject ? ica_scratch_array(scratch, job->n, sizeof *level->theme_labels) : NULL;
-    level->examples = ica_scratch_array(scratch, job->n, sizeof *level->examples);
     level->labels = ica_scratch_array(scratch, job->n, sizeof *level->labels);
     level->confidences = ica_scratch_array(scratch, job->n, sizeof *level->confidences);
     level->n_labels = is_subject ? 1 + ica_theme_label_count(categories->tree) : categories->n;
     job->n_groups *= level->n_labels;
-    for (size_t row = 0; row < job->n && !scratch->failed; row++) {
-        const char *text = examples ? examples[result->images[row].source] : NULL;
-        level->examples[row] =
-            text ? find_example(categories, job->n_levels > 1, text) : ICA_NO_EXAMPLE;
-    }
 }
 
 static enum ica_status classify_subjects(const struct job *job, const struct level *level,
@@ -107,8 +77,7 @@ static enum ica_status classify_level(const struct job *job, const struct level 
     const struct ica_classification input = {.categories = level->categories,
                                              .images = ica_run_scores_images(scores),
                                              .scores = scores->scores,
-                                             .stale_scores = ica_run_scores_take_stale(scores),
-                                             .examples = level->examples};
+                                             .stale_scores = ica_run_scores_take_stale(scores)};
     return ica_classify(&input, scores->work, level->labels, level->confidences, err);
 }
 
@@ -287,8 +256,7 @@ static void report_doubts(const struct job *job, struct ica_result *result)
     result->warning_start = result->reason[start] ? start + strlen(" ") : 0;
 }
 
-enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
-                                 const char *const examples[], struct ica_result *result,
+enum ica_status ica_run_classify(const struct ica_run_grouping *grouping, struct ica_result *result,
                                  struct ica_error *err)
 {
     struct ica_run_scores *scores = grouping->scores;
@@ -297,7 +265,7 @@ enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
     enum ica_status status = ica_category_levels_read(&levels, scores->engine, grouping->options,
                                                       scores->work.monitor, err);
     for (size_t i = 0; i < levels.n && !status; i++) {
-        add_level(&job, &levels.items[i], examples, result);
+        add_level(&job, &levels.items[i]);
     }
     job.groups = ica_scratch_array(&scores->scratch, job.n, sizeof *job.groups);
     if (!status) {

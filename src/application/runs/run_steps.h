@@ -58,11 +58,9 @@ enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
 /* ---- Categories (run_categories.c) ----
  * Grouping a run's images by aspects, or into the user's own categories. */
 
-/* Fill the clustering and the descriptions of `result`. `examples` is as for
- * ica_run_set_examples(), or NULL. Fails like ica_category_levels_read() and ica_clustering_run().
- */
-enum ica_status ica_run_classify(const struct ica_run_grouping *grouping,
-                                 const char *const examples[], struct ica_result *result,
+/* Fill the clustering and the descriptions of `result`. Fails like ica_category_levels_read() and
+ * ica_clustering_run(). */
+enum ica_status ica_run_classify(const struct ica_run_grouping *grouping, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Likewise for classes that were learnt from examples (learnt_classes.c). */

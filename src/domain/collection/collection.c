@@ -149,9 +149,16 @@ bool ica_grouping_is_by_event(const char *settings)
     return has_setting(settings, "strategy", "events");
 }
 
+int64_t ica_grouping_classes_from(const char *settings)
+{
+    char value[ICA_MAX_OPTION_NAME];
+    ica_settings_text_get(settings, ICA_CLASSES_FROM, value, sizeof value);
+    return value[strspn(value, "0123456789")] ? 0 : strtoll(value, NULL, 10);
+}
+
 bool ica_grouping_is_by_category(const char *settings)
 {
-    return !has_setting(settings, "into", "") ||
+    return ica_grouping_classes_from(settings) || !has_setting(settings, "into", "") ||
            !(has_setting(settings, "by", "") || has_setting(settings, "by", "subject"));
 }
 

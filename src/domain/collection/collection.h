@@ -150,6 +150,14 @@ struct ica_assignment {
     uint32_t position; /* within the group, the most typical image first */
 };
 
+/* Where an image of a grouping by category was before anything was learnt from users' answers. It
+ * is stored as it is, so has no padding. */
+struct ica_draft {
+    int64_t image;
+    int64_t group;        /* id, or ICA_NO_CLUSTER */
+    int64_t is_confirmed; /* a user had put it there, in the grouping that the classes came from */
+};
+
 /* An image's coordinates on the 2-D similarity map, from -1 to 1. */
 struct ica_map_place {
     int64_t image;
@@ -196,19 +204,28 @@ struct ica_grouping {
         int64_t n_reviewed;     /* `auto`: number of SigLIP embeddings, at least 1 */
         struct {
             uint32_t n_reviewed; /* the number of SigLIP embeddings */
-            uint32_t stamp;      /* a hash of the images and the examples */
+            uint32_t stamp;      /* a hash of the images */
         } categories;
     };
     size_t n_assignments;
     const struct ica_assignment *assignments; /* ascending by image; images without one are new */
     size_t n_texts;
     const struct ica_group_text *texts; /* ascending by group, then by decision */
+    /* Only in groupings by category: */
+    size_t n_drafts;
+    const struct ica_draft *drafts; /* ascending by image */
+    int64_t answers_stamp;          /* a hash of the answers that the assignments follow */
 };
 
 /* Whether the settings have "strategy=events". */
 bool ica_grouping_is_by_event(const char *settings);
 
-/* Whether the settings have `into`, or `by` with anything but the subject. */
+#define ICA_CLASSES_FROM "classes_from"
+
+/* The grouping whose groups the settings take as their classes; 0 if there is none. */
+int64_t ica_grouping_classes_from(const char *settings);
+
+/* Whether the settings have `classes_from`, `into`, or `by` with anything but the subject. */
 bool ica_grouping_is_by_category(const char *settings);
 
 /* Groupings with the same scope share their decisions about groups. The number is stored: 0 for all

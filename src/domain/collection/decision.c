@@ -35,6 +35,8 @@ const struct ica_choice ica_decision_kinds[] = {
     {"date", ICA_DECISION_DATE},
     {"place", ICA_DECISION_PLACE},
     {"favourite", ICA_DECISION_FAVOURITE},
+    {"split", ICA_DECISION_SPLIT},
+    {"differ", ICA_DECISION_DIFFER},
     {"album-add", ICA_DECISION_ALBUM_ADD},
     {"album-move", ICA_DECISION_ALBUM_MOVE},
     {"album-remove", ICA_DECISION_ALBUM_REMOVE},
@@ -127,10 +129,11 @@ bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decisio
     copy->witnesses = copy_numbers(decision->witnesses, decision->n_witnesses);
     copy->images = copy_numbers(decision->images, decision->n_images);
     copy->instead = decision->instead ? copy_numbers(decision->instead, decision->n_images) : NULL;
+    copy->groups = copy_numbers(decision->groups, decision->n_groups);
     copy->text = ica_text_copy(decision->text);
     copy->theme = decision->theme ? ica_text_copy(decision->theme) : NULL;
-    return copy->witnesses && copy->images && (copy->instead || !decision->instead) && copy->text &&
-           (copy->theme || !decision->theme);
+    return copy->witnesses && copy->images && copy->groups &&
+           (copy->instead || !decision->instead) && copy->text && (copy->theme || !decision->theme);
 }
 
 void ica_decisions_clear(struct ica_decisions *decisions)
@@ -139,6 +142,7 @@ void ica_decisions_clear(struct ica_decisions *decisions)
         free((void *)decisions->items[i].witnesses);
         free((void *)decisions->items[i].images);
         free((void *)decisions->items[i].instead);
+        free((void *)decisions->items[i].groups);
         free((void *)decisions->items[i].text);
         free((void *)decisions->items[i].theme);
     }
@@ -184,6 +188,48 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
     free(created);
     free(is_hidden);
     return has_memory;
+}
+
+static void revise_drafts(const struct ica_decision *decision, const int64_t numbers[], size_t n,
+                          struct ica_draft drafts[])
+{
+    bool confirms = decision->kind == ICA_DECISION_GATHER;
+    for (size_t i = 0; i < n && decision->n_groups > 0; i++) {
+        if (ica_number_find(decision->groups, decision->n_groups, drafts[i].group) != SIZE_MAX) {
+            drafts[i].group = decision->group;
+        }
+    }
+    for (size_t k = 0; k < decision->n_images && decision->n_groups == 0; k++) {
+        size_t i = ica_number_find(numbers, n, decision->images[k]);
+        if (i != SIZE_MAX && (confirms || !drafts[i].is_confirmed)) {
+            drafts[i] = (struct ica_draft){numbers[i], decision->group, confirms};
+        }
+    }
+}
+
+bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
+                                 const struct ica_grouping *grouping, const int64_t numbers[],
+                                 size_t n, struct ica_draft out[])
+{
+    for (size_t i = 0; i < n; i++) {
+        out[i] = (struct ica_draft){numbers[i], ICA_NO_CLUSTER, false};
+    }
+    for (size_t k = 0; k < grouping->n_drafts; k++) {
+        size_t i = ica_number_find(numbers, n, grouping->drafts[k].image);
+        if (i != SIZE_MAX) {
+            out[i] = grouping->drafts[k];
+        }
+    }
+    struct ica_decision *own = ica_array_new(decisions->n, sizeof *own);
+    bool ok = own && ica_decisions_for_grouping(decisions->items, decisions->n, grouping, own);
+    for (size_t d = 0; d < decisions->n && ok; d++) {
+        if (!own[d].is_undone &&
+            (own[d].kind == ICA_DECISION_GATHER || own[d].kind == ICA_DECISION_SPLIT)) {
+            revise_drafts(&decisions->items[d], numbers, n, out);
+        }
+    }
+    free(own);
+    return ok;
 }
 
 /* ---- Hidden images ---- */

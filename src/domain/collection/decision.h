@@ -37,6 +37,8 @@ enum ica_decision_kind {
     ICA_DECISION_DATE,      /* `text` sets or shifts the date of these images */
     ICA_DECISION_PLACE,     /* set the images' position to the coordinates in `text` */
     ICA_DECISION_FAVOURITE, /* the images are favourites; the text "" takes that back */
+    ICA_DECISION_SPLIT,     /* start the class `text` with these images, without confirming them */
+    ICA_DECISION_DIFFER,    /* the group is not the same class as those in `groups` */
     /* In these, the group is an album: the number of the decision that made it. */
     ICA_DECISION_ALBUM_ADD,    /* append the images; a new album is named `text` */
     ICA_DECISION_ALBUM_MOVE,   /* put these members before the one witness, or else last */
@@ -69,6 +71,10 @@ struct ica_decision {
     /* For ICA_DECISION_CULL, else NULL. Per image, the one that is kept in its place: itself if it
      * stays, 0 if it is set aside without a replacement. */
     const int64_t *instead;
+    /* The groups that a merge emptied, ascending; unknown before format 18. Their members are in
+     * `images`, but the user has not judged each one. */
+    const int64_t *groups;
+    size_t n_groups;
     const char *text;  /* valid UTF-8; "" if none */
     const char *theme; /* the theme to rename; NULL in any other decision */
     bool holds;        /* applies to the first grouping; set by the code that loads the decision */
@@ -148,6 +154,13 @@ const struct ica_decision *ica_decision_on_copies(const struct ica_decision deci
  * False when out of memory. */
 bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
                                 const struct ica_grouping *grouping, struct ica_decision out[]);
+
+/* What is known about the class of each of the `n` ascending images `numbers`: the grouping's
+ * draft, with the merges, splits and answers replayed on it. An answer is a move of single images,
+ * which confirms them. False when out of memory. */
+bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
+                                 const struct ica_grouping *grouping, const int64_t numbers[],
+                                 size_t n, struct ica_draft out[]);
 
 /* False when out of memory. */
 bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision);

@@ -42,8 +42,6 @@
 #define ESTIMATE_PIXEL_WEIGHT 12.0
 #define NEUTRAL_SHARE         0.15 /* a colour with this share of the pixels neither gains nor loses */
 #define GARMENT_SHARE         0.3F /* few ordinary photos of people have this much evidence of clothing */
-#define EXAMPLE_MARGIN        2.0 /* the lead that an example gives its category in a copy of itself */
-#define MAX_EXAMPLES          256 /* further ones only count as members */
 #define BLOCK                 ICA_ESTIMATE_BLOCK
 
 /* `pull` is the weight of the cosine to the members. Images are close if their subjects are, which
@@ -81,9 +79,6 @@ struct job {
     float **sums; /* per category, the sum of its members' vectors */
     bool has_members;
     double bar_shift;
-    size_t n_examples;
-    size_t examples[MAX_EXAMPLES]; /* rows */
-    double boosts[MAX_EXAMPLES];
 };
 
 /* The products of `n` rows' vectors with the columns, row by row. NULL when out of memory. */
@@ -271,35 +266,6 @@ static void weigh(const struct job *job, size_t row, double values[])
     }
 }
 
-/* Find the boost that each example needs for its own category to win. */
-static void weigh_examples(struct job *job)
-{
-    double values[1 + ICA_MAX_CATEGORIES] = {0};
-    for (size_t e = 0; e < job->n_examples; e++) {
-        size_t row = job->examples[e];
-        for (size_t c = 0; c < job->n_categories; c++) {
-            values[c] = ica_dot(job->vectors[row], job->sums[c], job->dim);
-        }
-        weigh(job, row, values);
-        double deficit =
-            values[highest(values, job->n_categories)] - values[job->input->examples[row]];
-        job->boosts[e] = isfinite(deficit) ? deficit + EXAMPLE_MARGIN : 0;
-    }
-}
-
-/* An example's boost fades with the cube of the cosine to it. The strongest per category counts. */
-static void add_boosts(const struct job *job, const double cosines[], double values[])
-{
-    double boosts[1 + ICA_MAX_CATEGORIES] = {0};
-    for (size_t e = 0; e < job->n_examples; e++) {
-        double *boost = &boosts[job->input->examples[job->examples[e]]];
-        *boost = fmax(*boost, job->boosts[e] * cosines[e] * cosines[e] * cosines[e]);
-    }
-    for (size_t c = 0; c < job->n_categories; c++) {
-        values[c] += boosts[c];
-    }
-}
-
 static bool is_catalogue(const struct job *job)
 {
     size_t n_garments = 0;
@@ -325,9 +291,8 @@ static bool applies(const struct job *job, size_t row)
 
 static void assign(const struct job *job, size_t row, const double values[])
 {
-    int32_t example = job->input->examples[row];
-    if (example != ICA_NO_EXAMPLE || !applies(job, row)) {
-        job->labels[row] = example != ICA_NO_EXAMPLE ? example : ICA_OTHER_CATEGORY;
+    if (!applies(job, row)) {
+        job->labels[row] = ICA_OTHER_CATEGORY;
         job->confidences[row] = 1;
         return;
     }
@@ -344,17 +309,11 @@ static void assign(const struct job *job, size_t row, const double values[])
 static void assign_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
     const struct job *job = context;
-    const float *examples[MAX_EXAMPLES] = {0};
-    for (size_t e = 0; e < job->n_examples; e++) {
-        examples[e] = job->vectors[job->examples[e]];
-    }
-    const double *cosines = multiply(job, first, n, examples, job->n_examples, scratch);
     double *products =
         multiply(job, first, n, (const float *const *)job->sums, job->n_categories, scratch);
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         double *values = products + i * job->n_categories;
         weigh(job, first + i, values);
-        add_boosts(job, cosines + i * job->n_examples, values);
         assign(job, first + i, values);
     }
 }
@@ -368,11 +327,6 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
     for (size_t c = 0; c < job->n_categories && job->has_own_names; c++) {
         job->tallies[c] = calibrate(job, c);
     }
-    for (size_t i = 0; i < job->n && job->n_examples < MAX_EXAMPLES; i++) {
-        if (job->input->examples[job->order[i]] != ICA_NO_EXAMPLE) {
-            job->examples[job->n_examples++] = job->order[i];
-        }
-    }
     const struct ica_block_loop loop = {.n_rows = job->n,
                                         .block_rows = BLOCK,
                                         .visit = assign_block,
@@ -383,7 +337,6 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
     centre_vectors(job, sum);
     shift_bars(job, 0);
     for (int round = 0;; round++) {
-        weigh_examples(job);
         enum ica_status status = ica_block_loop_run(&loop, work, err);
         if (status || round == ROUNDS || job->rule.pull == 0) {
             return status;
@@ -397,9 +350,7 @@ static void drop_doubtful_values(const struct job *job)
     double surplus[1 + ICA_MAX_CATEGORIES] = {0};
     for (size_t i = 0; i < job->n; i++) {
         size_t row = job->order[i];
-        bool is_example = job->input->examples[row] != ICA_NO_EXAMPLE;
-        surplus[job->labels[row]] +=
-            is_example ? HUGE_VAL : (double)job->confidences[row] - job->rule.min_confidence;
+        surplus[job->labels[row]] += (double)job->confidences[row] - job->rule.min_confidence;
     }
     for (size_t row = 0; row < job->n; row++) {
         job->labels[row] = surplus[job->labels[row]] < 0 ? ICA_OTHER_CATEGORY : job->labels[row];

@@ -7,15 +7,12 @@
 #include "domain/description/zero_shot/name_scores.h"
 #include "domain/themes/categories.h"
 
-#define ICA_NO_EXAMPLE (-1)
-
 /* Everything is borrowed. The arrays have one entry per image. */
 struct ica_classification {
     const struct ica_categories *categories;
     struct ica_scoring images;
     const struct ica_name_scores *scores;
     struct ica_name_scores *stale_scores; /* `scores` if they are to be computed too; else NULL */
-    const int32_t *examples;              /* the category that a user chose, or ICA_NO_EXAMPLE */
 };
 
 /* Set labels[i] to the index of each image's category, and confidences[i] to its share of the

@@ -345,16 +345,6 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
                                      update->next_group, err);
 }
 
-/* The run lacks unembedded images, so reindex the examples by its rows. */
-static void set_examples(struct update *update, const struct ica_collection_run *run)
-{
-    const char **texts = update->examples.texts;
-    for (size_t row = 0; row < run->n; row++) {
-        texts[row] = texts[run->images[row] - update->snapshot->images->items];
-    }
-    ica_run_set_examples(run->run, texts);
-}
-
 static enum ica_status add_new_images(const struct update *update, struct ica_error *err)
 {
     return (ica_grouping_is_sorted(&update->out) ? ica_grouping_label_new : ica_grouping_grow)(
@@ -399,9 +389,6 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     }
     if (!status && options.effort != ICA_EFFORT_QUICK) {
         status = ica_collection_run_add_siglip(&run, update->collections, err);
-    }
-    if (!status && update->is_by_category) {
-        set_examples(update, &run);
     }
     update->is_growth = !update->out.is_due;
     /* A correction may draw images out of any category; new images and reviews may not. */

@@ -164,7 +164,7 @@ static enum ica_status set_attribute(const struct update *update, int64_t groupi
                                      struct ica_error *err)
 {
 #define SET(assignment) "UPDATE groups SET " assignment OF_GROUPING " AND id = ?3"
-    static const char *const statements[ICA_DECISION_FITS + 1] = {
+    static const char *const statements[ICA_DECISION_DIFFER + 1] = {
         [ICA_DECISION_NAME] = SET("name = nullif(?5, '')"),
         [ICA_DECISION_DESCRIBE] = SET("description = nullif(?5, '')"),
         [ICA_DECISION_HIDE] = SET("is_hidden = (?5 <> '')"),
