@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 17;
+PRAGMA user_version = 18;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -205,6 +205,9 @@ CREATE TABLE groupings (
     is_due INTEGER NOT NULL, -- the images must be clustered again
     places BLOB NOT NULL, -- triples of image number, group id and position in the group
     captures_stamp INTEGER NOT NULL DEFAULT 0, -- identifies the input of the last clustering
+    -- In a grouping by category: the result before any answer, and a hash of the answers learnt.
+    drafts BLOB NOT NULL DEFAULT x'', -- triples of image number, group id and 1 if confirmed
+    answers_stamp INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (collection, id)
 );
 
@@ -242,6 +245,7 @@ CREATE TABLE decisions (
     text TEXT NOT NULL,
     scope INTEGER NOT NULL DEFAULT 0, -- the groupings that the edit affects: ica_grouping_scope()
     theme TEXT, -- the theme that the edit renames
+    group_ids BLOB NOT NULL DEFAULT x'', -- the other groups of a merge, or of 'differ'
     PRIMARY KEY (collection, number)
 );
 CREATE INDEX decisions_by_state ON decisions (collection, is_undone, number);

@@ -156,6 +156,14 @@ static enum ica_status note_grouping(void *context, const struct ica_grouping *g
         (void)note(context, " %lld=%s", (long long)grouping->texts[i].group,
                    grouping->texts[i].text);
     }
+    for (size_t i = 0; i < grouping->n_drafts; i++) {
+        const struct ica_draft *draft = &grouping->drafts[i];
+        (void)note(context, " %lld%c%lld", (long long)draft->image, draft->is_confirmed ? '!' : '?',
+                   (long long)draft->group);
+    }
+    if (grouping->answers_stamp) {
+        (void)note(context, " #%lld", (long long)grouping->answers_stamp);
+    }
     return note(context, ";");
 }
 
@@ -168,6 +176,9 @@ static enum ica_status note_decision(void *context, const struct ica_decision *d
                decision->is_undone ? " undone" : "", decision->is_past ? " past" : "");
     for (size_t i = 0; i < decision->n_images; i++) {
         (void)note(context, " %lld", (long long)decision->images[i]);
+    }
+    for (size_t i = 0; i < decision->n_groups; i++) {
+        (void)note(context, " +%lld", (long long)decision->groups[i]);
     }
     return note(context, ";");
 }
@@ -411,10 +422,13 @@ static void test_groupings(void **state)
     assert_int_equal(head(f, ID).next_group, 6);
     grouping.n_assignments = 1;
     grouping.n_texts = 0;
+    grouping.drafts = (const struct ica_draft[]){{1, 4, true}, {2, ICA_NO_CLUSTER, false}};
+    grouping.n_drafts = 2;
+    grouping.answers_stamp = -5000000000;
     change(f, &(struct ica_collection_change){.grouping = &grouping, .next_group = 3});
     assert_int_equal(head(f, ID).next_group, 6); /* no number is used twice */
     change(f, &(struct ica_collection_change){.removed_grouping = 1});
-    assert_groupings(f, "2 fine clusters=9 1>5.0;");
+    assert_groupings(f, "2 fine clusters=9 1>5.0 1!4 2?-1 #-5000000000;");
 }
 
 static void test_map(void **state)
@@ -437,15 +451,17 @@ static void test_decisions(void **state)
         {.number = 1, .kind = ICA_DECISION_NAME, .text = "Anna"},
         {.number = 2, .kind = ICA_DECISION_GATHER, .images = images, .n_images = 2, .text = ""},
     };
+    decisions[1].groups = (const int64_t[]){7, 8};
+    decisions[1].n_groups = 2;
     change(f, &(struct ica_collection_change){.decision = &decisions[0]});
     change(f, &(struct ica_collection_change){.decision = &decisions[1]});
     change(f, &(struct ica_collection_change){.toggled_decision = 2});
     open_again(f);
-    assert_decisions(f, "1 name Anna;2 gather  undone 2 3;");
+    assert_decisions(f, "1 name Anna;2 gather  undone 2 3 +7 +8;");
     decisions[0].number = 3;
     change(f, &(struct ica_collection_change){.decision = decisions});
     open_again(f);
-    assert_decisions(f, "1 name Anna;2 gather  undone past 2 3;3 name Anna;");
+    assert_decisions(f, "1 name Anna;2 gather  undone past 2 3 +7 +8;3 name Anna;");
 }
 
 /* ---- Changes as a whole ---------------------------------------------------------------------- */

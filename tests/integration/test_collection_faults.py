@@ -209,7 +209,7 @@ class Disks(FaultTest):
             collection = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             self.assertEqual(server.groups(collection)["Sea"], ("blue-0.png", "blue-1.png"))
             self.assertEqual(server.get(collection + "/images?name=red")["found"], 2)
-            n_decisions = 3 if version < 11 else 5 if version < 16 else 6  # with themes, then a favourite
+            n_decisions = 3 if version < 11 else 5 if version < 16 else 6 if version < 17 else 8  # later examples have more
             self.assertEqual(len(server.get(collection + "/decisions")["decisions"]), n_decisions)
 
     def test_read_only_in_format_6(self):
@@ -229,6 +229,9 @@ class Disks(FaultTest):
 
     def test_read_only_in_format_16(self):
         self.check_read_only_in_format(16)
+
+    def test_read_only_in_format_17(self):
+        self.check_read_only_in_format(17)
 
     def test_read_only_in_format_10(self):
         self.check_read_only_in_format(10)
@@ -286,7 +289,7 @@ class Others(FaultTest):
             server.create("First")
         self.ask("WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 1000)"
                  " INSERT INTO collections (id, name, created) SELECT printf('%016x', n), n, 0 FROM number")
-        self.ask("INSERT INTO groupings SELECT id, 1, '', '', '', 1, '', 0 FROM collections WHERE created = 0")
+        self.ask("INSERT INTO groupings SELECT id, 1, '', '', '', 1, '', 0, '', 0 FROM collections WHERE created = 0")
         self.ask("INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
                  " SELECT id, id, 'waiting', 0, 0, 0 FROM collections WHERE created = 0")
         # The queue cannot drain before the upload is stored, so a request that waits for it fails.

@@ -443,12 +443,17 @@ static const char videos_and_text[] =
 static const char view_role[] =
     "ALTER TABLE grants ADD is_view_only boolean NOT NULL DEFAULT false;";
 
+static const char drafts[] = "ALTER TABLE groupings ADD drafts bytea NOT NULL DEFAULT '',"
+                             "  ADD answers_stamp bigint NOT NULL DEFAULT 0;"
+                             "ALTER TABLE decisions ADD group_ids bytea NOT NULL DEFAULT '';";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},      {1, embeddings},      {1, groupings},       {1, assignments},
     {1, jobs},        {1, events},          {1, embedding_queue}, {1, server_state},
     {1, access_keys}, {1, vector_indexes},  {2, themes},          {3, traits},
     {4, scopes},      {4, corrections},     {5, labels},          {6, hidden_images},
-    {6, annotations}, {7, videos_and_text}, {8, view_role},       {0, NULL},
+    {6, annotations}, {7, videos_and_text}, {8, view_role},       {9, drafts},
+    {0, NULL},
 };
 
 int ica_postgres_newest_format(void)

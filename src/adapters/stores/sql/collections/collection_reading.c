@@ -371,19 +371,27 @@ static enum ica_status visit_grouping(void *context, struct ica_statement *row,
         .reason = ica_row_text(row, 3),
         .is_due = ica_column_int(row, 4) != 0,
         .captures_stamp = ica_column_int64(row, 6),
+        .n_drafts = ica_column_size(row, 7) / sizeof *grouping.drafts,
+        .answers_stamp = ica_column_int64(row, 8),
     };
+    if (ica_column_size(row, 7) % sizeof *grouping.drafts) {
+        return ica_collection_damaged(visit->database, err);
+    }
+    void *drafts = numbers_at(row, 7, &(size_t){0});
     struct ica_assignment *assignments = places_at(row, 5, &grouping.n_assignments);
-    enum ica_status status = assignments
+    enum ica_status status = assignments && drafts
                                  ? read_texts(visit->database, visit->id, grouping.id, &texts, err)
                                  : ica_error_nomem(err, "a grouping");
     if (!status) {
         grouping.assignments = assignments;
+        grouping.drafts = drafts;
         grouping.texts = texts.items;
         grouping.n_texts = texts.n;
         status = visit->visit(visit->context, &grouping, err);
     }
     texts_clear(&texts);
     free(assignments);
+    free(drafts);
     return status;
 }
 
@@ -394,7 +402,7 @@ enum ica_status ica_collection_read_groupings(const struct ica_database *databas
     struct grouping_visit rows = {
         .database = database, .id = id, .visit = visit, .context = context};
     const struct ica_sql sql = {
-        "SELECT id, name, settings, reason, is_due, places, captures_stamp"
+        "SELECT id, name, settings, reason, is_due, places, captures_stamp, drafts, answers_stamp"
         " FROM groupings WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
         {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
     return ica_sql_run(database, &sql, visit_grouping, &rows, err);
@@ -476,10 +484,11 @@ static enum ica_status visit_decision(void *context, struct ica_statement *row,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
     int64_t *images = numbers_at(row, 8, &decision.n_images);
+    int64_t *groups = numbers_at(row, 13, &decision.n_groups);
     /* the `witnesses` column holds its replacement images */
     bool is_cull = decision.kind == ICA_DECISION_CULL;
     enum ica_status status;
-    if (!witnesses || !images) {
+    if (!witnesses || !images || !groups) {
         status = ica_error_nomem(err, "a decision");
     } else if (decision.kind == ICA_DECISION_UNSET ||
                (is_cull && decision.n_witnesses != decision.n_images)) {
@@ -489,9 +498,11 @@ static enum ica_status visit_decision(void *context, struct ica_statement *row,
         decision.n_witnesses = is_cull ? 0 : decision.n_witnesses;
         decision.instead = is_cull ? witnesses : NULL;
         decision.images = images;
+        decision.groups = groups;
         status = visit->visit(visit->context, &decision, err);
     }
     free(witnesses);
+    free(groups);
     free(images);
     return status;
 }
@@ -505,7 +516,7 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
                       "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
                       "  witnesses, images, text, is_undone = 0 AND number NOT IN"
                       "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-                      "  theme FROM decisions WHERE collection = ?1 ORDER BY number",
+                      "  theme, group_ids FROM decisions WHERE collection = ?1 ORDER BY number",
                       id, NULL, visit_decision, &rows, err);
 }
 

@@ -209,15 +209,18 @@ static enum ica_status put_grouping(const struct ica_database *database, const c
         assignments[3 * i + 2] = grouping->assignments[i].position;
     }
     const struct ica_sql sql = {
-        "INSERT INTO groupings"
-        " (collection, id, name, settings, reason, is_due, places, captures_stamp)"
-        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT (collection, id) DO UPDATE"
-        " SET name = ?3, settings = ?4, reason = ?5, is_due = ?6, places = ?7, captures_stamp = ?8",
+        "INSERT INTO groupings (collection, id, name, settings, reason, is_due, places,"
+        "  captures_stamp, drafts, answers_stamp)"
+        " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10) ON CONFLICT (collection, id) DO UPDATE"
+        " SET name = ?3, settings = ?4, reason = ?5, is_due = ?6, places = ?7, captures_stamp = ?8,"
+        "  drafts = ?9, answers_stamp = ?10",
         {ICA_AS_TEXT(id), ICA_AS_INT(grouping->id), ICA_AS_TEXT(grouping->name),
          ICA_AS_TEXT(grouping->settings), ICA_AS_TEXT(grouping->reason),
          ICA_AS_BOOL(grouping->is_due),
          ICA_AS_BLOB(assignments, 3 * grouping->n_assignments * sizeof *assignments),
-         ICA_AS_INT(grouping->captures_stamp)}};
+         ICA_AS_INT(grouping->captures_stamp),
+         ICA_AS_BLOB(grouping->drafts, grouping->n_drafts * sizeof *grouping->drafts),
+         ICA_AS_INT(grouping->answers_stamp)}};
     enum ica_status status = ica_sql_execute(database, &sql, err);
     free(assignments);
     if (!status) {
@@ -273,15 +276,16 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         {ICA_AS_TEXT(id), ICA_AS_INT(change->keeps_people_redo)}};
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-        "  last_image, group_size, witnesses, images, text, scope, theme)"
-        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)",
+        "  last_image, group_size, witnesses, images, text, scope, theme, group_ids)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)",
         {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),
          ICA_AS_INT(decision->last_image), ICA_AS_INT(decision->group_size),
          witnesses_value(decision),
          ICA_AS_BLOB(decision->images, decision->n_images * sizeof *decision->images),
-         ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme)}};
+         ICA_AS_TEXT(decision->text), ICA_AS_INT(decision->scope), ICA_AS_TEXT(decision->theme),
+         ICA_AS_BLOB(decision->groups, decision->n_groups * sizeof *decision->groups)}};
     enum ica_status status = ica_sql_execute(database, &close_undone, err);
     return status ? status : ica_sql_execute(database, &insert, err);
 }

@@ -444,9 +444,7 @@ static const struct ica_upgrade upgrades[] = {
             "CREATE INDEX ungrouped_annotations ON annotations (model) WHERE cluster = 0;"
             "UPDATE images SET facts_stamp = -1 WHERE notes IS NOT NULL;"},
 
-    {.version = 15,
-     .sql = "CREATE TABLE " HIDDEN_IMAGES,
-     .run = ica_assignments_build}, /* it reads images and groupings in the newest format */
+    {.version = 15, .sql = "CREATE TABLE " HIDDEN_IMAGES},
 
     /* Videos, and the text in images with its full-text index: see annotation_store.c. */
     {.version = 16,
@@ -464,6 +462,15 @@ static const struct ica_upgrade upgrades[] = {
     /* The role `view`. Annotations may also be former faces: see vector_rows.h. */
     {.version = 17,
      .sql = "ALTER TABLE grants ADD COLUMN is_view_only INTEGER NOT NULL DEFAULT 0;"},
+
+    /* What groupings by category learn from. The decisions split and differ are new too. */
+    {.version = 18,
+     .sql = "ALTER TABLE groupings ADD COLUMN drafts BLOB NOT NULL DEFAULT x'';"
+            "ALTER TABLE groupings ADD COLUMN answers_stamp INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE decisions ADD COLUMN group_ids BLOB NOT NULL DEFAULT x'';"},
+
+    /* This step stays last, as it reads groupings and decisions in the newest format. */
+    {.version = 15, .run = ica_assignments_build},
 };
 
 /* Before format 8 an image had one embedding, and nothing derived was stored. */
@@ -500,6 +507,9 @@ static bool can_run(const struct ica_database *database, const char *sql)
 #define IMAGES_OF_FORMAT_9  IMAGES_VIEW("ctime_ns, NULL AS quality, 0 AS flags")
 #define IMAGES_OF_FORMAT_11 IMAGES_VIEW("ctime_ns, quality, flags")
 #define IMAGES_OF_FORMAT_12 "CREATE TEMP VIEW images AS SELECT *" UNCORRECTED
+
+#define NO_DRAFTS    ", x'' AS drafts, 0 AS answers_stamp FROM main.groupings;"
+#define NO_GROUP_IDS ", x'' AS group_ids FROM main.decisions;"
 
 #define TEXTS_VIEW "CREATE TEMP VIEW group_texts AS SELECT *, '' AS label, 0 AS is_broad"
 
@@ -555,8 +565,8 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
                                           struct ica_error *err)
 {
     static const char format_10_views[] =
-        "CREATE TEMP VIEW groupings AS SELECT *, 0 AS captures_stamp FROM main.groupings;"
-        "CREATE TEMP VIEW decisions AS SELECT *, 0 AS scope, NULL AS theme FROM main.decisions;"
+        "CREATE TEMP VIEW groupings AS SELECT *, 0 AS captures_stamp" NO_DRAFTS
+        "CREATE TEMP VIEW decisions AS SELECT *, 0 AS scope, NULL AS theme" NO_GROUP_IDS
         "DROP VIEW temp.images;" IMAGES_OF_FORMAT_9;
     static const char groups_view[] =
         "CREATE TEMP VIEW groups AS SELECT *, (SELECT ifnull(min(nullif(taken_at, '')), '')"
@@ -572,8 +582,8 @@ static enum ica_status adapt_to_format_10(const struct ica_database *database,
 
 #define DECISIONS_VIEW(theme)                                                                      \
     "CREATE TEMP VIEW decisions AS SELECT collection, number, kind, is_undone, decided, group_id," \
-    "  last_image, group_size, witnesses, images, text, is_by_event AS scope, " theme " AS theme"  \
-    "  FROM main.decisions;"
+    "  last_image, group_size, witnesses, images, text, is_by_event AS scope, " theme              \
+    " AS theme" NO_GROUP_IDS
 
 static enum ica_status adapt_to_format_11(const struct ica_database *database,
                                           struct ica_error *err)
@@ -646,13 +656,19 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
 {
     static const char views[] = ADD_ZERO("images", "duration_ms")
         ADD_ZERO("collections", "has_videos") ADD_ZERO("embedding_passes", "is_selective");
+    static const char format_18_views[] =
+        "CREATE TEMP VIEW IF NOT EXISTS groupings AS SELECT *" NO_DRAFTS
+        "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *" NO_GROUP_IDS;
     enum ica_status status =
         ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
     status = status ? status : adapt_to_format_15(database, err);
     if (!status && !can_run(database, "SELECT duration_ms FROM main.images LIMIT 0")) {
         status = ica_database_run(database, views, err);
     }
-    return status ? status : ica_database_run(database, ADD_ZERO("grants", "is_view_only"), err);
+    if (!status && !can_run(database, "SELECT is_view_only FROM main.grants LIMIT 0")) {
+        status = ica_database_run(database, ADD_ZERO("grants", "is_view_only"), err);
+    }
+    return status ? status : ica_database_run(database, format_18_views, err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -662,7 +678,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 17,
+    .version = 18,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };
