@@ -11,7 +11,7 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
-#include "domain/collection/decision.h"
+#include "domain/collection/classes.h"
 #include "domain/dataset/dataset.h"
 #include "domain/description/description.h"
 
@@ -22,8 +22,10 @@ struct edit_builder {
     const struct ica_edit *edit;
     struct ica_decision decision;
     int64_t grouping;
+    bool has_classes;
     struct ica_number_list images;  /* owned while a change is made */
     struct ica_number_list members; /* the target group's members; owned like `images` */
+    struct ica_number_list groups;  /* the other groups; owned like `images` */
     int64_t *instead;               /* per image of a cull, its replacement; owned like `images` */
     int64_t witnesses[ICA_MAX_WITNESSES];
     char coordinates[ICA_COORDINATES_SIZE];
@@ -41,6 +43,54 @@ static enum ica_status add_members(const struct edit_builder *builder,
     return status || out->n > n_before
                ? status
                : ica_error_set(err, ICA_ENOTFOUND, "Group %lld not found.", (long long)group);
+}
+
+struct class_search {
+    int64_t grouping;
+    int64_t group;
+    struct ica_decisions decisions;
+    bool is_found;
+};
+
+static enum ica_status add_decision(void *decisions, const struct ica_decision *decision,
+                                    struct ica_error *err)
+{
+    return ica_decisions_add(decisions, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
+}
+
+static enum ica_status find_class(void *context, const struct ica_grouping *grouping,
+                                  struct ica_error *err)
+{
+    struct class_search *search = context;
+    struct ica_scratch memory = {0};
+    struct ica_class *classes = NULL;
+    size_t n = grouping->id == search->grouping
+                   ? ica_classes_list(&search->decisions, grouping, &memory, &classes)
+                   : 0;
+    for (size_t c = 0; c < n; c++) {
+        search->is_found |= classes[c].id == search->group;
+    }
+    enum ica_status status = memory.failed ? ica_error_nomem(err, "the classes") : ICA_OK;
+    ica_scratch_clear(&memory);
+    return status;
+}
+
+/* A class keeps its id whichever images it has, so it needs no witnesses and may be empty. */
+static enum ica_status check_class(struct edit_builder *builder,
+                                   struct ica_collection_queries *queries, int64_t group,
+                                   struct ica_error *err)
+{
+    struct ica_collection_reader *reader = &queries->reader;
+    struct class_search search = {.grouping = builder->grouping, .group = group};
+    enum ica_status status = add_members(builder, queries, group, &builder->members, err);
+    builder->decision.group_size = builder->members.n > 0 ? builder->members.n : 1;
+    if (status != ICA_ENOTFOUND) {
+        return status;
+    }
+    status = reader->ops->decisions(reader, add_decision, &search.decisions, err);
+    status = status ? status : reader->ops->groupings(reader, find_class, &search, err);
+    ica_decisions_clear(&search.decisions);
+    return status || search.is_found ? status : ICA_ENOTFOUND;
 }
 
 static enum ica_status add_named_images(struct edit_builder *builder,
@@ -71,14 +121,21 @@ static enum ica_status collect_images(struct edit_builder *builder,
     if (!status && edit->kind == ICA_DECISION_HIDE && edit->group != ICA_NO_CLUSTER) {
         status = add_members(builder, queries, edit->group, &builder->images, err);
     }
+    struct ica_number_list *groups = &builder->groups;
     for (size_t i = 0; i < edit->n_groups && !status; i++) {
-        bool is_repeated = false;
-        for (size_t k = 0; k < i; k++) {
-            is_repeated |= edit->groups[k] == edit->groups[i];
-        }
-        status = is_repeated
-                     ? ICA_OK
-                     : add_members(builder, queries, edit->groups[i], &builder->images, err);
+        status = ica_number_list_add(groups, edit->groups[i], err);
+    }
+    groups->n = ica_numbers_sort_unique(groups->items, groups->n);
+    for (size_t i = 0; i < groups->n && !status; i++) {
+        status = edit->kind == ICA_DECISION_DIFFER
+                     ? check_class(builder, queries, groups->items[i], err)
+                     : add_members(builder, queries, groups->items[i], &builder->images, err);
+    }
+    if (edit->kind == ICA_DECISION_DIFFER ||
+        (edit->kind == ICA_DECISION_GATHER && edit->n_images == 0 &&
+         edit->group != ICA_NO_CLUSTER)) {
+        builder->decision.groups = groups->items;
+        builder->decision.n_groups = groups->n;
     }
     builder->images.n = ica_numbers_sort_unique(builder->images.items, builder->images.n);
     return status;
@@ -133,6 +190,7 @@ static size_t images_needed(enum ica_decision_kind kind)
     case ICA_DECISION_DISTINCT:
         return 2;
     case ICA_DECISION_GATHER:
+    case ICA_DECISION_SPLIT:
     case ICA_DECISION_HIDE:
     case ICA_DECISION_KEEP:
     case ICA_DECISION_LABEL:
@@ -156,6 +214,16 @@ static enum ica_status check_edit(const struct edit_builder *builder, struct ica
     size_t size = edit->text ? strlen(edit->text) : 0;
     if (builder->images.n < images_needed(edit->kind)) {
         return ica_error_set(err, ICA_EINVALID, "The decision lists too few images.");
+    }
+    if ((edit->kind == ICA_DECISION_SPLIT || edit->kind == ICA_DECISION_DIFFER) &&
+        !builder->has_classes) {
+        return ica_error_set(err, ICA_EINVALID, ICA_NO_CLASSES);
+    }
+    if (edit->kind == ICA_DECISION_SPLIT && size == 0) {
+        return ica_error_set(err, ICA_EINVALID, "The new class needs a name.");
+    }
+    if (edit->kind == ICA_DECISION_DIFFER && edit->n_groups == 0) {
+        return ica_error_set(err, ICA_EINVALID, "The decision lists no other group.");
     }
     if (edit->kind == ICA_DECISION_LABEL && size && ica_verdict_check(edit->text, err)) {
         return ICA_EINVALID;
@@ -270,8 +338,9 @@ static enum ica_status make_decision(struct ica_change_maker *base,
                                       (long long)edit->grouping);
     }
     builder->grouping = grouping.id;
+    builder->has_classes = grouping.is_by_category;
     bool gathers = edit->kind == ICA_DECISION_GATHER;
-    bool is_new = gathers && edit->group == ICA_NEW_GROUP;
+    bool is_new = (gathers && edit->group == ICA_NEW_GROUP) || edit->kind == ICA_DECISION_SPLIT;
     bool has_group =
         ica_decision_has_group(edit->kind) && !is_new && !edit->theme &&
         !((gathers || edit->kind == ICA_DECISION_HIDE) && edit->group == ICA_NO_CLUSTER);
@@ -303,7 +372,8 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         builder->decision.text = builder->coordinates;
     }
     if (!status && has_group) {
-        status = choose_witnesses(builder, queries, err);
+        status = builder->has_classes ? check_class(builder, queries, edit->group, err)
+                                      : choose_witnesses(builder, queries, err);
     }
     builder->decision.images = builder->images.items;
     builder->decision.n_images = builder->images.n;
@@ -321,9 +391,10 @@ static void clear_decision(struct ica_change_maker *base)
     struct edit_builder *builder = (struct edit_builder *)base;
     free(builder->images.items);
     free(builder->members.items);
+    free(builder->groups.items);
     free(builder->instead);
     builder->instead = NULL;
-    builder->images = builder->members = (struct ica_number_list){0};
+    builder->images = builder->members = builder->groups = (struct ica_number_list){0};
 }
 
 enum ica_status ica_collections_edit(struct ica_collections *self, const char *id, int64_t revision,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "domain/collection/collection.h"
 
 #define EMBEDDINGS "embeddings"
 #define SLIDER     "slider" /* the page keeps the stops of its slider here */
@@ -28,6 +29,13 @@ static enum ica_status set_option(const char *name, const char *value,
     char expected[200];
     if (strcmp(name, SLIDER) == 0) {
         return ICA_OK;
+    }
+    if (strcmp(name, ICA_CLASSES_FROM) == 0) {
+        return *value > '0' && !value[strspn(value, "0123456789")]
+                   ? ICA_OK
+                   : ica_error_set(err, ICA_EINVALID,
+                                   "The option \"" ICA_CLASSES_FROM
+                                   "\" takes the id of a grouping.");
     }
     if (strcmp(name, EMBEDDINGS) == 0) {
         return *value && strlen(value) < ICA_MAX_MODEL_NAME
@@ -65,6 +73,16 @@ enum ica_status ica_grouping_settings_read(const char *settings,
     }
     free(text);
     return status ? status : ica_clustering_options_check(&out->clustering, err);
+}
+
+enum ica_status ica_grouping_settings_check_change(const char *old, const char *settings,
+                                                   struct ica_error *err)
+{
+    return ica_grouping_classes_from(old) || ica_grouping_classes_from(settings)
+               ? ica_error_set(err, ICA_EINVALID,
+                               "Your own classes are a grouping of their own, which is never "
+                               "regrouped. Add another grouping instead.")
+               : ICA_OK;
 }
 
 void ica_grouping_settings_model(const char *settings, char model[ICA_MAX_MODEL_NAME])

@@ -25,4 +25,9 @@ enum ica_status ica_grouping_settings_write(const struct ica_grouping_options *o
                                             const char *model, struct ica_buffer *settings,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Fails with ICA_EINVALID if either has `classes_from`: regrouping would lose the user's answers.
+ */
+enum ica_status ica_grouping_settings_check_change(const char *old, const char *settings,
+                                                   struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

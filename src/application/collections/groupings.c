@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
+#include "application/runs/learnt_classes.h"
 #include "base/text.h"
 
 struct grouping_builder {
@@ -29,12 +31,53 @@ static enum ica_status copy_old_settings(void *context, const struct ica_groupin
     (void)snprintf(builder->old_name, sizeof builder->old_name, "%s", summary->grouping.name);
     builder->grouping.is_due = summary->grouping.is_due;
     if (builder->settings) {
-        builder->grouping.is_due |= strcmp(builder->settings, summary->grouping.settings) != 0;
-        return ICA_OK;
+        bool is_same = strcmp(builder->settings, summary->grouping.settings) == 0;
+        builder->grouping.is_due |= !is_same;
+        return is_same ? ICA_OK
+                       : ica_grouping_settings_check_change(summary->grouping.settings,
+                                                            builder->settings, err);
     }
     free(builder->old_settings);
     builder->grouping.settings = builder->old_settings = ica_text_copy(summary->grouping.settings);
     return builder->old_settings ? ICA_OK : ica_error_nomem(err, "the options");
+}
+
+struct scope_search {
+    int64_t scope;
+    bool is_used;
+};
+
+static enum ica_status match_scope(void *context, const struct ica_decision *decision,
+                                   struct ica_error *err)
+{
+    struct scope_search *search = context;
+    (void)err;
+    search->is_used |= decision->scope == search->scope;
+    return ICA_OK;
+}
+
+/* Check the source of new classes. They skip the id of a removed grouping whose answers are still
+ * in the log. */
+static enum ica_status begin_classes(struct ica_grouping *grouping, int64_t from,
+                                     struct ica_collection_queries *queries, struct ica_error *err)
+{
+    struct ica_found_grouping source;
+    enum ica_status status = ica_lookup_grouping(queries, from, &source, err);
+    if (!status && !source.id) {
+        return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.", (long long)from);
+    }
+    if (!status && source.n_groups > ICA_MAX_LEARNT_CLASSES) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "Grouping %lld has %zu groups, but there can be only %d classes. Make "
+                             "it coarser first.",
+                             (long long)from, source.n_groups, ICA_MAX_LEARNT_CLASSES);
+    }
+    for (struct scope_search search = {.is_used = true}; !status && search.is_used;) {
+        search = (struct scope_search){.scope = ica_grouping_scope(grouping)};
+        status = queries->reader.ops->decisions(&queries->reader, match_scope, &search, err);
+        grouping->id += search.is_used;
+    }
+    return status;
 }
 
 static enum ica_status make_grouping(struct ica_change_maker *base,
@@ -55,6 +98,8 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
                               .reason = "",
                               .is_due = true};
     status = status ? status : queries->ops->groupings(queries, copy_old_settings, builder, err);
+    int64_t from = builder->id ? 0 : ica_grouping_classes_from(builder->grouping.settings);
+    status = status || !from ? status : begin_classes(&builder->grouping, from, queries, err);
     *(builder->id ? &change->grouping_settings : &change->grouping) = &builder->grouping;
     return status;
 }

@@ -141,11 +141,14 @@ static void name_changed_groups(struct ica_collections *collections, const char 
     if (!ica_collections_config(collections)->engine->embedder) {
         return;
     }
-    if (ica_group_names_refresh(collections, id, before, &can_refine, &error) ||
+    struct ica_followers followers = {0};
+    if (ica_grouping_follow_answers(collections, id, ICA_ALL_GROUPINGS, &followers, &error) ||
+        ica_group_names_refresh(collections, id, before, &can_refine, &error) ||
         (can_refine && ica_groupings_follow_edit(collections, id, &error)) ||
         (can_refine && ica_group_names_refine(collections, id, NULL, &error))) {
         ica_log(ICA_LOG_WARNING, "collections", "The groups keep their old names: %s", error.text);
     }
+    free(followers.items);
 }
 
 static enum ica_status apply_edit(struct ica_collection_client *self, const char *id,

@@ -33,6 +33,7 @@ static enum ica_status match_grouping(void *context, const struct ica_grouping_s
     if (search->wanted ? summary->grouping.id == search->wanted : found->n_groupings == 0) {
         found->id = summary->grouping.id;
         found->n_groups = summary->n_groups;
+        found->is_by_category = ica_grouping_is_by_category(summary->grouping.settings);
         found->scope = ica_grouping_scope(&summary->grouping);
     }
     found->n_groupings++;

@@ -20,7 +20,8 @@ enum ica_status ica_number_list_add(struct ica_number_list *list, int64_t number
 struct ica_found_grouping {
     int64_t id; /* 0: there is no such grouping */
     size_t n_groups;
-    int64_t scope;      /* ica_grouping_scope() */
+    int64_t scope; /* ica_grouping_scope() */
+    bool is_by_category;
     size_t n_groupings; /* groupings in the collection */
     int64_t last_id;    /* highest grouping id */
 };

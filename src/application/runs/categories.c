@@ -77,7 +77,8 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
     enum ica_status status = embedding ? ica_buffer_append_text(&prompt, "a photo of ", err)
                                        : ica_error_nomem(err, "the categories");
     if (!status) {
-        status = terms->language == ICA_LANGUAGE_EN && !ica_query_terms(terms, true)
+        status = !ica_query_terms(terms, false) ||
+                         (terms->language == ICA_LANGUAGE_EN && !ica_query_terms(terms, true))
                      ? ica_buffer_append_text(&prompt, categories->items[index].name, err)
                      : ica_query_write_english(terms, vocabulary, &prompt, err);
     }
@@ -103,6 +104,9 @@ static enum ica_status resolve_name(const struct reader *reader, struct ica_cate
                                     size_t index, const struct ica_parsed_query *terms,
                                     const bool is_taken[], struct ica_error *err)
 {
+    if (!ica_query_terms(terms, false) && reader->encoder) { /* such as the sign "no entry" */
+        return reader->only_checks ? ICA_OK : encode(reader, categories, index, terms, err);
+    }
     if (!ica_query_terms(terms, false)) {
         return ica_error_set(err, ICA_EINVALID,
                              "The name \"%s\" does not say what its images show.",
@@ -325,14 +329,21 @@ void ica_category_levels_clear(struct ica_category_levels *levels)
     }
 }
 
+enum ica_status ica_category_names_read(struct ica_category_levels *out,
+                                        const struct ica_engine *engine,
+                                        const struct ica_grouping_options *options,
+                                        struct ica_error *err)
+{
+    struct reader reader = {.options = options, .only_checks = true};
+    return ica_grouping_has_categories(options) ? read_levels(&reader, engine, out, err) : ICA_OK;
+}
+
 enum ica_status ica_categories_check(const struct ica_engine *engine,
                                      const struct ica_grouping_options *options,
                                      struct ica_error *err)
 {
-    struct reader reader = {.options = options, .only_checks = true};
     struct ica_category_levels levels = {0};
-    enum ica_status status =
-        ica_grouping_has_categories(options) ? read_levels(&reader, engine, &levels, err) : ICA_OK;
+    enum ica_status status = ica_category_names_read(&levels, engine, options, err);
     ica_category_levels_clear(&levels);
     return status;
 }

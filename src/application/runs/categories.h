@@ -44,4 +44,10 @@ enum ica_status ica_categories_check(const struct ica_engine *engine,
                                      const struct ica_grouping_options *options,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_category_levels_read(), but only for the names: no model runs. */
+enum ica_status ica_category_names_read(struct ica_category_levels *out,
+                                        const struct ica_engine *engine,
+                                        const struct ica_grouping_options *options,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

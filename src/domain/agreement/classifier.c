@@ -19,6 +19,7 @@
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
+#define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
 
 /* A spread is the mean squared distance of images from a class's mean. */
 static const struct spreads {
@@ -33,44 +34,69 @@ struct table {
     size_t *classes;
 };
 
-static void join(const struct ica_classifier_images *images, size_t image, float out[])
+void ica_classifier_join(const float embedding[], size_t dim, const float siglip[],
+                         size_t siglip_dim, float out[])
 {
-    size_t dim = images->features->dim;
-    (void)ica_unit_length(images->features->embeddings + image * dim, dim, out);
-    if (images->siglip_dim > 0) {
+    (void)ica_unit_length(embedding, dim, out);
+    if (siglip_dim > 0) {
         for (size_t k = 0; k < dim; k++) {
             out[k] *= MODEL_WEIGHT;
         }
-        (void)ica_unit_length(images->siglip[image], images->siglip_dim, out + dim);
-        (void)ica_unit_length(out, dim + images->siglip_dim, out);
+        (void)ica_unit_length(siglip, siglip_dim, out + dim);
+        (void)ica_unit_length(out, dim + siglip_dim, out);
+    }
+}
+
+/* An empty table with room for `n` rows, and one more per class. */
+static struct table new_table(size_t n, size_t dim, size_t n_classes, struct ica_scratch *scratch)
+{
+    struct table table = {.ridge = {.dim = dim, .n_classes = n_classes, .penalty = PENALTY}};
+    table.ridge.rows = ica_scratch_array(scratch, n + n_classes, sizeof *table.ridge.rows);
+    table.images = ica_scratch_array(scratch, n + n_classes, sizeof *table.images);
+    table.ridge.classes = table.classes =
+        ica_scratch_array(scratch, n + n_classes, sizeof *table.classes);
+    return table;
+}
+
+static void add_row(struct table *table, const float *vector, size_t image, size_t class)
+{
+    table->ridge.rows[table->ridge.n] = vector;
+    table->images[table->ridge.n] = image;
+    table->classes[table->ridge.n++] = class;
+}
+
+/* The means speak for classes that have few rows. */
+static void add_means(struct table *table, const struct ica_classifier *classifier)
+{
+    for (size_t c = 0; c < classifier->n_classes; c++) {
+        add_row(table, classifier->classes[c].mean, SIZE_MAX, c);
     }
 }
 
 /* The vectors of the images that have a label, or of all if `labels` is NULL, in order of content.
- * There is room for one more row per class. */
+ */
 static struct table make_table(const struct ica_classifier_images *images, const int32_t labels[],
                                size_t n_classes, struct ica_scratch *scratch)
 {
     size_t n = images->features->n;
-    size_t dim = images->features->dim + images->siglip_dim;
-    float **vectors = ica_scratch_matrix(scratch, n + n_classes, dim);
+    size_t dim = images->features->dim;
+    struct table table = new_table(n, dim + images->siglip_dim, n_classes, scratch);
+    float **vectors = ica_scratch_matrix(scratch, n, table.ridge.dim);
     size_t *order = ica_scratch_array(scratch, n, sizeof *order);
-    size_t *classes = ica_scratch_array(scratch, n + n_classes, sizeof *classes);
-    size_t n_rows = 0;
     scratch->failed = scratch->failed || ica_canonical_order(images->features, order, NULL);
     for (size_t i = 0; i < n && !scratch->failed; i++) {
         int32_t label = labels ? labels[order[i]] : 0;
-        if (label != ICA_NONE_OF_THESE && (images->siglip_dim == 0 || images->siglip[order[i]])) {
-            join(images, order[i], vectors[n_rows]);
-            classes[n_rows] = (size_t)label;
-            order[n_rows++] = order[i];
+        const float *siglip = images->siglip_dim > 0 ? images->siglip[order[i]] : NULL;
+        if (label != ICA_NONE_OF_THESE && (images->siglip_dim == 0 || siglip)) {
+            ica_classifier_join(images->features->embeddings + order[i] * dim, dim, siglip,
+                                images->siglip_dim, vectors[i]);
+            add_row(&table, vectors[i], order[i], (size_t)label);
         }
     }
-    return (struct table){
-        {(const float **)vectors, classes, n_rows, dim, n_classes, .penalty = PENALTY},
-        order,
-        classes};
+    return table;
 }
+
+/* ---- Learning ---- */
 
 /* The summed squared distances of `n` unit vectors from their mean. */
 static double scatter_of(const float *mean, size_t n, size_t dim)
@@ -96,24 +122,48 @@ static void find_reaches(const struct ica_classifier *self, const struct ica_rid
     }
 }
 
-static enum ica_status take_classes(const struct ica_classifier *self,
-                                    const struct ica_ridge *ridge, float *const weights[],
-                                    float *const means[], struct ica_error *err)
+/* Start the classes with the means and reaches of their `members`. */
+static enum ica_status outline(struct ica_classifier *out, struct ica_ridge members,
+                               bool has_siglip, struct ica_scratch *memory, struct ica_error *err)
 {
-    for (size_t c = 0; c < self->n_classes; c++) {
-        if (ridge->sizes[c] == 0) {
+    size_t n = members.n_classes;
+    float **weights = ica_scratch_matrix(memory, n, members.dim);
+    float **means = ica_scratch_matrix(memory, n, members.dim);
+    members.sizes = ica_scratch_array(memory, n, sizeof *members.sizes);
+    *out =
+        (struct ica_classifier){ica_scratch_array(memory, n, sizeof *out->classes), n, members.dim};
+    if (memory->failed) {
+        return ica_error_nomem(err, "a classifier");
+    }
+    for (size_t row = 0; row < members.n; row++) {
+        members.sizes[members.classes[row]]++;
+    }
+    for (size_t c = 0; c < n; c++) {
+        if (members.sizes[c] == 0) {
             return ica_error_set(err, ICA_EINVALID, "Class %zu has no example.", c + 1);
         }
-        self->classes[c] = (struct ica_learnt_class){
-            weights[c], means[c], .bias = (float)ica_ridge_weights(ridge, c, weights[c])};
+        out->classes[c] = (struct ica_learnt_class){.weights = weights[c], .mean = means[c]};
     }
-    for (size_t row = 0; row < ridge->n; row++) {
-        size_t c = ridge->classes[row];
-        for (size_t k = 0; k < self->dim; k++) {
-            means[c][k] += ridge->rows[row][k] / (float)ridge->sizes[c];
+    for (size_t row = 0; row < members.n; row++) {
+        size_t c = members.classes[row];
+        for (size_t k = 0; k < members.dim; k++) {
+            means[c][k] += members.rows[row][k] / (float)members.sizes[c];
         }
     }
+    find_reaches(out, &members, has_siglip ? with_siglip : without_siglip);
     return ICA_OK;
+}
+
+static enum ica_status fit_weights(const struct ica_classifier *self, struct ica_ridge examples,
+                                   struct ica_work work, struct ica_error *err)
+{
+    struct ica_scratch scratch = {0};
+    enum ica_status status = ica_ridge_fit(&examples, work, &scratch, err);
+    for (size_t c = 0; c < self->n_classes && !status; c++) {
+        self->classes[c].bias = (float)ica_ridge_weights(&examples, c, self->classes[c].weights);
+    }
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 enum ica_status ica_classifier_learn(struct ica_classifier *out,
@@ -123,28 +173,50 @@ enum ica_status ica_classifier_learn(struct ica_classifier *out,
 {
     struct ica_scratch scratch = {0};
     struct ica_ridge ridge = make_table(examples, labels, n_classes, &scratch).ridge;
-    float **weights = ica_scratch_matrix(memory, n_classes, ridge.dim);
-    float **means = ica_scratch_matrix(memory, n_classes, ridge.dim);
-    *out = (struct ica_classifier){ica_scratch_array(memory, n_classes, sizeof *out->classes),
-                                   n_classes, ridge.dim};
-    enum ica_status status = scratch.failed || memory->failed ? ica_error_nomem(err, "a classifier")
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a classifier")
                              : ridge.n == 0
                                  ? ica_error_set(err, ICA_EINVALID, "There are no examples.")
-                                 : ica_ridge_fit(&ridge, work, &scratch, err);
-    status = status ? status : take_classes(out, &ridge, weights, means, err);
-    if (!status) {
-        find_reaches(out, &ridge, examples->siglip_dim > 0 ? with_siglip : without_siglip);
-    }
+                                 : outline(out, ridge, examples->siglip_dim > 0, memory, err);
+    status = status ? status : fit_weights(out, ridge, work, err);
     ica_scratch_clear(&scratch);
     return status;
 }
 
+/* ---- Sorting ---- */
+
 struct sorting {
     const struct ica_classifier *classifier;
     struct table table;
-    int32_t *labels;
-    float *chances;
+    struct ica_guess *guesses;       /* per image */
+    const struct ica_lesson *lesson; /* NULL if the images have no first classes */
+    struct table answers;            /* the directions of the lesson's answered rows */
 };
+
+static void clear_guesses(struct ica_guess guesses[], size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        guesses[i] =
+            (struct ica_guess){.label = ICA_NONE_OF_THESE,
+                               .likely = {ICA_NONE_OF_THESE, ICA_NONE_OF_THESE, ICA_NONE_OF_THESE}};
+    }
+}
+
+void ica_guess_overrule(struct ica_guess *self, int32_t label)
+{
+    self->label = label;
+    self->chance = 0;
+    for (size_t i = 0; i < ICA_N_LIKELY; i++) {
+        self->chance = self->likely[i] == label ? self->chances[i] : self->chance;
+    }
+}
+
+void ica_lesson_direction(const struct ica_lesson *self, size_t row, float out[])
+{
+    for (size_t k = 0; k < self->dim; k++) {
+        out[k] = self->rows[row][k] - self->centre[k];
+    }
+    (void)ica_unit_length(out, self->dim, out);
+}
 
 static bool fits_any(const struct ica_classifier *self, const float *vector)
 {
@@ -157,63 +229,105 @@ static bool fits_any(const struct ica_classifier *self, const float *vector)
     return fits;
 }
 
-/* `scores` has what the other images say of each class, and is overwritten. */
-static void choose(const struct sorting *self, size_t row, double scores[])
+/* An image leaves its first class only to follow a similar answer, so that users see why it moved.
+ * `buffer` has room for a row. */
+static int32_t choose(const struct sorting *self, size_t row, int32_t best, float buffer[])
 {
-    const struct ica_classifier *classifier = self->classifier;
-    double sharpness = SHARPNESS * log(1 + (double)classifier->n_classes);
-    double total = 0;
-    size_t best = 0;
-    for (size_t c = 0; c < classifier->n_classes; c++) {
-        const struct ica_learnt_class *class = &classifier->classes[c];
-        scores[c] = PEER_WEIGHT * scores[c] + (double)class->bias +
-                    ica_dot(class->weights, self->table.ridge.rows[row], classifier->dim);
-        best = scores[c] > scores[best] ? c : best;
+    size_t image = self->table.images[row];
+    int32_t first = self->lesson ? self->lesson->labels[image] : ICA_NONE_OF_THESE;
+    if (first == ICA_NONE_OF_THESE) {
+        bool fits = self->guesses[image].label != ICA_NONE_OF_THESE ||
+                    fits_any(self->classifier, self->table.ridge.rows[row]);
+        return fits ? best : ICA_NONE_OF_THESE;
     }
-    for (size_t c = 0; c < classifier->n_classes; c++) {
-        total += exp(sharpness * (scores[c] - scores[best]));
+    if (first == best || self->lesson->sources[image] != ICA_LABEL_DRAFTED) {
+        return first;
     }
-    self->labels[self->table.images[row]] = (int32_t)best;
-    self->chances[self->table.images[row]] = (float)(1 / total);
+    const struct ica_ridge *answers = &self->answers.ridge;
+    ica_lesson_direction(self->lesson, image, buffer);
+    for (size_t i = 0; i < answers->n; i++) {
+        if (answers->classes[i] == (size_t)best &&
+            ica_dot(buffer, answers->rows[i], answers->dim) > SIMILAR) {
+            return best;
+        }
+    }
+    return first;
 }
 
-static void choose_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
+/* A softmax of the scores, which are overwritten. */
+static void rank(double scores[], size_t n_classes, struct ica_guess *guess)
+{
+    double sharpness = SHARPNESS * log(1 + (double)n_classes);
+    double top = 0;
+    double total = 0;
+    for (size_t i = 0; i < ICA_N_LIKELY && i < n_classes; i++) {
+        size_t best = 0;
+        for (size_t c = 0; c < n_classes; c++) {
+            best = scores[c] > scores[best] ? c : best;
+        }
+        top = i == 0 ? scores[best] : top;
+        for (size_t c = 0; i == 0 && c < n_classes; c++) {
+            total += exp(sharpness * (scores[c] - top));
+        }
+        guess->likely[i] = (int32_t)best;
+        guess->chances[i] = (float)(exp(sharpness * (scores[best] - top)) / total);
+        scores[best] = -HUGE_VAL;
+    }
+}
+
+static void guess_block(void *context, size_t first, size_t n, struct ica_scratch *scratch)
 {
     const struct sorting *self = context;
+    const struct ica_learnt_class *classes = self->classifier->classes;
     const struct ica_ridge *peers = &self->table.ridge;
+    size_t n_classes = peers->n_classes;
     float *buffer = ica_scratch_array(scratch, n, peers->dim * sizeof *buffer);
-    double *scores = ica_scratch_array(scratch, n, peers->n_classes * sizeof *scores);
-    bool is_fitted = peers->factor != NULL;
-    if (is_fitted && !scratch->failed) {
-        ica_ridge_score(peers, first, n, buffer, scores);
+    const float **weights = ica_scratch_array(scratch, n_classes, sizeof *weights);
+    double *scores = ica_scratch_array(scratch, n, n_classes * sizeof *scores);
+    double *votes = ica_scratch_array(scratch, n, n_classes * sizeof *votes);
+    if (scratch->failed) {
+        return;
     }
-    for (size_t i = 0; i < n && !scratch->failed; i++) {
-        if (is_fitted || fits_any(self->classifier, peers->rows[first + i])) {
-            choose(self, first + i, scores + i * peers->n_classes);
+    for (size_t c = 0; c < n_classes; c++) {
+        weights[c] = classes[c].weights;
+    }
+    ica_dot_block(peers->rows + first, n, weights, n_classes, peers->dim, scores);
+    if (peers->factor) {
+        ica_ridge_score(peers, first, n, buffer, votes);
+    }
+    for (size_t i = 0; i < n; i++) {
+        struct ica_guess *guess = &self->guesses[self->table.images[first + i]];
+        for (size_t c = 0, at = i * n_classes; c < n_classes; c++, at++) {
+            scores[at] += (double)classes[c].bias + PEER_WEIGHT * votes[at];
         }
+        rank(scores + i * n_classes, n_classes, guess);
+        ica_guess_overrule(guess, choose(self, first + i, guess->likely[0], buffer));
     }
 }
 
-/* Keep the rows that have a class, and return how many. The means follow them, to speak for classes
- * that have few new images. */
-static size_t keep_peers(struct sorting *self)
+/* Guess by the classifier alone, and then with the votes of the images that got a class. */
+static enum ica_status sort(struct sorting *self, struct ica_work work, struct ica_scratch *scratch,
+                            struct ica_error *err)
 {
     struct table *table = &self->table;
-    size_t n = 0;
-    for (size_t row = 0; row < table->ridge.n; row++) {
-        int32_t label = self->labels[table->images[row]];
+    size_t n = table->ridge.n;
+    struct ica_block_loop loop = {n, ICA_RIDGE_BATCH, guess_block, self, .total_steps = 2 * n};
+    enum ica_status status = ica_block_loop_run(&loop, work, err);
+    if (status) {
+        return status;
+    }
+    table->ridge.n = 0;
+    for (size_t row = 0; row < n; row++) {
+        int32_t label = self->guesses[table->images[row]].label;
         if (label != ICA_NONE_OF_THESE) {
-            table->ridge.rows[n] = table->ridge.rows[row];
-            table->images[n] = table->images[row];
-            table->classes[n++] = (size_t)label;
+            add_row(table, table->ridge.rows[row], table->images[row], (size_t)label);
         }
     }
-    for (size_t c = 0; c < table->ridge.n_classes; c++) {
-        table->ridge.rows[n + c] = self->classifier->classes[c].mean;
-        table->classes[n + c] = c;
-    }
-    table->ridge.n = n + table->ridge.n_classes;
-    return n;
+    loop.n_rows = table->ridge.n;
+    loop.first_step = loop.n_steps = n;
+    add_means(table, self->classifier);
+    status = ica_ridge_fit(&table->ridge, work, scratch, err);
+    return status ? status : ica_block_loop_run(&loop, work, err);
 }
 
 enum ica_status ica_classifier_apply(const struct ica_classifier *self,
@@ -222,23 +336,66 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
                                      struct ica_error *err)
 {
     struct ica_scratch scratch = {0};
-    struct sorting sorting = {self, make_table(images, NULL, self->n_classes, &scratch), labels,
-                              chances};
     size_t n = images->features->n;
+    struct sorting sorting = {.classifier = self,
+                              .table = make_table(images, NULL, self->n_classes, &scratch)};
+    sorting.guesses = ica_scratch_array(&scratch, n, sizeof *sorting.guesses);
+    if (!sorting.guesses) {
+        ica_scratch_clear(&scratch);
+        return ica_error_nomem(err, "the classes");
+    }
+    clear_guesses(sorting.guesses, n);
+    enum ica_status status = sort(&sorting, work, &scratch, err);
     for (size_t image = 0; image < n; image++) {
-        labels[image] = ICA_NONE_OF_THESE;
-        chances[image] = 0;
+        labels[image] = sorting.guesses[image].label;
+        chances[image] = sorting.guesses[image].chance;
     }
-    struct ica_block_loop loop = {sorting.table.ridge.n, ICA_RIDGE_BATCH, choose_block, &sorting,
-                                  .total_steps = 2 * n};
-    enum ica_status status =
-        scratch.failed ? ica_error_nomem(err, "the classes") : ica_block_loop_run(&loop, work, err);
-    if (!status) {
-        loop.n_rows = keep_peers(&sorting);
-        loop.first_step = loop.n_steps = n;
-        status = ica_ridge_fit(&sorting.table.ridge, work, &scratch, err);
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+/* The lesson's rows that have a class, and at least this evidence for it. */
+static struct table select_rows(const struct ica_lesson *lesson, enum ica_label_source least,
+                                struct ica_scratch *scratch)
+{
+    struct table table = new_table(lesson->n, lesson->dim, lesson->n_classes, scratch);
+    for (size_t i = 0; i < lesson->n && !scratch->failed; i++) {
+        if (lesson->labels[i] != ICA_NONE_OF_THESE && lesson->sources[i] >= least) {
+            add_row(&table, lesson->rows[i], i, (size_t)lesson->labels[i]);
+        }
     }
-    status = status ? status : ica_block_loop_run(&loop, work, err);
+    return table;
+}
+
+enum ica_status ica_classifier_revise(const struct ica_lesson *lesson, struct ica_work work,
+                                      struct ica_guess guesses[], struct ica_error *err)
+{
+    clear_guesses(guesses, lesson->n);
+    if (lesson->n_classes == 0) {
+        return ICA_OK;
+    }
+    struct ica_scratch scratch = {0};
+    struct ica_classifier classifier;
+    struct table examples = select_rows(lesson, ICA_LABEL_CONFIRMED, &scratch);
+    struct table answers = select_rows(lesson, ICA_LABEL_ANSWERED, &scratch);
+    struct table all = select_rows(lesson, ICA_LABEL_DRAFTED, &scratch);
+    float **directions = ica_scratch_matrix(&scratch, answers.ridge.n, lesson->dim);
+    enum ica_status status = outline(&classifier, all.ridge, lesson->has_siglip, &scratch, err);
+    if (!status && !scratch.failed) {
+        for (size_t i = 0; i < answers.ridge.n; i++) {
+            ica_lesson_direction(lesson, answers.images[i], directions[i]);
+            answers.ridge.rows[i] = directions[i];
+        }
+        for (size_t i = 0; i < lesson->n; i++) {
+            if (lesson->labels[i] == ICA_NONE_OF_THESE) {
+                add_row(&all, lesson->rows[i], i, 0);
+            }
+        }
+        add_means(&examples, &classifier);
+        status = fit_weights(&classifier, examples.ridge, work, err);
+        struct sorting sorting = {&classifier, all, guesses, lesson, answers};
+        status = status ? status : sort(&sorting, work, &scratch, err);
+    }
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -34,7 +34,12 @@ struct ica_classifier {
     size_t dim; /* the length of both embeddings together */
 };
 
-/* Both functions fail with ICA_ECANCELLED or ICA_ENOMEM, and take O(n dim^2 + dim^3). */
+/* Write an image's vector of `dim` + `siglip_dim` numbers. */
+void ica_classifier_join(const float embedding[], size_t dim, const float siglip[],
+                         size_t siglip_dim, float out[]);
+
+/* Learning, applying and revising fail with ICA_ECANCELLED or ICA_ENOMEM, and take O(n dim^2 +
+ * dim^3). */
 
 /* labels[row] is below `n_classes`, or ICA_NONE_OF_THESE to leave the row out. Every class needs an
  * example (ICA_EINVALID). The arrays of `*out` belong to `memory`. */
@@ -51,5 +56,45 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
                                      const struct ica_classifier_images *images,
                                      struct ica_work work, int32_t labels[], float chances[],
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* ---- Revising a draft by the user's answers ---- */
+
+#define ICA_N_LIKELY 3
+
+enum ica_label_source {
+    ICA_LABEL_DRAFTED,   /* all such members of a class together count as one example */
+    ICA_LABEL_CONFIRMED, /* an example, which keeps its class */
+    ICA_LABEL_ANSWERED, /* an example that also draws similar images out of their drafted classes */
+};
+
+/* A set whose images have first classes. The arrays are borrowed. */
+struct ica_lesson {
+    const float **rows; /* the images' vectors, or projections of them */
+    int32_t *labels;    /* per row; ICA_NONE_OF_THESE if it is yet to be sorted */
+    enum ica_label_source *sources;
+    float *centre; /* the mean of the rows */
+    size_t n;
+    size_t dim;
+    size_t n_classes; /* each has a row */
+    bool has_siglip;
+};
+
+struct ica_guess {
+    int32_t label;                /* a class, or ICA_NONE_OF_THESE */
+    float chance;                 /* the probability that this class is right */
+    int32_t likely[ICA_N_LIKELY]; /* the best first; filled up with ICA_NONE_OF_THESE */
+    float chances[ICA_N_LIKELY];
+};
+
+/* Write the unit vector from the set's centre towards a row. */
+void ica_lesson_direction(const struct ica_lesson *self, size_t row, float out[]);
+
+/* Set the label, with its chance if it is a likely one and else with 0. */
+void ica_guess_overrule(struct ica_guess *self, int32_t label);
+
+/* Guess the class of every row. */
+enum ica_status ica_classifier_revise(const struct ica_lesson *lesson, struct ica_work work,
+                                      struct ica_guess guesses[],
+                                      struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -252,7 +252,19 @@ static bool gather(struct fold *fold, const struct ica_decision *decision)
     if (fold->has_themes && ica_decision_creates_group(decision)) {
         inherit_theme(fold, decision, slot);
     }
-    bool holds = false;
+    if (ica_decision_creates_group(decision) && *decision->text) {
+        fold->items[slot].name = decision->text;
+    }
+    if (decision->kind == ICA_DECISION_SPLIT) { /* the classifier moves its images */
+        return true;
+    }
+    bool holds = decision->n_images == 0 && decision->n_groups > 0; /* a merge of classes */
+    for (size_t i = 0; i < fold->n && holds; i++) {
+        if (fold->slots[i] != NOWHERE && ica_number_find(decision->groups, decision->n_groups,
+                                                         fold->ids[fold->slots[i]]) != NOWHERE) {
+            move(fold, i, slot);
+        }
+    }
     for (size_t i = 0; i < decision->n_images; i++) {
         size_t image = ica_number_find(fold->numbers, fold->n, decision->images[i]);
         if (image != NOWHERE) {
@@ -313,6 +325,7 @@ static bool apply_to_group(struct fold *fold, const struct ica_decision *decisio
         group->theme = fold->has_themes ? decision->text : NULL;
         return fold->has_themes;
     case ICA_DECISION_FITS:
+    case ICA_DECISION_DIFFER:
         return true;
     case ICA_DECISION_GATHER:
     case ICA_DECISION_DISTINCT:
@@ -335,10 +348,11 @@ static bool apply(struct fold *fold, const struct ica_decision *decision)
         return false;
     }
     count_up_to(fold, decision->last_image);
-    return !ica_decision_affects_groups(decision)  ? true
-           : decision->kind == ICA_DECISION_GATHER ? gather(fold, decision)
-           : decision->theme                       ? rename_theme(fold, decision)
-                                                   : apply_to_group(fold, decision);
+    return !ica_decision_affects_groups(decision) ? true
+           : decision->kind == ICA_DECISION_GATHER || decision->kind == ICA_DECISION_SPLIT
+               ? gather(fold, decision)
+           : decision->theme ? rename_theme(fold, decision)
+                             : apply_to_group(fold, decision);
 }
 
 /* When a group's creation is undone, images that joined it later follow its original members. */

@@ -72,8 +72,8 @@ bool ica_decision_is_correction(enum ica_decision_kind kind)
 
 bool ica_decision_creates_group(const struct ica_decision *decision)
 {
-    return decision->kind == ICA_DECISION_GATHER && decision->group >= 0 &&
-           decision->group_size == 0;
+    return (decision->kind == ICA_DECISION_GATHER || decision->kind == ICA_DECISION_SPLIT) &&
+           decision->group >= 0 && decision->group_size == 0;
 }
 
 bool ica_decision_names(const struct ica_decision *decision, int64_t image)
@@ -179,10 +179,11 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
         if (out[i].scope != scope) {
             out[i].is_undone |=
                 ica_decision_affects_groups(&out[i]) && (slot == SIZE_MAX || !is_hidden[slot]);
-        } else if (is_by_category && ica_decision_has_group(out[i].kind) && out[i].group >= 0 &&
-                   slot == SIZE_MAX) {
+        } else if (is_by_category && ica_decision_has_group(out[i].kind) && out[i].group >= 0) {
             out[i].n_witnesses = 0;
-            out[i].is_undone |= !ica_grouping_fixed_text(grouping, out[i].group);
+            out[i].n_images = out[i].n_groups > 0 ? 0 : out[i].n_images;
+            out[i].is_undone |=
+                slot == SIZE_MAX && !ica_grouping_fixed_text(grouping, out[i].group);
         }
     }
     free(created);
@@ -214,10 +215,15 @@ bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
     for (size_t i = 0; i < n; i++) {
         out[i] = (struct ica_draft){numbers[i], ICA_NO_CLUSTER, false};
     }
-    for (size_t k = 0; k < grouping->n_drafts; k++) {
-        size_t i = ica_number_find(numbers, n, grouping->drafts[k].image);
+    bool is_learnt = grouping->n_drafts > 0 || grouping->answers_stamp;
+    for (size_t k = 0; k < (is_learnt ? grouping->n_drafts : grouping->n_assignments); k++) {
+        const struct ica_draft draft =
+            is_learnt ? grouping->drafts[k]
+                      : (struct ica_draft){grouping->assignments[k].image,
+                                           grouping->assignments[k].group, false};
+        size_t i = ica_number_find(numbers, n, draft.image);
         if (i != SIZE_MAX) {
-            out[i] = grouping->drafts[k];
+            out[i] = draft;
         }
     }
     struct ica_decision *own = ica_array_new(decisions->n, sizeof *own);
@@ -225,7 +231,7 @@ bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
     for (size_t d = 0; d < decisions->n && ok; d++) {
         if (!own[d].is_undone &&
             (own[d].kind == ICA_DECISION_GATHER || own[d].kind == ICA_DECISION_SPLIT)) {
-            revise_drafts(&decisions->items[d], numbers, n, out);
+            revise_drafts(&own[d], numbers, n, out);
         }
     }
     free(own);

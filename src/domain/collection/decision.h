@@ -150,8 +150,8 @@ const struct ica_decision *ica_decision_on_copies(const struct ica_decision deci
  * count as undone there: merging "cats" and "dogs" must not make one event or one colour of all
  * pets. The exception is a group that the user has created and hidden, which is how photos are
  * archived. A category stays the same whichever images it has, so decisions about one lose their
- * witnesses, and count as undone once the grouping lacks it. `out` borrows their lists and strings.
- * False when out of memory. */
+ * witnesses, and count as undone once the grouping lacks it; a merge loses its images, and takes
+ * whichever its groups have. `out` borrows their lists and strings. False when out of memory. */
 bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
                                 const struct ica_grouping *grouping, struct ica_decision out[]);
 

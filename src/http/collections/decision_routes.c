@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "application/collections/naming/group_names.h"
+#include "application/collections/update/grouping_update.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/description/description.h"
@@ -74,6 +75,7 @@ struct body {
     uint64_t *groups;  /* owned */
     uint64_t *instead; /* owned */
     uint64_t other;    /* the second person */
+    bool follows;      /* else more answers are coming, and the classes learn after the last */
 };
 
 static void read_replacements(struct ica_http_members *members, struct body *body)
@@ -171,6 +173,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
                                 body->images, &body->edit.n_images);
     (void)ica_http_member_sizes(&members, "groups", 0, INT64_MAX, MAX_GROUPS, body->groups,
                                 &body->edit.n_groups);
+    (void)ica_http_member_flag(&members, "follow", &body->follows);
     read_replacements(&members, body);
     if (kind == ICA_DECISION_THEME &&
         ica_http_member_text(&members, "theme", body->theme, sizeof body->theme)) {
@@ -184,7 +187,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
         body->edit.group = (int64_t)group;
     } else if (kind == ICA_DECISION_HIDE && body->edit.n_images > 0) {
         body->edit.group = ICA_NO_CLUSTER;
-    } else if (ica_decision_has_group((enum ica_decision_kind)kind)) {
+    } else if (kind != ICA_DECISION_SPLIT && ica_decision_has_group((enum ica_decision_kind)kind)) {
         ica_http_members_require(&members, "group");
     }
     body->edit.grouping = (int64_t)grouping;
@@ -194,7 +197,7 @@ static bool read_body(struct ica_http_request *request, struct body *body)
     return ica_http_members_end(&members);
 }
 
-/* Name the changed groups quickly now; a background job refines the names and reassigns categories.
+/* Name the changed groups quickly now; a background job refines the names.
  * A failure here does not undo the edit. */
 static void name_changed_groups(const struct ica_http_config *config, const char *id,
                                 const struct ica_group_counts *before)
@@ -208,18 +211,43 @@ static void name_changed_groups(const struct ica_http_config *config, const char
     }
 }
 
+/* Let the classes learn, and list the images that moved besides the edit's own; NULL if the
+ * grouping has no classes. A failure here does not undo the edit: the next update learns from it.
+ */
+static json_t *follow(struct ica_collections *collections, const char *id, struct body *body)
+{
+    struct ica_error error = {0};
+    struct ica_followers followers = {0};
+    if (ica_grouping_follow_answers(collections, id, body->edit.grouping, &followers, &error)) {
+        ica_log(ICA_LOG_WARNING, "collections", "No images followed the edit: %s", error.text);
+    }
+    json_t *list = followers.items ? json_array() : NULL;
+    size_t n_own = ica_numbers_sort_unique((int64_t *)body->images, body->edit.n_images);
+    for (size_t i = 0; followers.items && i < followers.n; i++) {
+        const struct ica_assignment *moved = &followers.items[i];
+        if (ica_number_find(body->edit.images, n_own, moved->image) == SIZE_MAX) {
+            ica_json_add(&list, json_pack("{s:I, s:o}", "image", (json_int_t)moved->image, "group",
+                                          ica_json_id(moved->group)));
+        }
+    }
+    free(followers.items);
+    return list;
+}
+
+/* Takes `followers`, which may be NULL. */
 static enum MHD_Result reply_revision(struct ica_http_request *request, const char *id,
-                                      int64_t group, bool is_album)
+                                      int64_t group, bool is_album, json_t *followers)
 {
     struct ica_collection collection;
     struct ica_error error = {0};
     if (ica_collection_read(ica_http_stores(request)->store, id, &collection, &error)) {
+        json_decref(followers);
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)ica_http_is_known(request, (uint64_t)collection.revision);
-    json_t *json = json_pack("{s:I, s:o, s:o*}", "revision", (json_int_t)collection.revision,
+    json_t *json = json_pack("{s:I, s:o, s:o*, s:o*}", "revision", (json_int_t)collection.revision,
                              "group", is_album ? json_null() : ica_json_id(group), "album",
-                             is_album ? json_integer(group) : NULL);
+                             is_album ? json_integer(group) : NULL, "followers", followers);
     return ica_http_reply_value(request, json);
 }
 
@@ -239,15 +267,16 @@ static bool begin_change(struct ica_http_request *request, struct ica_collection
 
 enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
 {
-    struct body body = {0};
+    struct body body = {.follows = true};
     struct ica_error error = {0};
     int64_t group = ICA_NO_CLUSTER;
     struct ica_collection collection;
     bool may =
         read_body(request, &body) && begin_change(request, &collection, &body.edit.sees_people);
     struct ica_group_counts before = {0};
-    bool regroups = may && (body.edit.kind == ICA_DECISION_GATHER ||
-                            ica_decision_is_correction(body.edit.kind));
+    bool regroups =
+        may && body.follows &&
+        (body.edit.kind == ICA_DECISION_GATHER || ica_decision_is_correction(body.edit.kind));
     if (regroups) {
         ica_group_counts_load(&before, request->service->config.collections, collection.id);
     }
@@ -256,7 +285,11 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
                                    ica_http_matches_any(request) ? 0 : collection.revision,
                                    &body.edit, &group, &error)
             : ICA_OK;
-    if (regroups && !status) {
+    json_t *followers = may && !status && body.follows && ica_decision_has_group(body.edit.kind)
+                            ? follow(request->service->config.collections, collection.id, &body)
+                            : NULL;
+    /* Classes keep their names, unless one is new and has none. */
+    if (regroups && !status && (!followers || (body.edit.group == ICA_NEW_GROUP && !*body.text))) {
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_counts_clear(&before);
@@ -266,7 +299,7 @@ enum MHD_Result ica_http_decide_reply(struct ica_http_request *request)
     return !may     ? ica_http_reply_problem(request)
            : status ? ica_http_reply_collection_failure(request, &error)
                     : reply_revision(request, ica_http_path_part(&request->parts, "id"), group,
-                                     ica_decision_is_about_album(body.edit.kind));
+                                     ica_decision_is_about_album(body.edit.kind), followers);
 }
 
 /* ---- POST /v1/collections/{id}/undo, .../redo ------------------------------------------------ */
@@ -285,6 +318,8 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     enum ica_status status =
         ica_collections_undo(collections, collection.id, collection.revision, undo, &error);
     if (!status) {
+        json_decref(
+            follow(collections, collection.id, &(struct body){.edit.grouping = ICA_ALL_GROUPINGS}));
         name_changed_groups(&request->service->config, collection.id, &before);
     }
     ica_group_counts_clear(&before);
@@ -293,7 +328,7 @@ static enum MHD_Result undo_or_redo(struct ica_http_request *request, bool redoe
     }
     return status ? ica_http_reply_collection_failure(request, &error)
                   : reply_revision(request, ica_http_path_part(&request->parts, "id"),
-                                   ICA_NO_CLUSTER, false);
+                                   ICA_NO_CLUSTER, false, NULL);
 }
 
 enum MHD_Result ica_http_undo_reply(struct ica_http_request *request)

@@ -139,6 +139,10 @@ enum MHD_Result ica_http_related_file_reply(struct ica_http_request *request);
 /* dataset_routes.c */
 enum MHD_Result ica_http_dataset_reply(struct ica_http_request *request);
 
+/* review_routes.c */
+enum MHD_Result ica_http_review_reply(struct ica_http_request *request);
+enum MHD_Result ica_http_review_parts_reply(struct ica_http_request *request);
+
 /* insight_routes.c */
 enum MHD_Result ica_http_labels_reply(struct ica_http_request *request);
 enum MHD_Result ica_http_comparison_reply(struct ica_http_request *request);

@@ -450,9 +450,6 @@ static enum ica_status name_groups_of(struct pass *pass, struct naming *naming,
     struct ica_describer *describer = NULL;
     enum ica_status status = ica_grouping_settings_read(ica_buffer_text(&naming->states.settings),
                                                         &config->grouping, options, err);
-    /* The sizes cannot tell whether examples have changed: after an undo, they stay where they are
-     * until the grouping is sorted again. */
-    pass->can_refine |= pass->before.n > 0 && ica_grouping_has_categories(options);
     /* Categories have fixed texts. A group that a user adds to them is named by its subject. */
     options->by[0] = options->into[0] = 0;
     if (status || strcmp(options->describer, ICA_NO_DESCRIBER) == 0) {

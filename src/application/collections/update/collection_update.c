@@ -90,7 +90,8 @@ static bool needs_siglip(const struct ica_collections_config *config,
     struct ica_grouping_options options;
     char model[ICA_MAX_MODEL_NAME];
     ica_grouping_settings_model(grouping->settings, model);
-    bool is_sorted = !grouping->is_due && ica_grouping_is_sorted(grouping);
+    bool is_sorted = !grouping->is_due && (ica_grouping_is_sorted(grouping) ||
+                                           ica_grouping_classes_from(grouping->settings));
     bool may_regroup = grouping->is_due || grouping->n_reviewed > 0 ||
                        ica_grouping_is_by_category(grouping->settings);
     return (is_sorted || may_regroup) && !*model &&

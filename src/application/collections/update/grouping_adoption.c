@@ -39,23 +39,17 @@ static bool find_labels(const struct ica_collections_config *config, const char 
 
 /* Mark the grouping as up to date, so that no job or background pass changes it before its images
  * change. */
-static enum ica_status mark_current(struct ica_grouping *out, const struct ica_snapshot *snapshot,
-                                    size_t grouping, enum ica_text_origin origin,
-                                    struct ica_error *err)
+static void mark_current(struct ica_grouping *out, const struct ica_snapshot *snapshot,
+                         enum ica_text_origin origin)
 {
-    struct ica_category_examples examples = {0};
-    enum ica_status status = ICA_OK;
     if (origin == ICA_TEXT_FIXED) {
-        status = ica_category_examples_find(snapshot, grouping, &examples, err);
-        out->categories.stamp = examples.stamp;
+        out->categories.stamp = ica_images_stamp(snapshot->images);
         out->categories.n_reviewed = (uint32_t)snapshot->images->n;
     } else if (origin == ICA_TEXT_SORTED) {
         out->n_reviewed = (int64_t)snapshot->images->n;
     } else if (ica_grouping_is_by_event(out->settings)) {
         out->captures_stamp = ica_captures_stamp(snapshot->images);
     }
-    free(examples.texts);
-    return status;
 }
 
 static enum ica_status assign(const struct ica_snapshot *snapshot,
@@ -127,8 +121,9 @@ enum ica_status ica_grouping_adopt(struct ica_collections *collections,
         origin = ICA_TEXT_SORTED;
     }
     enum ica_status status = ica_collections_check_settings(collections, groups->settings, err);
+    status = status ? status : ica_grouping_settings_check_change(old->settings, out.settings, err);
     status = status ? status : assign(snapshot, groups, first_id, assignments, err);
-    status = status ? status : mark_current(&out, snapshot, grouping, origin, err);
+    mark_current(&out, snapshot, origin);
     if (!status) { /* a higher next id tells other clients that these are new groups */
         status = ica_grouping_put(collections, snapshot, &out,
                                   end_id > next_id ? end_id : next_id + 1, err);

@@ -30,6 +30,8 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_monitor *monitor,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
+#define ICA_GROUPING_ATTEMPTS 8 /* when concurrent edits cause a conflict */
+
 /* Store a grouping computed from the snapshot. Concurrent decisions are allowed unless they created
  * groups. Fails with ICA_ECONFLICT if they did, or if the groupings have changed. */
 enum ica_status ica_grouping_put(struct ica_collections *collections,
@@ -98,18 +100,33 @@ enum ica_status ica_edited_groups_keep(struct ica_edited_groups *self,
                                        int32_t labels[], size_t n_labels,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Groupings by category (category_examples.c) ----
- * A grouping by category is sorted again whenever its images or its examples change. The examples
- * are the images that users have moved to a category. */
+/* ---- Groupings by category (grouping_classes.c) ----
+ * Their draft comes from the names of the categories, or from another grouping. The classifier
+ * revises it whenever the images or the users' answers change. */
 
-struct ica_category_examples {
-    const char **texts; /* owned, per image of the snapshot: its category, borrowed, or NULL */
-    uint32_t stamp;     /* a hash of the embedded images and the examples */
+/* A hash of the embedded images. */
+uint32_t ica_images_stamp(const struct ica_snapshot_images *images);
+
+/* The id of the category of that name, or ICA_NO_CLUSTER. */
+int64_t ica_category_find(const struct ica_grouping *grouping, const char *name);
+
+bool ica_classes_have_new_answers(const struct ica_snapshot *snapshot,
+                                  const struct ica_grouping *grouping);
+
+struct ica_class_sorting {
+    struct ica_collections *collections;
+    const struct ica_snapshot *snapshot;
+    size_t grouping; /* index in the snapshot */
+    const struct ica_monitor *monitor;
+    struct ica_grouping out; /* the stored grouping, or one that was just sorted by names */
+    int64_t next_group;
+    const bool *is_edited;        /* as in struct ica_edited_groups; NULL: all groups are */
+    struct ica_assignment *moved; /* gets the images that move; NULL, or with room for all */
+    size_t n_moved;
 };
 
-/* Find the examples in the snapshot's grouping of that index. ICA_ENOMEM. */
-enum ica_status ica_category_examples_find(const struct ica_snapshot *snapshot, size_t grouping,
-                                           struct ica_category_examples *out,
-                                           struct ica_error *err) ICA_MUST_CHECK;
+/* Revise `out` and store it; its arrays are invalid afterwards. Fails like ica_grouping_put(). */
+enum ica_status ica_classes_sort(struct ica_class_sorting *self,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -11,6 +11,7 @@
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/collections/update/grouping_steps.h"
+#include "application/runs/categories.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/events/capture.h"
@@ -28,7 +29,8 @@
 #define LAST_REVIEW_PARTS 20
 
 struct update {
-    struct ica_collections *collections;
+    struct ica_collections *collections;  /* with the grouping's own model */
+    struct ica_collections *for_learning; /* with the engine's model */
     struct ica_snapshot *snapshot;
     size_t grouping; /* index in the snapshot */
     const struct ica_monitor *monitor;
@@ -43,7 +45,7 @@ struct update {
     bool follows_siglip; /* more SigLIP embeddings would improve the groups */
     bool is_by_subject;  /* `auto`, with a model that can be compared with names */
     size_t n_reviewed;   /* images that the background pass has embedded, if this is its review */
-    struct ica_category_examples examples;
+    struct ica_category_levels categories; /* only their names */
     struct ica_edited_groups edited;
     bool drops_themes;
     int32_t *labels;                    /* owned, per row of the run: the cluster, or ICA_NOISE */
@@ -101,16 +103,8 @@ static void find_old_groups(const struct update *update, const struct ica_collec
     }
 }
 
-static int64_t group_of_row(const struct update *update, const struct ica_collection_run *run,
-                            size_t row)
+static int64_t group_of_row(const struct update *update, size_t row)
 {
-    if (update->is_by_category && update->edited.n > 0) {
-        const struct ica_assignment *old =
-            ica_grouping_find_assignment(update->edited.found, run->images[row]->number);
-        if (old && old->group >= 0 && update->edited.is_edited[old->group]) {
-            return old->group;
-        }
-    }
     return update->labels[row] != ICA_NOISE ? update->ids[update->labels[row]]
            : update->edited.kept            ? update->edited.kept[row]
                                             : ICA_NO_CLUSTER;
@@ -130,6 +124,21 @@ static void keep_other_texts(struct update *update, size_t n_clusters)
         if (c == n_clusters &&
             (update->is_by_category || (update->edited.is_kept && update->edited.is_kept[id]))) {
             update->texts[update->out.n_texts++] = old->texts[i];
+        }
+    }
+}
+
+/* A category without images has a text too, so that it can take examples. */
+static void add_empty_categories(struct update *update)
+{
+    const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
+    const struct ica_categories *categories = &update->categories.items[0];
+    for (size_t c = 0; update->categories.n == 1 && c < categories->n; c++) {
+        const char *name = categories->items[c].name;
+        if (*name && ica_category_find(&update->out, name) == ICA_NO_CLUSTER) {
+            int64_t id = ica_category_find(old, name);
+            update->texts[update->out.n_texts++] = (struct ica_group_text){
+                .group = id == ICA_NO_CLUSTER ? update->next_group++ : id, .text = name};
         }
     }
 }
@@ -169,7 +178,7 @@ static void convert_result(struct update *update, const struct ica_collection_ru
         for (size_t m = 0; m < cluster->n_members; m++) {
             update->assignments[out->n_assignments++] =
                 (struct ica_assignment){.image = run->images[cluster->members[m]]->number,
-                                        .group = group_of_row(update, run, cluster->members[m]),
+                                        .group = group_of_row(update, cluster->members[m]),
                                         .position = (uint32_t)m};
         }
         if (has_rows(update, cluster) && update->is_described) {
@@ -191,12 +200,13 @@ static void convert_result(struct update *update, const struct ica_collection_ru
     if ((update->is_by_category && update->is_growth) || update->is_review) {
         keep_other_texts(update, result->clustering.n_clusters);
     }
+    out->texts = update->texts;
+    add_empty_categories(update);
     keep_absent_members(update, run);
     qsort(update->assignments, out->n_assignments, sizeof *update->assignments,
           ica_assignment_compare);
     qsort(update->texts, out->n_texts, sizeof *update->texts, ica_group_text_compare);
     out->assignments = update->assignments;
-    out->texts = update->texts;
 }
 
 /* A category keeps the id that its text has had, whichever images it has now. */
@@ -209,13 +219,8 @@ static enum ica_status identify_categories(struct update *update, const struct i
         return ica_error_nomem(err, "a grouping");
     }
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
-        size_t i = 0;
-        while (i < old->n_texts &&
-               (old->texts[i].origin != ICA_TEXT_FIXED ||
-                strcmp(old->texts[i].text, result->descriptions[c].text) != 0)) {
-            i++;
-        }
-        update->ids[c] = i < old->n_texts ? old->texts[i].group : update->next_group++;
+        int64_t id = ica_category_find(old, result->descriptions[c].text);
+        update->ids[c] = id == ICA_NO_CLUSTER ? update->next_group++ : id;
     }
     return ICA_OK;
 }
@@ -279,7 +284,7 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
     if (update->is_by_category) {
         update->is_described = true;
         update->origin = ICA_TEXT_FIXED;
-        return status;
+        return status ? status : ica_category_names_read(&update->categories, engine, options, err);
     }
     if (!status && engine->vocabulary) {
         status = ica_vocabulary_get(engine->vocabulary, &vocabulary, err);
@@ -307,13 +312,28 @@ static enum ica_status choose_describer(struct update *update, const struct ica_
     return status;
 }
 
+static enum ica_status revise(struct update *update, struct ica_error *err)
+{
+    struct ica_class_sorting sorting = {update->for_learning,
+                                        update->snapshot,
+                                        update->grouping,
+                                        update->monitor,
+                                        update->out,
+                                        update->next_group,
+                                        .is_edited = update->edited.is_edited};
+    sorting.out.categories.stamp = ica_images_stamp(update->snapshot->images);
+    return ica_classes_sort(&sorting, err);
+}
+
 static enum ica_status store_result(struct update *update, const struct ica_collection_run *run,
                                     const struct ica_result *result, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    size_t max_texts = result->clustering.n_clusters + update->out.n_texts;
+    size_t max_texts =
+        result->clustering.n_clusters + update->out.n_texts + update->categories.items[0].n;
     size_t max_assignments = run->n + update->out.n_assignments;
-    update->out.n_assignments = 0;
+    update->out.n_assignments = update->out.n_drafts = 0;
+    update->out.answers_stamp = 0;
     update->out.is_due = false;
     update->out.captures_stamp = ica_grouping_is_by_event(update->out.settings)
                                      ? ica_captures_stamp(update->snapshot->images)
@@ -325,7 +345,6 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     if (update->is_by_category) {
         update->out.categories.n_reviewed =
             (uint32_t)(update->n_reviewed > 0 ? update->n_reviewed : run->n_siglip);
-        update->out.categories.stamp = update->examples.stamp;
     }
     if (run->n > 0 || !update->is_by_category) { /* categories outlast an empty collection */
         update->out.n_texts = 0;
@@ -340,9 +359,10 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
         convert_result(update, run, result);
         update->out.reason = result->reason;
     }
-    return status ? status
-                  : ica_grouping_put(update->collections, update->snapshot, &update->out,
-                                     update->next_group, err);
+    return status                   ? status
+           : update->is_by_category ? revise(update, err)
+                                    : ica_grouping_put(update->collections, update->snapshot,
+                                                       &update->out, update->next_group, err);
 }
 
 static enum ica_status add_new_images(const struct update *update, struct ica_error *err)
@@ -391,10 +411,7 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
         status = ica_collection_run_add_siglip(&run, update->collections, err);
     }
     update->is_growth = !update->out.is_due;
-    /* A correction may draw images out of any category; new images and reviews may not. */
-    bool is_correction = update->is_by_category && update->n_reviewed == 0 &&
-                         count_grown(update->snapshot, &update->out) == 0;
-    if (!status && update->is_growth && !is_correction) {
+    if (!status && update->is_growth) {
         status = ica_edited_groups_find(&update->edited, update->snapshot, update->grouping, err);
     }
     /* A grouping that a user has arranged neither gains nor loses its themes. */
@@ -434,13 +451,18 @@ static enum ica_status sort_into_categories(struct update *update, struct ica_er
     bool is_due = update->out.is_due;
     struct ica_error failure = {0};
     update->is_by_category = true;
-    enum ica_status status =
-        ica_category_examples_find(update->snapshot, update->grouping, &update->examples, err);
-    if (status || (!is_due && update->n_reviewed == 0 &&
-                   update->out.categories.stamp == update->examples.stamp)) {
-        return status;
+    if (!is_due && update->n_reviewed == 0 &&
+        update->out.categories.stamp == ica_images_stamp(update->snapshot->images)) {
+        return ica_classes_have_new_answers(update->snapshot, &update->out) ? revise(update, err)
+                                                                            : ICA_OK;
     }
-    status = regroup(update, &failure);
+    if (ica_grouping_classes_from(update->out.settings)) {
+        if (update->n_reviewed > 0) {
+            update->out.categories.n_reviewed = (uint32_t)update->n_reviewed;
+        }
+        return revise(update, err);
+    }
+    enum ica_status status = regroup(update, &failure);
     /* Categories that need a model which this process lacks must not hold up the rest of an
      * update. */
     if (status == ICA_EINVALID && !is_due) {
@@ -483,7 +505,7 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
         update.next_group = update.snapshot->collection.next_group;
         status = bring_up_to_date(&update, err);
     }
-    free(update.examples.texts);
+    ica_category_levels_clear(&update.categories);
     free(update.labels);
     free(update.ids);
     ica_scratch_clear(&update.edited.memory);
@@ -493,15 +515,13 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
     return status;
 }
 
-#define MAX_ATTEMPTS 8 /* attempts when concurrent edits cause a conflict */
-
 static enum ica_status update_grouping(struct ica_collections *collections, const char *id,
                                        int64_t grouping, size_t n_reviewed,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     enum ica_status status = ICA_ECONFLICT;
-    for (int i = 0; i < MAX_ATTEMPTS && status == ICA_ECONFLICT; i++) {
+    for (int i = 0; i < ICA_GROUPING_ATTEMPTS && status == ICA_ECONFLICT; i++) {
         struct ica_collection before;
         struct ica_collections *with_model = NULL;
         status = ica_collection_read(store, id, &before, err);
@@ -511,6 +531,7 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
         }
         if (!status) {
             const struct update update = {.collections = with_model ? with_model : collections,
+                                          .for_learning = collections,
                                           .monitor = monitor,
                                           .n_reviewed = n_reviewed};
             status = update_once(update, id, grouping, before.groupings_revision, err);
@@ -534,7 +555,7 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
 /* ---- Updates outside a job ------------------------------------------------------------------- */
 
 struct selection {
-    const struct ica_queue_progress *progress; /* NULL: select categories and events */
+    const struct ica_queue_progress *progress; /* NULL: select events */
     struct ica_number_list ids;
 };
 
@@ -555,8 +576,7 @@ static enum ica_status select_grouping(void *context, const struct ica_grouping_
     struct selection *selection = context;
     const struct ica_grouping *grouping = &summary->grouping;
     bool is_wanted = selection->progress ? is_review_due(selection->progress, grouping)
-                                         : ica_grouping_is_by_category(grouping->settings) ||
-                                               ica_grouping_is_by_event(grouping->settings);
+                                         : ica_grouping_is_by_event(grouping->settings);
     return is_wanted && !grouping->is_due ? ica_number_list_add(&selection->ids, grouping->id, err)
                                           : ICA_OK;
 }

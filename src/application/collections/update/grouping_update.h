@@ -13,7 +13,21 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
-/* Update only the groupings by category and by event, after an edit. Fails in the same ways. */
+/* The images that moved because they resemble an answer, with their new groups. */
+struct ica_followers {
+    struct ica_assignment *items; /* owned; NULL unless the grouping is by category */
+    size_t n;
+};
+
+#define ICA_ALL_GROUPINGS (-1)
+
+/* Let a grouping by category (0: the first) learn from its latest answers; any other is left alone.
+ * `followers` starts all zero. No model runs. Fails in the same ways. */
+enum ica_status ica_grouping_follow_answers(struct ica_collections *collections, const char *id,
+                                            int64_t grouping, struct ica_followers *followers,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* Update only the groupings by event, after an edit. Fails in the same ways. */
 enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, const char *id,
                                           struct ica_error *err) ICA_MUST_CHECK;
 

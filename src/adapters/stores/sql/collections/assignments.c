@@ -277,11 +277,12 @@ static enum ica_status decide_in_grouping(void *context, struct ica_statement *r
     if (ica_grouping_scope(&head) != update->decision->scope) {
         return decide_in_other_scope(update, grouping, err);
     }
-    /* Only a replay works out themes. */
-    bool sets_themes = update->decision->kind == ICA_DECISION_THEME ||
-                       (ica_column_int(row, 3) && ica_decision_creates_group(update->decision));
-    return ica_column_int(row, 1) || sets_themes ? replay(update, grouping, err)
-                                                 : apply_decision(update, grouping, err);
+    /* Only a replay works out themes, and names a new group. */
+    bool sets_texts = update->decision->kind == ICA_DECISION_THEME ||
+                      (ica_decision_creates_group(update->decision) &&
+                       (ica_column_int(row, 3) || *update->decision->text));
+    return ica_column_int(row, 1) || sets_texts ? replay(update, grouping, err)
+                                                : apply_decision(update, grouping, err);
 }
 
 /* ---- Changes --------------------------------------------------------------------------------- */

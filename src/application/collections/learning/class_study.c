@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "application/collections/learning/class_study.h"
+
+#include <stdlib.h>
+
+#include "application/collections/derived/derived_result.h"
+#include "base/memory.h"
+
+int64_t ica_class_study_group(const struct ica_class_study *self, int32_t label)
+{
+    return label == ICA_NONE_OF_THESE ? ICA_NO_CLUSTER : self->ids[label];
+}
+
+int32_t ica_class_study_label(const struct ica_class_study *self, int64_t group)
+{
+    size_t c = ica_number_find(self->ids, self->lesson.n_classes, group);
+    return c == SIZE_MAX ? ICA_NONE_OF_THESE : (int32_t)c;
+}
+
+static bool has_class(const struct ica_draft *draft)
+{
+    return draft->is_confirmed || draft->group != ICA_NO_CLUSTER;
+}
+
+/* False when out of memory. */
+static bool prepare(struct ica_class_study *self, const struct ica_snapshot *snapshot,
+                    const struct ica_grouping *grouping)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    struct ica_lesson *lesson = &self->lesson;
+    size_t n = images->n;
+    struct ica_draft *first = ica_scratch_array(&self->memory, n, sizeof *first);
+    struct ica_draft *now = ica_scratch_array(&self->memory, n, sizeof *now);
+    self->images = ica_scratch_array(&self->memory, n, sizeof *self->images);
+    self->ids = ica_scratch_array(&self->memory, n, sizeof *self->ids);
+    lesson->dim = self->vectors.dim;
+    lesson->has_siglip = self->vectors.n_siglip > 0;
+    lesson->rows = ica_scratch_array(&self->memory, n, sizeof *lesson->rows);
+    lesson->labels = ica_scratch_array(&self->memory, n, sizeof *lesson->labels);
+    lesson->sources = ica_scratch_array(&self->memory, n, sizeof *lesson->sources);
+    lesson->centre = ica_scratch_array(&self->memory, lesson->dim, sizeof *lesson->centre);
+    if (self->memory.failed ||
+        !ica_decisions_revise_drafts(&(struct ica_decisions){0}, grouping, images->numbers, n,
+                                     first) ||
+        !ica_decisions_revise_drafts(snapshot->decisions, grouping, images->numbers, n, now)) {
+        return false;
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (images->items[i].is_embedded && !images->items[i].is_hidden) {
+            self->images[lesson->n++] = i;
+            self->ids[lesson->n_classes] = now[i].group;
+            lesson->n_classes += has_class(&now[i]);
+        }
+    }
+    lesson->n_classes = ica_numbers_sort_unique(self->ids, lesson->n_classes);
+    for (size_t row = 0; row < lesson->n; row++) {
+        size_t i = self->images[row];
+        bool is_inherited = first[i].is_confirmed && first[i].group == now[i].group;
+        lesson->rows[row] = self->vectors.rows + i * lesson->dim;
+        lesson->labels[row] =
+            has_class(&now[i]) ? ica_class_study_label(self, now[i].group) : ICA_NONE_OF_THESE;
+        lesson->sources[row] = is_inherited          ? ICA_LABEL_CONFIRMED
+                               : now[i].is_confirmed ? ICA_LABEL_ANSWERED
+                                                     : ICA_LABEL_DRAFTED;
+        for (size_t k = 0; k < lesson->dim; k++) {
+            lesson->centre[k] += lesson->rows[row][k] / (float)lesson->n;
+        }
+    }
+    return true;
+}
+
+/* The guesses are stored, because the next questions are asked for right after an answer. */
+enum ica_status ica_class_study_make(struct ica_class_study *self,
+                                     struct ica_collections *collections,
+                                     const struct ica_snapshot *snapshot,
+                                     const struct ica_grouping *grouping,
+                                     const struct ica_monitor *monitor, struct ica_error *err)
+{
+    const struct ica_lesson *lesson = &self->lesson;
+    enum ica_status status =
+        ica_learning_vectors_load(&self->vectors, collections, snapshot, monitor, err);
+    if (status || !prepare(self, snapshot, grouping)) {
+        return status ? status : ica_error_nomem(err, "the classes");
+    }
+    struct ica_derived_result stored =
+        ica_derived_result_of_images(collections, snapshot, "guesses");
+    ica_sha256_add(&stored.inputs, &self->vectors.n_siglip, sizeof self->vectors.n_siglip);
+    ica_sha256_add(&stored.inputs, lesson->labels, lesson->n * sizeof *lesson->labels);
+    ica_sha256_add(&stored.inputs, lesson->sources, lesson->n * sizeof *lesson->sources);
+    void *items = NULL;
+    size_t n = 0;
+    status = ica_derived_result_load(&stored, sizeof *self->guesses, &items, &n, err);
+    self->guesses = items;
+    if (status || (items && n == lesson->n)) {
+        return status;
+    }
+    const struct ica_work work = {&ica_collections_config(collections)->engine->executor->parallel,
+                                  monitor};
+    free(items);
+    self->guesses = ica_array_new(lesson->n, sizeof *self->guesses);
+    status = self->guesses ? ica_classifier_revise(lesson, work, self->guesses, err)
+                           : ica_error_nomem(err, "the classes");
+    if (!status) {
+        ica_derived_result_save(&stored, sizeof *self->guesses, self->guesses, lesson->n);
+    }
+    return status;
+}
+
+void ica_class_study_clear(struct ica_class_study *self)
+{
+    free(self->guesses);
+    free(self->vectors.rows);
+    ica_scratch_clear(&self->memory);
+}
