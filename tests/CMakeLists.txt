@@ -289,7 +289,7 @@ endif()
 if(NOT ICA_SANITIZE)
   set(two_servers collection_files collection_walk)
   set(remote_store collections collection_files collection_walk
-    albums dates image_text people) # their SQL is in no contract
+    albums dates image_text people review) # their SQL is in no contract
   foreach(variant two_servers remote_store)
     string(TOUPPER ICA_TEST_${variant}=1 setting)
     foreach(name IN LISTS ${variant})

@@ -81,12 +81,12 @@ class Review(CollectionTest):
         self.assertEqual((self.classes(), self.review()["unsorted"]), ({"clocks": shots("clock"), "mugs": shots("mug")}, 10))
         self.assertCountEqual([self.files(part["images"]) for part in self.review(path="review/parts")["parts"]],
                               [shots("balloon"), shots("mushroom")])
-        self.decide("split", shots("balloon"), text="balloons")
-        self.assertEqual((self.classes()["balloons"], self.review()["confirmed"]), (shots("balloon"), 0))
         etag = self.server.etag(self.path)
         self.post("update")
         self.server.wait()
         self.assertEqual(self.server.etag(self.path), etag)
+        self.decide("split", shots("balloon"), text="balloons")
+        self.assertEqual((self.classes()["balloons"], self.review()["confirmed"]), (shots("balloon"), 0))
 
     def test_twins_are_merged_and_a_mixed_class_is_split(self):
         self.begin(mugs=shots("mug", 3), cups=shots("mug") - shots("mug", 3), mixed=shots("clock") | shots("balloon"))
