@@ -394,7 +394,7 @@ export interface components {
             /** @description The name. */
             name?: string;
             /**
-             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names.
+             * @description Grouping options, with the field names and defaults of `POST /v1/cluster`. `embeddings` names an installed model whose embeddings are used instead of those of the server's model. `into` and `vocabulary` may also be arrays of names. `classes_from` is the id of a grouping whose groups become the classes, with their names and members.
              * @example {
              *       "strategy": "kmeans",
              *       "clusters": 12
@@ -853,13 +853,13 @@ export interface components {
          * @description The kind of decision.
          * @enum {string}
          */
-        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "album-add" | "album-move" | "album-remove" | "album-name" | "album-delete" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover";
+        DecisionKind: "gather" | "name" | "describe" | "cover" | "hide" | "pin" | "distinct" | "keep" | "label" | "fits" | "cull" | "fine" | "theme" | "date" | "place" | "favourite" | "album-add" | "album-move" | "album-remove" | "album-name" | "album-delete" | "person-name" | "person-merge" | "person-distinct" | "person-remove" | "person-hide" | "person-cover" | "split" | "differ";
         Decisions: {
             /** @description Oldest first. */
             decisions: components["schemas"]["Decision"][];
         };
         NewDecision: {
-            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. `album-add` appends `images` to `album`, or to a new album named `text`. `album-move` puts them before the image `before`, `album-remove` takes them out, `album-name` renames the album to `text`, and `album-delete` deletes it. */
+            /** @description `gather` puts images and whole groups into one group: a merge, a move or, with `into`, a split. In a grouping by category, gathered `images` are confirmed and never move again, and `text` names a new class; `split` makes the class `text` from `images` without confirming them, and `differ` says that `group` and `groups` are not the same class. `name`, `describe`, `cover`, `hide` and `pin` apply to a group. `hide` hides its images in every grouping, and also takes `images` without a group. `distinct` marks images as not duplicates of each other. `keep` keeps them and marks their other copies as redundant. `label` records whether their folder is right. `fits` confirms that outliers belong to their group. `cull` keeps images or sets them aside, according to `instead`. `fine` dismisses their quality flags. `theme` renames `theme` to `text`, which merges the two if that theme exists, or moves `group` to the theme `text`. `date` and `place` correct when and where `images` and the images of `groups` were taken; a job then updates the events. `favourite` marks `images` as favourites, which clean-up never suggests, and brings back those that are set aside. `album-add` appends `images` to `album`, or to a new album named `text`. `album-move` puts them before the image `before`, `album-remove` takes them out, `album-name` renames the album to `text`, and `album-delete` deletes it. */
             kind: components["schemas"]["DecisionKind"];
             /**
              * @description The grouping that the group numbers refer to; 0 is the first.
@@ -875,13 +875,18 @@ export interface components {
              * @enum {string}
              */
             into?: "new" | "none";
-            /** @description `gather`: groups to merge in. */
+            /** @description `gather`: groups to merge in; `differ`: the other class. */
             groups?: number[];
-            /** @description `gather`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`, `album-...`: the affected images; `cover`: the cover image. */
+            /**
+             * @description In a grouping by category: whether to learn before replying. Send false with all but the last of several answers.
+             * @default true
+             */
+            follow?: boolean;
+            /** @description `gather`, `split`, `distinct`, `keep`, `label`, `fits`, `cull`, `fine`, `date`, `place`, `favourite`, `album-...`: the affected images; `cover`: the cover image. */
             images?: number[];
             /** @description `cull`: for each of `images`, the image that is kept in its place: itself if it stays, another one that stays by this decision, or 0 for none. Without it, all are set aside. */
             instead?: number[];
-            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. `date`: `1978`, `1979-06`, `1979-06-15`, `1979-06-15 14:30`, or a shift such as `-1y2d3h4m5s`. `place`: a town such as `Lagos, Portugal`, or `LATITUDE, LONGITUDE`; it is stored as coordinates. */
+            /** @description `name`, `describe`: the new text; omit it to restore the generated one. `split`, `gather`: the name of the new class. `label`: `class:NAME`, `right` (the folder's class) or `wrong` (the suggested class); omit it to clear the verdict. `theme`: the name of a theme, up to 127 bytes. `date`: `1978`, `1979-06`, `1979-06-15`, `1979-06-15 14:30`, or a shift such as `-1y2d3h4m5s`. `place`: a town such as `Lagos, Portugal`, or `LATITUDE, LONGITUDE`; it is stored as coordinates. */
             text?: string;
             /** @description The kinds `album-...`: the album. Without it, `album-add` makes one. */
             album?: number;
@@ -904,8 +909,98 @@ export interface components {
             revision: number;
             /** @description The group's number. */
             group: number | null;
+            /** @description In a grouping by category: the other images that moved. One undo takes them back too. */
+            followers?: {
+                /** @description Its number. */
+                image: number;
+                /** @description Its new class, if it fits one. */
+                group: number | null;
+            }[];
             /** @description The kinds `album-...` only: the album's number. */
             album?: number;
+        };
+        Review: {
+            /** @description The collection's revision. */
+            revision: number;
+            /** @description The number of images. */
+            images: number;
+            /** @description How many of them were answered. */
+            confirmed: number;
+            /** @description The estimated number of wrong classes; null until there are enough answers. */
+            errors_left: number | null;
+            /** @description How many images fit no class. */
+            unsorted: number;
+            /** @description All classes, including empty ones. */
+            classes: {
+                /** @description The number of its group. */
+                id: number;
+                /** @description Its name. */
+                name: string;
+                /** @description Its number of images. */
+                size: number;
+                /** @description How many of them were answered. */
+                confirmed: number;
+                /** @description Up to four images. */
+                examples: number[];
+            }[];
+            /** @description Unconfirmed images, the most useful first. */
+            questions: {
+                /** @description Its number. */
+                image: number;
+                /** @description Its class, if it fits one. */
+                group: number | null;
+                /** @description Up to three classes, the likeliest first. */
+                likely: {
+                    /** @description The class. */
+                    group: number;
+                    /** @description The chance that it is right. */
+                    chance: number;
+                }[];
+            }[];
+            /** @description Classes that may be the same, the likeliest first. Answer with `gather` or `differ`. */
+            pairs: number[][];
+        };
+        ReviewParts: {
+            /** @description Each could be a class. */
+            parts: {
+                /** @description The most typical first. */
+                images: number[];
+            }[];
+        };
+        Classifier: {
+            /** @description The version of the file format: 1. */
+            format: number;
+            /** @description The models that it needs. */
+            models: {
+                /** @description Its name. */
+                name: string;
+                /** @description The hash of its weights. */
+                weights_sha256: string;
+            }[];
+            /** @description The length of their embeddings together. */
+            dimensions: number;
+            /** @description The checksum of all `numbers`. */
+            sha256: string;
+            /** @description Ordered by name. */
+            classes: {
+                /** @description Its name. */
+                name: string;
+                /** @description What was learnt, in base64. */
+                numbers: string;
+            }[];
+        };
+        ClassifyForm: {
+            /** @description The images. */
+            files?: string[];
+            /** @description Images for the server to fetch. */
+            url?: string[];
+            /** @description The language of "Other photos" and of places. */
+            language?: string;
+            /**
+             * @description Which images get a `thumbnail`.
+             * @enum {string}
+             */
+            thumbnails?: "none" | "foreign" | "all";
         };
         /** @description A number of images, and their size. */
         CleanUpTally: {
@@ -1346,7 +1441,7 @@ export interface components {
             path_bytes?: components["schemas"]["PathBytes"];
             /** @description The index in `clusters` of the group that it is in. */
             cluster: number;
-            /** @description How strongly it belongs to its group; 0 for an ungrouped image. */
+            /** @description How strongly it belongs to its group; 0 for an ungrouped image. After classifying, the chance that its class is right. */
             probability: number;
             quality?: components["schemas"]["Quality"];
             /** @description How unusual it is in its group: 0 is typical, towards 1 an outlier. */
@@ -2410,6 +2505,36 @@ export interface components {
              */
             drop_duplicates?: boolean;
         };
+        ReviewQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /**
+             * @description Maximum number of questions.
+             * @default 20
+             */
+            limit?: number;
+            /** @description Ask about the unconfirmed members of this class, the surest first. */
+            group?: number;
+        };
+        ReviewPartsQuery: {
+            /**
+             * @description Which grouping; 0 is the first.
+             * @default 0
+             */
+            grouping?: number;
+            /** @description Give the two branches of this class instead; the second is the one to split off. A class of under two images has none. */
+            group?: number;
+        };
+        ClassifierQuery: {
+            /**
+             * @description Which grouping; 0 is the newest with `classes_from`, or else the first.
+             * @default 0
+             */
+            grouping?: number;
+        };
         CompareGroupingsQuery: {
             /**
              * @description The grouping to compare from; 0 is the first.
@@ -2536,6 +2661,10 @@ export type DecisionKind = components['schemas']['DecisionKind'];
 export type Decisions = components['schemas']['Decisions'];
 export type NewDecision = components['schemas']['NewDecision'];
 export type Decided = components['schemas']['Decided'];
+export type Review = components['schemas']['Review'];
+export type ReviewParts = components['schemas']['ReviewParts'];
+export type Classifier = components['schemas']['Classifier'];
+export type ClassifyForm = components['schemas']['ClassifyForm'];
 export type CleanUpTally = components['schemas']['CleanUpTally'];
 export type CleanUpSections = components['schemas']['CleanUpSections'];
 export type CleanUp = components['schemas']['CleanUp'];
@@ -2608,6 +2737,9 @@ export type LabelsQuery = components['schemas']['LabelsQuery'];
 export type ExportFilesQuery = components['schemas']['ExportFilesQuery'];
 export type ExportFileQuery = components['schemas']['ExportFileQuery'];
 export type DatasetQuery = components['schemas']['DatasetQuery'];
+export type ReviewQuery = components['schemas']['ReviewQuery'];
+export type ReviewPartsQuery = components['schemas']['ReviewPartsQuery'];
+export type ClassifierQuery = components['schemas']['ClassifierQuery'];
 export type CompareGroupingsQuery = components['schemas']['CompareGroupingsQuery'];
 export type TimelineQuery = components['schemas']['TimelineQuery'];
 export type MapQuery = components['schemas']['MapQuery'];

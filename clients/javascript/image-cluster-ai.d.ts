@@ -139,6 +139,43 @@ export class Collection {
      */
     suggestions(group: number, query?: api.SuggestionsQuery, call?: Call): Promise<string[]>;
     /**
+     * Add a grouping whose classes are the groups of another, by default the first. It learns from `decide`.
+     * @param {{name?: string, grouping?: number} & JobCall} [options]
+     * @returns {Promise<number>} the new grouping
+     */
+    useAsClasses({ name, grouping, ...call }?: {
+        name?: string;
+        grouping?: number;
+    } & JobCall): Promise<number>;
+    /**
+     * The classes of a grouping by category, and the most useful questions. `decide` answers them.
+     * @param {api.ReviewQuery} [query]
+     * @param {Call} [call]
+     * @returns {Promise<api.Review>}
+     */
+    review(query?: api.ReviewQuery, call?: Call): Promise<api.Review>;
+    /**
+     * Candidates for new classes: the two branches of a `group`, or else clusters of the images that fit no class.
+     * @param {api.ReviewPartsQuery} [query]
+     * @param {Call} [call]
+     * @returns {Promise<api.ReviewParts["parts"]>}
+     */
+    parts(query?: api.ReviewPartsQuery, call?: Call): Promise<api.ReviewParts["parts"]>;
+    /**
+     * Sort images into the classes, without storing them.
+     * @param {Iterable<Picture>} pictures
+     * @param {api.ClassifierQuery & Omit<api.ClassifyForm, "files" | "url"> & Call} [options]
+     * @returns {Promise<api.Result>}
+     */
+    classify(pictures: Iterable<Picture>, { grouping, signal, ...fields }?: api.ClassifierQuery & Omit<api.ClassifyForm, "files" | "url"> & Call): Promise<api.Result>;
+    /**
+     * The classifier. Saved as JSON, it is a file for `image-cluster-ai cluster --like`.
+     * @param {api.ClassifierQuery} [query]
+     * @param {Call} [call]
+     * @returns {Promise<api.Classifier>}
+     */
+    classifier(query?: api.ClassifierQuery, call?: Call): Promise<api.Classifier>;
+    /**
      * The albums, newest first. `decide` makes and changes them.
      * @param {Call} [call]
      * @returns {Promise<api.Album[]>}

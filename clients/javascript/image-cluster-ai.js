@@ -393,6 +393,60 @@ export class Collection {
   }
 
   /**
+   * Add a grouping whose classes are the groups of another, by default the first. It learns from `decide`.
+   * @param {{name?: string, grouping?: number} & JobCall} [options]
+   * @returns {Promise<number>} the new grouping
+   */
+  async useAsClasses({ name = "classes", grouping, ...call } = {}) {
+    const { signal } = call;
+    const settings = { classes_from: grouping || (await this.#read("", { signal })).groupings[0].id };
+    const { id, job } = await this.#read("/groupings", { method: "POST", body: { name, settings }, signal });
+    await this.#finish(job, call);
+    this.#revision = "";
+    return id;
+  }
+
+  /**
+   * The classes of a grouping by category, and the most useful questions. `decide` answers them.
+   * @param {api.ReviewQuery} [query]
+   * @param {Call} [call]
+   * @returns {Promise<api.Review>}
+   */
+  review(query, call) {
+    return this.#read("/review", { ...call, query });
+  }
+
+  /**
+   * Candidates for new classes: the two branches of a `group`, or else clusters of the images that fit no class.
+   * @param {api.ReviewPartsQuery} [query]
+   * @param {Call} [call]
+   * @returns {Promise<api.ReviewParts["parts"]>}
+   */
+  async parts(query, call) {
+    return (await this.#read("/review/parts", { ...call, query })).parts;
+  }
+
+  /**
+   * Sort images into the classes, without storing them.
+   * @param {Iterable<Picture>} pictures
+   * @param {api.ClassifierQuery & Omit<api.ClassifyForm, "files" | "url"> & Call} [options]
+   * @returns {Promise<api.Result>}
+   */
+  classify(pictures, { grouping, signal, ...fields } = {}) {
+    return this.#read("/classify", { method: "POST", query: { grouping }, body: formOf(pictures, fields), signal });
+  }
+
+  /**
+   * The classifier. Saved as JSON, it is a file for `image-cluster-ai cluster --like`.
+   * @param {api.ClassifierQuery} [query]
+   * @param {Call} [call]
+   * @returns {Promise<api.Classifier>}
+   */
+  classifier(query, call) {
+    return this.#read("/classifier", { ...call, query });
+  }
+
+  /**
    * The albums, newest first. `decide` makes and changes them.
    * @param {Call} [call]
    * @returns {Promise<api.Album[]>}

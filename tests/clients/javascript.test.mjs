@@ -120,6 +120,14 @@ test("a collection is made, filled, decided about and searched", async () => {
   assert.deepEqual((await shop.album(album)).images, [png.id]);
   assert.equal((await shop.albumSuggestions(album, { limit: 2 })).filter(({ id }) => id !== png.id).length, 2);
 
+  const grouping = await shop.useAsClasses();
+  const { classes, questions: [{ image }] } = await shop.review({ grouping });
+  assert.deepEqual(names(classes), ["Boots"]);
+  assert.equal((await shop.parts({ grouping, group: classes[0].id })).length, 2);
+  assert.ok((await shop.decide({ kind: "gather", grouping, into: "new", text: "Hats", images: [image] })).followers);
+  assert.deepEqual(names((await shop.classifier()).classes), ["Boots", "Hats"]);
+  assert.match((await shop.classify([picture(fixture("colour.png"))], { grouping })).clusters[0].description, /Boots|Hats/);
+
   await shop.remove();
   assert.deepEqual(await client.collections(), []);
 });

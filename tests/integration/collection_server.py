@@ -66,9 +66,9 @@ class Keeper(Server):
             raise AssertionError(answer.body)
         return answer.headers["Location"]
 
-    def send(self, collection, files):
+    def send(self, collection, files, route="/images"):
         body, content_type = form(files)
-        return self.request("POST", collection + "/images", body, {"Content-Type": content_type})
+        return self.request("POST", collection + route, body, {"Content-Type": content_type})
 
     def embed(self, content):
         """The vector of an image."""

@@ -73,7 +73,8 @@ class Sharing(CollectionTest):
             path = re.sub(r"\{\w+\}", "1", path) + {"comparison": "?before=1&after=1", "faces": "?images=1"}.get(path.split("/")[-1], "")
             for method in map(str.upper, methods):
                 body = bodies.get(path.removeprefix(self.shop), {"name": "x"}) if method in ("POST", "PATCH") else None
-                answer = (self.server.send(self.shop, photos(("blue", 1))) if (method, path) == ("POST", self.shop + "/images")
+                answer = (self.server.send(self.shop, photos(("blue", 1)), path.removeprefix(self.shop))
+                          if method == "POST" and path.endswith(("/images", "/classify"))
                           else self.server.send_json(method, path, body, "*"))
                 found[method, pattern] = answer.status
         return found
@@ -86,7 +87,7 @@ class Sharing(CollectionTest):
         before = self.server.etag(self.shop)
         for key in (self.ben, self.reader):
             for (method, path), status in self.statuses(key).items():
-                is_change = method != "GET" and not path.endswith("/search")
+                is_change = method != "GET" and not path.endswith(("/search", "/classify"))
                 self.assertEqual(status == 403, is_change or (method, path) in PEOPLE | MOVES, (method, path, status))
             [listed] = self.server.get("/v1/collections")["collections"]
             self.assertEqual((listed["role"], listed["owner"]["name"], len(listed["shared_with"])), ("read", "anna", 1))
@@ -97,7 +98,8 @@ class Sharing(CollectionTest):
         as_reader, stream = self.statuses(self.ben), self.listen(f"/v1/jobs/{self.job}", self.ben)
         self.share("ben", "view")
         self.assert_ends(stream)
-        self.assertEqual(self.statuses(self.ben), {route: 403 if "clean-up" in route[1] else status for route, status in as_reader.items()})
+        self.assertEqual(self.statuses(self.ben), {route: 403 if re.search("clean-up|classif|/review", route[1]) else status
+                                                   for route, status in as_reader.items()})
 
         self.share("ben", "write")
         self.assertEqual({route for route, status in self.statuses(self.ben).items() if status == 403},

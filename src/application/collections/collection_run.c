@@ -140,6 +140,11 @@ static enum ica_status read_no_file(struct ica_file_source *self, size_t source,
     return ica_error_set(err, ICA_ENOTFOUND, "Only stored embeddings are used.");
 }
 
+void ica_collection_run_forbid_files(struct ica_collection_run *run)
+{
+    run->files.base = (struct ica_file_source){.read = read_no_file};
+}
+
 enum ica_status ica_collection_run_use_stored(struct ica_collection_run *run,
                                               struct ica_collections *collections,
                                               struct ica_grouping_options *options,
@@ -156,7 +161,7 @@ enum ica_status ica_collection_run_use_stored(struct ica_collection_run *run,
         options->effort = ICA_EFFORT_QUICK;
         return ICA_OK;
     }
-    run->files.base = (struct ica_file_source){.read = read_no_file};
+    ica_collection_run_forbid_files(run);
     return ica_collection_run_add_siglip(run, collections, err);
 }
 

@@ -35,6 +35,9 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
                                               struct ica_collections *collections,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Make every file of the run unreadable, so that no model embeds it. */
+void ica_collection_run_forbid_files(struct ica_collection_run *run);
+
 /* Change the run and its `options` so that it reads no image: the quick describer stands in for one
  * that needs pixels, with the stored SigLIP embeddings unless the run is large. Fails in the same
  * ways. */

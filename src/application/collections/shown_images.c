@@ -192,6 +192,31 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
     return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;
 }
 
+size_t ica_snapshot_find_classes(const struct ica_snapshot *snapshot, int64_t id)
+{
+    for (size_t i = snapshot->groupings->n; id == 0 && i-- > 0;) {
+        if (ica_grouping_classes_from(snapshot->groupings->items[i].settings)) {
+            return i;
+        }
+    }
+    return ica_snapshot_find_grouping(snapshot, id);
+}
+
+static bool has_siglip_for_half(const struct ica_shown_images *shown,
+                                const struct ica_collection_run *run, size_t n_groups)
+{
+    int *lead = ica_array_new(n_groups, sizeof *lead);
+    bool has_half = lead && run->siglip;
+    for (size_t i = 0; i < shown->n && has_half; i++) {
+        lead[shown->labels[i]] += run->siglip[i] ? 1 : -1;
+    }
+    for (size_t g = 0; g < n_groups && has_half; g++) {
+        has_half = lead[g] >= 0;
+    }
+    free(lead);
+    return has_half;
+}
+
 enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
                                        struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot,
@@ -227,6 +252,11 @@ enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
     }
     status = status ? status : ica_learnt_classes_name(classes, names, shown.n, err);
     status = status ? status : ica_collection_run_add_siglip(&run, collections, err);
+    if (!status && ica_collections_config(collections)->engine->is_server) {
+        ica_collection_run_forbid_files(&run);
+        classes->n_models =
+            has_siglip_for_half(&shown, &run, groups->n_groups) ? classes->n_models : 1;
+    }
     status = status ? status : ica_learnt_classes_learn(classes, run.run, names, warnings, err);
     ica_collection_run_close(&run);
     ica_shown_images_clear(&shown);

@@ -27,7 +27,11 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
 /* Drop the images that the run lacks because they are not embedded yet. */
 void ica_shown_images_match(struct ica_shown_images *shown, const struct ica_collection_run *run);
 
-/* ica_learnt_classes_learn() from the shown images, labelled with the names of their groups. */
+/* Like ica_snapshot_find_grouping(), but 0 prefers the newest grouping with `classes_from`. */
+size_t ica_snapshot_find_classes(const struct ica_snapshot *snapshot, int64_t id);
+
+/* ica_learnt_classes_learn() from the shown images, labelled with the names of their groups. A
+ * server embeds none of them: it does without SigLIP until that has seen half of each group. */
 enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
                                        struct ica_collections *collections,
                                        const struct ica_snapshot *snapshot,

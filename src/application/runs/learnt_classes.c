@@ -258,7 +258,9 @@ enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
                        label == other ? ica_other_theme(grouping->options->language)
                                       : classes->names[label]);
         for (size_t m = 0; m < cluster->n_members; m++) {
-            out->score += (double)chances[cluster->members[m]];
+            double chance = (double)chances[cluster->members[m]];
+            result->clustering.memberships[cluster->members[m]].probability = chance;
+            out->score += chance;
         }
         out->score /= (double)cluster->n_members;
     }

@@ -149,7 +149,7 @@ static int add_types(json_t *properties, const json_t *options)
 /* Adjust the upload forms: images may be given by URL only if the server fetches them. */
 static void adjust_url_fields(json_t *schemas, bool are_fetched)
 {
-    static const char *const forms[] = {"ClusterForm", "CollectionForm"};
+    static const char *const forms[] = {"ClusterForm", "CollectionForm", "ClassifyForm"};
     for (size_t i = 0; i < ICA_ARRAY_LEN(forms); i++) {
         json_t *form = json_object_get(schemas, forms[i]);
         (void)(are_fetched ? json_object_del(form, "required")

@@ -134,6 +134,17 @@ enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_ht
     return ICA_OK;
 }
 
+enum ica_status ica_http_upload_set_classes(struct ica_http_upload *upload,
+                                            struct ica_learnt_classes *classes,
+                                            struct ica_error *err)
+{
+    struct ica_grouping_options *options = &upload->options.grouping;
+    *options = ica_grouping_options_default(); /* the server's may ask for other groups */
+    options->language = upload->service->config.grouping.language;
+    upload->classes = classes;
+    return ica_learnt_classes_settle(classes, &upload->service->engine, &options->effort, err);
+}
+
 enum ica_status ica_http_upload_begin(struct ica_http_upload *upload, struct ica_error *err)
 {
     if (!upload->form.has_vectors) {

@@ -13,6 +13,7 @@
 #include "http/uploads/upload_client.h"
 
 struct ica_http_upload;
+struct ica_learnt_classes;
 
 /* Prepare for a body with this Content-Type, without any slow work. The run is cancelled if the
  * client leaves or the service closes. Fails with ICA_EINVALID (no boundary) or ICA_ENOMEM. */
@@ -20,6 +21,12 @@ enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_ht
                                      struct ica_http_form form, struct ica_slice content_type,
                                      struct ica_http_client client,
                                      struct ica_error *err) ICA_MUST_CHECK;
+
+/* Before it begins: sort the images into these classes, which are borrowed until it has finished.
+ * Fails like ica_learnt_classes_settle(). */
+enum ica_status ica_http_upload_set_classes(struct ica_http_upload *upload,
+                                            struct ica_learnt_classes *classes,
+                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* Get ready for the first bytes. ICA_ENOMEM. */
 enum ica_status ica_http_upload_begin(struct ica_http_upload *upload,

@@ -247,6 +247,7 @@ static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *
     grouping.clustering.hierarchy = upload->form.has_options && !upload->options.groups.n;
     grouping.given = upload->options.given;
     struct ica_result result = {0};
+    ica_run_set_classes(upload->run, upload->classes);
     ica_run_limit_thumbnails(upload->run, upload->options.thumbnails);
     if (upload->options.wants_preview && upload->preview.take) {
         ica_run_set_preview(upload->run, (struct ica_run_preview){show_preview, upload});

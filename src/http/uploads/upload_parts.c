@@ -52,7 +52,9 @@ static bool is_vocabulary(const struct ica_http_upload *upload)
 static enum ica_status begin_option(struct ica_http_upload *upload,
                                     const struct ica_multipart_part *part, struct ica_error *err)
 {
-    upload->option = ica_http_field_find(part->field);
+    bool is_allowed = !upload->classes || ica_slice_is(part->field, "language") ||
+                      ica_slice_is(part->field, "thumbnails");
+    upload->option = is_allowed ? ica_http_field_find(part->field) : NULL;
     if (upload->option) {
         upload->part = ICA_HTTP_PART_OPTION;
         ica_buffer_init(&upload->value, is_vocabulary(upload) ? ICA_MAX_VOCABULARY_BYTES
@@ -65,7 +67,11 @@ static enum ica_status begin_option(struct ica_http_upload *upload,
     }
     note_field(upload, *name ? name : "?");
     free(name);
-    return ica_http_field_unknown(upload->field, err);
+    return is_allowed ? ica_http_field_unknown(upload->field, err)
+                      : ica_error_set(err, ICA_EINVALID,
+                                      "Classifying takes the fields files, url, language and "
+                                      "thumbnails, but not \"%s\".",
+                                      upload->field);
 }
 
 static enum ica_status part_begin(void *context, const struct ica_multipart_part *part,

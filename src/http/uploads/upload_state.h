@@ -4,6 +4,7 @@
 #ifndef ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 #define ICA_HTTP_UPLOADS_UPLOAD_STATE_H
 
+#include "application/runs/learnt_classes.h"
 #include "base/buffer.h"
 #include "http/capacity/memory_budget.h"
 #include "http/replies/problem.h"
@@ -27,6 +28,7 @@ struct ica_http_upload {
     struct ica_http_client client;
     struct ica_http_form form;
     struct ica_http_options options;
+    const struct ica_learnt_classes *classes; /* NULL: the groups are to be found */
     struct ica_monitor monitor;
     const struct ica_monitor *watcher; /* the caller's progress callback; NULL: none */
     struct ica_http_preview_sink preview;
