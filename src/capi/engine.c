@@ -25,9 +25,9 @@ static const char *const run_options[] = {"recursive",     "exclude",         "m
 static const char *const engine_and_run_options[] = {"model", NULL};
 static const char *const of_engines_and_vectors[] = {"threads", NULL};
 /* Options that only make sense on the command line. */
-static const char *const of_nobody[] = {"format",      "gallery", "copy-to",  "link-to",
-                                        "quiet",       "config",  "version",  "help",
-                                        "collections", "blobs",   "grouping", NULL};
+static const char *const of_nobody[] = {"format",   "gallery", "copy-to",  "link-to",     "quiet",
+                                        "config",   "version", "help",     "collections", "blobs",
+                                        "grouping", "server",  "key-file", NULL};
 
 static bool contains(const char *const names[], const char *name)
 {

@@ -76,15 +76,20 @@ static enum ica_status finish_by_person(struct job *job, struct ica_error *err)
 static enum ica_status open_engine(struct job *job, struct ica_program *program,
                                    const struct ica_settings *settings, struct ica_error *err)
 {
-    if (!ica_like_names_collection(settings)) {
-        return program->open_engine(program, settings, &job->engine, err);
-    }
     struct ica_collection_tools *tools = &job->like.collection.tools;
-    enum ica_status status = program->open_collections(program, settings, true, tools, err);
-    if (!status) {
-        job->engine = *ica_collections_config(tools->collections)->engine;
+    bool has_collection = ica_like_names_collection(settings);
+    if (!has_collection && ica_has_server_flag(program)) {
+        return ica_error_set(err, ICA_EINVALID,
+                             "--server needs --like with the name or id of a collection.");
     }
-    return status;
+    job->like.collection.program = program;
+    enum ica_status status =
+        has_collection ? program->open_collections(program, settings, true, tools, err) : ICA_OK;
+    if (status || !tools->collections) {
+        return status ? status : program->open_engine(program, settings, &job->engine, err);
+    }
+    job->engine = *ica_collections_config(tools->collections)->engine;
+    return ICA_OK;
 }
 
 static enum ica_status learn(struct job *job, struct ica_settings *settings, struct ica_error *err)

@@ -54,4 +54,8 @@ ica_command_function ica_command_models;
 enum ica_status ica_manual_write(const char *version, struct ica_buffer *buffer,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether --server is a flag. From the environment or a config file, it may be for other commands.
+ */
+bool ica_has_server_flag(const struct ica_program *program);
+
 #endif

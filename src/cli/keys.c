@@ -140,7 +140,7 @@ static enum ica_status rotate_remote(const struct ica_program *program,
 }
 
 /* Only the flag counts: a server in the environment or config file is meant for other commands. */
-static bool has_server_flag(const struct ica_program *program)
+bool ica_has_server_flag(const struct ica_program *program)
 {
     bool found = false;
     for (int i = 1; i < program->argc && !found; i++) {
@@ -170,7 +170,7 @@ enum ica_status ica_command_keys(struct ica_program *program, const struct ica_s
     if (*settings->server && is_rotate) {
         return rotate_remote(program, settings, err);
     }
-    if (*settings->server && has_server_flag(program)) {
+    if (*settings->server && ica_has_server_flag(program)) {
         return ica_error_set(err, ICA_EINVALID,
                              "keys %s works on the server's machine, not with --server.", verb);
     }

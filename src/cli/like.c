@@ -15,8 +15,7 @@
 #include "cli/output_file.h"
 #include "exports/classifier_file.h"
 
-#define MAX_WARNINGS      20
-#define MAX_WARNING_BYTES ((size_t)256 << 20)
+#define MAX_WARNINGS 20
 
 /* ---- A folder ---- */
 
@@ -151,16 +150,32 @@ static enum ica_status find_collection(struct ica_like *self, struct ica_error *
 {
     self->collection.settings = &self->settings;
     self->collection.arguments = (char *const *)(uintptr_t)&self->settings.like;
-    enum ica_status status = ica_collection_load_argument(&self->collection, err);
+    enum ica_status status = ica_collection_load_classes(&self->collection, err);
+    if (!status && self->collection.tools.fetch) { /* its models are checked like a file's */
+        return ica_like_ask_collection(self, NULL, err);
+    }
     return status == ICA_ENOTFOUND && !self->collection.snapshot
                ? ica_error_prefix(err, status, "No such file or folder. ")
                : status;
 }
 
-static enum ica_status learn_collection(struct ica_like *self, const struct ica_monitor *monitor,
+enum ica_status ica_like_ask_collection(struct ica_like *self, const struct ica_monitor *monitor,
                                         struct ica_error *err)
 {
     const struct ica_collection_command *from = &self->collection;
+    if (from->tools.fetch) {
+        struct ica_buffer file = {.max_bytes = ICA_MAX_CLASSIFIER_BYTES};
+        char path[96];
+        (void)snprintf(path, sizeof path, "/v1/collections/%s/classifier?grouping=%lld",
+                       from->snapshot->collection.id,
+                       (long long)from->snapshot->groupings->items[from->grouping].id);
+        enum ica_status status = from->tools.fetch(from->program, path, &file, err);
+        status = status ? status
+                        : ica_classifier_file_parse(&self->classes, ica_buffer_text(&file),
+                                                    file.size, err);
+        ica_buffer_clear(&file);
+        return status;
+    }
     const struct ica_result_options options = {.grouping = from->grouping, .monitor = monitor};
     return ica_shown_images_learn(&self->classes, from->tools.collections, from->snapshot, &options,
                                   ICA_WRITER(&self->warnings, NULL), err);
@@ -202,7 +217,7 @@ enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *en
     struct ica_describer *describer = NULL;
     self->engine = engine;
     self->settings = *settings;
-    ica_buffer_init(&self->warnings, MAX_WARNING_BYTES);
+    ica_buffer_init(&self->warnings, ICA_MAX_LIKE_WARNING_BYTES);
     enum ica_status status =
         ica_engine_settle_options(engine, &self->settings.grouping, &describer, err);
     if (status) {
@@ -222,7 +237,8 @@ enum ica_status ica_like_open(struct ica_like *self, const struct ica_engine *en
 enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *monitor,
                                struct ica_error *err)
 {
-    enum ica_status status = self->collection.snapshot   ? learn_collection(self, monitor, err)
+    enum ica_status status = self->collection.tools.collections
+                                 ? ica_like_ask_collection(self, monitor, err)
                              : self->examples.first_path ? learn_folder(self, monitor, err)
                                                          : ICA_OK;
     return status ? ica_error_prefix(err, status, "--like %.200s: ", self->settings.like)

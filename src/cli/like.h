@@ -7,9 +7,11 @@
 #include "cli/collections/collection_command.h"
 #include "cli/feed.h"
 
+#define ICA_MAX_LIKE_WARNING_BYTES ((size_t)256 << 20)
+
 /* Starts all zero, and is to be cleared whatever is returned. */
 struct ica_like {
-    struct ica_collection_command collection; /* input: its `tools`, if --like names a collection */
+    struct ica_collection_command collection; /* input for a collection: `program` and `tools` */
     struct ica_feed examples;                 /* input: its `monitor` and `takeout` */
     struct ica_settings settings;             /* a shallow copy, for reading the examples */
     const struct ica_engine *engine;
@@ -30,6 +32,11 @@ void ica_like_separate(struct ica_like *self, struct ica_feed *feed, char *const
 /* Learn the classes, unless they were saved ones, and write --save-classifier. */
 enum ica_status ica_like_learn(struct ica_like *self, const struct ica_monitor *monitor,
                                struct ica_error *err) ICA_MUST_CHECK;
+
+/* Get the classes of the loaded `collection`: download them from --server, or else learn them with
+ * the settled models. */
+enum ica_status ica_like_ask_collection(struct ica_like *self, const struct ica_monitor *monitor,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* Print the warnings on stderr. */
 void ica_like_warn(struct ica_like *self);

@@ -174,11 +174,11 @@ const struct ica_option ica_options[] = {
      .help = "store uploaded images in s3://BUCKET/PREFIX or in this folder, instead of with the "
              "collections; the AWS_* variables configure S3"},
     {.name = "server", .type = ICA_OPTION_TEXT, INTO(server),
-     .commands = COLLECTIONS | KEYS, .group = "Collections", .argument = "URL",
-     .help = "use a running server, such as http://nas:8001, instead of the local store; folders "
-             "are then paths on that server"},
+     .commands = CLUSTER | COLLECTIONS | KEYS, .group = "Collections", .argument = "URL",
+     .help = "use a running server, such as http://nas:8001, instead of the local store; the "
+             "folders of collections are then paths on that server"},
     {.name = "key-file", .type = ICA_OPTION_TEXT, INTO(key_file),
-     .commands = COLLECTIONS | KEYS, .group = "Collections", .argument = "FILE",
+     .commands = CLUSTER | COLLECTIONS | KEYS, .group = "Collections", .argument = "FILE",
      .help = "read the API key for --server from FILE instead of the variable ICA_KEY"},
     {.name = "rest", .type = ICA_OPTION_FLAG, INTO(rest), .commands = COLLECTIONS,
      .group = "Collections",
@@ -257,6 +257,9 @@ const struct ica_option ica_options[] = {
     {.name = "grouping", .type = ICA_OPTION_TEXT, INTO(grouping_name),
      .commands = CLUSTER | COLLECTIONS, .group = "Collections", .argument = "NAME",
      .help = "name or number of the grouping to use; by default, the first"},
+    {.name = "classes-from", .type = ICA_OPTION_TEXT, INTO(classes_from),
+     .commands = COLLECTIONS, .group = "Collections", .argument = "NAME",
+     .help = "make `regroup` add a grouping whose classes are the groups of this grouping"},
     {.name = "embeddings", .type = ICA_OPTION_TEXT, INTO(embeddings),
      .commands = COLLECTIONS, .group = "Collections", .argument = "MODEL",
      .fallback = "",

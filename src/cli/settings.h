@@ -125,6 +125,7 @@ struct ica_settings {
     bool share_collections; /* open them to everyone who can reach the server */
     bool no_jobs;           /* the server leaves jobs to worker processes */
     bool no_background_embedding;
+    const char *classes_from;
     const char *embeddings; /* the model that a grouping uses; "": the default */
     uint64_t job_lease_s;
     uint64_t database_connections;

@@ -38,6 +38,8 @@ COMMANDS = {
     "collections changes": (["photos"], BOTH),
     "collections leaks": (["photos"], BOTH),
     "collections themes": (["photos"], BOTH),
+    "collections review": (["photos"], BOTH),
+    "collections answer": (["photos", "={format}", "red/{n}.png"], BOTH),
     "collections transfer": (["photos", "anna"], BOTH),
     "collections unshare": (["photos", "bob"], BOTH),
     "models list": ([], BOTH),
@@ -51,7 +53,7 @@ COMMANDS = {
 LIST_NOTHING = {"index update", "index remove", "collections remove", "collections backup", "collections restore",
                 "collections sidecars", "collections migrate", "models add", "models pull", "models verify", "models remove",
                 "collections relabel", "collections exclude", "collections include", "collections set-date",
-                "collections set-place",
+                "collections set-place", "collections classifier",
                 "models default", "concepts add", "concepts remove", "keys create", "keys rotate", "keys revoke"}
 
 
@@ -99,6 +101,8 @@ class Formats(CollectionTest):
                     if command == "collections set-theme":
                         with contextlib.closing(sqlite3.connect(next(self.folder.rglob("collections.db")))) as store:
                             store.executescript(ADD_THEME)
+                    if command == "collections review":
+                        self.output("collections", "regroup", "photos", "--classes-from", "1")
                     other = command == "collections merge" and self.rows("collections", "split", "photos", "blue/1.png")
                     words = [word.format(format=name, n=3 + n, other=other and other[-1]["group"]) for word in arguments]
                     done = self.run_program(*command.split(), *words, "--format", name)

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "application/collections/grouping_settings.h"
+#include "application/collections/shown_images.h"
 #include "base/text.h"
 #include "cli/console.h"
 #include "cli/progress.h"
+#include "domain/collection/classes.h"
 #include "domain/file_names/file_names.h"
 #include "exports/moves/photo_moves.h"
 
@@ -149,6 +151,16 @@ enum ica_status ica_collection_load_argument(struct ica_collection_command *comm
                                               &command->grouping, err);
 }
 
+enum ica_status ica_collection_load_classes(struct ica_collection_command *command,
+                                            struct ica_error *err)
+{
+    enum ica_status status = ica_collection_load_argument(command, err);
+    if (!status && !*command->settings->grouping_name) {
+        command->grouping = ica_snapshot_find_classes(command->snapshot, 0);
+    }
+    return status;
+}
+
 /* ---- Groupings and groups -------------------------------------------------------------------- */
 
 const char *ica_collection_grouping_name(const struct ica_grouping *grouping)
@@ -242,23 +254,44 @@ enum ica_status ica_collection_refuse_name(const char *kind, const char *name, s
                          kind, name, n ? "is ambiguous" : "not found", verb);
 }
 
-enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
-                                          const char *name, int64_t *id, struct ica_error *err)
+size_t ica_collection_count_groups(const struct ica_snapshot *snapshot, size_t grouping,
+                                   const char *name, int64_t *id)
 {
     const struct ica_decided_groups *groups = &snapshot->groups[grouping];
-    uint64_t number;
+    const struct ica_grouping *stored = &snapshot->groupings->items[grouping];
     size_t n = 0;
-    if (ica_text_parse_uint(name, 0, INT64_MAX, &number) &&
-        ica_decided_groups_find(groups, (int64_t)number)) {
-        *id = (int64_t)number;
-        return ICA_OK;
-    }
     for (size_t g = 0; g < groups->n_groups; g++) {
         if (strcmp(ica_snapshot_group_name(&groups->items[g]), name) == 0) {
             *id = groups->items[g].id;
             n++;
         }
     }
+    struct ica_scratch memory = {0};
+    struct ica_class *classes = NULL;
+    size_t n_classes = n == 0 && ica_grouping_is_by_category(stored->settings)
+                           ? ica_classes_list(snapshot->decisions, stored, &memory, &classes)
+                           : 0;
+    for (size_t c = 0; c < n_classes; c++) {
+        if (strcmp(classes[c].name, name) == 0) {
+            *id = classes[c].id;
+            n++;
+        }
+    }
+    ica_scratch_clear(&memory);
+    return n;
+}
+
+enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,
+                                          const char *name, int64_t *id, struct ica_error *err)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    uint64_t number;
+    if (ica_text_parse_uint(name, 0, INT64_MAX, &number) &&
+        ica_decided_groups_find(groups, (int64_t)number)) {
+        *id = (int64_t)number;
+        return ICA_OK;
+    }
+    size_t n = ica_collection_count_groups(snapshot, grouping, name, id);
     return n == 1 ? ICA_OK : ica_collection_refuse_name("Group", name, n, "show", err);
 }
 

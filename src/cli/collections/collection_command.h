@@ -52,6 +52,10 @@ enum ica_status ica_collection_load(const struct ica_collection_command *command
 enum ica_status ica_collection_load_argument(struct ica_collection_command *command,
                                              struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same, but without --grouping it prefers the newest grouping with `classes_from`. */
+enum ica_status ica_collection_load_classes(struct ica_collection_command *command,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* A grouping's display name: its own name, or else its strategy's. */
 const char *ica_collection_grouping_name(const struct ica_grouping *grouping);
 
@@ -73,6 +77,10 @@ enum ica_status ica_collection_add_path(const struct ica_snapshot *snapshot, con
  * subcommand that lists them. Returns ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_refuse_name(const char *kind, const char *name, size_t n,
                                            const char *verb, struct ica_error *err);
+
+/* Count the groups of that name, or else the empty classes; `*id` gets one. */
+size_t ica_collection_count_groups(const struct ica_snapshot *snapshot, size_t grouping,
+                                   const char *name, int64_t *id);
 
 /* Find a group by number or by name. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, size_t grouping,

@@ -15,6 +15,7 @@ enum need {
     LOCAL = 2,    /* needs local embeddings or files, so not with --server */
     CLOSED = 4,   /* works on the store's files without opening the store */
     SNAPSHOT = 8, /* gets the collection of its first argument, loaded */
+    CLASSES = 64, /* the same, but its classes are the default grouping */
                   /* --format is table, json or csv, except with these flags: */
     NO_LIST = 16, /* lists nothing */
     REPORTS = 32, /* has more formats, and checks them itself */
@@ -54,6 +55,11 @@ static const struct verb verbs[] = {
     {"leaks", ica_collections_leaks_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"changes", ica_collections_changes_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"export", ica_collections_export_verb, MODELS | LOCAL | REPORTS, 1, 1, "a collection"},
+    {"review", ica_collections_review_verb, MODELS | LOCAL | CLASSES, 1, 1, "a collection"},
+    {"answer", ica_collections_answer_verb, MODELS | LOCAL | CLASSES, 3, SIZE_MAX,
+     "a collection, a class and images"},
+    {"classifier", ica_collections_classifier_verb, MODELS | NO_LIST | CLASSES, 1, 1,
+     "a collection"},
     {"groupings", ica_collections_groupings_verb, SNAPSHOT, 1, 1, "a collection"},
     {"compare", ica_collections_compare_verb, SNAPSHOT, 3, 3, "a collection and two groupings"},
     {"import", ica_collections_import_verb, LOCAL | SNAPSHOT, 1, 2,
@@ -143,6 +149,8 @@ enum ica_status ica_command_collections(struct ica_program *program,
     }
     if (!status && verb->needs & SNAPSHOT) {
         status = ica_collection_load_argument(&command, err);
+    } else if (!status && verb->needs & CLASSES) {
+        status = ica_collection_load_classes(&command, err);
     }
     status = status ? status : verb->run(&command, err);
     ica_snapshot_release(command.loaded);

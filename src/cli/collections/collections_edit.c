@@ -352,6 +352,9 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
         status = ica_collection_print_albums(command, now, err);
         is_all_said = true;
     }
+    if (turned && turned->kind == ICA_DECISION_DIFFER && !command->settings->quiet) {
+        ica_complain("keeping two classes apart was %s", redoes ? "redone" : "undone");
+    }
     if (is_about_people && !command->settings->quiet) {
         ica_complain("a correction of people was %s", redoes ? "redone" : "undone");
     }

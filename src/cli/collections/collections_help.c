@@ -3,6 +3,9 @@
 #include "cli/command_table.h"
 
 /* clang-format off */
+#define CLASSES {.name = "grouping", .help = "name or number of the grouping; by default, the " \
+                                             "newest of --classes-from, or else the first"}
+
 const struct ica_command_info ica_collections_subcommands[] = {
     {.name = "list", .summary = "list the collections",
      .usage = {"[OPTION]..."},
@@ -318,13 +321,36 @@ const struct ica_command_info ica_collections_subcommands[] = {
                  "  # Add a second grouping, by trip and occasion\n"
                  "  image-cluster-ai collections regroup family --name trips --strategy events\n"
                  "  # Sort into your own categories; photos that you move there become examples\n"
-                 "  image-cluster-ai collections regroup shop --name aisles --into \"hats, shoes\"\n",
+                 "  image-cluster-ai collections regroup shop --name aisles --into \"hats, shoes\"\n"
+                 "  # Use the groups as your classes, in a grouping named \"classes\"\n"
+                 "  image-cluster-ai collections regroup shop --classes-from auto\n",
      .options = {{.name = "name", .help = "add a grouping with this name"}, {.name = "grouping"},
-                 {.name = "by"}, {.name = "into"}, {.name = "vocabulary"},
+                 {.name = "by"}, {.name = "into"}, {.name = "classes-from"}, {.name = "vocabulary"},
                  {.name = "strategy", .help = "clustering algorithm; auto needs no tuning, and "
                                               "events groups by date and place"},
                  {.name = "clusters"}, {.name = "granularity"}, {.name = "language"},
                  {.name = "embeddings"}, {.name = "server"}}},
+
+    {.name = "review", .summary = "list the images whose class is most worth checking",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Lists unconfirmed images with their likely classes, the most useful first, and\n"
+             "estimates the errors that are left. `regroup --classes-from` makes the classes.\n",
+     .examples = "  image-cluster-ai collections review shop -n 5\n",
+     .options = {{.name = "limit"}, CLASSES,
+                 {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "answer", .summary = "confirm the class of images, so that similar ones follow",
+     .usage = {"[OPTION]... COLLECTION CLASS IMAGE..."},
+     .text = "Confirms that the images are of CLASS, and lists the others that moved as a\n"
+             "result. CLASS is a name, which may be new, or \"\" for none.\n",
+     .examples = "  image-cluster-ai collections answer shop hats beret.jpg\n",
+     .options = {CLASSES, {.name = "format", .help = "output format: table, json or csv"}}},
+
+    {.name = "classifier", .summary = "print the classifier of the classes, for --like",
+     .usage = {"[OPTION]... COLLECTION"},
+     .text = "Learns the classes from their images, and prints a file for `cluster --like`.\n",
+     .examples = "  image-cluster-ai collections classifier shop > classes.json\n",
+     .options = {CLASSES, {.name = "effort", .help = "`quick` does without SigLIP"}, {.name = "server"}}},
 
     {.name = "groupings", .summary = "list the groupings of a collection",
      .usage = {"[OPTION]... COLLECTION"},

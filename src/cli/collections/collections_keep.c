@@ -308,7 +308,8 @@ enum ica_status ica_collections_add_verb(struct ica_collection_command *command,
 
 static bool is_criterion(const char *name)
 {
-    return strcmp(name, "strategy") == 0 || strcmp(name, "by") == 0 || strcmp(name, "into") == 0;
+    return strcmp(name, "strategy") == 0 || strcmp(name, "by") == 0 || strcmp(name, "into") == 0 ||
+           strcmp(name, ICA_CLASSES_FROM) == 0;
 }
 
 /* The vocabulary stays unless `wanted` has another. Events stay events and categories stay
@@ -338,20 +339,37 @@ static enum ica_status inherit(const char *old, const struct ica_grouping_option
     return status;
 }
 
+static enum ica_status add_classes_from(const struct ica_snapshot *snapshot, const char *source,
+                                        struct ica_buffer *settings, struct ica_error *err)
+{
+    size_t index = 0;
+    char id[24];
+    enum ica_status status = ica_collection_find_grouping(snapshot, source, &index, err);
+    if (status) {
+        return status;
+    }
+    (void)snprintf(id, sizeof id, "%lld", (long long)snapshot->groupings->items[index].id);
+    return ica_settings_text_add(settings, ICA_CLASSES_FROM, id, err);
+}
+
 enum ica_status ica_collections_regroup_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
     struct ica_buffer options = {.max_bytes = ICA_MAX_GROUPING_SETTINGS};
     const struct ica_snapshot *snapshot = command->snapshot;
-    const char *name = *command->settings->name ? command->settings->name : NULL;
+    const char *source = command->settings->classes_from;
+    const char *name = *command->settings->name ? command->settings->name
+                       : *source                ? "classes"
+                                                : NULL;
     int64_t grouping =
         name ? 0 : snapshot->groupings->items[command->grouping].id; /* 0 creates a grouping */
     const struct ica_grouping_options *wanted = &command->settings->grouping;
     enum ica_status status =
         ica_grouping_settings_write(wanted, command->settings->embeddings, &options, err);
     if (!status) {
-        status = inherit(snapshot->groupings->items[command->grouping].settings, wanted,
-                         name != NULL, &options, err);
+        status = *source ? add_classes_from(snapshot, source, &options, err)
+                         : inherit(snapshot->groupings->items[command->grouping].settings, wanted,
+                                   name != NULL, &options, err);
     }
     if (!status) {
         status = command->tools.client->ops->put_grouping(command->tools.client,
