@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from .albums import Album
     from .bursts import Burst
+    from .classes import Class, Question, Review
     from .collection import Collection, open_collection
     from .curation import (
         Comparison,
@@ -33,15 +34,16 @@ if TYPE_CHECKING:
     from .vectors import neighbours
 
 __all__ = [
-    "HDBSCAN", "Album", "AutoCluster", "Burst", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
-    "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Records", "Result",
-    "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
+    "HDBSCAN", "Album", "AutoCluster", "Burst", "Class", "Collection", "Comparison", "Engine", "Error", "Group", "GroupMatch", "Hit", "Hits",
+    "InvalidInputError", "Issue", "Mislabelled", "NewClassWarning", "Outlier", "Person", "Place", "Quality", "Question", "Records", "Result",
+    "Review", "Sample", "SearchFilter", "Theme", "UnknownWordsWarning",
     "cluster", "embed", "neighbours", "open_collection", "search",
 ]
 
 _MODULES = {
     "Album": "albums",
     "Burst": "bursts",
+    "Class": "classes", "Question": "classes", "Review": "classes",
     "Collection": "collection", "open_collection": "collection",
     "Comparison": "curation", "GroupMatch": "curation", "Issue": "curation",
     "Mislabelled": "curation", "Outlier": "curation", "Records": "curation", "Sample": "curation",

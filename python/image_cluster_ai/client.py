@@ -17,7 +17,7 @@ from typing import Any, Literal
 import numpy as np
 import numpy.typing as npt
 
-from .errors import Error, make_error
+from .errors import Error, InvalidInputError, make_error
 from .images import Image
 from .options import Option, as_one_value
 from .output_file import files_among
@@ -56,12 +56,16 @@ class Client(Transport):
     """Connects to a server started with `image-cluster-ai serve`. `key` is an API key from `image-cluster-ai keys create`."""
 
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
-                **options: Option) -> Result:
-        """Group images; options are the fields of `POST /v1/cluster`."""
+                like: Collection | None = None, **options: Option) -> Result:
+        """Group images; options are the fields of `POST /v1/cluster`. With `like`, a collection of this server, sort them
+        into its classes without storing them."""
+        if like is not None and not isinstance(like, Collection):
+            raise InvalidInputError("On a server, `like` must be one of its collections.")
+        path = f"{like._path}/classify?grouping={like._grouping}" if like else "/v1/cluster"
         shows = in_notebook() if thumbnails is None else thumbnails
         form = self.form(images, {**options, "thumbnails": "all" if shows else None})
         headers = {**form.headers, "Accept": "text/event-stream"}
-        with self.request("POST", "/v1/cluster", body=form, headers=headers) as response, closing(Bar(progress)) as bar:
+        with self.request("POST", path, body=form, headers=headers) as response, closing(Bar(progress)) as bar:
             events = self.events(response)
             event, data = next(events)
             while event not in ("result", "error"):

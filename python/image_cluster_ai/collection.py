@@ -12,6 +12,7 @@ from typing import Any
 from . import program
 from .albums import Album, Albums
 from .bursts import Burst, bursts_of
+from .classes import Classes
 from .curation import (
     Comparison,
     Curation,
@@ -32,7 +33,7 @@ from .result import Group, Place, Quality, Theme, groups_of, places_of, quality_
 from .searching import Hits, hits_of
 
 
-class Collection(Curation, Albums):
+class Collection(Curation, Albums, Classes):
     """A local collection. A group is identified by its number or its description, an image by its path within the folder."""
 
     def __init__(self, name: str, **options: Option) -> None:
@@ -95,6 +96,21 @@ class Collection(Curation, Albums):
             self._options = [option for option in self._options if not option.startswith("--vocabulary=")]
         self._run("regroup", name=name, **options)
         return self.grouping(json.loads(self._run("groupings", format="json"))["groupings"][-1]["id"]) if name else self
+
+    def use_as_classes(self, name: str = "classes") -> "Collection":
+        """Add a grouping whose classes are the current groups, and return the collection as seen through it."""
+        chosen = [option.partition("=")[2] for option in self._options if option.startswith("--grouping=")]
+        return self.regroup(name, classes_from=chosen[-1] if chosen else 0)
+
+    def _review(self, limit: int) -> Any:
+        return json.loads(self._run("review", limit=limit, format="json"))
+
+    def _answer(self, label: str | None, paths: list[str]) -> tuple[dict[str, str | None], bool]:
+        found = json.loads(self._run("answer", label or "", *paths, format="json"))
+        return {one["path"]: one["label"] for one in found["followers"]}, found["is_new"]
+
+    def classifier(self) -> bytes:
+        return self._run("classifier").encode()
 
     def search(self, query: str | None = None, *, limit: int = 20, **options: Option) -> Hits:
         """Search by text, or by the path of one of the collection's images; best match first. Options are `threshold`,

@@ -15,12 +15,13 @@ import numpy as np
 import numpy.typing as npt
 
 from . import native
+from .classes import Classes, Examples
 from .datasets import Row
 from .errors import Error, InvalidInputError
 from .images import Image, as_file, name_of
 from .inputs import Inputs, cluster_embeddings
 from .options import Option, as_texts
-from .output_file import files_among
+from .output_file import files_among, temporary_file
 from .result import Group, Result
 from .vectors import are_vectors, cluster_vectors, pointer
 from .watching import Watch, in_notebook, watch
@@ -97,12 +98,15 @@ class Engine:
         return vectors
 
     def cluster(self, images: Image | Iterable[Image], *, thumbnails: bool | None = None, progress: bool = True,
-                **options: Option) -> Result:
+                like: Examples | None = None, **options: Option) -> Result:
         """Group images by content, and name the groups. `thumbnails` are for displaying the result; by default they are
         made only in a notebook. Paths may also be datasets: tar, Parquet, stored embeddings, URIs and patterns.
-        `like` sorts them as examples are sorted: it is the path of a folder with a subfolder per class, or of a file
-        that `save_classifier` wrote."""
-        inputs = Inputs(images, options)
+        `like` sorts them as examples are sorted: a folder with a subfolder per class, a file that `save_classifier` wrote,
+        or a Collection. `probabilities` are then the chances that the classes are right."""
+        if isinstance(like, Classes):
+            with temporary_file(like.classifier()) as saved:
+                return self.cluster(images, thumbnails=thumbnails, progress=progress, like=saved, **options)
+        inputs = Inputs(images, {**options, "like": like})
         if inputs.are_embeddings:
             return cluster_embeddings(inputs, progress)
         shows = in_notebook() if thumbnails is None else thumbnails
@@ -173,8 +177,10 @@ def embed(images: Image | Iterable[Image], *, errors: Literal["raise", "nan"] = 
 
 
 def cluster(images: Image | Iterable[Image] | npt.ArrayLike, *, thumbnails: bool | None = None, progress: bool = True,
-            **options: Option) -> Result:
+            like: Examples | None = None, **options: Option) -> Result:
     """Engine.cluster() on the default engine. Also clusters a 2D array of embeddings, for which it accepts `threads`."""
     if are_vectors(images):
+        if like is not None:
+            raise InvalidInputError("like is not a valid option for grouping embeddings.")
         return Result(cluster_vectors(images, progress, options))
-    return _engine_of(os.getpid()).cluster(images, thumbnails=thumbnails, progress=progress, **options)
+    return _engine_of(os.getpid()).cluster(images, thumbnails=thumbnails, progress=progress, like=like, **options)

@@ -38,7 +38,7 @@ class UnknownWordsWarning(UserWarning):
 
 
 class NewClassWarning(UserWarning):
-    """relabel() was given a class that no image has yet, which may be a typing mistake."""
+    """relabel() or answer() was given a class that no image has yet, which may be a typing mistake."""
 
 
 def make_error(sentence: str, code: int) -> Error:

@@ -2,7 +2,9 @@
 """Every report whose file a user names is written here, under the program's rule of what it may replace."""
 
 import os
-from collections.abc import Callable, Iterable
+import tempfile
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from . import native
@@ -12,6 +14,15 @@ def files_among(values: Iterable[object]) -> tuple[bytes, ...]:
     """The arguments that name a file, as absolute paths: the working folder may change before a result is saved."""
     return tuple(os.fsencode(os.path.realpath(value)) for value in values
                  if isinstance(value, (str, bytes, os.PathLike)) and os.path.isfile(value))
+
+
+@contextmanager
+def temporary_file(content: bytes) -> Iterator[str]:
+    """The path of a file with this content, for an option that takes one."""
+    with tempfile.NamedTemporaryFile() as file:
+        file.write(content)
+        file.flush()
+        yield file.name
 
 
 def write_output(path: str | os.PathLike[str], kind: str, make: Callable[[], bytes], inputs: Iterable[bytes] = ()) -> None:

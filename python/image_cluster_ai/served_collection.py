@@ -12,6 +12,7 @@ from typing import Any, Literal
 
 from .albums import Album, Albums
 from .bursts import Burst, bursts_of
+from .classes import Classes
 from .curation import (
     Comparison,
     Curation,
@@ -35,13 +36,14 @@ from .transport import Transport
 
 _PAGE = 1000
 _MAX_LABEL_ERRORS = 10_000
+_FEW = 50  # images that are looked up one by one, instead of listing all
 _RETRIES = 4
 _POLL_S = 1
 _ALL = 1_000_000
-_CRITERION = {"strategy", "by", "into"}  # the options that say what images are grouped by
+_CRITERION = {"strategy", "by", "into", "classes_from"}  # the options that say what images are grouped by
 
 
-class Collection(Curation, Albums):
+class Collection(Curation, Albums, Classes):
     """A collection on a server. A group is identified by its label or its description, an image by its name."""
 
     def __init__(self, client: Transport, id: str) -> None:
@@ -160,6 +162,37 @@ class Collection(Curation, Albums):
         self._finish(made["job"])
         return self.grouping(made["id"])
 
+    def use_as_classes(self, name: str = "classes") -> "Collection":
+        """Add a grouping whose classes are the current groups, and return the collection as seen through it."""
+        return self.regroup(name, classes_from=self._grouping or self._read("")["groupings"][0]["id"])
+
+    def _grouping_of_classes(self) -> int:
+        return self._grouping or max((int(one["id"]) for one in self._read("")["groupings"] if "classes_from" in one["settings"]), default=0)
+
+    def _named(self, rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Add the `path` of each row's `image`."""
+        names = {number: name for name, number in self.images.items()} if len(rows) > _FEW else {}
+        return [{**row, "path": names.get(row["image"]) or self._read(f"/images/{row['image']}")["name"]} for row in rows]
+
+    def _review(self, limit: int) -> Any:
+        found = self._read("/review", grouping=self._grouping_of_classes(), limit=limit)
+        names = {one["id"]: one["name"] for one in found["classes"]}
+        questions = [{**one, "label": names.get(one["group"]), "likely": {names[guess["group"]]: guess["chance"] for guess in one["likely"]}}
+                     for one in self._named(found["questions"])]
+        return {**found, "questions": questions, "pairs": [(names[a], names[b]) for a, b in found["pairs"]]}
+
+    def _answer(self, label: str | None, paths: list[str]) -> tuple[dict[str, str | None], bool]:
+        grouping = self._grouping_of_classes()
+        names = {one["id"]: one["name"] for one in self._read("/review", grouping=grouping, limit=1)["classes"]}
+        known = [group for group, name in names.items() if name == label]
+        target = {"into": "none"} if label is None else {"group": known[0]} if known else {"into": "new", "text": label}
+        done = self._change("/decisions", {"kind": "gather", "grouping": grouping, "images": self._distinct_numbers(paths), **target})
+        names[done["group"]] = label
+        return {one["path"]: names.get(one["group"]) for one in self._named(done.get("followers", []))}, "text" in target
+
+    def classifier(self) -> bytes:
+        return self._client.download(f"{self._path}/classifier", grouping=self._grouping)
+
     def relocate(self, folder: str) -> None:
         """Set the folder's new path on the server, and update the collection."""
         self._change("", {"folder": folder}, "PATCH")
@@ -184,7 +217,7 @@ class Collection(Curation, Albums):
 
     def _change(self, path: str, body: dict[str, Any] | None = None, method: str = "POST") -> Any:
         if body and path == "/decisions" and "person" not in body:  # People belong to no grouping.
-            body = {**body, "grouping": self._grouping}
+            body = {"grouping": self._grouping, **body}
         for _ in range(_RETRIES):  # The job that an earlier edit started may write at the same moment.
             with suppress(ChangedError):
                 return self._change_once(path, body, method)

@@ -52,6 +52,25 @@ class Curation(unittest.TestCase):
         self.assertNotIn(blank, dataset.outliers())
         self.assertEqual({change.path: change.status for change in dataset.changes(**DROP)}, CHANGES)
 
+    def teach(self, dataset, sorter):
+        mug, clock = "train/mug/mug-2.jpg", next(path for path in files_in(self.data) if path.startswith("train/clock/clock"))
+        dataset.rename(next(group.description for group in dataset.groups if mug in group.images), "4711")
+        classes = dataset.use_as_classes()
+        [question] = dataset.review(limit=1).questions
+        self.assertLessEqual(set(question.likely), {one.name for one in classes.review().classes})
+        classes.answer("4711", mug)
+        before = {path: group.description for group in classes.groups for path in group.images}
+        with self.assertWarns(ica.NewClassWarning):
+            followers = dataset.answer("time", clock)
+        after = {path: group.description for group in classes.groups for path in group.images}
+        self.assertEqual(followers | {clock: "time"}, {path: after.get(path) for path in before | after if before.get(path) != after.get(path)})
+        classes.answer(None, clock)
+        self.assertEqual({one.name: one.confirmed for one in classes.review().classes if one.confirmed}, {"4711": 1})
+        saved = self.data.parent / "classes.json"
+        classes.save_classifier(saved)
+        for result in sorter.cluster([self.data / mug], like=dataset), ica.cluster([self.data / mug], like=saved):
+            self.assertEqual(result.groups[0].description, "4711")
+
     def compare(self, dataset):
         dataset.regroup("coarse", strategy="kmeans", clusters=2)
         self.assertEqual((dataset.compare(1, 1).rand_index, dataset.compare(1, 1).moved), (1, []))
@@ -81,15 +100,18 @@ class Curation(unittest.TestCase):
         self.compare(dataset)
         dataset.export(self.out / "links", "links")
         self.assertTrue((self.out / "links/train/mug/mug-1.jpg").samefile(self.data / "train/clock/mug-1.jpg"))
+        self.teach(dataset, ica)
 
     def test_served(self):
         with support.Server("--collections", str(self.store)) as server:
-            dataset = Client(f"http://127.0.0.1:{server.port}").open_collection("dataset", folder=str(self.data))
+            client = Client(f"http://127.0.0.1:{server.port}")
+            dataset = client.open_collection("dataset", folder=str(self.data))
             dataset.update()
             self.review(dataset)
             self.export(dataset)
             self.compare(dataset)
             self.assertRaises(ica.InvalidInputError, dataset.export, self.out / "links", "links")
+            self.teach(dataset, client)
 
 
 if __name__ == "__main__":

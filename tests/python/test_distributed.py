@@ -130,6 +130,22 @@ class Runs(Case):
             with self.assertRaisesRegex(ica.InvalidInputError, "768 finite numbers"):
                 engine.cluster_features(row.append_column("siglip", pa.array([bad])))
 
+    def test_a_saved_classifier_is_applied_as_on_one_machine(self):
+        options, saved = install_stand_in(self.folder / "data"), self.folder / "classes.json"
+        for kind in ("clock", "mug"):
+            (self.folder / "sorted" / kind).mkdir(parents=True)
+            shutil.copy(ROOT / f"samples/{kind}-1.jpg", self.folder / "sorted" / kind)
+        expected = ica.Engine(**options).cluster(SAMPLES[::3], like=self.folder / "sorted", save_classifier=saved)
+        for like, more, reason in (saved, {"model": SIGLIP}, "needs the model efficientnet"), (self.folder, {}, "not a file"):
+            with self.assertRaisesRegex(ica.InvalidInputError, reason):
+                self.cluster(SAMPLES, like=like, **options, **more)
+        for limit in (0, len(SAMPLES)):
+            self.cluster(SAMPLES[::3], like=saved, single_machine_limit=limit, duplicate_threshold=0, **options)
+            found = self.table("images").to_pandas().merge(self.table("clusters").to_pandas(), how="left")
+            self.assertEqual(found[["description", "size"]].to_numpy().tolist(),
+                             [[expected.groups[label].description, len(expected.groups[label])] for label in expected.labels])
+            np.testing.assert_allclose(found["probability"], expected.probabilities, atol=0.01)
+
     def test_a_run_continues_if_siglip_fails(self):
         options = install_stand_in(self.folder / "data")
         shutil.copytree(STORED, self.output / "_checkpoint")

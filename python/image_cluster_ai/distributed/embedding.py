@@ -98,11 +98,11 @@ class Embedder:
                 result = result.append_column(name, table[name])
         return result
 
-    def extract(self, rows: pa.Table) -> pa.Table:
-        """The features of rows with `path`, `bytes` and `error`, in their order."""
+    def extract(self, rows: pa.Table, model: Option = None) -> pa.Table:
+        """The features of rows with `path`, `bytes` and `error`, in their order. `model` replaces the engine's."""
         has_image = rows["error"].is_null().to_numpy()
         images = rows if has_image.all() else rows.filter(has_image)
-        parts = [self._engine.features(part["path"].to_pylist(), (content.as_py() for content in part["bytes"]), **self._decoding)
+        parts = [self._engine.features(part["path"].to_pylist(), (content.as_py() for content in part["bytes"]), model=model, **self._decoding)
                  for part in images.to_batches(_IMAGES_PER_RUN)]
         parts.append(conform(rows.select(["path", "error"]).filter(~has_image), features.schema()))
         places = np.concatenate([np.flatnonzero(has_image), np.flatnonzero(~has_image)])

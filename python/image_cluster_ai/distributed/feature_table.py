@@ -53,8 +53,9 @@ def unreadable(batch: pa.Table) -> pa.Table:
 
 
 class FeatureTable:
-    def __init__(self, output: Output, shards: Sequence[tuple[str, Counts]]) -> None:
+    def __init__(self, output: Output, shards: Sequence[tuple[str, Counts]], has_siglip: bool = False) -> None:
         self.output = output
+        self.columns = [name for name in features.schema().names if name != "error"] + ["siglip"] * has_siglip
         self.parts: list[Part] = []
         self.n_images = self.n_errors = 0
         self.has_pixels = False  # False if the input was embeddings
@@ -88,8 +89,7 @@ class FeatureTable:
 
     def gather(self) -> pa.Table:
         """All rows and columns, in this process."""
-        columns = [name for name in features.schema().names if name != "error"]
-        return pa.concat_tables(batch for part in self.parts for batch in part.read(columns))
+        return pa.concat_tables(batch for part in self.parts for batch in part.read(self.columns))
 
     def dataset(self, columns: Sequence[str]) -> ray.data.Dataset:
         """`id` and these columns of the readable images."""

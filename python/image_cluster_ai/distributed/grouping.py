@@ -65,7 +65,7 @@ class Model:
 
 def join_embeddings(exemplars: pa.Table, options: Mapping[str, Option]) -> npt.ArrayLike:
     """The default Join: by the embeddings alone."""
-    return cluster(embeddings_of(exemplars), progress=False, thumbnails=False, **options).labels
+    return cluster(embeddings_of(exemplars), progress=False, thumbnails=False, like=None, **options).labels
 
 
 def _draws(table: pa.Table, seed: int) -> npt.NDArray[np.float64]:

@@ -24,9 +24,9 @@ from .checkpoint import REPORT, Output
 from .feature_table import FeatureTable
 from .grouping import check_options
 from .progress import Progress
-from .results import Groups, group_on_driver, group_on_workers
+from .results import Groups, classify_on_workers, group_on_driver, group_on_workers
 from .settings import SINGLE_MACHINE_LIMIT, Settings
-from .siglip import add_siglip
+from .siglip import MODEL, add_siglip
 from .sources import DatasetSource, FileSource, Source
 
 _CONTEXT = {
@@ -117,7 +117,8 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
     `source` is a Ray Dataset of images or embeddings, or paths and URIs of folders, tar shards and Parquet files. `column` says
     which column holds the data, where that is ambiguous. `output` is new, empty, or from an earlier run, which is then resumed.
     `embeddings` adds them to the table `images`. Up to `single_machine_limit` images are grouped as on a single machine.
-    Without a Ray session, one is opened on the cluster at `address`, or else on this machine. `options` are the engine's."""
+    Without a Ray session, one is opened on the cluster at `address`, or else on this machine. `options` are the engine's;
+    `like` must be a saved classifier."""
     settings = Settings.of(options)
     folder = Output(output)
     with closing(Progress(progress)) as status:
@@ -125,15 +126,22 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
         engine = Engine(**settings.engine)
         fingerprint = settings.fingerprint(engine)  # first, as it rejects malformed values
         check_options(settings.grouping)
+        budget, classifies = engine.siglip_budget(**settings.naming), "like" in settings.naming
+        second: dict[str, Option] = {}
+        if classifies and budget:  # The classifier needs SigLIP for every image, so that joins the first pass.
+            second, budget = {"siglip": MODEL}, 0
+            fingerprint["model"] += f"+{MODEL}"
         folder.claim(fingerprint)
         with (_connected(address), _configured(ray.data.DataContext.get_current()),
               _configured(source.context) if isinstance(source, ray.data.Dataset) else nullcontext()):
             images: Source = files or DatasetSource(source, column)
-            shards, n_reused = images.embed(folder, {**settings.engine, **settings.decoding}, status)
-            table = FeatureTable(folder, shards)
+            shards, n_reused = images.embed(folder, {**settings.engine, **settings.decoding, **second}, status)
+            table = FeatureTable(folder, shards, bool(second))
             table.check_readable()
-            group = group_on_driver if table.n_images <= single_machine_limit else group_on_workers
-            refine = partial(add_siglip, images, folder, settings, status, engine.siglip_budget(**settings.naming))
+            if classifies and not table.has_pixels:
+                raise InvalidInputError("`like` needs images, because stored embeddings do not say which model made them.")
+            group = group_on_driver if table.n_images <= single_machine_limit else classify_on_workers if classifies else group_on_workers
+            refine = partial(add_siglip, images, folder, settings, status, budget)
             groups = group(table, engine, settings, status, refine, embeddings=embeddings)
             folder.write_part("clusters", 0, groups.clusters)
             status.stage("Writing the report")

@@ -65,7 +65,7 @@ def make_thumbnails(engine: Engine, rows: Iterable[Row], **options: Option) -> d
     images = (row for row in rows if row.content)
     while batch := list(islice(images, _THUMBNAILS_PER_RUN)):
         try:
-            thumbnails |= engine.cluster(batch, thumbnails=True, progress=False, **options).thumbnails
+            thumbnails |= engine.cluster(batch, thumbnails=True, progress=False, like=None, **options).thumbnails
         except Error as failure:
             if failure.code != NO_IMAGE:
                 raise

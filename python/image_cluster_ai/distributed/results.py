@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """From the feature table to groups, duplicate sets and the tables `images` and `errors`, on one machine or on many."""
 
+import json
 import pickle
-from collections.abc import Mapping
-from typing import NamedTuple
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple, TypeVar
 
+import numpy as np
 import numpy.typing as npt
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -13,12 +16,17 @@ import ray
 from .. import features, tables
 from ..engine import Engine, cluster
 from ..options import Option
+from ..output_file import temporary_file
 from . import duplicates_stages, grouping_stages, naming
+from .assignment import Assignment
 from .duplicates import NO_SET, DuplicateSets
 from .feature_table import FeatureTable, readable, tasks_over, unreadable
-from .grouping import Model, find_groups, join_embeddings
+from .grouping import find_groups, find_partitions, join_embeddings
 from .progress import Progress
 from .settings import Settings
+
+_CLASSIFIED_AT_ONCE = 4096  # images; each takes about 40 KB
+_Note = TypeVar("_Note")
 
 
 class Groups(NamedTuple):
@@ -41,7 +49,7 @@ def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, pro
     if table.has_pixels:
         result = engine.cluster_features(rows, progress=False, **options, **settings.naming)
     else:
-        result = cluster(features.embeddings_of(rows), progress=False, thumbnails=False, **options)
+        result = cluster(features.embeddings_of(rows), progress=False, thumbnails=False, like=None, **options)
     # The result has its own names for the rows: numbers for embeddings, and a suffix for a path that occurs twice.
     row_of = {name: row for row, name in enumerate(result.images)}
     paths, ids = rows["path"].to_pylist(), rows["id"].to_pylist()
@@ -79,19 +87,64 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
         names = naming.name_groups(engine, scan, model.representatives, refine, **settings.naming)
 
     progress.stage("Assigning the images")
-    table.output.remove_results()
-    paths, n_sets = _write_parts(table, model, sets, _images_schema(embeddings))
+    assigner, wanted = model.assigner, pa.array([row for ids in model.representatives for row in ids], pa.int64())
+
+    def assign(rows: pa.Table) -> tuple[Assignment, list[tuple[int, str]]]:
+        return assigner.assign(features.embeddings_of(rows)), list(_paths(rows.filter(pc.is_in(rows["id"], wanted))).items())
+
+    found, n_sets = _write_parts(table, assign, sets, _images_schema(embeddings), unread=["details", "miniature"])
+    paths = dict(found)
     clusters = pa.table([list(range(len(names))), [name.description for name in names], model.sizes,
                          [[paths[row] for row in ids] for ids in model.representatives], [name.theme for name in names]],
                         schema=tables.CLUSTERS)
     return Groups(clusters, paths, n_sets)
 
 
-def _write_parts(table: FeatureTable, model: Model, sets: "ray.ObjectRef[DuplicateSets]", schema: pa.Schema) -> tuple[dict[int, str], int]:
-    """Write `images` and `errors`. Returns the paths of the representatives by id, and the number of duplicate sets."""
-    assigner = model.assigner
-    wanted = pa.array([row for ids in model.representatives for row in ids], pa.int64())
-    columns = [name for name in features.schema().names if name not in ("error", "details", "miniature")]
+def classify_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+                        embeddings: bool) -> Groups:
+    """Apply the saved classifier `like`. Each part is written at once, so a group's number is its class's position in the file."""
+    saved = Path(str(settings.naming["like"])).read_bytes()  # Other nodes may not see the file.
+    names = [one["name"] for one in json.loads(saved)["classes"]]
+
+    def classify(rows: pa.Table) -> tuple[Assignment, list[tuple[int, str, int, dict[int, str]]]]:
+        worker, named = Engine(threads=1, **settings.engine), rows.select(["id", "path"])
+        assigned, found = Assignment(np.empty(len(rows), np.int32), np.empty(len(rows)), np.empty(len(rows))), []
+        with temporary_file(saved) as like:
+            for batch in filter(len, np.array_split(np.arange(len(rows)), 1 + len(rows) // _CLASSIFIED_AT_ONCE)):
+                result = worker.cluster_features(rows.take(batch), progress=False, duplicate_threshold=0, **{**settings.naming, "like": like})
+                numbers = [[*names, group.description].index(group.description) for group in result.groups]  # "Other photos" is last
+                for column, values in zip(assigned, (np.take(numbers, result.labels), result.probabilities, result.outlier_scores), strict=True):
+                    column[batch] = values
+                row_of = dict(zip(result.images, batch, strict=True))
+                found += [(number, group.description, len(group), _paths(named.take([row_of[name] for name in group.representatives])))
+                          for number, group in zip(numbers, result.groups, strict=True)]
+        return assigned, found
+
+    progress.stage("Finding near-duplicates")
+    partitions = find_partitions(grouping_stages.scanner(table.dataset(["embedding"])), table.n_images)
+    sets = duplicates_stages.find_duplicates(table.dataset(["embedding", "miniature"]), partitions, **settings.duplicates)
+
+    progress.stage(f"Classifying {table.n_images:,} images on the workers")
+    found, n_sets = _write_parts(table, classify, sets, _images_schema(embeddings), unread=["miniature"])
+    clusters: dict[int, dict[str, Any]] = {}
+    paths: dict[int, str] = {}
+    for number, name, size, typical in sorted(found, key=lambda group: (-group[2], list(group[3]))):
+        if number not in clusters:  # The batch with most of a class gives its representatives.
+            clusters[number] = {"cluster": number, "description": name, "size": 0, "representatives": list(typical.values())}
+            paths |= typical
+        clusters[number]["size"] += size
+    return Groups(pa.Table.from_pylist(list(clusters.values()), tables.CLUSTERS).sort_by([("size", "descending")]), paths, n_sets)
+
+
+def _paths(rows: pa.Table) -> dict[int, str]:
+    return dict(zip(rows["id"].to_pylist(), rows["path"].to_pylist(), strict=True))
+
+
+def _write_parts(table: FeatureTable, assign: Callable[[pa.Table], tuple[Assignment, list[_Note]]], sets: "ray.ObjectRef[DuplicateSets]",
+                 schema: pa.Schema, unread: Sequence[str]) -> tuple[list[_Note], int]:
+    """Replace the results with `images` and `errors`. Returns the notes of `assign` on all parts, and the number of duplicate sets."""
+    columns = [name for name in table.columns if name not in unread]
+    table.output.remove_results()
 
     def write_results(batch: pa.Table) -> dict[str, list[bytes]]:
         outcomes = []
@@ -100,19 +153,19 @@ def _write_parts(table: FeatureTable, model: Model, sets: "ray.ObjectRef[Duplica
             rows = readable(stored).rename_columns({"flags": "quality_flags"})
             found = ray.get(sets).of(rows["id"].to_numpy())
             rows = rows.append_column("duplicate_set", pa.array(found, mask=found == NO_SET))
-            for name, values in assigner.assign(features.embeddings_of(rows))._asdict().items():
+            assigned, notes = assign(rows)
+            for name, values in assigned._asdict().items():
                 rows = rows.append_column(name, pa.array(values))
             part.output.write_part("images", part.number, tables.conform(rows, schema))
             if len(rows) < len(stored) or part.number == 0:  # DuckDB cannot open a table without files
                 part.output.write_part("errors", part.number, tables.conform(unreadable(stored), tables.ERRORS))
-            chosen = rows.select(["id", "path"]).filter(pc.is_in(rows["id"], wanted)).to_pydict()
-            outcomes.append(pickle.dumps((dict(zip(chosen["id"], chosen["path"], strict=True)), int(found.max(initial=NO_SET)) + 1)))
+            outcomes.append(pickle.dumps((notes, int(found.max(initial=NO_SET)) + 1)))
         return {"outcome": outcomes}
 
-    paths: dict[int, str] = {}
+    notes: list[_Note] = []
     n_sets = 0
     for row in tasks_over(table.parts).map_batches(write_results, batch_format="pyarrow", batch_size=None).iter_rows():
-        some_paths, count = pickle.loads(row["outcome"])
-        paths |= some_paths
+        more, count = pickle.loads(row["outcome"])
+        notes += more
         n_sets = max(n_sets, count)
-    return paths, n_sets
+    return notes, n_sets

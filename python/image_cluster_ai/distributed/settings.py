@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The options of a distributed run, sorted by the stage that uses them."""
 
+import os
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Any
 
 import numpy as np
 
@@ -12,7 +14,7 @@ from ..options import Option
 
 _ENGINE = ("model", "precision", "device", "max_pixels", "sandbox", "data_dir", "models_dir", "cache_dir", "phrases", "own_concepts")
 _DECODING = ("pixels", "max_file_size")
-_NAMING = ("describer", "language", "themes", "effort", "vocabulary")
+_NAMING = ("describer", "language", "themes", "effort", "vocabulary", "like")
 _DUPLICATES = ("duplicate_threshold",)
 _GROUPING = ("strategy", "clusters", "granularity", "min_cluster_size", "min_samples", "cluster_selection_method",
              "cluster_selection_epsilon", "neighbours", "seed", "linkage", "distance_threshold", "noise")
@@ -34,13 +36,16 @@ class Settings:
     def of(cls, options: Mapping[str, Option]) -> "Settings":
         if unknown := [name for name in options if name not in NAMES]:
             raise InvalidInputError(f"{unknown[0]} is not an option of a distributed run. The options are: {', '.join(NAMES)}.")
+        if (like := options.get("like")) is not None and not os.path.isfile(str(like)):
+            raise InvalidInputError(f"A distributed run needs a saved classifier for `like`, and {like} is not a file. "
+                                    "`image-cluster-ai cluster --like EXAMPLES --save-classifier FILE` writes one.")
         return cls(*({name: options[name] for name in names if options.get(name) is not None}
                      for names in (_ENGINE, _DECODING, _NAMING, _DUPLICATES, _GROUPING)))
 
     def fingerprint(self, engine: Engine) -> dict[str, str]:
         """The settings that stored features depend on. Tries all options on one image, so that a bad one fails
         early."""
-        probe = engine.cluster([np.zeros((32, 32, 3), np.uint8)], thumbnails=False, progress=False,
-                               **self.decoding, **self.naming, **self.duplicates, **self.grouping)
+        options: dict[str, Any] = {**self.decoding, **self.naming, **self.duplicates, **self.grouping}
+        probe = engine.cluster([np.zeros((32, 32, 3), np.uint8)], thumbnails=False, progress=False, **options)
         given = {**self.engine, **self.decoding}
         return {"model": probe.document["model"]["name"], **{name: str(given.get(name, value)) for name, value in _DEFAULTS.items()}}

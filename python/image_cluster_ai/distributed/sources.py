@@ -18,7 +18,7 @@ from .. import datasets, features
 from ..datasets.shard import Row, embedding_row
 from ..errors import OUT_OF_MEMORY, Error, InvalidInputError
 from ..options import Option
-from ..tables import conform
+from ..tables import EMBEDDING, conform
 from .checkpoint import Counts, Output, checkpoint_key
 from .embedding import IMAGE_COLUMNS, Embedder, image_column, image_rows, values_of
 from .feature_table import locate_row, tasks_over
@@ -72,15 +72,25 @@ class _Checkpointer:
     a node is unreachable, and cannot name the culprit, so a restarted actor counts the crashes of each shard instead."""
 
     def __init__(self, output: Output, options: Mapping[str, Option], threads: int) -> None:
-        self._output, self._options, self._threads = output, options, threads
+        """The option `siglip` names a second model, whose embeddings become the column of that name."""
+        self._output, self._options, self._threads = output, dict(options), threads
+        self._siglip = self._options.pop("siglip", None)
+        self._schema = features.schema().append(EMBEDDING.with_name("siglip")) if self._siglip else features.schema()
         self._embedder: Embedder | None = None  # made on demand: embeddings need none
         self._is_restarted = _is_restarted()
 
     def _features(self, rows: pa.Table) -> pa.Table:
         if "bytes" not in rows.column_names:
+            if self._siglip:
+                raise InvalidInputError("The classifier needs SigLIP, but the input has no images for it to embed.")
             return conform(rows, features.schema())
         self._embedder = self._embedder or Embedder(None, threads=self._threads, **self._options)
-        return self._embedder.extract(rows)
+        found = self._embedder.extract(rows)
+        if not self._siglip:
+            return found
+        second = self._embedder.extract(rows, self._siglip)
+        errors = pc.coalesce(found["error"], second["error"])
+        return conform(found.drop_columns("error").append_column("error", errors).append_column("siglip", second["embedding"]), self._schema)
 
     def _store(self, key: str, name: str, batches: Iterator[pa.Table]) -> int:
         """Returns the number of rows; 0 if an earlier attempt finished the shard."""
@@ -91,7 +101,7 @@ class _Checkpointer:
             if n_crashes >= _MAX_CRASHES:
                 raise Error(f"The worker died at least {n_crashes} times while embedding {name}. Give the workers more memory, or "
                             "exclude this input. Finished shards are kept for the next run.", OUT_OF_MEMORY)
-            return self._output.write_features(key, map(self._features, batches), features.schema())
+            return self._output.write_features(key, map(self._features, batches), self._schema)
 
 
 class _Task(NamedTuple):
