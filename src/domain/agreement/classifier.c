@@ -65,14 +65,6 @@ static void add_row(struct table *table, const float *vector, size_t image, size
     table->classes[table->ridge.n++] = class;
 }
 
-/* The means speak for classes that have few rows. */
-static void add_means(struct table *table, const struct ica_classifier *classifier)
-{
-    for (size_t c = 0; c < classifier->n_classes; c++) {
-        add_row(table, classifier->classes[c].mean, SIZE_MAX, c);
-    }
-}
-
 /* The vectors of the images that have a label, or of all if `labels` is NULL, in order of content.
  */
 static struct table make_table(const struct ica_classifier_images *images, const int32_t labels[],
@@ -189,7 +181,7 @@ struct sorting {
     struct table table;
     struct ica_guess *guesses;       /* per image */
     const struct ica_lesson *lesson; /* NULL if the images have no first classes */
-    struct table answers;            /* the directions of the lesson's answered rows */
+    struct table answers;            /* the lesson's answered rows */
 };
 
 static void clear_guesses(struct ica_guess guesses[], size_t n)
@@ -210,14 +202,6 @@ void ica_guess_overrule(struct ica_guess *self, int32_t label)
     }
 }
 
-void ica_lesson_direction(const struct ica_lesson *self, size_t row, float out[])
-{
-    for (size_t k = 0; k < self->dim; k++) {
-        out[k] = self->rows[row][k] - self->centre[k];
-    }
-    (void)ica_unit_length(out, self->dim, out);
-}
-
 static bool fits_any(const struct ica_classifier *self, const float *vector)
 {
     bool fits = false;
@@ -230,24 +214,24 @@ static bool fits_any(const struct ica_classifier *self, const float *vector)
 }
 
 /* An image leaves its first class only to follow a similar answer, so that users see why it moved.
- * `buffer` has room for a row. */
-static int32_t choose(const struct sorting *self, size_t row, int32_t best, float buffer[])
+ */
+static int32_t choose(const struct sorting *self, size_t row, int32_t best)
 {
     size_t image = self->table.images[row];
+    const float *vector = self->table.ridge.rows[row];
     int32_t first = self->lesson ? self->lesson->labels[image] : ICA_NONE_OF_THESE;
     if (first == ICA_NONE_OF_THESE) {
         bool fits = self->guesses[image].label != ICA_NONE_OF_THESE ||
-                    fits_any(self->classifier, self->table.ridge.rows[row]);
+                    fits_any(self->classifier, self->lesson ? self->lesson->rows[image] : vector);
         return fits ? best : ICA_NONE_OF_THESE;
     }
     if (first == best || self->lesson->sources[image] != ICA_LABEL_DRAFTED) {
         return first;
     }
     const struct ica_ridge *answers = &self->answers.ridge;
-    ica_lesson_direction(self->lesson, image, buffer);
     for (size_t i = 0; i < answers->n; i++) {
         if (answers->classes[i] == (size_t)best &&
-            ica_dot(buffer, answers->rows[i], answers->dim) > SIMILAR) {
+            ica_dot(vector, answers->rows[i], answers->dim) > SIMILAR) {
             return best;
         }
     }
@@ -301,7 +285,7 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
             scores[at] += (double)classes[c].bias + PEER_WEIGHT * votes[at];
         }
         rank(scores + i * n_classes, n_classes, guess);
-        ica_guess_overrule(guess, choose(self, first + i, guess->likely[0], buffer));
+        ica_guess_overrule(guess, choose(self, first + i, guess->likely[0]));
     }
 }
 
@@ -325,7 +309,10 @@ static enum ica_status sort(struct sorting *self, struct ica_work work, struct i
     }
     loop.n_rows = table->ridge.n;
     loop.first_step = loop.n_steps = n;
-    add_means(table, self->classifier);
+    /* New images may lack a class, whose mean then speaks for it. */
+    for (size_t c = 0; c < self->classifier->n_classes && !self->lesson; c++) {
+        add_row(table, self->classifier->classes[c].mean, SIZE_MAX, c);
+    }
     status = ica_ridge_fit(&table->ridge, work, scratch, err);
     return status ? status : ica_block_loop_run(&loop, work, err);
 }
@@ -354,17 +341,58 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
     return status;
 }
 
-/* The lesson's rows that have a class, and at least this evidence for it. */
+/* ---- Revising ---- */
+
+/* The directions of the rows that have a class from at least this source. */
 static struct table select_rows(const struct ica_lesson *lesson, enum ica_label_source least,
                                 struct ica_scratch *scratch)
 {
     struct table table = new_table(lesson->n, lesson->dim, lesson->n_classes, scratch);
+    table.ridge.is_centred = true;
     for (size_t i = 0; i < lesson->n && !scratch->failed; i++) {
         if (lesson->labels[i] != ICA_NONE_OF_THESE && lesson->sources[i] >= least) {
-            add_row(&table, lesson->rows[i], i, (size_t)lesson->labels[i]);
+            add_row(&table, lesson->directions[i], i, (size_t)lesson->labels[i]);
         }
     }
     return table;
+}
+
+/* A class's mean counts as one example until a typical member is confirmed. After that it would
+ * only hold on to the draft's errors. */
+static void add_means(struct table *examples, const struct ica_classifier *draft)
+{
+    size_t n = examples->ridge.n;
+    for (size_t c = 0; c < draft->n_classes; c++) {
+        const float *mean = draft->classes[c].mean;
+        double usual = ica_dot(mean, mean, draft->dim);
+        bool is_shown = false;
+        for (size_t i = 0; i < n && !is_shown; i++) {
+            is_shown = examples->classes[i] == c &&
+                       ica_dot(examples->ridge.rows[i], mean, draft->dim) >= usual;
+        }
+        if (!is_shown) {
+            add_row(examples, mean, SIZE_MAX, c);
+        }
+    }
+}
+
+/* The weights are for the directions, while the reaches need the rows as they are. */
+static enum ica_status learn_lesson(struct ica_classifier *out, const struct ica_lesson *lesson,
+                                    struct ica_work work, struct ica_scratch *memory,
+                                    struct ica_error *err)
+{
+    struct table examples = select_rows(lesson, ICA_LABEL_CONFIRMED, memory);
+    struct table members = select_rows(lesson, ICA_LABEL_DRAFTED, memory);
+    enum ica_status status = outline(out, members.ridge, lesson->has_siglip, memory, err);
+    if (status) {
+        return status;
+    }
+    add_means(&examples, out);
+    for (size_t i = 0; i < members.ridge.n; i++) {
+        members.ridge.rows[i] = lesson->rows[members.images[i]];
+    }
+    status = outline(out, members.ridge, lesson->has_siglip, memory, err);
+    return status ? status : fit_weights(out, examples.ridge, work, err);
 }
 
 enum ica_status ica_classifier_revise(const struct ica_lesson *lesson, struct ica_work work,
@@ -376,26 +404,15 @@ enum ica_status ica_classifier_revise(const struct ica_lesson *lesson, struct ic
     }
     struct ica_scratch scratch = {0};
     struct ica_classifier classifier;
-    struct table examples = select_rows(lesson, ICA_LABEL_CONFIRMED, &scratch);
-    struct table answers = select_rows(lesson, ICA_LABEL_ANSWERED, &scratch);
-    struct table all = select_rows(lesson, ICA_LABEL_DRAFTED, &scratch);
-    float **directions = ica_scratch_matrix(&scratch, answers.ridge.n, lesson->dim);
-    enum ica_status status = outline(&classifier, all.ridge, lesson->has_siglip, &scratch, err);
-    if (!status && !scratch.failed) {
-        for (size_t i = 0; i < answers.ridge.n; i++) {
-            ica_lesson_direction(lesson, answers.images[i], directions[i]);
-            answers.ridge.rows[i] = directions[i];
+    struct sorting sorting = {&classifier, select_rows(lesson, ICA_LABEL_DRAFTED, &scratch),
+                              guesses, lesson, select_rows(lesson, ICA_LABEL_ANSWERED, &scratch)};
+    for (size_t i = 0; i < lesson->n && !scratch.failed; i++) {
+        if (lesson->labels[i] == ICA_NONE_OF_THESE) {
+            add_row(&sorting.table, lesson->directions[i], i, 0);
         }
-        for (size_t i = 0; i < lesson->n; i++) {
-            if (lesson->labels[i] == ICA_NONE_OF_THESE) {
-                add_row(&all, lesson->rows[i], i, 0);
-            }
-        }
-        add_means(&examples, &classifier);
-        status = fit_weights(&classifier, examples.ridge, work, err);
-        struct sorting sorting = {&classifier, all, guesses, lesson, answers};
-        status = status ? status : sort(&sorting, work, &scratch, err);
     }
+    enum ica_status status = learn_lesson(&classifier, lesson, work, &scratch, err);
+    status = status ? status : sort(&sorting, work, &scratch, err);
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -62,7 +62,7 @@ enum ica_status ica_classifier_apply(const struct ica_classifier *self,
 #define ICA_N_LIKELY 3
 
 enum ica_label_source {
-    ICA_LABEL_DRAFTED,   /* all such members of a class together count as one example */
+    ICA_LABEL_DRAFTED,   /* weak evidence: it only adds to its class's mean */
     ICA_LABEL_CONFIRMED, /* an example, which keeps its class */
     ICA_LABEL_ANSWERED, /* an example that also draws similar images out of their drafted classes */
 };
@@ -70,9 +70,9 @@ enum ica_label_source {
 /* A set whose images have first classes. The arrays are borrowed. */
 struct ica_lesson {
     const float **rows; /* the images' vectors, or projections of them */
+    float **directions; /* the rows less their mean, of length 1 */
     int32_t *labels;    /* per row; ICA_NONE_OF_THESE if it is yet to be sorted */
     enum ica_label_source *sources;
-    float *centre; /* the mean of the rows */
     size_t n;
     size_t dim;
     size_t n_classes; /* each has a row */
@@ -85,9 +85,6 @@ struct ica_guess {
     int32_t likely[ICA_N_LIKELY]; /* the best first; filled up with ICA_NONE_OF_THESE */
     float chances[ICA_N_LIKELY];
 };
-
-/* Write the unit vector from the set's centre towards a row. */
-void ica_lesson_direction(const struct ica_lesson *self, size_t row, float out[]);
 
 /* Set the label, with its chance if it is a likely one and else with 0. */
 void ica_guess_overrule(struct ica_guess *self, int32_t label);

@@ -42,14 +42,13 @@ static size_t sort_rows(const struct chooser *self)
     return n;
 }
 
-/* `vector` is working memory. */
-static void survey_classes(struct chooser *self, float vector[])
+static void survey_classes(struct chooser *self)
 {
     const struct ica_lesson *lesson = self->lesson;
     for (size_t row = 0; row < lesson->n; row++) {
         int32_t label = self->guesses[row].label;
         for (size_t k = 0; label != ICA_NONE_OF_THESE && k < lesson->dim; k++) {
-            self->means[label][k] += lesson->rows[row][k] - lesson->centre[k];
+            self->means[label][k] += lesson->directions[row][k];
         }
     }
     for (size_t c = 0; c < lesson->n_classes; c++) {
@@ -57,11 +56,10 @@ static void survey_classes(struct chooser *self, float vector[])
     }
     for (size_t row = 0; row < lesson->n; row++) {
         int32_t label = self->guesses[row].label;
-        ica_lesson_direction(lesson, row, vector);
-        self->keys[row] =
-            label == ICA_NONE_OF_THESE
-                ? HUGE_VAL
-                : -2 * is_confirmed(self, row) - ica_dot(vector, self->means[label], lesson->dim);
+        self->keys[row] = label == ICA_NONE_OF_THESE ? HUGE_VAL
+                                                     : -2 * is_confirmed(self, row) -
+                                                           ica_dot(lesson->directions[row],
+                                                                   self->means[label], lesson->dim);
     }
     for (size_t i = 0, n = sort_rows(self); i < n; i++) {
         size_t row = self->order[i];
@@ -93,7 +91,7 @@ static void find_twin(const struct chooser *self, size_t c)
 /* Ask about the first `n` sorted rows, whose keys are their negated doubts. */
 static void ask_densest(struct chooser *self, size_t n, size_t limit)
 {
-    float **vectors = ica_scratch_matrix(self->memory, n, self->lesson->dim);
+    const float *vectors[N_CANDIDATES] = {0};
     double *links = ica_scratch_array(self->memory, n * n, sizeof *links);
     double doubts[N_CANDIDATES] = {0};
     bool is_asked[N_CANDIDATES] = {0};
@@ -101,11 +99,10 @@ static void ask_densest(struct chooser *self, size_t n, size_t limit)
         return;
     }
     for (size_t i = 0; i < n; i++) {
-        ica_lesson_direction(self->lesson, self->order[i], vectors[i]);
+        vectors[i] = self->lesson->directions[self->order[i]];
         doubts[i] = -self->keys[self->order[i]];
     }
-    ica_dot_block((const float *const *)vectors, n, (const float *const *)vectors, n,
-                  self->lesson->dim, links);
+    ica_dot_block(vectors, n, vectors, n, self->lesson->dim, links);
     for (size_t i = 0; i < n * n; i++) {
         links[i] = links[i] > 0 ? fmin(links[i] * links[i], 1) : 0;
     }
@@ -174,11 +171,10 @@ struct ica_questions ica_questions_choose(const struct ica_lesson *lesson,
     self.means = ica_scratch_matrix(memory, lesson->n_classes, lesson->dim);
     self.keys = ica_scratch_array(memory, lesson->n, sizeof *self.keys);
     self.order = ica_scratch_array(memory, lesson->n, sizeof *self.order);
-    float *vector = ica_scratch_array(memory, lesson->dim, sizeof *vector);
     if (memory->failed) {
         return self.out;
     }
-    survey_classes(&self, vector);
+    survey_classes(&self);
     for (size_t c = 0; c < lesson->n_classes; c++) {
         find_twin(&self, c);
     }

@@ -32,6 +32,12 @@ static void centre(const struct ica_ridge *ridge, size_t row, float *out)
     }
 }
 
+/* What each row adds to the intercept of its class. */
+static double share_of(const struct ica_ridge *ridge)
+{
+    return ridge->is_centred ? 0 : 1 / (double)ridge->n;
+}
+
 /* Forward substitution, in place, of up to BATCH rows. */
 static void whiten(const struct ica_ridge *ridge, float *const rows[], size_t n)
 {
@@ -128,7 +134,7 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
     if (memory->failed) {
         return ica_error_nomem(err, "a classifier");
     }
-    for (size_t i = 0; i < ridge->n; i++) {
+    for (size_t i = 0; i < ridge->n && !ridge->is_centred; i++) {
         (void)ica_unit_length(ridge->rows[i], dim, fit.centred);
         ica_add_scaled(ridge->mean, fit.centred, 1 / (double)ridge->n, dim);
     }
@@ -157,10 +163,10 @@ void ica_ridge_score(const struct ica_ridge *ridge, size_t first, size_t n, floa
                   ridge->n_classes, ridge->dim, scores);
     for (size_t i = 0; i < n; i++) {
         double *row = scores + i * ridge->n_classes;
-        double leverage = 1 / (double)ridge->n + ica_dot(rows[i], rows[i], ridge->dim);
+        double leverage = share_of(ridge) + ica_dot(rows[i], rows[i], ridge->dim);
         row[ridge->classes[first + i]] -= leverage;
         for (size_t c = 0; c < ridge->n_classes; c++) {
-            row[c] = (row[c] + (double)ridge->sizes[c] / (double)ridge->n) /
+            row[c] = (row[c] + (double)ridge->sizes[c] * share_of(ridge)) /
                      fmax(1 - leverage, (double)FLT_EPSILON);
         }
     }
@@ -176,6 +182,6 @@ double ica_ridge_weights(const struct ica_ridge *ridge, size_t c, float weights[
             weights[k] -= solved * line[k];
         }
     }
-    return (double)ridge->sizes[c] / (double)ridge->n -
+    return (double)ridge->sizes[c] * share_of(ridge) -
            ica_dot_mixed(ridge->mean, weights, ridge->dim);
 }

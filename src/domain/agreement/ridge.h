@@ -19,7 +19,8 @@ struct ica_ridge {
     size_t n;
     size_t dim;
     size_t n_classes;
-    double penalty; /* the L2 penalty, relative to the total variance of the rows */
+    double penalty;  /* the L2 penalty, relative to the total variance of the rows */
+    bool is_centred; /* the rows come from a centred set, so the fit needs no intercept */
 
     /* Set by the fit. */
     double *mean;  /* the mean of the normalised rows */

@@ -5,6 +5,7 @@
 
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
+#include "domain/vectors/dot.h"
 
 int64_t ica_class_study_group(const struct ica_class_study *self, int32_t label)
 {
@@ -23,6 +24,23 @@ static bool has_class(const struct ica_draft *draft)
 }
 
 /* False when out of memory. */
+static bool find_directions(struct ica_lesson *lesson, struct ica_scratch *memory)
+{
+    double *centre = ica_scratch_array(memory, lesson->dim, sizeof *centre);
+    lesson->directions = ica_scratch_matrix(memory, lesson->n, lesson->dim);
+    for (size_t row = 0; row < lesson->n && !memory->failed; row++) {
+        ica_add_scaled(centre, lesson->rows[row], 1 / (double)lesson->n, lesson->dim);
+    }
+    for (size_t row = 0; row < lesson->n && !memory->failed; row++) {
+        for (size_t k = 0; k < lesson->dim; k++) {
+            lesson->directions[row][k] = lesson->rows[row][k] - (float)centre[k];
+        }
+        (void)ica_unit_length(lesson->directions[row], lesson->dim, lesson->directions[row]);
+    }
+    return !memory->failed;
+}
+
+/* False when out of memory. */
 static bool prepare(struct ica_class_study *self, const struct ica_snapshot *snapshot,
                     const struct ica_grouping *grouping)
 {
@@ -38,7 +56,6 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
     lesson->rows = ica_scratch_array(&self->memory, n, sizeof *lesson->rows);
     lesson->labels = ica_scratch_array(&self->memory, n, sizeof *lesson->labels);
     lesson->sources = ica_scratch_array(&self->memory, n, sizeof *lesson->sources);
-    lesson->centre = ica_scratch_array(&self->memory, lesson->dim, sizeof *lesson->centre);
     if (self->memory.failed ||
         !ica_decisions_revise_drafts(&(struct ica_decisions){0}, grouping, images->numbers, n,
                                      first) ||
@@ -62,11 +79,8 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
         lesson->sources[row] = is_inherited          ? ICA_LABEL_CONFIRMED
                                : now[i].is_confirmed ? ICA_LABEL_ANSWERED
                                                      : ICA_LABEL_DRAFTED;
-        for (size_t k = 0; k < lesson->dim; k++) {
-            lesson->centre[k] += lesson->rows[row][k] / (float)lesson->n;
-        }
     }
-    return true;
+    return find_directions(lesson, &self->memory);
 }
 
 /* The guesses are stored, because the next questions are asked for right after an answer. */
