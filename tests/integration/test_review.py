@@ -128,6 +128,7 @@ class Review(CollectionTest):
         self.post("decisions", 400, kind="split", text="cups", images=[1])
         for source, status in ((99, 404), ("first", 400), (0, 400)):
             self.post("groupings", status, settings={"classes_from": source})
+        self.post("groupings", 400, settings={"classes_from": 1, "clusters": 3})
         for query, status in (("1", 400), ("99", 404), (f"{self.grouping}&group=999", 404)):
             self.assertEqual(self.server.request("GET", f"{self.path}/review?grouping={query}").status, status)
         self.assertEqual(self.server.send_json("PATCH", path, {"settings": {"clusters": 2}}, "*").status, 400)

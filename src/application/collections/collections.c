@@ -13,6 +13,7 @@
 #include "application/collections/search/catalogue_cache.h"
 #include "application/runs/categories.h"
 #include "application/runs/user_vocabulary.h"
+#include "base/memory.h"
 #include "base/random_id.h"
 #include "base/text.h"
 
@@ -125,6 +126,18 @@ enum ica_status ica_collections_check_settings(const struct ica_collections *sel
                              "The model \"%s\" is not installed: `image-cluster-ai models` lists "
                              "the models.",
                              model);
+    }
+    static const char *const choosers[] = {"by", "into", "strategy", "clusters", "granularity"};
+    for (size_t i = 0;
+         i < ICA_ARRAY_LEN(choosers) && !status && ica_grouping_classes_from(settings); i++) {
+        char value[2];
+        ica_settings_text_get(settings, choosers[i], value, sizeof value);
+        if (*value) {
+            status = ica_error_set(err, ICA_EINVALID,
+                                   "The option \"" ICA_CLASSES_FROM
+                                   "\" chooses the groups, so it cannot be used with \"%s\".",
+                                   choosers[i]);
+        }
     }
     status = status ? status : ica_user_vocabulary_check(&engine, &options, err);
     return status ? status : ica_categories_check(&engine, &options, err);

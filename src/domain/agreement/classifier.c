@@ -19,6 +19,7 @@
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
+#define DRAFT_LEAD   0.03 /* added to the score of an image's first class */
 #define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
 
 /* A spread is the mean squared distance of images from a class's mean. */
@@ -213,13 +214,18 @@ static bool fits_any(const struct ica_classifier *self, const float *vector)
     return fits;
 }
 
+static int32_t first_class(const struct sorting *self, size_t row)
+{
+    return self->lesson ? self->lesson->labels[self->table.images[row]] : ICA_NONE_OF_THESE;
+}
+
 /* An image leaves its first class only to follow a similar answer, so that users see why it moved.
  */
 static int32_t choose(const struct sorting *self, size_t row, int32_t best)
 {
     size_t image = self->table.images[row];
     const float *vector = self->table.ridge.rows[row];
-    int32_t first = self->lesson ? self->lesson->labels[image] : ICA_NONE_OF_THESE;
+    int32_t first = first_class(self, row);
     if (first == ICA_NONE_OF_THESE) {
         bool fits = self->guesses[image].label != ICA_NONE_OF_THESE ||
                     fits_any(self->classifier, self->lesson ? self->lesson->rows[image] : vector);
@@ -282,7 +288,8 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
     for (size_t i = 0; i < n; i++) {
         struct ica_guess *guess = &self->guesses[self->table.images[first + i]];
         for (size_t c = 0, at = i * n_classes; c < n_classes; c++, at++) {
-            scores[at] += (double)classes[c].bias + PEER_WEIGHT * votes[at];
+            scores[at] += (double)classes[c].bias + PEER_WEIGHT * votes[at] +
+                          (first_class(self, first + i) == (int32_t)c ? DRAFT_LEAD : 0);
         }
         rank(scores + i * n_classes, n_classes, guess);
         ica_guess_overrule(guess, choose(self, first + i, guess->likely[0]));
