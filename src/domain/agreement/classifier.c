@@ -281,7 +281,7 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
     for (size_t c = 0; c < n_classes; c++) {
         weights[c] = classes[c].weights;
     }
-    ica_dot_block(peers->rows + first, n, weights, n_classes, peers->dim, scores);
+    ica_dot_block_fast(peers->rows + first, n, weights, n_classes, peers->dim, scores);
     if (peers->factor) {
         ica_ridge_score(peers, first, n, buffer, votes);
     }

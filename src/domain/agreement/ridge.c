@@ -12,8 +12,10 @@
 #include "domain/clustering/cancellation.h"
 #include "domain/vectors/dot.h"
 
-#define CHUNK 512 /* rows that are added to the scatter matrix at a time */
-#define BATCH ICA_RIDGE_BATCH
+#define CHUNK   512 /* rows that are added to the scatter matrix at a time */
+#define PADDING 16  /* keeps the lines of a transposed chunk out of the same cache sets */
+#define STRIP   16
+#define BATCH   ICA_RIDGE_BATCH
 
 struct fit {
     struct ica_ridge *ridge;
@@ -38,15 +40,26 @@ static double share_of(const struct ica_ridge *ridge)
     return ridge->is_centred ? 0 : 1 / (double)ridge->n;
 }
 
-/* Forward substitution, in place, of up to BATCH rows. */
+/* Forward substitution, in place, of up to BATCH rows. It takes STRIP lines at a time, so that most
+ * of the work is a product of matrices. */
 static void whiten(const struct ica_ridge *ridge, float *const rows[], size_t n)
 {
-    for (size_t k = 0; k < ridge->dim; k++) {
-        const float *line = ridge->factor + k * ridge->dim;
-        double known[BATCH];
-        ica_dot_block((const float *const *)rows, n, &line, 1, k, known);
-        for (size_t i = 0; i < n; i++) {
-            rows[i][k] = (float)(((double)rows[i][k] - known[i]) / (double)line[k]);
+    for (size_t top = 0; top < ridge->dim; top += STRIP) {
+        size_t height = ica_size_min(STRIP, ridge->dim - top);
+        const float *lines[STRIP] = {0};
+        double known[BATCH * STRIP];
+        for (size_t k = 0; k < height; k++) {
+            lines[k] = ridge->factor + (top + k) * ridge->dim;
+        }
+        ica_dot_block_fast((const float *const *)rows, n, lines, height, top, known);
+        for (size_t k = 0; k < height; k++) {
+            for (size_t i = 0; i < n; i++) {
+                float rest = rows[i][top + k] - (float)known[i * height + k];
+                for (size_t j = top; j < top + k; j++) {
+                    rest -= rows[i][j] * lines[k][j];
+                }
+                rows[i][top + k] = rest / lines[k][top + k];
+            }
         }
     }
 }
@@ -62,7 +75,7 @@ static void add_band(void *context, size_t band)
     for (size_t left = 0; left <= top; left += BATCH) {
         size_t width = ica_size_min(BATCH, dim - left);
         double tile[BATCH * BATCH];
-        ica_dot_block(columns + top, height, columns + left, width, fit->n_rows, tile);
+        ica_dot_block_fast(columns + top, height, columns + left, width, fit->n_rows, tile);
         for (size_t i = 0; i < height * width; i++) {
             fit->scatter[(top + i / width) * dim + left + i % width] += tile[i];
         }
@@ -123,7 +136,7 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
     struct fit fit = {
         .ridge = ridge,
         .centred = ica_scratch_array(memory, dim, sizeof *fit.centred),
-        .columns = ica_scratch_matrix(memory, dim, CHUNK),
+        .columns = ica_scratch_matrix(memory, dim, CHUNK + PADDING),
         .scatter = ica_scratch_array(memory, dim, dim * sizeof *fit.scatter),
         .sums = ica_scratch_array(memory, ridge->n_classes, dim * sizeof *fit.sums),
     };
@@ -159,8 +172,8 @@ void ica_ridge_score(const struct ica_ridge *ridge, size_t first, size_t n, floa
         centre(ridge, first + i, rows[i]);
     }
     whiten(ridge, rows, n);
-    ica_dot_block((const float *const *)rows, n, (const float *const *)ridge->sums,
-                  ridge->n_classes, ridge->dim, scores);
+    ica_dot_block_fast((const float *const *)rows, n, (const float *const *)ridge->sums,
+                       ridge->n_classes, ridge->dim, scores);
     for (size_t i = 0; i < n; i++) {
         double *row = scores + i * ridge->n_classes;
         double leverage = share_of(ridge) + ica_dot(rows[i], rows[i], ridge->dim);
