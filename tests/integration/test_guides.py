@@ -128,10 +128,9 @@ class Guides(unittest.TestCase):
         colours = self.groups("shop --grouping colours")
         self.assertLessEqual({"red", "blue"}, {name.lower() for name in colours})
         aisles = self.groups("shop --grouping aisles")
-        self.assertEqual(aisles.keys(), {"Mugs", "Clocks", "Candles", "Other photos"})
-        self.assertEqual(aisles["Clocks"], [f"clock-{n}.jpg" for n in range(1, 6)])
-        self.step("move shop --grouping")
-        self.assertIn("balloon-4.jpg", self.groups("shop --grouping aisles")["Candles"])
+        self.assertEqual(aisles["Gifts"], kinds["Gifts"])
+        self.assertIn("clock-5.jpg", self.step("answer"))
+        self.assertEqual(self.groups("shop --grouping aisles")["Aisle 7"], [f"clock-{n}.jpg" for n in range(1, 6)])
         self.assertEqual((self.groups("shop"), self.groups("shop --grouping colours")), (kinds, colours))
         found = self.step("duplicates")
         self.assertIn("balloon-1 - Copy.jpg", found)
@@ -140,7 +139,7 @@ class Guides(unittest.TestCase):
         self.assertEqual(len(self.table("categories.csv")), 31)
         self.assertEqual(len(list((self.home / "categories").glob("*Gifts/mug-1.jpg"))), 1)
         self.assertEqual({row["description"] for row in self.table("colours.csv")}, colours.keys())
-        self.assertEqual(len(list((self.home / "aisles").glob("*Clocks/*.jpg"))), 5)
+        self.assertEqual(len(list((self.home / "aisles").glob("Aisle 7/*.jpg"))), 5)
 
         self.serve()
         self.variables = self.next_block("api=")
@@ -152,12 +151,12 @@ class Guides(unittest.TestCase):
         self.step("update")
         groups = self.groups("shop")
         self.assertIn("mug-1.jpg", groups["Gift ideas"])
-        self.assertIn("candle-5.jpg", self.groups("shop --grouping aisles")["Candles"])
+        self.assertIn("candle-1.jpg", next(names for names in self.groups("shop --grouping aisles").values() if "candle-5.jpg" in names))
         self.assertIn("candle-1.jpg", next(names for names in groups.values() if "candle-5.jpg" in names))
         (self.home / "delivery").mkdir()
         shutil.copy(products / "clock-1.jpg", self.home / "delivery")
         self.step("--like")
-        self.assertEqual(len(list(self.home.glob("delivery-sorted/*Clocks/clock-1.jpg"))), 1)
+        self.assertEqual(len(list(self.home.glob("delivery-sorted/Aisle 7/clock-1.jpg"))), 1)
         self.assertEqual(self.blocks, [])
 
     def test_dataset(self):
@@ -165,6 +164,14 @@ class Guides(unittest.TestCase):
         data = self.home / "data"
         clean = plant(data)
         originals = files_in(data)
+
+        (self.home / "unsorted").mkdir()
+        for name, content in support.samples():
+            (self.home / "unsorted" / name).write_bytes(content)
+        self.step("--classes-from")
+        self.step("answer")
+        self.assertEqual(len(files_in(self.home / "labelled/wall clock")), 5)
+        self.assertEqual([row["description"] for row in self.table("labels.csv") if row["confirmed"] == "true"], ["wall clock"] * 3)
 
         groups = self.step("collections add")
         self.assertNotIn("balloon-1 (1).jpg", groups)
