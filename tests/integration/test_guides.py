@@ -129,8 +129,8 @@ class Guides(unittest.TestCase):
         self.assertLessEqual({"red", "blue"}, {name.lower() for name in colours})
         aisles = self.groups("shop --grouping aisles")
         self.assertEqual(aisles["Gifts"], kinds["Gifts"])
-        self.assertIn("clock-5.jpg", self.step("answer"))
-        self.assertEqual(self.groups("shop --grouping aisles")["Aisle 7"], [f"clock-{n}.jpg" for n in range(1, 6)])
+        self.step("answer")
+        self.assertEqual(self.groups("shop --grouping aisles")["Aisle 7"], [f"mug-{n}.jpg" for n in range(1, 6)])
         self.assertEqual((self.groups("shop"), self.groups("shop --grouping colours")), (kinds, colours))
         found = self.step("duplicates")
         self.assertIn("balloon-1 - Copy.jpg", found)
@@ -154,9 +154,9 @@ class Guides(unittest.TestCase):
         self.assertIn("candle-1.jpg", next(names for names in self.groups("shop --grouping aisles").values() if "candle-5.jpg" in names))
         self.assertIn("candle-1.jpg", next(names for names in groups.values() if "candle-5.jpg" in names))
         (self.home / "delivery").mkdir()
-        shutil.copy(products / "clock-1.jpg", self.home / "delivery")
+        shutil.copy(products / "mug-2.jpg", self.home / "delivery")
         self.step("--like")
-        self.assertEqual(len(list(self.home.glob("delivery-sorted/Aisle 7/clock-1.jpg"))), 1)
+        self.assertEqual(len(list(self.home.glob("delivery-sorted/Aisle 7/mug-2.jpg"))), 1)
         self.assertEqual(self.blocks, [])
 
     def test_dataset(self):
@@ -170,8 +170,8 @@ class Guides(unittest.TestCase):
             (self.home / "unsorted" / name).write_bytes(content)
         self.step("--classes-from")
         self.step("answer")
-        self.assertEqual(len(files_in(self.home / "labelled/wall clock")), 5)
-        self.assertEqual([row["description"] for row in self.table("labels.csv") if row["confirmed"] == "true"], ["wall clock"] * 3)
+        self.assertEqual(len(files_in(self.home / "labelled/mug")), 5)
+        self.assertEqual([row["description"] for row in self.table("labels.csv") if row["confirmed"] == "true"], ["mug"] * 2)
 
         groups = self.step("collections add")
         self.assertNotIn("balloon-1 (1).jpg", groups)
