@@ -41,7 +41,8 @@ static enum ica_status unknown_format(const struct ica_report *const reports[], 
 
 enum ica_status ica_output_prepare(struct ica_output *output,
                                    const struct ica_report *const reports[],
-                                   const struct ica_settings *settings, struct ica_error *err)
+                                   const struct ica_settings *settings, bool has_classes,
+                                   struct ica_error *err)
 {
     *output = (struct ica_output){
         .settings = settings,
@@ -60,7 +61,7 @@ enum ica_status ica_output_prepare(struct ica_output *output,
         }
     }
     const char *folder = ica_folders_wanted(settings, NULL).path;
-    return *folder ? ica_folders_prepare(folder, true, err) : ICA_OK;
+    return *folder ? ica_folders_prepare(folder, !has_classes, err) : ICA_OK;
 }
 
 uint32_t ica_output_thumbnail_side(const struct ica_settings *settings, size_t n_files)

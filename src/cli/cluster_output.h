@@ -23,10 +23,11 @@ struct ica_output {
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder
- * that images are copied or linked to. Borrows `reports` and `settings`. */
+ * that images are copied or linked to. Borrows `reports` and `settings`. `has_classes` is what the
+ * result will have. */
 enum ica_status ica_output_prepare(struct ica_output *output,
                                    const struct ica_report *const reports[],
-                                   const struct ica_settings *settings,
+                                   const struct ica_settings *settings, bool has_classes,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Size of the thumbnails that the result must have for `n_files` images; 0 for none. */

@@ -31,7 +31,8 @@ struct ica_folders ica_folders_wanted(const struct ica_settings *settings,
 
 /* Create the folder `path`. An existing one is accepted if it is empty apart from system files, was
  * left incomplete, or may hold the same command's result, which is verified during filling.
- * Otherwise fails with ICA_EINVALID. Set `in_groups` if ica_folders_fill() will fill it. */
+ * Otherwise fails with ICA_EINVALID. Set `in_groups` if ica_folders_fill() will fill it with
+ * numbered groups or events. */
 enum ica_status ica_folders_prepare(const char *path, bool in_groups,
                                     struct ica_error *err) ICA_MUST_CHECK;
 

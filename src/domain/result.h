@@ -19,6 +19,8 @@
 #include "domain/quality/quality.h"
 #include "domain/reason.h"
 
+#define ICA_UNCLUSTERED_FOLDER "unclustered" /* where exports put the ungrouped images */
+
 /* Inputs to the choice between near-duplicates (best_copy.h); all zero for other images. */
 struct ica_copy_facts {
     size_t look;      /* equal for the images of a set that differ by no visible edit */
@@ -55,6 +57,7 @@ struct ica_result_image {
     struct ica_quality quality;
     struct ica_buffer thumbnail; /* JPEG, empty unless asked for */
     struct ica_copy_facts copy;
+    bool is_confirmed; /* a user chose its class; see `has_confirmations` */
 };
 
 /* An image that could not be read. */
@@ -102,6 +105,8 @@ struct ica_result {
     /* For a collection: the id of each cluster's group, negative for ungrouped images. Else
      * NULL. */
     int64_t *group_ids;
+    bool has_confirmations; /* it is a collection's grouping by category */
+    bool has_classes;       /* the groups were learnt from examples, so their names identify them */
     size_t n_unused;
     struct ica_unused_option unused[ICA_MAX_UNUSED_OPTIONS]; /* options given without effect */
     double granularity;                                      /* as requested */

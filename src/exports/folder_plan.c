@@ -16,6 +16,10 @@
 #include "exports/copy_names.h"
 #include "support/files/system_folder.h"
 
+struct folder_name {
+    char name[ICA_NAME_SIZE];
+};
+
 /* ---- Event folders ---- */
 
 #define UNDATED "undated"
@@ -96,7 +100,7 @@ static bool has_real_date(const struct ica_cluster *cluster, const struct ica_ca
  * `captures` has one per image. Fails with ICA_ENOMEM. */
 static enum ica_status name_event_folders(const struct ica_result *result,
                                           const struct ica_capture captures[],
-                                          struct ica_event_folder out[], struct ica_error *err)
+                                          struct folder_name out[], struct ica_error *err)
 {
     const struct ica_clustering *clustering = &result->clustering;
     struct event *events = ica_array_new(clustering->n_clusters, sizeof *events);
@@ -175,12 +179,12 @@ void ica_folder_name(const struct ica_result *result, size_t c, char name[ICA_FO
     name[ica_name_length(name, strlen(name))] = 0;
 }
 
-/* Users can rename a theme, and no number stands before its name. So "_" goes before one that would
- * be hidden, lead out of the target, or mean something to a system. */
-static void theme_folder_name(const char *theme, char name[ICA_NAME_SIZE])
+/* Users can rename a theme or class, and no number stands before its name. So "_" goes before one
+ * that would be hidden, lead out of the target, or mean something to a system. */
+static void plain_folder_name(const char *text, char name[ICA_NAME_SIZE])
 {
     char safe[ICA_NAME_SIZE];
-    ica_portable_text(safe, theme, strlen(theme));
+    ica_portable_text(safe, text, strlen(text));
     safe[ica_name_length(safe, ica_text_cut(safe, ICA_MAX_FOLDER_TEXT))] = 0;
     bool is_special =
         !*safe || *safe == '.' || ica_is_device_name(safe) || ica_is_system_folder(safe);
@@ -282,16 +286,16 @@ static void add_videos(struct ica_folder_plan *plan, size_t event)
     }
 }
 
-/* Ungrouped images come last and share a folder. `events` is NULL for numbered folders. */
+/* Ungrouped images come last and share a folder. `names` is NULL for numbered folders. */
 static void add_cluster(struct ica_folder_plan *plan, size_t c, const char *theme,
-                        const struct ica_event_folder events[])
+                        const struct folder_name names[])
 {
     const struct ica_export_sources *sources = &plan->sources;
     const struct ica_cluster *clusters = sources->result->clustering.clusters;
     if (c == 0 || !clusters[c - 1].unclustered) {
         char numbered[ICA_FOLDER_NAME_SIZE];
         ica_folder_name(sources->result, c, numbered);
-        add_folder(plan, theme, events ? events[c].name : numbered);
+        add_folder(plan, theme, names ? names[c].name : numbered);
     }
     for (size_t m = 0; m < clusters[c].n_members; m++) {
         size_t row = clusters[c].members[m];
@@ -313,7 +317,7 @@ static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error
     status = status ? status : ica_taken_names_add_unique(&taken, name, err);
     for (size_t t = 0; t < contents.n_themes && !status; t++) {
         const struct ica_listed_theme *theme = &contents.themes[t];
-        theme_folder_name(theme->name, name);
+        plain_folder_name(theme->name, name);
         status = ica_taken_names_add_unique(&taken, name, err);
         for (size_t i = 0; i < theme->n_clusters; i++) {
             if (!result->clustering.clusters[theme->clusters[i]].unclustered) {
@@ -327,7 +331,7 @@ static enum ica_status add_themes(struct ica_folder_plan *plan, struct ica_error
     return status;
 }
 
-static enum ica_status add_all(struct ica_folder_plan *plan, const struct ica_event_folder events[],
+static enum ica_status add_all(struct ica_folder_plan *plan, const struct folder_name names[],
                                struct ica_error *err)
 {
     const struct ica_result *result = plan->sources.result;
@@ -345,7 +349,7 @@ static enum ica_status add_all(struct ica_folder_plan *plan, const struct ica_ev
     enum ica_status status = plan->sources.by_theme ? add_themes(plan, err) : ICA_OK;
     for (size_t c = 0; c < clustering->n_clusters && !status; c++) {
         if (!plan->has_themes || clustering->clusters[c].unclustered) {
-            add_cluster(plan, c, "", events);
+            add_cluster(plan, c, "", names);
         }
     }
     /* A video that fits no event may be a hidden one's. */
@@ -362,7 +366,7 @@ static enum ica_status add_events(struct ica_folder_plan *plan, const char *cons
 {
     const struct ica_result *result = plan->sources.result;
     struct ica_capture *captures = ica_result_captures(result, &plan->memory);
-    struct ica_event_folder *events =
+    struct folder_name *events =
         ica_scratch_array(&plan->memory, result->clustering.n_clusters, sizeof *events);
     if (!captures || !events) {
         return ica_error_nomem(err, "the names of the folders");
@@ -372,6 +376,29 @@ static enum ica_status add_events(struct ica_folder_plan *plan, const char *cons
         status = match_videos(plan, images, captures, monitor, err);
     }
     return status ? status : add_all(plan, events, err);
+}
+
+/* Without numbers, so that the folders can serve as examples of the same classes. */
+static enum ica_status add_classes(struct ica_folder_plan *plan, struct ica_error *err)
+{
+    const struct ica_result *result = plan->sources.result;
+    struct folder_name *names =
+        ica_scratch_array(&plan->memory, result->clustering.n_clusters, sizeof *names);
+    if (!names) {
+        return ica_error_nomem(err, "the names of the folders");
+    }
+    struct ica_taken_names taken = {0};
+    struct folder_name rest = {ICA_UNCLUSTERED_FOLDER};
+    enum ica_status status = ica_taken_names_add_unique(&taken, rest.name, err);
+    for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
+        names[c] = rest;
+        if (!result->clustering.clusters[c].unclustered) {
+            plain_folder_name(result->descriptions[c].text, names[c].name);
+            status = ica_taken_names_add_unique(&taken, names[c].name, err);
+        }
+    }
+    ica_taken_names_clear(&taken);
+    return status ? status : add_all(plan, names, err);
 }
 
 enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
@@ -395,6 +422,9 @@ enum ica_status ica_folder_plan_make(struct ica_folder_plan *plan,
         return status;
     }
     plan->sources.result = sources->skips_strays ? &plan->strays.rest : result;
+    if (result->has_classes) {
+        return add_classes(plan, err);
+    }
     return ica_clustering_has_events(&result->clustering) ? add_events(plan, images, monitor, err)
                                                           : add_all(plan, NULL, err);
 }

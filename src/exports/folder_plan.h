@@ -3,7 +3,7 @@
  *
  * Groups become "00 black shoes", "01 dogs", ..., and "unclustered", or by theme "Dogs/01 dogs in
  * the snow". Events are named by date instead and get their videos; those that
- * fit none go to "other videos". */
+ * fit none go to "other videos". Classes have only their names. */
 #ifndef ICA_EXPORTS_FOLDER_PLAN_H
 #define ICA_EXPORTS_FOLDER_PLAN_H
 
@@ -19,12 +19,7 @@
  * day also get the time, "2025-07-12 14.30 Lisbon", and groups without a date start with
  * "undated". The page has the same rules in web/js/export/event-folders.js. */
 
-#define ICA_UNCLUSTERED_FOLDER "unclustered"
-#define ICA_MAX_FOLDER_TEXT    120 /* bytes of a description or title */
-
-struct ica_event_folder {
-    char name[ICA_NAME_SIZE];
-};
+#define ICA_MAX_FOLDER_TEXT 120 /* bytes of a description or title */
 
 /* Whether `name` has the form of an event folder's name. */
 bool ica_is_event_folder_name(const char *name);

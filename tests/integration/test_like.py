@@ -54,7 +54,7 @@ class Like(unittest.TestCase):
         self.put("new", "mushroom-1", "balloon-5", "clock-5")
         groups = self.groups("cluster new --like sorted/ --save-classifier saved --copy-to out")
         self.assertEqual(groups, {name: [f"{kind}-1", f"{kind}-5"] for name, kind in CLASSES.items()} | {"Other photos": ["mushroom-1"]})
-        self.assertEqual(len(list(self.home.glob("out/*SKU 4711/clock-1.jpg"))), 1)
+        self.assertEqual(len(list(self.home.glob("out/SKU 4711/clock-1.jpg"))), 1)
         learnt = self.clusters
         shutil.rmtree(self.home / "sorted")
         self.groups("cluster new --like saved")

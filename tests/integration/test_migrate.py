@@ -122,7 +122,7 @@ class RoundTrips(MigrationTest):
 
     def test_an_older_format_is_migrated_but_not_upgraded(self):
         self.model_flags = support.ONNX_MODEL
-        for number in (6, 9, 10, 11, 12, 13):
+        for number in (6, 9, 10, 11, 12, 13, 17):
             with self.subTest(format=number):
                 self.store, self.back = self.folder / f"store-{number}", self.folder / f"back-{number}"
                 self.url = self.postgres.new_database()

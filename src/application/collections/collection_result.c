@@ -49,6 +49,25 @@ static void set_themes(struct ica_result *result, const struct ica_decided_group
     }
 }
 
+static enum ica_status mark_classes(struct ica_result *result, const struct ica_snapshot *snapshot,
+                                    const struct ica_grouping *grouping,
+                                    const struct ica_shown_images *shown, struct ica_error *err)
+{
+    result->has_classes = ica_grouping_classes_from(grouping->settings) != 0;
+    result->has_confirmations = ica_grouping_is_by_category(grouping->settings);
+    if (!result->has_confirmations) {
+        return ICA_OK;
+    }
+    struct ica_draft *drafts = ica_array_new(shown->n, sizeof *drafts);
+    bool ok = drafts && ica_decisions_revise_drafts(snapshot->decisions, grouping, shown->numbers,
+                                                    shown->n, drafts);
+    for (size_t row = 0; row < shown->n && ok; row++) {
+        result->images[row].is_confirmed = drafts[row].is_confirmed;
+    }
+    free(drafts);
+    return ok ? ICA_OK : ica_error_nomem(err, "the confirmed images");
+}
+
 static enum ica_status name_clusters(struct ica_collection_result *out,
                                      const struct ica_snapshot *snapshot, size_t grouping,
                                      const struct ica_shown_images *shown, struct ica_error *err)
@@ -77,7 +96,7 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
         }
     }
     set_themes(&out->result, &snapshot->groups[grouping], shown);
-    return ICA_OK;
+    return mark_classes(&out->result, snapshot, &snapshot->groupings->items[grouping], shown, err);
 }
 
 /* Move the single images, which are the last clusters, from "Other photos" to their own themes. */

@@ -108,7 +108,8 @@ enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const c
     size_t n_classes = 0;
     for (size_t i = 0; i < n; i++) {
         const char *name = labels[order[i]];
-        if (strcmp(name, i ? labels[order[i - 1]] : "") == 0 || ica_theme_is_other(name)) {
+        if (strcmp(name, i ? labels[order[i - 1]] : "") == 0 || ica_theme_is_other(name) ||
+            strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0) {
             continue;
         }
         if (n_classes == ICA_MAX_LEARNT_CLASSES || strlen(name) > ICA_MAX_CLASS_NAME) {
@@ -244,6 +245,7 @@ enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
     for (size_t row = 0; row < result->n_images && !status; row++) {
         labels[row] = labels[row] == ICA_NONE_OF_THESE ? (int32_t)other : labels[row];
     }
+    result->has_classes = true;
     const struct ica_found_groups found = {labels, other + 1, NULL, NULL};
     struct ica_clustering_options options = grouping->options->clustering;
     options.hierarchy = false; /* finer or coarser groups would not be the classes */

@@ -30,7 +30,7 @@ enum ica_status ica_learnt_classes_settle(struct ica_learnt_classes *self,
                                           const struct ica_engine *engine, enum ica_effort *effort,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Name the classes after the distinct `labels`, except "" and "Other photos". Fails with
+/* Name the classes after the distinct `labels`, except "" and those of ungrouped images. Fails with
  * ICA_EINVALID (none, too many, a long name) or ICA_ENOMEM, so it can check labels early. */
 enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const char *const labels[],
                                         size_t n, struct ica_error *err) ICA_MUST_CHECK;

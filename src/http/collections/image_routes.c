@@ -133,6 +133,52 @@ static enum ica_status add_issue_counts(struct ica_collection_queries *queries,
     return failed ? ica_error_nomem(err, "the answer") : status;
 }
 
+struct confirming {
+    int64_t grouping;
+    json_t *images; /* ascending */
+    struct ica_decisions decisions;
+};
+
+static enum ica_status add_decision(void *decisions, const struct ica_decision *decision,
+                                    struct ica_error *err)
+{
+    return ica_decisions_add(decisions, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
+}
+
+static enum ica_status set_confirmed(void *context, const struct ica_grouping *grouping,
+                                     struct ica_error *err)
+{
+    const struct confirming *page = context;
+    if (grouping->id != page->grouping) {
+        return ICA_OK;
+    }
+    struct ica_scratch memory = {0};
+    size_t n = json_array_size(page->images);
+    int64_t *numbers = ica_scratch_array(&memory, n, sizeof *numbers);
+    struct ica_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
+    for (size_t i = 0; i < n && numbers; i++) {
+        numbers[i] = json_integer_value(json_object_get(json_array_get(page->images, i), "id"));
+    }
+    bool ok = drafts && ica_decisions_revise_drafts(&page->decisions, grouping, numbers, n, drafts);
+    for (size_t i = 0; i < n && ok; i++) {
+        ok = !json_object_set_new(json_array_get(page->images, i), "confirmed",
+                                  json_boolean(drafts[i].is_confirmed));
+    }
+    ica_scratch_clear(&memory);
+    return ok ? ICA_OK : ica_error_nomem(err, "the answer");
+}
+
+/* Say of each listed image whether a user chose its class. */
+static enum ica_status add_confirmed(struct ica_collection_reader *reader, int64_t grouping,
+                                     json_t *answer, struct ica_error *err)
+{
+    struct confirming page = {.grouping = grouping, .images = json_object_get(answer, "images")};
+    enum ica_status status = reader->ops->decisions(reader, add_decision, &page.decisions, err);
+    status = status ? status : reader->ops->groupings(reader, set_confirmed, &page, err);
+    ica_decisions_clear(&page.decisions);
+    return status;
+}
+
 static enum MHD_Result reply_page(struct ica_http_request *request,
                                   const struct ica_http_page *page,
                                   const struct ica_http_image_parameters *wanted, bool lists_issues)
@@ -167,6 +213,9 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     status = status ? status
                     : ica_http_infer_dates(request->service, queries,
                                            json_object_get(answer, "images"), &error);
+    if (!status && grouping.scope > 1) { /* by category */
+        status = add_confirmed(&queries->reader, grouping.id, answer, &error);
+    }
     if (!status && lists_issues) {
         status = add_issue_counts(queries, query, answer, &error);
     }

@@ -80,7 +80,7 @@ static void append_facts(const struct ica_membership *membership, const struct i
 
 /* A collection has one more column. `group_id` is NULL for other results, negative for no group. */
 static void end_line(const struct ica_quality *quality, const int64_t *group_id, const char *theme,
-                     struct ica_writer *out)
+                     const char *last, struct ica_writer *out)
 {
     ica_write_text(out, ",");
     ICA_WRITE_WITH(out, ica_quality_append_csv(out->buffer, quality, out->err));
@@ -93,7 +93,7 @@ static void end_line(const struct ica_quality *quality, const int64_t *group_id,
     }
     ica_write_text(out, ",");
     ica_write_csv_field(out, theme);
-    ica_write_text(out, "\r\n");
+    ica_write(out, "%s\r\n", last);
 }
 
 static void append_image(const struct ica_result *result, size_t i, size_t c,
@@ -111,7 +111,8 @@ static void append_image(const struct ica_result *result, size_t i, size_t c,
     append_place(&image->info.facts, result->language, out);
     const int64_t *group_id = result->group_ids ? &result->group_ids[c] : NULL;
     const char *theme = result->descriptions[c].theme;
-    end_line(&image->quality, group_id, theme, out);
+    const char *confirmed = image->is_confirmed ? ",1" : ",0";
+    end_line(&image->quality, group_id, theme, result->has_confirmations ? confirmed : "", out);
 }
 
 static void append_error(const struct ica_result_error *error, const struct ica_result *result,
@@ -125,7 +126,8 @@ static void append_error(const struct ica_result_error *error, const struct ica_
     append_path_bytes(error->id, error->path_bytes, out);
     ica_write_text(out, ",,,,");
     const int64_t none = -1;
-    end_line(&(struct ica_quality){0}, result->group_ids ? &none : NULL, "", out);
+    end_line(&(struct ica_quality){0}, result->group_ids ? &none : NULL, "",
+             result->has_confirmations ? "," : "", out);
 }
 
 static enum ica_status write_csv(const struct ica_result *result,
@@ -135,7 +137,8 @@ static enum ica_status write_csv(const struct ica_result *result,
     struct ica_writer *out = ICA_WRITER(buffer, err);
     (void)options;
     const struct ica_clustering *clustering = &result->clustering;
-    ica_write(out, "%s%s,theme\r\n", header, result->group_ids ? ",group_id" : "");
+    ica_write(out, "%s%s,theme%s\r\n", header, result->group_ids ? ",group_id" : "",
+              result->has_confirmations ? ",confirmed" : "");
     for (size_t i = 0; i < result->n_images; i++) {
         append_image(result, i, (size_t)clustering->memberships[i].cluster, out);
     }

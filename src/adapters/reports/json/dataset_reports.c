@@ -58,6 +58,12 @@ static const char *name_of(const struct writer *writer, size_t image)
     return writer->result->images[image].id + writer->options->folder_length;
 }
 
+/* NULL, which leaves the member out, unless the result has confirmations. */
+static json_t *confirmed(const struct ica_result *result, size_t image)
+{
+    return result->has_confirmations ? json_boolean(result->images[image].is_confirmed) : NULL;
+}
+
 /* ---- COCO ------------------------------------------------------------------------------------ */
 
 struct size {
@@ -85,10 +91,10 @@ static json_t *coco_image(const struct writer *writer, size_t i)
 static json_t *coco_annotation(const struct ica_result *result, size_t i)
 {
     const struct size size = upright_size(&result->images[i].info);
-    return json_pack("{s:I, s:I, s:I, s:[I, I, I, I], s:I, s:i}", "id", (json_int_t)i + 1,
+    return json_pack("{s:I, s:I, s:I, s:[I, I, I, I], s:I, s:i, s:o*}", "id", (json_int_t)i + 1,
                      "image_id", (json_int_t)i + 1, "category_id", class_of(result, i) + 1, "bbox",
                      (json_int_t)0, (json_int_t)0, size.width, size.height, "area",
-                     size.width * size.height, "iscrowd", 0);
+                     size.width * size.height, "iscrowd", 0, "confirmed", confirmed(result, i));
 }
 
 static enum ica_status write_coco(const struct ica_result *result,
@@ -197,7 +203,7 @@ static json_t *key_of(const struct writer *writer, const json_t *stems, size_t i
     return absolute ? absolute : json_string(name);
 }
 
-/* The place and quality of the images that have a place or a flag, by the keys of the labels. */
+/* The place, quality and confirmation of the images that have any, by the keys of the labels. */
 static void list_attributes(struct writer *writer, const json_t *stems)
 {
     const struct ica_result *result = writer->result;
@@ -205,11 +211,12 @@ static void list_attributes(struct writer *writer, const json_t *stems)
         const struct ica_result_image *image = &result->images[i];
         struct ica_location location;
         bool has_place = ica_photo_locate(&image->info.facts, result->language, &location);
-        if (has_place || ica_quality_flags(&image->quality)) {
+        if (has_place || result->has_confirmations || ica_quality_flags(&image->quality)) {
             begin_member(writer, key_of(writer, stems, i, false));
-            write_element(writer, json_pack("{s:o, s:o}", "place",
+            write_element(writer, json_pack("{s:o, s:o, s:o*}", "place",
                                             has_place ? ica_json_location(&location) : json_null(),
-                                            "quality", ica_json_quality(&image->quality)));
+                                            "quality", ica_json_quality(&image->quality),
+                                            "confirmed", confirmed(result, i)));
         }
     }
 }

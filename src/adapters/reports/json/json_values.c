@@ -218,6 +218,9 @@ json_t *ica_json_image(const struct ica_result *result, const struct ica_capture
     if (image->info.duration_ms) {
         ica_json_set(&json, "duration", json_real(image->info.duration_ms / 1000.0));
     }
+    if (result->has_confirmations) {
+        ica_json_set(&json, "confirmed", json_boolean(image->is_confirmed));
+    }
     if (image->info.incomplete) {
         ica_json_set(&json, "note", json_string(ICA_INCOMPLETE_NOTE));
     }
