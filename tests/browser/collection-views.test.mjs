@@ -315,9 +315,11 @@ pageTest("another grouping is made, compared with the first and removed", at("co
 
 pageTest("an image that fits its group least is moved, or left", at("outliers"), { widths: WIDTHS }, async (page) => {
   const view = page.locator("ic-outliers");
-  const { groups: [group, other] } = await ask(`collections/${collection.id}/groups?members=1`);
-  await ask(`collections/${collection.id}/decisions`,
-    { kind: "gather", group: group.id, images: other.members });
+  const { groups: [group, other] } = await ask(`collections/${collection.id}/groups?members=100`);
+  // A moved image counts as answered, so a merge misplaces this one.
+  const decide = (decision) => ask(`collections/${collection.id}/decisions`, { kind: "gather", ...decision });
+  await decide({ into: "new", text: titleOf(other), images: other.members.slice(1) });
+  await decide({ group: group.id, groups: [other.id] });
   await page.reload();
   const card = view.locator(".doubt").first();
   await card.getByText(t("outliers.doubt", { group: titleOf(group), other: titleOf(other) })).waitFor();

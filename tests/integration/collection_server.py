@@ -115,6 +115,14 @@ class Keeper(Server):
         return self.send_json("POST", collection + "/decisions", decision,
                               etag or self.etag(collection))
 
+    def add_classes(self, collection):
+        """Make the groups of the first grouping the classes of a new one."""
+        answer = self.send_json("POST", collection + "/groupings", {"name": "Classes", "settings": {"classes_from": 1}},
+                                self.etag(collection))
+        if answer.status != 202:
+            raise AssertionError(answer.body)
+        self.wait()
+
     def kill(self):
         self.process.kill()
         self.process.communicate()
@@ -256,6 +264,24 @@ class CollectionTest(unittest.TestCase):
                 self.assertEqual(server.decide(path, kind="favourite", images=images).status, 200)
                 server.wait()
             return [image["name"] for image in server.get(path + "/images?favourite=true")["images"]]
+
+    def record_classes(self, *flags):
+        """For a stored example: make classes, confirm blue-0.png, and merge the red class into the blue one."""
+        with self.serve("--library-interval", "86400", *flags) as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            server.add_classes(path)
+            red, blue = (server.get(f"{path}/images?grouping=2&name={hue}-0")["images"][0] for hue in ("red", "blue"))
+            for moved in ({"images": [blue["id"]]}, {"groups": [red["group"]]}):
+                self.assertEqual(server.decide(path, kind="gather", grouping=2, group=blue["group"], **moved).status, 200)
+                server.wait()
+
+    def assert_recorded_classes(self, *flags):
+        with self.serve("--no-jobs", *flags) as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            images = server.get(path + "/images?grouping=2&name=-")["images"]
+        self.assertEqual([image["group"] for image in images], [images[0]["group"]] * 4)
+        self.assertEqual([image["name"] for image in images if image["confirmed"]], ["blue-0.png"])
 
     def wait_for(self, condition):
         end = time.monotonic() + PATIENCE_S

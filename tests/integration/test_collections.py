@@ -110,8 +110,7 @@ class Collections(CollectionTest):
             number = {name: image for image, name in names.items()}
             like = server.get(f"{family}/search?images={number['blue/blue-1.png']}&limit=4")["images"]
             self.assertEqual({image["name"][:10] for image in like}, {"blue/blue-"})
-            apart = server.get(f"{family}/outliers?limit=1")["images"]
-            self.assertEqual([image["name"] for image in apart], ["blue/stray.png"])
+            self.assertEqual(server.get(f"{family}/outliers?threshold=0.3")["images"], [])  # The stray is in the right group.
             fits = server.get(f"{family}/outliers?images={number['blue/blue-1.png']}")["images"][0]
             self.assertEqual(fits["nearest"], server.group_of(family, "red/red-0"))
             vector = server.embed(photo("blue", 1))
@@ -271,6 +270,7 @@ class Collections(CollectionTest):
             self.write([*photos(("red", 2), ("blue", 2)), ("bad.png", b"no image")])
             self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2")
             self.favourites(add="red-1.png")
+            self.record_classes()
             database = sqlite3.connect(self.store / "collections.db")
             database.executescript(ADD_THEME)
             database.close()
@@ -306,6 +306,8 @@ class Collections(CollectionTest):
                     self.assertEqual(self.favourites(), ["red-1.png"])
                 if version >= 17:
                     self.assertEqual(self.command("albums", "photos", "show", "Gift"), "blue-1.png\nred-0.png\n")
+                if version >= 18:
+                    self.assert_recorded_classes()
                 shutil.rmtree(self.store)
 
 

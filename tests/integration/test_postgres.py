@@ -101,6 +101,7 @@ class Migrations(PostgresTest):
         self.write(photos(("red", 2), ("blue", 2)))
         self.command("add", self.photos, "--strategy", "kmeans", "--clusters", "2", *self.blobs)
         self.favourites(*self.blobs, add="red-1.png")
+        self.record_classes(*self.blobs)
         self.sql(ADD_THEME)
         table = self.command("show", "photos", *self.blobs)
         red, blue = (re.search(rf"(\d+) .* {hue}-0", table)[1] for hue in ("red", "blue"))
@@ -131,6 +132,8 @@ class Migrations(PostgresTest):
                     self.assertEqual(self.favourites(*self.blobs), ["red-1.png"])
                 if int(path.stem.split("-")[1]) >= 8:
                     self.assertEqual(self.command("albums", "photos", "show", "Gift", *self.blobs), "blue-1.png\nred-0.png\n")
+                if int(path.stem.split("-")[1]) >= 9:
+                    self.assert_recorded_classes(*self.blobs)
 
     def test_no_superuser_is_needed(self):
         self.sql(f"CREATE USER plain PASSWORD '{SECRET}'; GRANT CREATE ON SCHEMA public TO plain")

@@ -31,7 +31,8 @@ struct search {
     struct ica_ridge ridge;        /* rows are sorted by label, then by content */
     struct ica_label_error *items; /* per row */
     int64_t *class_labels;         /* per class */
-    double *fits; /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
+    double *leads; /* per row: the score of the likely class minus that of its own */
+    double *fits;  /* N_SHARPNESSES x rows: the softmax's probability of the row's own class */
 };
 
 /* Choose the rows in an order that does not depend on that of the input. */
@@ -55,7 +56,7 @@ static enum ica_status choose_rows(struct search *search, const struct ica_featu
         int64_t label = labels[order[i]];
         bool is_first = i == 0 || labels[order[i - 1]] != label;
         bool is_last = i + 1 == images->n || labels[order[i + 1]] != label;
-        if (label >= 0 && !(is_first && is_last)) {
+        if (label == ICA_LABEL_NONE || (label >= 0 && !(is_first && is_last))) {
             search->class_labels[n_classes] = label;
             search->items[n] = (struct ica_label_error){.image = order[i], .label = label};
             rows[n] = images->embeddings + order[i] * images->dim;
@@ -74,6 +75,11 @@ static enum ica_status choose_rows(struct search *search, const struct ica_featu
 
 /* ---- What the classifier says ---- */
 
+static double sharpness(size_t s)
+{
+    return LEAST_SHARPNESS * exp2((double)s / 4);
+}
+
 static void judge_row(const struct search *search, size_t row, const double *scores)
 {
     const struct ica_ridge *ridge = &search->ridge;
@@ -81,11 +87,11 @@ static void judge_row(const struct search *search, size_t row, const double *sco
     size_t rival = own == 0;
     double sums[N_SHARPNESSES] = {0};
     for (size_t c = 0; c < ridge->n_classes; c++) {
-        rival = c != own && scores[c] > scores[rival] ? c : rival;
+        bool is_rival = c != own && search->class_labels[c] != ICA_LABEL_NONE;
+        rival = is_rival && scores[c] > scores[rival] ? c : rival;
         /* Twice the sharpness is the square, which saves most calls of exp(). */
         for (size_t first = 0; first < 4; first++) {
-            double odds =
-                exp(LEAST_SHARPNESS * exp2((double)first / 4) * (scores[c] - scores[own]));
+            double odds = exp(sharpness(first) * (scores[c] - scores[own]));
             for (size_t s = first; s < N_SHARPNESSES; s += 4) {
                 sums[s] += odds;
                 odds *= odds;
@@ -93,6 +99,7 @@ static void judge_row(const struct search *search, size_t row, const double *sco
         }
     }
     search->items[row].likely = search->class_labels[rival];
+    search->leads[row] = scores[rival] - scores[own];
     for (size_t s = 0; s < N_SHARPNESSES; s++) {
         search->fits[s * ridge->n + row] = 1 / sums[s];
     }
@@ -117,6 +124,7 @@ static enum ica_status judge_rows(struct search *search, struct ica_work work,
                                   struct ica_scratch *memory, struct ica_error *err)
 {
     const size_t n = search->ridge.n;
+    search->leads = ica_scratch_array(memory, n, sizeof *search->leads);
     search->fits = ica_scratch_array(memory, n, N_SHARPNESSES * sizeof *search->fits);
     const struct ica_block_loop loop = {.n_rows = n,
                                         .block_rows = ICA_RIDGE_BATCH,
@@ -186,12 +194,17 @@ static void set_certainties(const struct search *search)
         total += weights[s];
     }
     for (size_t row = 0; row < ridge->n; row++) {
+        struct ica_label_error *item = &search->items[row];
         double sum = 0;
         for (size_t s = 0; s < N_SHARPNESSES; s++) {
+            double fit = noises[s].fits[row];
+            item->label_chance += weights[s] / total * fit;
+            item->likely_chance +=
+                weights[s] / total * fmin(fit * exp(sharpness(s) * search->leads[row]), 1);
             sum +=
                 weights[s] * (chance_if_wrong(&noises[s], row) / chance_of_label(&noises[s], row));
         }
-        search->items[row].certainty = sum / total;
+        item->certainty = sum / total;
     }
 }
 

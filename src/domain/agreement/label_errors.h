@@ -13,11 +13,18 @@
 #define ICA_LABEL_SUSPECT        0.05 /* from this certainty, a label is worth a look */
 #define ICA_LABEL_PROBABLY_WRONG 0.5
 
+/* The label of images in no class. It is never suggested, and even a single image of it is judged.
+ */
+#define ICA_LABEL_NONE INT64_MAX
+
 struct ica_label_error {
     size_t image;
     int64_t label;    /* current label */
-    int64_t likely;   /* the most likely of the other labels */
+    int64_t likely;   /* the most likely of the other labels; ICA_LABEL_NONE if there is none */
     double certainty; /* the probability that `label` is wrong */
+    /* The probabilities of both classes from the image alone, whatever its label says: */
+    double label_chance;
+    double likely_chance;
 };
 
 /* Starts all zero. */

@@ -213,7 +213,7 @@ static enum MHD_Result reply_page(struct ica_http_request *request,
     status = status ? status
                     : ica_http_infer_dates(request->service, queries,
                                            json_object_get(answer, "images"), &error);
-    if (!status && grouping.scope > 1) { /* by category */
+    if (!status && grouping.is_by_category) {
         status = add_confirmed(&queries->reader, grouping.id, answer, &error);
     }
     if (!status && lists_issues) {

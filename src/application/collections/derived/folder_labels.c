@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "application/collections/derived/derived_result.h"
+#include "application/collections/learning/learning_vectors.h"
 #include "base/memory.h"
 #include "base/top_k.h"
 #include "domain/vectors/dot.h"
@@ -45,38 +46,31 @@ static enum ica_status number_labels(struct ica_folder_labels *out, struct ica_e
     return status;
 }
 
-/* Judge the labels of the embedded images that are not hidden. */
-static enum ica_status find_label_errors(struct ica_folder_labels *out,
-                                         struct ica_collections *collections,
-                                         const struct ica_snapshot *snapshot,
-                                         const struct ica_monitor *monitor, struct ica_error *err)
+enum ica_status ica_labels_judge(struct ica_label_errors *out, const int64_t given[],
+                                 struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_engine *engine = ica_collections_config(collections)->engine;
-    struct ica_vector_table *table;
-    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
-    if (status) {
-        return status;
-    }
-    int64_t *labels = ica_array_new(table->n, sizeof *labels);
+    const struct ica_snapshot_images *images = snapshot->images;
+    int64_t *labels = ica_array_new(images->n, sizeof *labels);
     if (!labels) {
-        status = ica_error_nomem(err, "the labels");
+        return ica_error_nomem(err, "the labels");
     }
-    for (size_t i = 0; i < table->n && !status; i++) {
-        size_t image = table->images[i];
-        labels[i] = snapshot->images->items[image].is_hidden ? -1 : out->labels[image];
+    for (size_t i = 0; i < images->n; i++) {
+        labels[i] = images->items[i].is_embedded && !images->items[i].is_hidden ? given[i] : -1;
     }
-    if (!status && table->n > 0) {
+    struct ica_learning_vectors vectors;
+    enum ica_status status =
+        ica_learning_vectors_load(&vectors, collections, snapshot, monitor, err);
+    if (!status && images->n > 0) {
         const struct ica_features features = {
-            .n = table->n, .dim = table->dim, .embeddings = table->rows};
-        status = ica_label_errors_find(&features, labels,
-                                       (struct ica_work){&engine->executor->parallel, monitor},
-                                       &out->doubts, err);
-    }
-    for (size_t i = 0; i < out->doubts.n && !status; i++) {
-        out->doubts.items[i].image = table->images[out->doubts.items[i].image];
+            .n = images->n, .dim = vectors.dim, .embeddings = vectors.rows};
+        status = ica_label_errors_find(
+            &features, labels, (struct ica_work){&engine->executor->parallel, monitor}, out, err);
     }
     free(labels);
-    ica_vector_table_release(table);
+    free(vectors.rows);
     return status;
 }
 
@@ -102,14 +96,19 @@ static enum ica_status get_label_errors(struct ica_folder_labels *out,
     ica_sha256_add(&stored.inputs, out->labels, out->dataset.n * sizeof *out->labels);
     struct ica_label_errors *doubts = &out->doubts;
     void *items = NULL;
+    size_t n_siglip = 0;
     enum ica_status status =
-        ica_derived_result_load(&stored, sizeof *doubts->items, &items, &doubts->n, err);
+        ica_learning_vectors_count_siglip(collections, snapshot->collection.id, &n_siglip, err);
+    ica_sha256_add(&stored.inputs, &n_siglip, sizeof n_siglip);
+    status = status
+                 ? status
+                 : ica_derived_result_load(&stored, sizeof *doubts->items, &items, &doubts->n, err);
     doubts->items = items;
     if (status || are_valid(out, snapshot->images->n)) {
         return status;
     }
     ica_label_errors_clear(doubts);
-    status = find_label_errors(out, collections, snapshot, monitor, err);
+    status = ica_labels_judge(doubts, out->labels, collections, snapshot, monitor, err);
     if (!status) {
         ica_derived_result_save(&stored, sizeof *doubts->items, doubts->items, doubts->n);
     }

@@ -56,4 +56,12 @@ enum ica_status ica_class_examples_find(struct ica_class_examples **out,
 
 void ica_folder_labels_clear(struct ica_folder_labels *labels);
 
+/* ica_label_errors_find() on both models' embeddings, with a label per image of the snapshot.
+ * Hidden and unembedded images are ignored. `out` starts all zero. Also fails like the store. */
+enum ica_status ica_labels_judge(struct ica_label_errors *out, const int64_t given[],
+                                 struct ica_collections *collections,
+                                 const struct ica_snapshot *snapshot,
+                                 const struct ica_monitor *monitor,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

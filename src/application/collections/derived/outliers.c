@@ -1,207 +1,70 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds outliers: scores how badly each image fits its group, and finds the nearest other group. */
+/* Finds outliers. The classifier of label_errors.h finds images that belong in another group. It
+ * must choose one of the groups, so similarities find the images that belong in none. */
 #include "application/collections/derived/outliers.h"
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/derived/derived_result.h"
+#include "application/collections/derived/folder_labels.h"
+#include "application/collections/grouping_import.h"
+#include "application/collections/learning/learning_vectors.h"
 #include "base/memory.h"
 #include "base/top_k.h"
-#include "domain/clustering/cancellation.h"
-#include "domain/clustering/centroids.h"
-#include "domain/clustering/partition.h"
 #include "domain/clustering/rating.h"
+#include "domain/vectors/dot.h"
 
-#define NOT_SEARCHED INT64_MIN /* the nearest group is not computed yet */
+#define MAX_GROUPS 500   /* more are slow to judge, and too many for the vectors to tell apart */
+#define STEEPNESS  6     /* so that being atypical counts little below one half */
+#define MAX_SCORE  0.999 /* junk has 1, and leads the list */
 
-/* How well images fit their groups. Rows are those of the vector table. */
-struct fit {
-    struct ica_vector_table *table; /* NULL until it is needed */
-    const struct ica_decided_groups *groups;
-    const struct ica_collection_image *images;
-    int32_t *labels; /* per row: index of its group, or ICA_NOISE */
-    double *scores;  /* per row */
-    struct ica_cosine_distance distance;
-    struct ica_centroids centroids;
+struct group {
+    double *sum; /* of its members' embeddings */
+    size_t size;
+    double most; /* the highest similarity of a member */
+    bool is_judged;
+    double recognised; /* the sum of its members' chances of being in it */
 };
 
-static void fit_clear(struct fit *fit)
-{
-    ica_vector_table_release(fit->table);
-    free(fit->labels);
-    free(fit->scores);
-    ica_centroids_clear(&fit->centroids);
-    ica_cosine_distance_clear(&fit->distance);
-}
-
-/* Label the rows by the groups of their images. Hidden images are in none. */
-static enum ica_status label(struct fit *fit, struct ica_error *err)
-{
-    const struct ica_vector_table *table = fit->table;
-    int32_t *image_labels = ica_array_new(fit->groups->n, sizeof *image_labels);
-    if (!image_labels) {
-        return ica_error_nomem(err, "the groups of images");
-    }
-    for (size_t i = 0; i < fit->groups->n; i++) {
-        image_labels[i] = ICA_NOISE;
-    }
-    for (size_t g = 0; g < fit->groups->n_groups; g++) {
-        const struct ica_decided_group *group = &fit->groups->items[g];
-        for (size_t m = 0; m < group->n_members; m++) {
-            image_labels[group->members[m]] = (int32_t)g;
-        }
-    }
-    for (size_t row = 0; row < table->n; row++) {
-        size_t image = table->images[row];
-        fit->labels[row] = fit->images[image].is_hidden ? ICA_NOISE : image_labels[image];
-    }
-    free(image_labels);
-    return ICA_OK;
-}
-
-/* The outlier scores of ica_rate(), without its search for the next group. */
-static enum ica_status score(struct fit *fit, struct ica_error *err)
-{
-    double *max_scores = ica_array_new(fit->groups->n_groups, sizeof *max_scores);
-    if (!max_scores) {
-        return ica_error_nomem(err, "the scores of images");
-    }
-    for (size_t row = 0; row < fit->table->n; row++) {
-        int32_t group = fit->labels[row];
-        if (group != ICA_NOISE) {
-            fit->scores[row] =
-                1 - ica_centroids_member_distance(&fit->centroids, row, (size_t)group);
-            max_scores[group] = fmax(max_scores[group], fit->scores[row]);
-        }
-    }
-    for (size_t row = 0; row < fit->table->n; row++) {
-        int32_t group = fit->labels[row];
-        fit->scores[row] =
-            group == ICA_NOISE ? 1 : ica_outlier_score(fit->scores[row], max_scores[group]);
-    }
-    free(max_scores);
-    return ICA_OK;
-}
-
-static enum ica_status fit_init(struct fit *fit, struct ica_error *err)
-{
-    const struct ica_vector_table *table = fit->table;
-    fit->labels = ica_array_new(table->n, sizeof *fit->labels);
-    fit->scores = ica_array_new(table->n, sizeof *fit->scores);
-    enum ica_status status =
-        fit->labels && fit->scores ? label(fit, err) : ica_error_nomem(err, "the scores of images");
-    if (!status) {
-        status =
-            ica_cosine_distance_init(&fit->distance, table->rows, table->n, table->dim, NULL, err);
-    }
-    if (!status) {
-        status = ica_centroids_init(&fit->centroids, &fit->distance, fit->labels,
-                                    fit->groups->n_groups, err);
-    }
-    return status ? status : score(fit, err);
-}
-
-static int64_t find_nearest(const struct fit *fit, size_t row)
-{
-    int64_t nearest = ICA_NO_CLUSTER;
-    double best = HUGE_VAL;
-    for (size_t g = 0; g < fit->groups->n_groups; g++) {
-        if (fit->groups->items[g].is_hidden || fit->labels[row] == (int32_t)g ||
-            fit->centroids.sizes[g] == 0) {
-            continue;
-        }
-        double distance = ica_centroids_distance(&fit->centroids, row, g);
-        if (distance < best) {
-            best = distance;
-            nearest = fit->groups->items[g].id;
-        }
-    }
-    return nearest;
-}
-
-/* ---- The stored ratings: one per image of the snapshot ---- */
-
-struct rating {
-    double score;     /* negative for an image without an embedding */
-    int64_t nearest;  /* nearest other group, or NOT_SEARCHED */
-    int64_t is_shown; /* it is grouped and not hidden; 64 bits to avoid padding */
+struct rater {
+    struct ica_vector_table *table;
+    const struct ica_decided_groups *decided;
+    struct group *groups;
+    int64_t *labels; /* per image: its group's index, or ICA_LABEL_NONE; -1 if it is not judged */
+    struct ica_outlier *ratings; /* per image; the score is negative without an embedding */
 };
 
-struct finder {
-    struct ica_collections *collections;
-    const struct ica_snapshot *snapshot;
-    const struct ica_outlier_query *query;
-    struct fit fit;
-    struct rating *ratings;
-    bool junk_stands_out;
-};
-
-static enum ica_status ensure_fit(struct finder *finder, struct ica_error *err)
+/* The mean cosine of an embedded image to the other members of group `g`. */
+static double similarity(const struct rater *self, size_t image, int64_t g)
 {
-    struct fit *fit = &finder->fit;
-    enum ica_status status = ica_clustering_look(finder->query->monitor, 0, 1, err);
-    if (status || fit->table) {
-        return status;
-    }
-    status = ica_collections_vectors(finder->collections, finder->snapshot, &fit->table, err);
-    fit->images = finder->snapshot->images->items;
-    return status || fit->table->n == 0 ? status : fit_init(fit, err);
+    const float *row = ica_vector_table_find(self->table, image);
+    double own = self->labels[image] == g;
+    return (ica_dot_mixed(self->groups[g].sum, row, self->table->dim) - own) /
+           ((double)self->groups[g].size - own);
 }
 
-static enum ica_status rate(struct finder *finder, struct ica_error *err)
+/* Label and rate the visible members of group `g`. A single one counts as ungrouped. */
+static void rate_members(const struct rater *self, int64_t g, size_t members[])
 {
-    const struct fit *fit = &finder->fit;
-    size_t n = finder->snapshot->images->n;
-    free(finder->ratings);
-    finder->ratings = ica_array_new(n, sizeof *finder->ratings);
-    if (!finder->ratings) {
-        return ica_error_nomem(err, "the scores of images");
+    const struct ica_decided_group *decided = &self->decided->items[g];
+    struct group *group = &self->groups[g];
+    for (size_t m = 0; m < decided->n_members; m++) {
+        size_t i = decided->members[m];
+        if (self->labels[i] >= 0) {
+            members[group->size++] = i;
+            ica_add_scaled(group->sum, ica_vector_table_find(self->table, i), 1, self->table->dim);
+        }
     }
-    for (size_t i = 0; i < n; i++) {
-        finder->ratings[i].score = -1;
+    for (size_t m = 0; m < group->size && group->size > 1; m++) {
+        self->labels[members[m]] = g;
+        group->most = fmax(group->most, similarity(self, members[m], g));
     }
-    enum ica_status status = ensure_fit(finder, err);
-    for (size_t row = 0; !status && row < fit->table->n; row++) {
-        int32_t group = fit->labels[row];
-        finder->ratings[fit->table->images[row]] =
-            (struct rating){fit->scores[row], NOT_SEARCHED, group != ICA_NOISE};
+    for (size_t m = 0; m < group->size && group->size > 1; m++) {
+        double atypical = ica_outlier_score(similarity(self, members[m], g), group->most);
+        self->ratings[members[m]].score = 1 - 1 / (1 + pow(2 * atypical, STEEPNESS));
     }
-    return status;
-}
-
-static bool is_junk(const struct finder *finder, size_t image)
-{
-    return finder->junk_stands_out && finder->ratings[image].score >= 0 &&
-           ica_quality_is_junk(&finder->snapshot->images->items[image].quality);
-}
-
-static double score_of(const struct finder *finder, size_t image)
-{
-    return is_junk(finder, image) ? 1 : finder->ratings[image].score;
-}
-
-size_t ica_outliers_count_junk(const struct ica_snapshot_images *images)
-{
-    size_t n_junk = 0;
-    for (size_t i = 0; i < images->n; i++) {
-        n_junk += ica_quality_is_junk(&images->items[i].quality);
-    }
-    return ica_junk_stands_out(n_junk, images->n) ? n_junk : 0;
-}
-
-static bool is_wanted(const struct finder *finder, size_t image)
-{
-    const struct ica_outlier_query *query = finder->query;
-    const struct rating *rating = &finder->ratings[image];
-    bool is_listed = false;
-    for (size_t i = 0; query->images && i < query->n_images && !is_listed; i++) {
-        is_listed = query->images[i] == finder->snapshot->images->numbers[image];
-    }
-    bool is_shown = rating->is_shown ||
-                    (is_junk(finder, image) && finder->fit.groups->groups[image] == ICA_NO_CLUSTER);
-    return score_of(finder, image) >= fmax(query->threshold, 0) &&
-           (query->images ? is_listed : is_shown);
 }
 
 static int compare(const void *a, const void *b)
@@ -214,33 +77,175 @@ static int compare(const void *a, const void *b)
     return (left->image > right->image) - (left->image < right->image);
 }
 
-static size_t select_top(const struct finder *finder, struct ica_outlier out[])
+/* Judge only the groups of the least typical images, and the groups most similar to those images.
+ */
+static void narrow(const struct rater *self)
 {
-    struct ica_top_k top = {out, 0, finder->query->limit, sizeof *out, compare};
-    for (size_t i = 0; i < finder->snapshot->images->n; i++) {
-        bool is_excluded = finder->snapshot->marks[i].is_aside && !finder->query->images;
-        if (is_wanted(finder, i) && !is_excluded) {
-            const struct rating *rating = &finder->ratings[i];
-            ica_top_k_offer(&top, &(struct ica_outlier){i, score_of(finder, i), rating->nearest});
-        }
+    struct ica_outlier worst[MAX_GROUPS / 2];
+    struct ica_top_k top = {worst, 0, ICA_ARRAY_LEN(worst), sizeof *worst, compare};
+    for (size_t i = 0; i < self->decided->n; i++) {
+        ica_top_k_offer(&top, &self->ratings[i]);
     }
-    ica_top_k_sort(&top);
-    return top.n;
+    for (size_t k = 0; k < top.n; k++) {
+        int64_t own = self->labels[worst[k].image];
+        int64_t nearest = own;
+        double best = -1;
+        if (worst[k].score <= 0) {
+            continue;
+        }
+        for (int64_t g = 0; g < (int64_t)self->decided->n_groups; g++) {
+            double value =
+                g != own && self->groups[g].size > 1 ? similarity(self, worst[k].image, g) : -1;
+            nearest = value > best ? g : nearest;
+            best = fmax(best, value);
+        }
+        self->groups[own].is_judged = self->groups[nearest].is_judged = true;
+    }
+    for (size_t i = 0; i < self->decided->n; i++) {
+        int64_t g = self->labels[i];
+        self->labels[i] = g < 0 || g == ICA_LABEL_NONE || self->groups[g].is_judged ? g : -1;
+    }
 }
 
-/* Searching all groups for all images would take far longer than the scores do. */
-static enum ica_status add_nearest(struct finder *finder, struct ica_outlier *outlier,
-                                   struct ica_error *err)
+/* The certainty assumes scattered errors, as people make them. A clustering errs between similar
+ * groups, so there the other group's chance counts too, as far as the classifier recognises the
+ * image's own group. For an ungrouped image it counts as far as the image resembles that group. */
+static void add_doubts(const struct rater *self, const struct ica_label_errors *doubts,
+                       bool is_imported)
 {
-    enum ica_status status = ensure_fit(finder, err);
+    for (size_t i = 0; i < doubts->n; i++) {
+        if (doubts->items[i].label != ICA_LABEL_NONE) {
+            self->groups[doubts->items[i].label].recognised += doubts->items[i].label_chance;
+        }
+    }
+    for (size_t i = 0; i < doubts->n; i++) {
+        const struct ica_label_error *doubt = &doubts->items[i];
+        struct ica_outlier *rating = &self->ratings[doubt->image];
+        double trust;
+        if (doubt->likely == ICA_LABEL_NONE) {
+            continue;
+        }
+        if (doubt->label == ICA_LABEL_NONE) {
+            trust = 1 - ica_outlier_score(similarity(self, doubt->image, doubt->likely),
+                                          self->groups[doubt->likely].most);
+        } else {
+            const struct group *own = &self->groups[doubt->label];
+            trust = is_imported ? 0 : own->recognised / (double)own->size;
+            rating->score = fmax(rating->score, doubt->certainty);
+        }
+        rating->score = MAX_SCORE * fmax(rating->score, pow(trust * doubt->likely_chance, 2));
+        rating->nearest = self->decided->items[doubt->likely].id;
+    }
+}
+
+static enum ica_status rate(struct ica_outlier ratings[], struct ica_collections *collections,
+                            const struct ica_snapshot *snapshot,
+                            const struct ica_outlier_query *query, struct ica_error *err)
+{
+    struct rater self = {.decided = &snapshot->groups[query->grouping], .ratings = ratings};
+    enum ica_status status = ica_collections_vectors(collections, snapshot, &self.table, err);
     if (status) {
         return status;
     }
-    const struct ica_vector_table *table = finder->fit.table;
-    const float *row = ica_vector_table_find(table, outlier->image);
-    outlier->nearest =
-        row ? find_nearest(&finder->fit, (size_t)(row - table->rows) / table->dim) : ICA_NO_CLUSTER;
-    finder->ratings[outlier->image].nearest = outlier->nearest;
+    struct ica_scratch memory = {0};
+    struct ica_label_errors doubts = {0};
+    size_t n_groups = self.decided->n_groups;
+    size_t *members = ica_scratch_array(&memory, snapshot->images->n, sizeof *members);
+    double *sums = ica_scratch_array(&memory, n_groups * self.table->dim, sizeof *sums);
+    self.groups = ica_scratch_array(&memory, n_groups, sizeof *self.groups);
+    self.labels = ica_scratch_array(&memory, snapshot->images->n, sizeof *self.labels);
+    status = memory.failed || !ratings ? ica_error_nomem(err, "the outliers") : ICA_OK;
+    for (size_t i = 0; i < snapshot->images->n && !status; i++) {
+        bool is_embedded = ica_vector_table_find(self.table, i) != NULL;
+        ratings[i] = (struct ica_outlier){i, is_embedded ? 0 : -1, ICA_NO_CLUSTER};
+        self.labels[i] = is_embedded && !snapshot->images->items[i].is_hidden ? ICA_LABEL_NONE : -1;
+    }
+    for (size_t g = 0; g < n_groups && !status; g++) {
+        self.groups[g].sum = sums + g * self.table->dim;
+        rate_members(&self, (int64_t)g, members);
+    }
+    if (!status && n_groups > MAX_GROUPS) {
+        narrow(&self);
+    }
+    status =
+        status ? status
+               : ica_labels_judge(&doubts, self.labels, collections, snapshot, query->monitor, err);
+    if (!status) {
+        const char *reason = snapshot->groupings->items[query->grouping].reason;
+        add_doubts(&self, &doubts, strcmp(reason, ICA_IMPORTED_REASON) == 0);
+    }
+    ica_label_errors_clear(&doubts);
+    ica_vector_table_release(self.table);
+    ica_scratch_clear(&memory);
+    return status;
+}
+
+/* ---- The list ---- */
+
+size_t ica_outliers_count_junk(const struct ica_snapshot_images *images)
+{
+    size_t n_junk = 0;
+    for (size_t i = 0; i < images->n; i++) {
+        n_junk += ica_quality_is_junk(&images->items[i].quality);
+    }
+    return ica_junk_stands_out(n_junk, images->n) ? n_junk : 0;
+}
+
+/* Per image, `is_confirmed` if a user put it where it is, or said that it fits there. Junk that was
+ * moved into a group is still junk. NULL when out of memory. */
+static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_t grouping,
+                                      bool has_junk)
+{
+    const struct ica_snapshot_images *images = snapshot->images;
+    const int64_t *groups = snapshot->groups[grouping].groups;
+    struct ica_draft *answers = ica_array_new(images->n, sizeof *answers);
+    if (!answers ||
+        !ica_decisions_revise_drafts(snapshot->decisions, &snapshot->groupings->items[grouping],
+                                     images->numbers, images->n, answers)) {
+        free(answers);
+        return NULL;
+    }
+    for (size_t i = 0; i < images->n && has_junk; i++) {
+        answers[i].is_confirmed &=
+            groups[i] == ICA_NO_CLUSTER || !ica_quality_is_junk(&images->items[i].quality);
+    }
+    for (size_t d = 0; d < snapshot->decisions->n; d++) {
+        const struct ica_decision *decision = &snapshot->decisions->items[d];
+        bool fits = decision->kind == ICA_DECISION_FITS && !decision->is_undone;
+        for (size_t k = 0; k < decision->n_images && fits; k++) {
+            size_t i = ica_snapshot_find_image(snapshot, decision->images[k]);
+            if (i != SIZE_MAX && groups[i] == decision->group) {
+                answers[i].is_confirmed = true;
+            }
+        }
+    }
+    return answers;
+}
+
+static enum ica_status select_top(const struct ica_outlier ratings[],
+                                  const struct ica_snapshot *snapshot,
+                                  const struct ica_outlier_query *query, struct ica_top_k *top,
+                                  struct ica_error *err)
+{
+    bool has_junk = ica_outliers_count_junk(snapshot->images) > 0;
+    struct ica_draft *answers = find_answers(snapshot, query->grouping, has_junk);
+    if (!answers) {
+        return ica_error_nomem(err, "the outliers");
+    }
+    for (size_t i = 0; i < snapshot->images->n; i++) {
+        const struct ica_collection_image *image = &snapshot->images->items[i];
+        bool is_wanted = !query->images && !image->is_hidden && !snapshot->marks[i].is_aside &&
+                         !answers[i].is_confirmed;
+        for (size_t k = 0; query->images && k < query->n_images; k++) {
+            is_wanted |= query->images[k] == image->number;
+        }
+        double score = has_junk && ica_quality_is_junk(&image->quality) ? 1 : ratings[i].score;
+        if (is_wanted && ratings[i].score >= 0 && score >= query->threshold) {
+            ica_top_k_offer(top, &(struct ica_outlier){i, score, ratings[i].nearest});
+        }
+    }
+    ica_top_k_sort(top);
+    free(answers);
     return ICA_OK;
 }
 
@@ -249,34 +254,31 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
                                   const struct ica_outlier_query *query, struct ica_outlier out[],
                                   size_t *n, struct ica_error *err)
 {
-    struct finder finder = {.collections = collections,
-                            .snapshot = snapshot,
-                            .query = query,
-                            .junk_stands_out = ica_outliers_count_junk(snapshot->images) > 0,
-                            .fit.groups = &snapshot->groups[query->grouping]};
     *n = 0;
-    if (finder.fit.groups->n_groups == 0) {
+    if (snapshot->groups[query->grouping].n_groups == 0) {
         return ICA_OK;
     }
-    const struct ica_derived_result stored =
+    struct ica_derived_result stored =
         ica_derived_result_of_groups(collections, snapshot, query->grouping, "outliers");
-    void *items = NULL;
-    size_t n_items = 0;
+    struct ica_top_k top = {out, 0, query->limit, sizeof *out, compare};
+    void *ratings = NULL;
+    size_t n_ratings = 0;
+    size_t n_siglip = 0;
     enum ica_status status =
-        ica_derived_result_load(&stored, sizeof *finder.ratings, &items, &n_items, err);
-    finder.ratings = items;
-    if (!status && (!items || n_items != snapshot->images->n)) {
-        status = rate(&finder, err);
+        ica_learning_vectors_count_siglip(collections, snapshot->collection.id, &n_siglip, err);
+    ica_sha256_add(&stored.inputs, &n_siglip, sizeof n_siglip);
+    status =
+        status ? status : ica_derived_result_load(&stored, sizeof *out, &ratings, &n_ratings, err);
+    if (!status && (!ratings || n_ratings != snapshot->images->n)) {
+        free(ratings);
+        ratings = ica_array_new(snapshot->images->n, sizeof *out);
+        status = rate(ratings, collections, snapshot, query, err);
+        if (!status) {
+            ica_derived_result_save(&stored, sizeof *out, ratings, snapshot->images->n);
+        }
     }
-    *n = status ? 0 : select_top(&finder, out);
-    for (size_t i = 0; i < *n && !status; i++) {
-        status = out[i].nearest == NOT_SEARCHED ? add_nearest(&finder, &out[i], err) : ICA_OK;
-    }
-    if (!status && finder.fit.table) {
-        ica_derived_result_save(&stored, sizeof *finder.ratings, finder.ratings,
-                                snapshot->images->n);
-    }
-    fit_clear(&finder.fit);
-    free(finder.ratings);
+    status = status ? status : select_top(ratings, snapshot, query, &top, err);
+    *n = top.n;
+    free(ratings);
     return status;
 }

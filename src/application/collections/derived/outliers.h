@@ -1,25 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Outlier scores: how well a collection's images fit their groups, and which other group is
- * nearest. A foreign image is one that is unlike the rest of the collection. */
+/* Outliers: the images of a collection that are probably misplaced, and where they belong. A
+ * foreign image is one that is unlike the rest of the collection. */
 #ifndef ICA_APPLICATION_COLLECTIONS_DERIVED_OUTLIERS_H
 #define ICA_APPLICATION_COLLECTIONS_DERIVED_OUTLIERS_H
 
 #include "application/collections/collections.h"
 
 struct ica_outlier {
-    size_t image; /* index in the snapshot */
-    /* [0, 1]: how far it falls behind the most typical image of its group; 1 for an ungrouped,
-     * foreign or blank image */
-    double score;
-    int64_t nearest; /* nearest other visible group, or ICA_NO_CLUSTER */
+    size_t image;    /* index in the snapshot */
+    double score;    /* [0, 1]: worth a look from 0.3; 1 for a foreign or blank image */
+    int64_t nearest; /* the likeliest other visible group, or ICA_NO_CLUSTER */
 };
 
 /* Selects the worst-fitting images, or specific ones. */
 struct ica_outlier_query {
-    size_t grouping;  /* index in the snapshot */
-    double threshold; /* minimum score */
-    const int64_t
-        *images; /* numbers; NULL: any in a visible group, and ungrouped foreign or blank ones */
+    size_t grouping;       /* index in the snapshot */
+    double threshold;      /* minimum score */
+    const int64_t *images; /* numbers; NULL: all but the hidden, set aside and answered ones */
     size_t n_images;
     size_t limit;
     const struct ica_monitor *monitor; /* may be NULL */

@@ -111,8 +111,8 @@ static enum ica_status project(struct ica_learning_vectors *out,
     return status;
 }
 
-static enum ica_status count_siglip(struct ica_collections *collections, const char *id, size_t *n,
-                                    struct ica_error *err)
+enum ica_status ica_learning_vectors_count_siglip(struct ica_collections *collections,
+                                                  const char *id, size_t *n, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_embedding_queue *queue = config->store->queue;
@@ -134,8 +134,8 @@ enum ica_status ica_learning_vectors_load(struct ica_learning_vectors *out,
 {
     size_t n = snapshot->images->n;
     *out = (struct ica_learning_vectors){.dim = n < 2 ? 2 : ica_size_min(n, MAX_AXES)};
-    enum ica_status status =
-        count_siglip(collections, snapshot->collection.id, &out->n_siglip, err);
+    enum ica_status status = ica_learning_vectors_count_siglip(collections, snapshot->collection.id,
+                                                               &out->n_siglip, err);
     struct ica_derived_result stored =
         ica_derived_result_of_images(collections, snapshot, "learning-vectors");
     ica_sha256_add(&stored.inputs, &out->n_siglip, sizeof out->n_siglip);

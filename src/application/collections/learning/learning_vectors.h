@@ -23,4 +23,9 @@ enum ica_status ica_learning_vectors_load(struct ica_learning_vectors *out,
                                           const struct ica_monitor *monitor,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
+/* Only their `n_siglip`, for the key of a result that is derived from them. */
+enum ica_status ica_learning_vectors_count_siglip(struct ica_collections *collections,
+                                                  const char *id, size_t *n,
+                                                  struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

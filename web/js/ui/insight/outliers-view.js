@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// <ic-outliers>: images that fit their groups least, each to be moved, ungrouped, kept or excluded.
+// <ic-outliers>: images that are probably misplaced, each to be moved, ungrouped, kept or excluded.
 
 import { plural, t } from "../../i18n.js";
 import { CollectionView, titleOf, viewOf } from "../collection/collection-view.js";
@@ -34,7 +34,7 @@ export class OutliersView extends CollectionView {
     listenForKeys({ m: withFocused((image) => image.nearest !== null && this.#move(image, image.nearest)),
       a: withFocused((image) => image.group !== null && this.#move(image, null)),
       x: withFocused((image) => this.#exclude(image)),
-      f: withFocused((image) => image.group !== null && this.#accept(image)) }, this.life);
+      f: withFocused((image) => this.#accept(image)) }, this.life);
   }
 
   async load() {
@@ -45,9 +45,7 @@ export class OutliersView extends CollectionView {
       this.client.outliers(id, { limit: MAX_IMAGES, threshold: this.client.OUTLIER_SCORE, grouping }, how),
       this.client.allGroups(id, { ...how, grouping, members: 0 })]);
     this.#groups = new Map(groups.map((group) => [group.id, group]));
-    const fitting = await this.decidedOfImages("fits", ({ group }) => group);
-    this.#images = images.filter((image) => fitting[image.id] !== image.group)
-      .map((image) => (settings.strategy === "events" ? { ...image, nearest: null } : image));
+    this.#images = images.map((image) => (settings.strategy === "events" ? { ...image, nearest: null } : image));
   }
 
   draw() {
@@ -85,7 +83,7 @@ export class OutliersView extends CollectionView {
       element("div", { className: "doubt-choices edits" },
         other && choice(t("outliers.move", { group: titleOf(other) }), () => this.#move(image, nearest)),
         group !== null && choice(t("outliers.alone"), () => this.#move(image, null)),
-        group !== null && choice(t("outliers.fits"), () => this.#accept(image)),
+        choice(t("outliers.fits"), () => this.#accept(image)),
         choice(t("labels.exclude"), () => this.#exclude(image))));
   }
 
@@ -109,10 +107,12 @@ export class OutliersView extends CollectionView {
     }
   }
 
-  /** Accept the image for as long as it is in this group. @param {Outlier} image */
+  /** Accept the image where it is. @param {Outlier} image */
   #accept(image) {
     return this.attempt(async () => {
-      await this.decide({ kind: "fits", images: [image.id], grouping: this.contentGrouping.id, group: Number(image.group) });
+      const about = { images: [image.id], grouping: this.contentGrouping.id };
+      await this.decide(image.group === null ? { kind: "gather", into: "none", ...about }
+        : { kind: "fits", group: image.group, ...about });
       this.#dismiss(image);
     });
   }
