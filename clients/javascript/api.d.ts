@@ -503,6 +503,8 @@ export interface components {
             date_precision?: "month" | "year";
             /** @description Present only for an image without a date of its own: the date that its album or folder gives it, which events, the timeline and searches use. As much as is known: `2016`, `2016-10` or `2016-10-23T05:30:44`; null if there is none. Outliers lack it. */
             inferred_date?: string | null;
+            /** @description Only in the image lists of a grouping by category: true if a user chose its class, false if that is predicted. */
+            confirmed?: boolean;
             /** @description Local time of the camera. */
             taken_at: string | null;
             /** @description Whether a user has hidden it. */
@@ -591,9 +593,9 @@ export interface components {
         Outliers: {
             /** @description The images, as in the image list, each with its outlier score. */
             images: (components["schemas"]["CollectionImage"] & {
-                /** @description How much less typical it is than the most typical image of its group; 1 for an ungrouped, foreign or blank image. */
+                /** @description How strongly its place is doubted: worth a look from 0.3; 1 for a foreign or blank image. */
                 score: number;
-                /** @description The nearest other group. */
+                /** @description The likeliest other group; null if there is none, or if its group is not judged, which happens beyond 500 groups. */
                 nearest: number | null;
             })[];
         };

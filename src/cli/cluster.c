@@ -156,8 +156,7 @@ enum ica_status ica_command_cluster(struct ica_program *program,
     struct ica_output output = {0};
     ica_interrupt_watch();
     enum ica_status status = job.is_by_person ? settle_by_person(&settled, err) : ICA_OK;
-    status = status ? status
-                    : ica_output_prepare(&output, program->reports, settings, *settings->like, err);
+    status = status ? status : ica_output_prepare(&output, program->reports, settings, false, err);
     if (!status) {
         status = ica_feed_find(&job.feed, settings, settings->paths, settings->n_paths, err);
     }

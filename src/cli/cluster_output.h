@@ -23,8 +23,8 @@ struct ica_output {
 };
 
 /* Check, before any work is done, that the result can go where the settings say; makes the folder
- * that images are copied or linked to. Borrows `reports` and `settings`. `has_classes` is what the
- * result will have. */
+ * that images are copied or linked to. Borrows `reports` and `settings`. With `has_classes`, that
+ * folder may hold class folders, which have any name. */
 enum ica_status ica_output_prepare(struct ica_output *output,
                                    const struct ica_report *const reports[],
                                    const struct ica_settings *settings, bool has_classes,

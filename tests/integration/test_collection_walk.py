@@ -164,8 +164,11 @@ class CollectionWalk(CollectionTest):
             self.assertGreater(len(copies["images"]), 1)
             self.assertLessEqual(set(copies["images"]), view.shown)
             self.assertIn(copies["best"], copies["images"])
-        self.assertCountEqual([image["id"] for image in user.get("/outliers?threshold=0&limit=100")["images"]],
-                              [number for number in view.shown if view.images[number]["group"] is not None])
+        listed = {image["id"] for image in user.get("/outliers?threshold=0&limit=100")["images"]}
+        moved = {number for one in user.get("/decisions")["decisions"] if one["kind"] == "gather" and not one["undone"]
+                 for number in one["images"]}
+        self.assertLessEqual(listed, set(view.shown))
+        self.assertLessEqual({number for number in view.shown if view.images[number]["group"] is not None} - moved, listed)
         found = user.get(f"/search?images={min(view.readable)}&limit=100")["images"]
         self.assertCountEqual([image["id"] for image in found], view.shown)
         placed = {place[0] for place in user.get("/map")["places"]}  # a damaged file keeps its place
@@ -187,9 +190,6 @@ class CollectionWalk(CollectionTest):
                 self.assertEqual(written[tuple(names)], name)
         self.assertEqual({image["id"]: image["sha256"] for image in result["images"]},
                          {view.images[number]["name"]: view.images[number]["sha256"] for number in view.shown})
-        scores = {image["id"]: image["outlier_score"] for image in result["images"]}
-        for image in user.get("/outliers?threshold=0&limit=100")["images"]:
-            self.assertAlmostEqual(scores[image["name"]], image["score"], places=4)
 
     def walk(self, user):
         for _ in range(ROUNDS):

@@ -170,8 +170,8 @@ const struct ica_command_info ica_collections_subcommands[] = {
 
     {.name = "outliers", .summary = "list the images that fit their groups least",
      .usage = {"[OPTION]... COLLECTION"},
-     .text = "Lists the images that are least typical of their groups, worst first. Foreign\n"
-             "and blank images lead the list.\n",
+     .text = "Lists the images by how likely they are misplaced; from 0.3 one is worth a look.\n"
+             "Foreign and blank images lead the list. Those that you moved are left out.\n",
      .examples = "  image-cluster-ai collections outliers dataset -n 50\n",
      .options = {{.name = "limit"}, {.name = "grouping"},
                  {.name = "format", .help = "output format: table, json or csv"},
