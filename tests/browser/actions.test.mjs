@@ -13,7 +13,7 @@ const family = new Family();
 const OF_PHOTOS = ["album", "favourite", "hide", "move", "similar", "correct", "cover", "new-group", "ungroup"];
 const OF_LISTS = ["album", "export", "download", "slideshow", "correct", "select-all"];
 const OF_GROUP = ["album", "rename", "merge-with", "theme", "pin-groups", "hide-groups", "slideshow", "similar", "correct"];
-const WITHOUT_SELECTION = ["albums", "clean-up", "outliers", "labels", "compare"];
+const WITHOUT_SELECTION = ["albums", "clean-up", "outliers", "labels", "review", "compare"];
 
 /**
  * `module` is the view's key in the page's table, `own` its further actions, and `whole` those in its head.

@@ -133,7 +133,7 @@ export class Client {
     const tabs = this.page.locator(".kept-views");
     if (key === "find.title") {
       await this.searchField.press("Enter");
-    } else if (/^(labels|outliers|compare|map)\./.test(key) || (key === "cleanUp.title" && this.page.viewportSize().width < 600)) {
+    } else if (/^(review|labels|outliers|compare|map)\./.test(key) || (key === "cleanUp.title" && this.page.viewportSize().width < 600)) {
       await tabs.locator("[aria-haspopup]").click();
       await tabs.getByRole("menuitem", { name: t(key) }).click();
     } else {

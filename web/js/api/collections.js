@@ -35,7 +35,7 @@ import { ApiError, info, problem } from "./client.js";
  *   date_precision?: "month"|"year", duration?: number|null, tags: string[],
  *   colours: string[], keywords: string[], group: number|null, sharpness: number,
  *   sha256: string, rating: number, quality: Quality|null,
- *   sidecar: string|null, problem: string|null}} Image
+ *   confirmed?: boolean, sidecar: string|null, problem: string|null}} Image
  * @typedef {{name: string, images: number}[]} Facet
  * @typedef {{id: number, name: string, images: number, image: number}[]} PlaceFacet a place with its
  *   image count and one example
@@ -45,10 +45,10 @@ import { ApiError, info, problem } from "./client.js";
  *   total: number, message: string|null}} Job
  * @typedef {{kind: string, group?: number, into?: "new"|"none", groups?: number[],
  *   images?: number[], instead?: number[], theme?: string, text?: string, on?: boolean, grouping?: number,
- *   person?: number, other?: number, faces?: number[], album?: number, before?: number}} Decision
+ *   person?: number, other?: number, faces?: number[], album?: number, before?: number, follow?: boolean}} Decision
  * @typedef {{id: number, kind: string, group: number|null, images: number[], text: string|null,
  *   instead?: number[], album?: number, undone: boolean, redoable: boolean, holds: boolean}} MadeDecision
- * @typedef {{revision: Revision, group: number|null}} Decided
+ * @typedef {{revision: Revision, group: number|null, followers?: {image: number}[]}} Decided
  * @typedef {{file: Blob, name: string, sidecar?: {file: Blob, path: string}}} NamedFile an image, and its
  *   XMP file
  * @typedef {(done: number, total: number) => void} OnProgress
@@ -262,6 +262,24 @@ export const undo = (id, revision) => ask(pathOf(id, "undo"), { method: "POST", 
 
 /** @type {(id: string, revision: Revision) => Promise<Decided>} */
 export const redo = (id, revision) => ask(pathOf(id, "redo"), { method: "POST", revision });
+
+// ---- Classes ----
+
+/**
+ * @typedef {{image: number, likely: {group: number, chance: number}[]}} ClassQuestion
+ * @typedef {{images: number, confirmed: number, errors_left: number|null, unsorted: number, questions: ClassQuestion[],
+ *   classes: {id: number, name: string, size: number, confirmed: number, examples: number[]}[], pairs: number[][]}} ClassReview
+ */
+
+/** @type {(id: string, which: {grouping: number, group?: number, limit: number}) => Promise<ClassReview>} */
+export const review = (id, which) => ask(withQuery(pathOf(id, "review"), { ...which, limit: Math.min(which.limit, PAGE) }));
+
+/**
+ * The two branches of a class, or else clusters of the images that fit none.
+ * @type {(id: string, which: {grouping: number, group?: number}) => Promise<number[][]>}
+ */
+export const reviewParts = async (id, which) =>
+  (await ask(withQuery(pathOf(id, "review", "parts"), which))).parts.map((/** @type {{images: number[]}} */ part) => part.images);
 
 // ---- Albums ----
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What photos are grouped by: their subject, their event, an aspect such as colour, or the user's own
-// categories. It is part of a grouping's settings. Pure.
+// categories or classes. It is part of a grouping's settings. Pure.
 
 import { t } from "../i18n.js";
 
@@ -14,21 +14,24 @@ export const pick = (settings, names) =>
 const itemsOf = (list = "") => list.split(list.includes("\n") ? "\n" : ",").map((item) => item.trim()).filter(Boolean);
 
 /** Whether the groups are categories with fixed names. @param {Settings} settings */
-export const isByCategory = ({ by, into }) => Boolean(into) || (by || "subject") !== "subject";
+export const isByCategory = ({ by, into, classes_from: source }) => Boolean(into || source) || (by || "subject") !== "subject";
 
 /** Equal for settings with the same criterion. @param {Settings} settings */
-export const criterionOf = ({ strategy, by, into }) =>
-  JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into)]);
+export const criterionOf = ({ strategy, by, into, classes_from: source }) =>
+  JSON.stringify([strategy === "events", itemsOf(by || "subject"), itemsOf(into), source]);
 
 /**
  * The settings for grouping the same photos by something else.
  * @type {(settings: Settings, wanted: Settings) => Settings}
  */
 export const withCriterion = (settings, wanted) =>
-  ({ strategy: "auto", ...pick(settings, ["language", "describer", "effort", "vocabulary"]), ...wanted });
+  ({ ...(!wanted.classes_from && { strategy: "auto" }), ...pick(settings, ["language", "describer", "effort", "vocabulary"]), ...wanted });
 
 /** "Colour", "Subject › Colour" or "hats, shoes". @param {Settings} settings */
-export function criterionName({ strategy, by, into }) {
+export function criterionName({ strategy, by, into, classes_from: source }) {
+  if (source) {
+    return t("review.classes") + (source === "1" ? "" : ` (${source})`);
+  }
   const aspects = itemsOf(by || "subject").filter((aspect) => !into || aspect !== "subject");
   return strategy === "events" ? t("groupBy.event")
     : [itemsOf(into).join(", "), ...aspects.map((aspect) => t(`groupBy.aspect.${aspect}`))].filter(Boolean).join(" › ");

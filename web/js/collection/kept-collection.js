@@ -55,6 +55,7 @@ export class KeptCollection extends KeptContents {
   #finest = null;
   #isDeleted = false;
   #isStale = false;
+  #isPaused = false; // see `withoutReload`
 
   /**
    * @param {string} id
@@ -110,21 +111,23 @@ export class KeptCollection extends KeptContents {
   move(ids, target) {
     const images = ids.map(Number);
     const into = target === "new" ? "new" : target === "unclustered" ? "none" : undefined;
+    const title = this.cluster(target)?.title; // The move may give the group another name.
     return this.#decide({ kind: "gather", images, ...(into ? { into } : { group: Number(target) }) },
-      { kind: "move", count: ids.length, target });
+      { kind: "move", count: ids.length, target, ...(title && { title }) });
   }
 
   /** @param {string[]} ids @param {string} name */
   makeGroup(ids, name) {
-    const decisions = namedGroupDecisions(ids.map(Number), name);
+    const [gather, naming] = namedGroupDecisions(ids.map(Number), name);
+    const decisions = this.byCategory ? [{ ...gather, text: name }] : [gather, naming];
     return this.#decide(decisions, { kind: "move", count: ids.length, title: name }, decisions.length);
   }
 
-  /** Merge into a group that the user named, or else the largest. @param {string[]} keys */
-  merge(keys) {
+  /** Merge into a group that the user named, or else the largest. @param {string[]} keys @param {string} [into] overrules that */
+  merge(keys, into) {
     const groups = this.state.groups.filter(({ key }) => keys.includes(key))
       .sort((a, b) => Number(b.renamed) - Number(a.renamed) || b.ids.length - a.ids.length);
-    const [first, ...others] = groups.map(({ key }) => Number(key));
+    const [first, ...others] = new Set([into ?? groups[0]?.key, ...groups.map(({ key }) => key)].map(Number));
     return this.#decide({ kind: "gather", group: first, groups: others },
       { kind: "merge", count: keys.length });
   }
@@ -280,6 +283,7 @@ export class KeptCollection extends KeptContents {
       for (const decision of [decisions].flat()) {
         const made = await api.decide(this.id, revision, { ...inGroup(decision, group), grouping });
         [revision, group] = [made.revision, made.group ?? group];
+        Object.assign(action, made.followers && { followers: made.followers });
       }
       const key = group === null ? null : String(group);
       return () => {
@@ -301,7 +305,7 @@ export class KeptCollection extends KeptContents {
     return this.#enqueue(async () => {
       try {
         const { hidden } = this.state;
-        const then = await act(this.revision);
+        const then = await act(this.#isPaused ? (await api.collection(this.id)).revision : this.revision);
         await this.#read(this.grouping.id, this.state.boxes);
         this.justHidden = new Set([...this.state.hidden].filter((id) => !hidden.has(id)));
         typeof then === "function" && then();
@@ -569,22 +573,39 @@ export class KeptCollection extends KeptContents {
     return this.job !== null && !api.isFinished(this.job);
   }
 
+  /**
+   * Queue the requests of a view that decides too often for a reload after each. Polling rests until `catchUp`.
+   * @template T @param {() => Promise<T>} act
+   */
+  withoutReload(act) {
+    this.#isStale = false; // A reload that is queued already would miss this.
+    return this.#enqueue(() => {
+      this.#isPaused = true;
+      return act();
+    });
+  }
+
   /** Reload after a view's own decision. Calls in quick succession share one reload. */
   catchUp() {
     if (!this.#isStale) {
       this.#isStale = true;
       this.#enqueue(async () => {
-        this.#isStale = false;
+        this.#isStale = this.#isPaused = false;
         await this.#read();
         this.dispatchEvent(new CollectionEvent("decided"));
       }).catch(() => {}); // `check` retries soon.
     }
   }
 
+  /** An export must have the answers that are still on their way. */
+  complete() {
+    return this.#enqueue(() => super.complete());
+  }
+
   /** Poll for other clients' changes and running jobs. */
   async check() {
     const work = await this.#enqueue(async () => {
-      if (this.isBusy || this.#isDeleted) {
+      if (this.isBusy || this.#isDeleted || this.#isPaused) {
         return null;
       }
       const oldest = (await api.jobs(this.id)).filter((job) => !api.isFinished(job)).at(-1);

@@ -16,11 +16,14 @@ import { listThemes, OTHER_THEME, withThemes } from "./themes.js";
  */
 
 const PRELOADED_UNGROUPED = 100; // ungrouped images whose names are loaded
+const VOTERS = 50; // images whose nearest groups order the targets of a move
 
 export class KeptContents extends EventTarget {
   answer = {}; // Only one-off results have measures.
   errors = /** @type {{file: string, reason: string}[]} */ ([]);
   outliers = /** @type {string[]} */ ([]);
+  /** @type {string[]} the images that followed the move that the user last asked about */
+  followers = [];
   suggested = null;
   showsHidden = false;
   /** @type {{kind: string|null, keys: string[]}} the selection, shared by all views */
@@ -120,6 +123,21 @@ export class KeptContents extends EventTarget {
 
   get byCategory() {
     return isByCategory(this.grouping?.settings ?? {});
+  }
+
+  /** Whether the groups are classes that were made from another grouping. */
+  get hasClasses() {
+    return Boolean(this.grouping.settings.classes_from);
+  }
+
+  /** The settings that make classes of the groups. */
+  get asClasses() {
+    return { classes_from: String(this.grouping.id) };
+  }
+
+  /** Whether the groups learn, and this user may see their questions and classifier. */
+  get canReview() {
+    return this.byCategory && this.role !== "view";
   }
 
   get groupings() {
@@ -422,12 +440,33 @@ export class KeptContents extends EventTarget {
     return nearest === this.#nearest && nearest.get(id) !== null;
   }
 
+  /** Where images may go: the nearest other group of each, and the empty classes. @param {string[]} ids */
+  async targetsFor(ids) {
+    const grouping = this.grouping.id;
+    const [near, review] = await Promise.all([
+      api.outliers(this.id, { images: ids.slice(0, VOTERS).join(), grouping }).catch(() => null),
+      this.byCategory ? api.review(this.id, { grouping, limit: 1 }).catch(() => null) : null]);
+    return { nearest: near?.images.map(({ nearest }) => String(nearest)), empty: review?.classes.filter(({ size }) => size === 0) };
+  }
+
+  /** @param {{image: number}[]} followers */
+  showFollowers(followers) {
+    this.followers = followers.map(({ image }) => String(image));
+    this.loadImages(this.followers).then(() => this.dispatchEvent(new Event("images")), () => {});
+  }
+
   // ---- Exports ----
 
   /** Load all image details, for exports. */
   async complete() {
     await this.#described.loaded;
-    this.images.learn(await api.allImages(this.id, { hidden: this.showsHidden }));
+    this.images.learn(await api.allImages(this.id, { grouping: this.grouping.id, hidden: this.showsHidden }));
+  }
+
+  /** The file that `--like` takes. */
+  async classifier() {
+    const file = await api.ask(api.withQuery(api.pathOf(this.id, "classifier"), { grouping: this.grouping.id }));
+    return new Blob([JSON.stringify({ ...file, revision: undefined }, null, 2)], { type: "application/json" });
   }
 
   /** The shots with several files, and the visible images whose shot has a hidden one. */
@@ -453,7 +492,8 @@ export class KeptContents extends EventTarget {
       clusters: parts.map(({ ids, title, cover, group, loose, theme }, name) => ({ name, group, description: title, theme,
         size: ids.length, medoid: nameOf(cover), unclustered: loose, image_ids: ids.map(nameOf) })),
       images: parts.flatMap(({ ids, group }, cluster) => ids.map((/** @type {string} */ id) =>
-        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined }))),
+        ({ ...this.image(id), cluster, group, nearest: undefined, copies: undefined, description: undefined,
+          ...(this.byCategory && { confirmed: Boolean(this.images.get(id).record?.confirmed) }) }))),
       errors: this.errors.map(({ file, reason }) => ({ file: nameOf(file), reason })),
     });
   }

@@ -46,7 +46,8 @@ export async function readState(id, wanted, { showsHidden = false, boxes = new M
       const hidden = new Set(hiddenNumbers.map(String));
       const isShown = (/** @type {number} */ image) => !aside.has(image) && (showsHidden || !hidden.has(String(image)));
       const shown = groups // A hidden group stays whole, so that it can stay open when the user hides it.
-        .flatMap((group) => narrowGroups([group], group.hidden ? (image) => !aside.has(image) : isShown)).map(readGroup);
+        .flatMap((group) => narrowGroups([group], group.hidden ? (image) => !aside.has(image) : isShown))
+        .map((group) => readGroup(grouping.settings.classes_from ? { ...group, named_by_user: true } : group)); // Labels get no capital.
       const problems = unread.filter(({ problem }) => problem) // the rest are not image files
         .map((image) => ({ file: String(image.id), reason: image.problem ?? "" }));
       const loose = ungrouped.filter(isShown).map(String);

@@ -8,7 +8,8 @@ import { makeGroup } from "./group.js";
  * @typedef {import("../api/collections.js").MadeDecision} MadeDecision
  * @typedef {ReturnType<typeof makeGroup> & {hidden: boolean, pinned: boolean, began: string, date: string,
  *   theme: string|null}} KeptGroup
- * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string, album?: number}} Action
+ * @typedef {{kind: string, count: number, title: string, key: string|null, target?: string, album?: number,
+ *   followers?: {image: number}[]}} Action
  */
 
 /** @type {(group: ServerGroup) => KeptGroup} */
@@ -50,7 +51,7 @@ export function actionOf(decision, titleOf) {
   const key = group === null ? null : String(group);
   const title = kind === "name" && text ? text : key === null ? "" : titleOf(key);
   const known = { count: images.length, title, key };
-  if (kind === "gather") {
+  if (kind === "gather" || kind === "split") {
     return { ...known, kind: "move", ...(key === null && { target: "unclustered" }) };
   }
   if (kind === "theme") {

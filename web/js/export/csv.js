@@ -54,13 +54,15 @@ const qualityOf = ({ quality }) =>
 export function toCsv(document) {
   const { id = "", weights_sha256: hash = "" } = document.model ?? {};
   const model = `,${id},${hash},`;
+  const hasConfirmed = document.images.some((image) => "confirmed" in image);
+  const confirmed = (value) => (hasConfirmed ? `,${value}` : "");
   const lines = [
     ...document.images.map((image) =>
       `${imageLine(image, document.clusters[image.cluster])}${model}${tagsOf(image)},${
         pathBytes(image.id, image)},${placeOf(image)},${qualityOf(image)},${
-        field(document.clusters[image.cluster].theme ?? "")}`),
+        field(document.clusters[image.cluster].theme ?? "")}${confirmed(Number(image.confirmed))}`),
     ...(document.errors ?? []).map((error) =>
-      `${errorLine(error)}${model},${pathBytes(error.file, error)},,,,,${qualityOf(error)},`),
+      `${errorLine(error)}${model},${pathBytes(error.file, error)},,,,,${qualityOf(error)},${confirmed("")}`),
   ];
-  return [HEADER, ...lines].map((line) => `${line}\r\n`).join("");
+  return [HEADER + confirmed("confirmed"), ...lines].map((line) => `${line}\r\n`).join("");
 }

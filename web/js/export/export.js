@@ -214,6 +214,7 @@ const KINDS = {
   gallery: { extension: "html", make: exportGallery, isGallery: true },
   csv: { extension: "csv", make: exportCsv },
   json: { extension: "json", make: exportJson },
+  classifier: { extension: "classifier.json", make: (collection) => collection.classifier() },
 };
 
 /** Update a saved collection if need be. Returns options that leave out what the update has found or hidden. */

@@ -7,8 +7,8 @@ import { keep, kept } from "../insight/kept.js";
 import { countText } from "./count-text.js";
 import { Dock } from "./dock.js";
 import { say } from "./live.js";
-import { askTarget, askTheme, newNameOf } from "./move-dialog.js";
-import { ALL_GROUPS, ALONE, Route, UNUSUAL } from "./route.js";
+import { askTarget, askTheme, askToMerge, newNameOf } from "./move-dialog.js";
+import { ALL_GROUPS, ALONE, FOLLOWERS, Route, UNUSUAL } from "./route.js";
 import { Selection } from "./selection.js";
 import { askName } from "./sheet.js";
 
@@ -169,6 +169,9 @@ export class Actions extends EventTarget {
     if (key === UNUSUAL) {
       return t("wall.unusual");
     }
+    if (key === FOLLOWERS) {
+      return t("review.followed");
+    }
     return this.collection.cluster(key)?.title || t("cluster.untitled");
   }
 
@@ -184,7 +187,7 @@ export class Actions extends EventTarget {
     if (key !== null) {
       return t("wall.inGroup", { title: this.titleOf(key) });
     }
-    return this.collection.image(id).description || this.nameOf(id);
+    return this.route.place.group === FOLLOWERS ? this.titleOf(ALONE) : this.collection.image(id).description || this.nameOf(id);
   }
 
   /** Ids that a place shows, or null where there is no such place any more. */
@@ -195,6 +198,9 @@ export class Actions extends EventTarget {
     const { collection } = this;
     if (key === UNUSUAL) {
       return collection.outliers;
+    }
+    if (key === FOLLOWERS && collection.followers?.length) {
+      return collection.followers.filter((id) => collection.has(id));
     }
     const ids = collection.cluster(key)?.ids ?? null;
     return ids && collection.byEvent
@@ -233,9 +239,19 @@ export class Actions extends EventTarget {
     }
   }
 
-  rename(key, name) {
-    if (name !== null && name.trim() !== this.collection.cluster(key)?.title) {
-      this.collection.rename(key, name);
+  /** Another group's name offers to merge the two. Only categories cannot share a name. */
+  async rename(key, name) {
+    const { collection } = this;
+    if (name === null || name.trim() === collection.cluster(key)?.title) {
+      return;
+    }
+    const twin = collection.clusters.find((one) => one.key !== key && one.title && one.title.toLowerCase() === name.trim().toLowerCase());
+    const merges = twin ? await askToMerge(twin.title, !collection.canReview) : false;
+    if (merges && collection.canReview) {
+      collection.merge([key, twin.key], twin.key);
+    } else if (merges !== null) {
+      await collection.rename(key, merges ? twin.title : name); // A typed name outlasts the merge.
+      merges && collection.merge([key, twin.key]);
     }
   }
 

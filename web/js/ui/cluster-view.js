@@ -8,9 +8,9 @@ import { icon } from "./icons.js";
 import { menuItem } from "./menu.js";
 import { photoGrid } from "./photo-grid.js";
 import { renameGroup } from "./rename-field.js";
-import { ALONE, UNUSUAL } from "./route.js";
+import { ALONE, FOLLOWERS, UNUSUAL } from "./route.js";
 
-const WORDS = { [ALONE]: "wall.alone", [UNUSUAL]: "wall.unusual" };
+const WORDS = { [ALONE]: "wall.alone", [UNUSUAL]: "wall.unusual", [FOLLOWERS]: "review.followed" };
 
 /** A group's neighbours on the wall. */
 function neighbours(clusters, key) {
@@ -63,7 +63,7 @@ export class ClusterView extends HTMLElement {
     return this.#grids[this.#key in WORDS ? 1 : 0];
   }
 
-  /** Show a place; `key` is a group's or ALONE or UNUSUAL. */
+  /** Show a place; `key` is a group's or one of WORDS. */
   show(key) {
     const fresh = key !== this.#key;
     this.#key = key;

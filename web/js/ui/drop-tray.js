@@ -10,12 +10,9 @@ import { ALONE } from "./route.js";
 const MAX_GROUPS = 14;
 
 /** Groups by how many of the images are near them, then by size. */
-export function likelyGroups(collection, ids) {
+export function likelyGroups(collection, ids, nearest = ids.map((id) => collection.image(id)?.nearest)) {
   const votes = new Map();
-  for (const id of ids) {
-    const nearest = collection.image(id)?.nearest;
-    votes.set(nearest, (votes.get(nearest) ?? 0) + 1);
-  }
+  nearest.forEach((key) => votes.set(key, (votes.get(key) ?? 0) + 1));
   const homes = new Set(ids.map((id) => collection.clusterOf(id)));
   return collection.clusters.filter(({ key }) => homes.size > 1 || !homes.has(key))
     .map((group) => ({ group, votes: votes.get(group.key) ?? 0 }))

@@ -33,7 +33,7 @@ const input = (properties) => /** @type {HTMLInputElement} */ (element("input", 
 const sentences = (counts) => Object.entries(counts).flatMap(([key, count]) => (count ? plural(`export.${key}`, count) : [])).join(" ");
 
 /** @param {any} images @param {Set<string>} leftOut @param {() => void} onChange */
-function tickGrid(images, leftOut, onChange) {
+export function tickGrid(images, leftOut, onChange) {
   const grid = new VirtualGrid();
   grid.configure({
     minColumn: 84,

@@ -131,8 +131,9 @@ export class ExportMenu extends HTMLElement {
     const { only, title } = this.#scope;
     const scope = this.#actions.selection.size > 0 ? plural("edit.imagesSelected", only.length)
       : only ? plural("export.part", only.length, { title }) : plural("export.all", collection.size);
+    const kinds = collection.canReview && !only ? [...KINDS, "classifier"] : KINDS;
     this.#menu.ariaDescription = scope;
-    return [element("p", { className: "menu-scope", "aria-hidden": "true" }, scope), ...KINDS.map((kind) => button("menu-item", [
+    return [element("p", { className: "menu-scope", "aria-hidden": "true" }, scope), ...kinds.map((kind) => button("menu-item", [
       element("span", { className: "menu-title" }, t(`edit.${kind}`)),
       element("span", { className: "hint" },
         (only || images.bytes === null) && kind === "zip" ? t("kept.zipWhy")
@@ -145,7 +146,7 @@ export class ExportMenu extends HTMLElement {
     const actions = this.#actions;
     const { collection, images } = actions;
     const scope = this.#scope;
-    if (kind === "csv" || kind === "json") {
+    if (kind !== "zip" && kind !== "gallery") {
       this.#progress.run(kind, collection, images, scope);
       return;
     }

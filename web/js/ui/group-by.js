@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The menu "Group by" above the groups, and the field for one's own categories.
 
-import { aspects, criterionName, criterionOf, pick } from "../collection/criterion.js";
+import { aspects, criterionName, criterionOf, isByCategory, pick } from "../collection/criterion.js";
 import { t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
@@ -16,6 +16,8 @@ import { menuOf } from "./menu.js";
  * @property {boolean} hasDates
  * @property {(wanted: Settings, isEdit: boolean) => Promise<void>} choose rejects if the server refuses.
  *   `isEdit`: the names replace those of the grouping that is shown
+ * @property {() => Settings} [classes] those that make classes of the groups that are shown
+ * @property {() => string|false} [review] the address of their review, if they have one
  */
 
 export class GroupBy {
@@ -44,7 +46,10 @@ export class GroupBy {
     this.#form.hidden = !shown.into || !groupings.canAdd;
     this.#listen();
     this.node = element("div", { className: "group-by" }, this.#opener, this.#menu);
-    this.categories = element("div", { className: "own-categories" }, this.#form, this.#problem);
+    const href = groupings.review?.();
+    this.categories = element("div", { className: "own-categories" }, this.#form, this.#problem,
+      href && element("p", { className: "hint review-offer edits" },
+        element("a", { className: "button small primary", href }, t("review.title")), t("review.followedWhy")));
   }
 
   get hasFocus() {
@@ -81,7 +86,14 @@ export class GroupBy {
     const items = [...choices].map(([criterion, settings]) =>
       this.#item(criterionName(settings), "check", () => this.#choose(settings, false),
         { role: "menuitemradio", "aria-checked": criterion === criterionOf(shown()) }));
-    return canAdd ? [...items, this.#item(t("groupBy.own"), "add", () => this.#askForNames(), { role: "menuitem" })] : items;
+    const classes = !isByCategory(shown()) && this.#groupings.classes?.();
+    if (canAdd) {
+      items.push(this.#item(t("groupBy.own"), "add", () => this.#askForNames(), { role: "menuitem" }));
+    }
+    if (canAdd && classes && !choices.has(criterionOf(classes))) {
+      items.push(this.#item(t("review.use"), "add", () => this.#choose(classes, false), { role: "menuitem" }));
+    }
+    return items;
   }
 
   /** @param {string} text @param {"check"|"add"} sign @param {() => unknown} act @param {object} properties */

@@ -7,6 +7,7 @@ import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { picture } from "./picture.js";
 import { ALONE } from "./route.js";
+import { openSheet } from "./sheet.js";
 import { VirtualGrid } from "./virtual-grid.js";
 
 const ROW_PX = 60;
@@ -18,29 +19,38 @@ export const newNameOf = (target) => (target.startsWith(NEW) ? target.slice(NEW.
 /** Without accents and capitals, for searching. */
 const plain = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLocaleLowerCase();
 
-const matching = (rows, typed) => rows.filter(({ title }) => plain(title).includes(plain(typed)));
+/** The rows that have every typed word. Enter takes the first, so: the exact name, then prefixes, then beginnings of words. */
+function matching(rows, typed) {
+  const text = plain(typed);
+  const words = text.split(/\s+/);
+  const tests = [(name) => name === text, (name) => name.startsWith(text),
+    (name) => words.every((word) => ` ${name}`.includes(` ${word}`)), (name) => words.every((word) => name.includes(word))];
+  return [...new Set(tests.flatMap((test) => rows.filter(({ title }) => test(plain(title)))))];
+}
 
-/** An exact match comes first, because Enter takes the first row. `newWords` offers a title that is not `taken`. */
+/** `newWords` offers a title that is not `taken`. */
 function matchingOrNew(rows, title, taken, newWords, key = title) {
   const isTyped = (name) => plain(name) === plain(title);
-  const found = matching(rows, title).sort((a, b) => isTyped(b.title) - isTyped(a.title));
+  const found = matching(rows, title);
   const isNew = newWords && title && !taken.some(isTyped);
   return isNew ? [...found, { key, sign: "add", title: t(newWords, { title }) }] : found;
 }
 
 /** The rows to choose from: new and alone first (for images), then the groups, likely ones first. */
-function rowsFor(actions, { kind, keys }) {
+function rowsFor(actions, { kind, keys }, images, { nearest, empty = [] } = {}) {
   const { collection } = actions;
   const row = ({ key, cover, ids }) =>
     ({ key, cover, title: actions.titleOf(key), count: ids.length });
+  const groups = likelyGroups(collection, images, nearest).map(row);
   if (kind === "group") {
-    return collection.clusters.filter(({ key }) => !keys.includes(key)).map(row);
+    return groups.filter(({ key }) => !keys.includes(key));
   }
   const isAlone = keys.every((id) => collection.clusterOf(id) === null);
   return [
     { key: "new", sign: "add", title: t("edit.newGroup") },
     ...(isAlone ? [] : [{ key: ALONE, sign: "alone", title: t("wall.alone") }]),
-    ...likelyGroups(collection, keys).map(row),
+    ...groups,
+    ...empty.map(({ id, name }) => ({ key: String(id), sign: "folder", title: name, count: 0 })),
   ];
 }
 
@@ -62,11 +72,30 @@ function renderRow(actions, { key, sign, cover, title, count, words = "wall.imag
 export function askTarget(actions, { kind, keys }) {
   const words = plural(kind === "image" ? "edit.moveTitle" : "edit.mergeTitle", keys.length,
     { title: actions.titleOf(keys[0]) });
-  const rows = rowsFor(actions, { kind, keys });
+  const images = kind === "image" ? keys : keys.flatMap((key) => actions.idsOf(key));
+  let rows = rowsFor(actions, { kind, keys }, images);
   const taken = actions.collection.clusters.map(({ key }) => actions.titleOf(key));
+  const loading = actions.collection.targetsFor?.(images).then((targets) => {
+    rows = rowsFor(actions, { kind, keys }, images, targets);
+    taken.push(...rows.map(({ title }) => title));
+  });
   const find = (typed) => matchingOrNew(rows, typed, taken, kind === "image" && "edit.create", NEW + typed);
   return ask(actions, words, find,
-    { list: t("wall.groups"), search: t("edit.search"), none: t("edit.noneFound") });
+    { list: t("wall.groups"), search: t("edit.search"), none: t("edit.noneFound") }, loading);
+}
+
+/**
+ * Offer to merge with the group that has this name already.
+ * @param {string} title
+ * @returns {Promise<boolean|null>} false: both are to have the name; null: never mind
+ */
+export function askToMerge(title, canShare = false) {
+  const dialog = openSheet(t("edit.nameTaken", { title }), [element("p", { className: "sheet-buttons" },
+    button("button", t(canShare ? "edit.keepBoth" : "edit.cancel"), () => dialog.close(canShare ? "share" : "")),
+    button("button primary", t("edit.merge"), () => dialog.close("merge"), { autofocus: true }))]);
+  return new Promise((resolve) => {
+    dialog.addEventListener("close", () => resolve(dialog.returnValue ? dialog.returnValue === "merge" : null));
+  });
 }
 
 /**
@@ -114,17 +143,17 @@ export function askClass(words, classes) {
     { list: t("labels.title"), search: t("labels.search"), none: "" });
 }
 
-/** The dialog; `find` gives the rows for what was typed. */
-function ask(actions, words, find, labels) {
+/** The dialog; `find` gives the rows for what was typed. They wait for `loading`, so as not to move under the pointer. */
+function ask(actions, words, find, labels, loading) {
   const grid = new VirtualGrid();
   const field = element("input", { className: "input", type: "search", autocomplete: "off",
     placeholder: labels.search, "aria-label": labels.search, enterKeyHint: "done" });
-  const none = element("p", { className: "hint move-none" }, labels.none);
+  const none = element("p", { className: "hint move-none", hidden: true }, labels.none);
   const dialog = element("dialog", { className: "sheet move", "aria-labelledby": "move-title" });
-  let answer = null;
+  let answer;
   const choose = (key) => {
-    answer = key;
     dialog.close();
+    answer(key); // The event "close" may come after the next key press.
   };
   grid.configure({ role: "list", label: labels.list, minColumn: Infinity, gap: 2,
     rowHeight: () => ROW_PX, key: (row) => row.key,
@@ -137,11 +166,12 @@ function ask(actions, words, find, labels) {
   };
   const list = element("div", { className: "move-list" }, grid, none);
   field.addEventListener("input", search);
-  field.addEventListener("keydown", (event) => {
+  field.addEventListener("keydown", async (event) => {
     const [first] = grid.items;
     if (event.key === "Enter" && !event.isComposing && field.value.trim() && first) {
       event.preventDefault();
-      choose(first.key);
+      await loading;
+      choose(grid.items[0].key);
     } else if (event.key === "ArrowDown" && first) {
       event.preventDefault();
       grid.focusItem(first.key);
@@ -157,13 +187,14 @@ function ask(actions, words, find, labels) {
     }
   });
   return new Promise((resolve) => {
+    answer = resolve;
     dialog.addEventListener("close", () => {
       dialog.remove();
-      resolve(answer);
+      resolve(null);
     });
     document.body.append(dialog);
     dialog.showModal();
     field.focus();
-    search();
+    loading ? loading.then(search) : search();
   });
 }

@@ -38,6 +38,7 @@ export function renameInPlace(node, name, label = t("edit.newName"), suggestions
     field.addEventListener("keydown", (event) => {
       event.stopPropagation(); // no shortcut, no arrow of the grid
       if (event.key === "Enter" && !event.isComposing) {
+        event.preventDefault(); // or it would press a button of the dialog that may follow
         close(field.value, true);
       } else if (event.key === "Escape") {
         event.preventDefault();

@@ -4,6 +4,7 @@
 /** Places of the wall that are no groups; they have keys like groups. */
 export const ALONE = "unclustered";
 export const UNUSUAL = "unusual";
+export const FOLLOWERS = "followers";
 
 /** In place of a theme: the groups of all themes. No theme has an empty name. */
 export const ALL_GROUPS = "";

@@ -32,20 +32,26 @@ export function openSheet(title, content, { canClose = () => true, className = "
 
 /**
  * Ask for the name of something new.
- * @param {{title: string, submit: string, hint?: string}} texts a hint says what happens without a name, and
+ * @param {{title: string, submit: string, hint?: string, value?: string, taken?: string[]}} texts a hint says what happens without a name, and
  *   makes it optional
  * @returns {Promise<string|null>} null if the dialog was cancelled
  */
-export function askName({ title, submit, hint }) {
-  const field = /** @type {HTMLInputElement} */ (element("input", { className: "input", id: "new-name", type: "text",
+export function askName({ title, submit, hint, value = "", taken = [] }) {
+  const field = /** @type {HTMLInputElement} */ (element("input", { className: "input", id: "new-name", type: "text", value,
     required: !hint, pattern: ".*\\S.*", maxLength: MAX_NAME_LENGTH, autocomplete: "off", enterKeyHint: "done" }));
+  field.oninput = () => field.setCustomValidity(taken.includes(field.value.trim()) ? t("edit.taken") : "");
   const dialog = openSheet(title, [element("form", { method: "dialog" },
     element("div", { className: "field" }, element("label", { htmlFor: field.id }, t("kept.name")), field,
       hint && element("p", { className: "hint" }, hint)),
-    element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit", value: "named" })))]);
+    element("p", { className: "sheet-buttons" }, button("button primary", submit, null, { type: "submit" })))]);
   field.focus();
+  field.select();
   return new Promise((resolve) => {
-    dialog.addEventListener("close", () => resolve(dialog.returnValue ? field.value.trim() : null));
+    dialog.addEventListener("submit", () => {
+      dialog.close();
+      resolve(field.value.trim()); // The event "close" may come after the next key press.
+    });
+    dialog.addEventListener("close", () => resolve(null));
   });
 }
 

@@ -4,6 +4,7 @@ import { plural, t } from "../i18n.js";
 import { button, element } from "./element.js";
 import { icon } from "./icons.js";
 import { say } from "./live.js";
+import { FOLLOWERS } from "./route.js";
 
 const SHOWN_MS = 9000; // Undo stays in the toolbar for good
 
@@ -34,7 +35,7 @@ function sentence({ kind, count, title, target }) {
       return plural(`albums.did.${kind.slice("album-".length)}`, count, { title });
     case "album-new": case "album-move": case "album-name": case "album-delete":
       return t(`albums.did.${kind.slice("album-".length)}`, { title });
-    case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":
+    case "differ": case "describe": case "distinct": case "keep": case "label": case "fits": case "cull": case "fine":
       return t(`kept.noted.${kind}`, { title: name });
     default:
       return kind.startsWith("person-") ? t(`people.did.${kind.slice("person-".length)}`) : plural("edit.cut", count);
@@ -79,8 +80,14 @@ export class UndoBar extends HTMLElement {
     this.dataset.does === "redo" ? this.#actions.redo() : this.#actions.undo();
   }
 
-  #wayTo({ kind, key, album }) {
+  #wayTo({ kind, key, album, followers }) {
     const { collection, route } = this.#actions;
+    if (followers?.length) {
+      return () => {
+        collection.showFollowers(followers);
+        route.go({ group: FOLLOWERS });
+      };
+    }
     if (kind === "move" && key !== null) {
       return () => route.go({ group: key });
     }
@@ -111,7 +118,8 @@ export class UndoBar extends HTMLElement {
       return;
     }
     const words = undone ? "edit.undone" : kind === "elsewhere" ? "kept.elsewhere" : null;
-    const text = words ? t(words, { what: sentence(action) }) : sentence(action);
+    const what = sentence(action) + (action.followers?.length ? `. ${plural("review.followers", action.followers.length)}` : "");
+    const text = words ? t(words, { what }) : what;
     this.dataset.does = undone ? "redo" : "undo";
     this.#text.textContent = text;
     this.#button.textContent = t(undone ? "edit.redo" : "edit.undo");

@@ -45,6 +45,7 @@ export const VIEWS = {
   "clean-up": () => import("../clean-up/clean-up-view.js"),
   outliers: () => import("../insight/outliers-view.js"),
   labels: () => import("../insight/labels-view.js"),
+  review: () => import("../insight/review-view.js"),
   compare: () => import("../insight/comparison-view.js"),
 };
 
@@ -66,6 +67,8 @@ function showGroups(collection) {
     existing: () => collection.groupings.map(({ settings }) => settings),
     canAdd: !collection.isReadOnly,
     hasDates: true,
+    classes: () => collection.asClasses,
+    review: () => collection.canReview && `#${collection.address}/review`,
     choose: (wanted, isEdit) => collection.showBy(wanted, isEdit),
   } });
   return results;
@@ -329,7 +332,7 @@ export class CollectionPage extends HTMLElement {
   #drawViews() {
     const collection = this.#collection;
     const isMissing = (/** @type {string} */ view) => (view === "people" ? collection?.role !== "owner" && !collection?.hasPeople
-      : view === "clean-up" ? collection?.role === "view"
+      : ["clean-up", "review"].includes(view) ? collection?.role === "view"
         : ["", "events"].includes(view) && collection?.isReadOnly
           && !collection.groupings.some((one) => isByEvent(one) === (view === "events")));
     this.#bar.draw(keptPlace()?.view === "events" ? "events" : this.#view?.split("/")[0] ?? null,
@@ -373,7 +376,7 @@ export class CollectionPage extends HTMLElement {
     return [
       ...(role === "owner" ? [item("share.menu", () => this.#try(askSharing))] : []),
       item("kept.rename", () => this.#rename()),
-      item("kept.options", () => this.#try(askOptions)),
+      ...(collection.hasClasses ? [] : [item("kept.options", () => this.#try(askOptions))]),
       item("text.title", () => this.#try(askTextReading)),
       ...(folder !== null && videos.available && !videos.enabled ? [item("videos.include", () => this.#includeVideos())] : []),
       ...(grouping.settings.embeddings ? [item("kept.regroupDefault", () => groupByDefaultModel(collection))] : []),

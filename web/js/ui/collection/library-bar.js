@@ -11,7 +11,7 @@ import { SearchField, suggestGroups } from "./search-field.js";
 const TABS = /** @type {const} */ ([["", "themes.title", "alike"], ["events", "byEvent.title", "calendar"],
   ["albums", "albums.title", "album"], ["people", "people.title", "person"], ["timeline", "timeline.title", "image"],
   ["clean-up", "cleanUp.title", "bin"]]);
-const DATASET_VIEWS = ["labels", "outliers", "compare", "map"];
+const DATASET_VIEWS = ["review", "labels", "outliers", "compare", "map"];
 const WIDE_ONLY = "clean-up"; // A phone has this tab in the last one's menu, which is then called "Tools".
 
 export class LibraryBar {
@@ -47,7 +47,7 @@ export class LibraryBar {
       element("span", { className: "narrow-only" }, t("edit.tools"))], null,
       { hidden: !targetOf("map"), ...mark(DATASET_VIEWS.includes(current ?? "")) }));
     const isFolded = () => this.#tabs.querySelector(":scope > .wide-only")?.checkVisibility() === false;
-    const items = () => [...(isFolded() ? [WIDE_ONLY] : []), ...DATASET_VIEWS].map((view) => menuItem(
+    const items = () => [...(isFolded() ? [WIDE_ONLY] : []), ...DATASET_VIEWS].filter(targetOf).map((view) => menuItem(
       t(view === WIDE_ONLY ? "cleanUp.title" : `${view}.title`), () => {
         const target = targetOf(view);
         typeof target === "string" ? location.assign(target) : target?.();

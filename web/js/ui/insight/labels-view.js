@@ -19,7 +19,42 @@ const ROW_PX = { wide: 364, narrow: 600 };
 /** @param {Row} row */
 const isOpen = ({ decided, excluded }) => !decided && !excluded;
 
-export class LabelsView extends CollectionView {
+/** An estimate is never 100 %. @param {number} chance */
+export const formatChance = (chance) => formatNumber(Math.min(chance, 0.99), { style: "percent" });
+
+/** What this view shares with the review of classes. */
+export class LabellingView extends CollectionView {
+  /** @param {number} id @param {number[]} others those to browse */
+  enlarge(id, others = [id]) {
+    return this.attempt(async () => {
+      const found = await this.imagesOf(others);
+      found.filter((one) => one.id === id).forEach((one) => this.showPicture(one, found));
+    });
+  }
+
+  /** @param {string} title @param {number[]} images */
+  examples(title, images) {
+    return element("figure", { className: "doubt-examples" }, element("figcaption", { title }, title),
+      ...images.map((id, i) => button("", this.preview(id), () => this.enlarge(id, images), { "aria-label": `${title}: ${i + 1}` })));
+  }
+
+  /** @param {number} image @param {string} words @param {string[]} classes */
+  askClassOf(image, words, classes) {
+    return askClass(element("span", { className: "class-question" }, this.preview(image), words), classes);
+  }
+
+  /** The way to label images that have no labels yet. @param {string} [why] */
+  offerClasses(why) {
+    const { whole } = this;
+    const start = button("button primary edits", t(whole.byCategory ? "review.title" : "review.use"), () => this.attempt(async () => {
+      await (whole.byCategory || whole.showBy(whole.asClasses, false));
+      this.isConnected && location.assign(`#${whole.address}/review`);
+    }));
+    return element("div", { className: "view-empty class-offer" }, why && element("p", {}, why), element("p", {}, t("review.why")), start);
+  }
+}
+
+export class LabelsView extends LabellingView {
   /** @type {any} the server's response */
   #found = null;
   /** @type {Row[]} */
@@ -56,7 +91,7 @@ export class LabelsView extends CollectionView {
   draw() {
     const heading = element("h2", { className: "visually-hidden", tabIndex: -1 }, t("labels.title"));
     if (this.#found.labels < 2) {
-      this.fill(heading, element("p", { className: "view-empty" }, t("labels.none")));
+      this.fill(heading, this.offerClasses(t("labels.none")));
       return;
     }
     this.#grid.configure({ role: "list", label: t("labels.list"), gap: 12, minColumn: 900,
@@ -104,7 +139,7 @@ export class LabelsView extends CollectionView {
   #card(row) {
     const { image, path, label, likely, excluded } = row;
     const decided = excluded ? null : row.decided;
-    const chance = formatNumber(Math.min(row.certainty, 0.99), { style: "percent" }); // An estimate is never 100 %.
+    const chance = formatChance(row.certainty);
     const isOther = decided !== null && decided !== label && decided !== likely;
     /** @type {(text: string, isPressed: boolean, act: () => unknown) => HTMLElement} */
     const choice = (text, isPressed, act) => button("button small", element("span", {}, text), act,
@@ -112,19 +147,9 @@ export class LabelsView extends CollectionView {
     /** A second click takes the choice back. @type {(words: string, name: string) => HTMLElement} */
     const classChoice = (words, name) =>
       choice(t(words, { label: name }), decided === name, () => this.#label(row, decided === name ? null : name));
-    /** @type {(id: number, others?: number[]) => () => unknown} */
-    const enlarge = (id, others = [id]) => () => this.attempt(async () => {
-      const found = await this.imagesOf(others);
-      found.filter((one) => one.id === id).forEach((one) => this.showPicture(one, found));
-    });
-    const typical = (/** @type {string} */ name) => {
-      const examples = this.#examples.get(name) ?? [];
-      const title = t("labels.typical", { label: name });
-      return element("figure", { className: "doubt-examples" }, element("figcaption", { title }, title),
-        ...examples.map((id, i) => button("", this.preview(id), enlarge(id, examples), { "aria-label": `${title}: ${i + 1}` })));
-    };
+    const typical = (/** @type {string} */ name) => this.examples(t("labels.typical", { label: name }), this.#examples.get(name) ?? []);
     return element("div", { className: "doubt with-examples" },
-      button("doubt-picture", this.photo({ id: image, name: "" }), enlarge(image), { "aria-label": path }),
+      button("doubt-picture", this.photo({ id: image, name: "" }), () => this.enlarge(image), { "aria-label": path }),
       element("div", { className: "doubt-words" },
         element("p", { className: "doubt-name", title: path }, t("labels.chance", { chance }), " · ", path.slice(path.lastIndexOf("/") + 1)),
         element("p", { className: "doubt-groups" }, t("labels.doubt", { label, likely }))),
@@ -138,8 +163,7 @@ export class LabelsView extends CollectionView {
   /** @param {Row} row */
   async #choose(row) {
     const { classes } = this.#found;
-    const name = await askClass(element("span", { className: "class-question" },
-      this.preview(row.image), t("labels.choose", { name: row.path })), classes);
+    const name = await this.askClassOf(row.image, t("labels.choose", { name: row.path }), classes);
     if (name !== null) {
       this.#found.classes = [...new Set([...classes, name])];
       this.#label(row, name);

@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: Apache-2.0
+// <ic-review>: asks about the images and classes of a grouping by category, which learns from each answer.
+
+import { Review } from "../../collection/review.js";
+import { plural, t } from "../../i18n.js";
+import { viewOf } from "../collection/collection-view.js";
+import { button, element } from "../element.js";
+import { tickGrid } from "../export-dialog.js";
+import { icon } from "../icons.js";
+import { say } from "../live.js";
+import { askToMerge } from "../move-dialog.js";
+import { FOLLOWERS } from "../route.js";
+import { askName } from "../sheet.js";
+import { listenForKeys } from "../shortcuts.js";
+import { formatChance, LabellingView } from "./labels-view.js";
+
+/**
+ * @typedef {import("../../api/collections.js").ClassQuestion} Question
+ * @typedef {import("../../api/collections.js").Decision} Decision
+ * @typedef {() => (HTMLElement|false)[]} Panel draws one question, with the classes' present names
+ */
+
+const TABS = ["images", "grid", "pairs", "unsorted"];
+const PRELOADED = 3; // questions
+const GRID_IMAGES = 40;
+const PART_EXAMPLES = 12;
+/** @type {Record<string, string>} */
+const KEY_SIGNS = { ArrowRight: "→", Backspace: "⌫", Enter: "↵" };
+
+/** A button that its key presses. @type {(key: string, words: string, act: () => unknown, style?: string) => HTMLElement} */
+const keyButton = (key, words, act, style = "edits") => button(`button ${style}`,
+  [element("kbd", { "aria-hidden": true }, KEY_SIGNS[key] ?? key), words], act, { "aria-keyshortcuts": key });
+
+/** @param {...(HTMLElement|false)} buttons */
+const tools = (...buttons) => element("div", { className: "view-tools" }, ...buttons);
+
+class ReviewView extends LabellingView {
+  #review = /** @type {Review} */ (/** @type {unknown} */ (null)); // until there are classes
+  #tab = TABS[0];
+  #group = -1; // the class of the grid
+  /** @type {Panel|null} null while it is loading */
+  #panel = null;
+  #turn = 0; // counts the panels, so that a late one is dropped
+  /** @type {Map<number, HTMLImageElement>} */
+  #photos = new Map();
+  #tabs = element("div", { className: "clean-up-tabs", role: "group" });
+  #progress = element("p", { className: "review-progress" });
+  #last = element("p", { className: "hint review-last" });
+  #body = element("div", { className: "review-body", tabIndex: -1 });
+
+  connectedCallback() {
+    super.connectedCallback();
+    const signal = this.life;
+    listenForKeys({ "Ctrl+z": () => !document.querySelector("dialog[open]") && this.#undo() }, signal);
+    addEventListener("keydown", (event) => this.#onKey(event), { signal });
+    addEventListener("beforeunload", (event) => this.#review?.waiting.length && event.preventDefault(), { signal });
+    this.whole.addEventListener("change", () => !this.#review && this.ariaBusy !== "true" && this.reload(), { signal });
+    signal.addEventListener("abort", () => this.whole.catchUp());
+  }
+
+  async load() {
+    const { whole } = this;
+    const classes = whole.groupings.find(({ settings }) => settings.classes_from);
+    if (!whole.byCategory && classes) {
+      await whole.showBy(classes.settings, false);
+    }
+    this.life.throwIfAborted();
+    if (whole.byCategory && (whole.clusters.length > 0 || !whole.grouping.due)) {
+      const review = new Review(whole);
+      await review.refresh();
+      review.addEventListener("change", () => this.#drawState(), { signal: this.life });
+      this.#review = review;
+    }
+  }
+
+  draw() {
+    const heading = element("h2", { className: "visually-hidden" }, t("review.title"));
+    if (!this.#review) {
+      this.fill(heading, this.whole.grouping.due ? element("p", { className: "view-empty" }, t("kept.comes")) : this.offerClasses());
+      return;
+    }
+    this.#tabs.replaceChildren(...TABS.map((tab) => button("", "", () => this.#next(tab))));
+    this.fill(heading, element("div", { className: "review-head" }, this.#tabs, this.#progress,
+      tools(keyButton("Backspace", t("edit.undo"), () => this.#undo(), "small edits"),
+        element("a", { className: "button small", href: `#${this.whole.address}`, "aria-label": t("review.finish") },
+          icon("download", 18), element("span", {}, t("review.finish"))))), this.#body, this.#last);
+    this.#panel ? this.#show(this.#panel) : this.#next();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const { key, target, ctrlKey, metaKey, altKey, repeat, defaultPrevented } = event;
+    const ownsKey = `select, input:not([type=checkbox])${key === "Enter" ? ", a, button" : ""}`;
+    if (ctrlKey || metaKey || altKey || repeat || defaultPrevented || /** @type {Element} */ (target).closest(ownsKey)
+      || document.querySelector("dialog[open], :popover-open")) {
+      return;
+    }
+    const isTyping = /^[\p{L}4-9]$/u.test(key); // The letter goes on into the field that it opens.
+    const control = [...this.querySelectorAll("button")].find(({ ariaKeyShortcuts }) => ariaKeyShortcuts === (isTyping ? "/" : key));
+    if (control?.checkVisibility() && !control.closest("[inert]")) {
+      control.click();
+      isTyping || event.preventDefault();
+    }
+  }
+
+  // ---- From one question to the next ----
+
+  /** Update what surrounds the question, and preload the pictures of the next ones. */
+  #drawState() {
+    const { state: { images, confirmed, errors_left: errors, pairs, unsorted }, questions } = this.#review;
+    this.#progress.textContent = [t("review.confirmed", { confirmed, images }),
+      errors !== null && plural("review.errors", errors)].filter(Boolean).join("\n");
+    [0, 0, pairs.length, unsorted].forEach((count, i) => Object.assign(this.#tabs.children[i],
+      { textContent: t(`review.tab.${TABS[i]}`) + (count ? ` (${count})` : ""), ariaPressed: TABS[i] === this.#tab }));
+    this.#photos = new Map(questions.slice(0, PRELOADED + 1).map(({ image }) => [image, this.#photoOf(image)]));
+  }
+
+  /** @param {number} id */
+  #photoOf(id) {
+    return this.#photos.get(id) ?? Object.assign(this.photo({ id, name: "" }), { loading: "eager" });
+  }
+
+  /** @param {Panel|null} panel */
+  #show(panel) {
+    const wasChoosing = this.#body.querySelector("select:focus");
+    this.#panel = panel;
+    this.ariaBusy = String(!panel);
+    if (panel) {
+      this.#body.replaceChildren(...panel().filter((node) => node !== false));
+      ((wasChoosing && this.#body.querySelector("select")) || this.#body).focus({ preventScroll: true });
+    } else {
+      this.#body.querySelectorAll("button, ic-virtual-grid").forEach((node) => node.setAttribute("inert", ""));
+    }
+    this.#drawState();
+  }
+
+  /** Show the next question of a tab; at once if it is in hand. */
+  #next(tab = this.#tab) {
+    this.#tab = tab;
+    this.#turn++;
+    const panel = tab === "images" && this.#imagePanel();
+    panel ? this.#show(panel) : this.#fetchNext();
+  }
+
+  /** Show a question once the server has learnt from all answers. @param {() => Promise<Panel|undefined>} [load] */
+  #fetchNext(load = () => this.#load()) {
+    const turn = ++this.#turn;
+    this.#show(null);
+    this.attempt(async () => {
+      await this.#review.refresh();
+      const panel = turn === this.#turn && await load();
+      if (turn === this.#turn && this.isConnected) {
+        this.#show(panel || (() => this.#nothingLeft()));
+        scrollTo(0, 0);
+      }
+    });
+  }
+
+  async #load() {
+    return this.#tab === "images" ? this.#imagePanel() : this.#tab === "grid" ? this.#gridPanel()
+      : this.#tab === "pairs" ? this.#pairPanel() : this.#unsortedPanel();
+  }
+
+  /** Resolves when it is saved or has failed. @param {Decision} decision @param {string} words @param {Question} [question] */
+  async #save(decision, words, question) {
+    const note = this.#note(words);
+    try {
+      const { followers = [] } = await this.#review.decide(decision, question);
+      if (followers.length > 0) {
+        note.append(". ", element("a", { href: `#${this.whole.address}?group=${FOLLOWERS}`,
+          onclick: () => this.whole.showFollowers(followers) }, plural("review.followers", followers.length)));
+      }
+    } catch (error) {
+      const { code, message } = /** @type {Error & {code: string}} */ (error);
+      note.remove();
+      this.isConnected ? this.tell(t("review.failed", { what: words, why: message || t(`error.title.${code}`) }), { bad: true })
+        : this.whole.dispatchEvent(new CustomEvent("trouble", { detail: error }));
+    }
+  }
+
+  /** @param {string} words */
+  #note(words) {
+    const note = element("span", {}, words);
+    this.#last.replaceChildren(note);
+    say(words);
+    return note;
+  }
+
+  /** @param {Decision} decision @param {string} words @param {Question} [question] */
+  #answer(decision, words, question) {
+    this.#save(decision, words, question);
+    question ? this.#next() : this.#fetchNext();
+  }
+
+  #undo() {
+    const step = this.#review?.steps.at(-1);
+    this.#note(t(step ? "review.undone" : "edit.nothingToUndo"));
+    if (step) {
+      this.#review.undo().catch(({ code }) => this.tell(t("review.failed", { what: t("edit.undo"), why: t(`error.title.${code}`) }), { bad: true }));
+      step.question ? this.#next("images") : this.#fetchNext();
+    }
+  }
+
+  /** @param {number|string} key */
+  #skipButton(key) {
+    return keyButton("ArrowRight", t("review.skip"), () => {
+      this.#review.skipped.add(key);
+      this.#next();
+    }, "");
+  }
+
+  #nothingLeft() {
+    const { skipped } = this.#review;
+    return [element("p", { className: "view-empty" }, t("review.done"), " ", skipped.size > 0 && button("button small", t("review.again"), () => {
+      skipped.clear();
+      this.#next();
+    }))];
+  }
+
+  // ---- Classes ----
+
+  /** @param {number} group */
+  #nameOf(group) {
+    return this.#review.classOf(group)?.name || t("cluster.untitled");
+  }
+
+  /** @param {number} group @param {boolean} hasKey */
+  #renameButton(group, hasKey) {
+    const title = t("edit.renameGroup", { title: this.#nameOf(group) });
+    return button("icon-button edits", icon("pencil", 18), async () => {
+      const text = await askName({ title, submit: t("edit.rename"), value: this.#nameOf(group) });
+      const twin = this.#review.state.classes.find(({ id, name }) => id !== group && name.toLowerCase() === text?.toLowerCase());
+      const turn = this.#turn;
+      if (twin) {
+        await askToMerge(twin.name) && this.#merge(twin.id, group);
+      } else if (text && text !== this.#nameOf(group)) {
+        await this.#save({ kind: "name", group, text }, t("edit.renamed", { title: text }));
+        turn === this.#turn && this.#show(this.#panel);
+      }
+    }, { title, "aria-label": title, ...(hasKey && { "aria-keyshortcuts": "F2" }) });
+  }
+
+  /** @param {number} group keeps its name @param {number} other */
+  #merge(group, other) {
+    this.#answer({ kind: "gather", group, groups: [other] }, plural("edit.merged", 1, { title: this.#nameOf(group) }));
+  }
+
+  /**
+   * A class with its examples, on a number key.
+   * @param {number} group @param {number} index @param {string} detail @param {() => unknown} choose @param {number} [asked] no example
+   */
+  #classCard(group, index, detail, choose, asked) {
+    const label = this.#nameOf(group);
+    const choice = Object.assign(keyButton(String(index + 1), "", choose, "review-choice"), { disabled: this.whole.isReadOnly });
+    choice.append(element("b", {}, label), " ", element("span", { className: "hint" }, detail));
+    return element("div", { className: "review-class" }, choice, this.#renameButton(group, index === 0),
+      this.examples(t("labels.typical", { label }), this.#review.classOf(group)?.examples.filter((id) => id !== asked) ?? []));
+  }
+
+  /** Images to untick, and a button that takes the rest. @param {number[]} images @param {string} words @param {(ticked: number[]) => unknown} take */
+  async #ticks(images, words, take) {
+    const leftOut = new Set();
+    const ticked = () => images.filter((id) => !leftOut.has(String(id)));
+    const submit = keyButton("Enter", words, () => take(ticked()), "primary edits");
+    const count = () => {
+      submit.lastChild?.replaceWith(plural(words, ticked().length));
+      submit.toggleAttribute("disabled", ticked().length === 0);
+    };
+    await this.whole.loadImages(images.map(String));
+    const grid = tickGrid(this.whole.images, leftOut, count);
+    grid.configure({ label: t("cluster.photos"), minColumn: (width) => (width < 600 ? 100 : 150) });
+    grid.items = images.map(String);
+    count();
+    return { grid, submit };
+  }
+
+  /** @param {number[]} images */
+  async #makeClass(images) {
+    const text = await askName({ title: plural("review.makeClass", images.length), submit: t("edit.makeIt"), taken: this.#review.names });
+    text && this.#answer({ kind: "split", text, images }, plural("edit.moved", images.length, { title: text }));
+  }
+
+  // ---- The kinds of questions ----
+
+  /** @returns {Panel|undefined} */
+  #imagePanel() {
+    const [question] = this.#review.questions;
+    if (!question) {
+      return undefined;
+    }
+    const { image } = question;
+    const likely = question.likely.filter(({ group }) => this.#review.classOf(group));
+    const photo = this.#photoOf(image);
+    /** @type {(where: Partial<Decision>, title: string) => void} */
+    const answer = (where, title) => this.#answer({ kind: "gather", images: [image], ...where }, t("review.answered", { title }), question);
+    const type = async () => {
+      const text = await this.askClassOf(image, t("review.which"), this.#review.names);
+      text && answer({ into: "new", text }, text);
+    };
+    say(`${t("review.which")} ${likely.map(({ group, chance }, i) => `${i + 1}: ${this.#nameOf(group)}, ${formatChance(chance)}.`).join(" ")}`, { also: true });
+    return () => {
+      const choices = element("div", { className: "review-choices", inert: !photo.complete && !photo.naturalWidth },
+        ...likely.map(({ group, chance }, i) => this.#classCard(group, i, formatChance(chance), () => answer({ group }, this.#nameOf(group)), image)),
+        tools(keyButton("/", t("labels.another"), type), keyButton("0", t("review.none"), () => answer({ into: "none" }, t("review.none"))),
+          this.#skipButton(image)),
+        element("p", { className: "hint keys-hint edits" }, t("review.keys")));
+      photo.onload = photo.onerror = () => choices.removeAttribute("inert"); // Nobody can judge a picture before it shows.
+      return [element("div", { className: "review-question", "data-image": image },
+        button("doubt-picture", photo, () => this.enlarge(image), { "aria-label": t("review.enlarge") }), choices)];
+    };
+  }
+
+  /** @returns {Promise<Panel|undefined>} */
+  async #gridPanel() {
+    const review = this.#review;
+    const group = (review.classOf(this.#group) ?? review.state.classes[0])?.id;
+    if (group === undefined) {
+      return undefined;
+    }
+    this.#group = group;
+    const doubted = new Set(review.urgent.map(({ image }) => image));
+    const members = (await this.client.review(this.whole.id, { grouping: this.whole.grouping.id, group, limit: GRID_IMAGES + doubted.size }))
+      .questions.filter(({ image }) => !doubted.has(image)).slice(0, GRID_IMAGES);
+    const { grid, submit } = await this.#ticks(members.map(({ image }) => image), "review.confirm", (images) => {
+      review.urgent.push(...members.filter(({ image }) => !images.includes(image)));
+      this.#answer({ kind: "gather", group, images }, t("review.answered", { title: `${this.#nameOf(group)} (${images.length})` }));
+    });
+    const open = (/** @type {number} */ id) => {
+      this.#group = id;
+      this.#next();
+    };
+    const ids = review.state.classes.map(({ id }) => id);
+    return () => [
+      tools(element("select", { className: "select", "aria-label": t("review.class"), onchange: (/** @type {any} */ { target }) => open(Number(target.value)) },
+        ...review.state.classes.map(({ id, size, confirmed }) =>
+          element("option", { value: id, selected: id === group }, `${this.#nameOf(id)} (${confirmed}/${size})`))),
+      this.#renameButton(group, true),
+      Number(review.classOf(group)?.size) > 1 && button("button edits", t("review.split"), () => this.#fetchNext(() => this.#splitPanel(group)))),
+      element("p", { className: "hint" }, t(members.length > 0 ? "review.untick" : "review.done")), grid,
+      tools(members.length > 0 && submit, keyButton("ArrowRight", t("review.nextClass"), () => open(ids[ids.indexOf(group) + 1] ?? ids[0]), ""))];
+  }
+
+  /** @param {number} group @returns {Promise<Panel|undefined>} */
+  async #splitPanel(group) {
+    const [stay, leave] = await this.client.reviewParts(this.whole.id, { grouping: this.whole.grouping.id, group });
+    /** @type {(title: string, images: number[]) => HTMLElement} */
+    const part = (title, images) => this.examples(`${title} (${images.length})`, images.slice(0, PART_EXAMPLES));
+    return leave && (() => [element("div", { className: "review-pair" }, part(this.#nameOf(group), stay), part(t("review.newClass"), leave)),
+      tools(keyButton("Enter", plural("review.makeClass", leave.length), () => this.#makeClass(leave), "primary"),
+        button("button", t("edit.cancel"), () => this.#next()))]);
+  }
+
+  /** @returns {Panel|undefined} */
+  #pairPanel() {
+    const review = this.#review;
+    const pair = review.state.pairs.find((one) => !review.skipped.has(one.join()));
+    pair && say(`${t("review.same")} ${pair.map((group, i) => `${i + 1}: ${this.#nameOf(group)}.`).join(" ")}`, { also: true });
+    return pair && (() => [element("p", {}, t("review.same")),
+      element("div", { className: "review-pair" }, ...pair.map((group, i) =>
+        this.#classCard(group, i, plural("wall.images", review.classOf(group)?.size), () => this.#merge(group, pair[1 - i])))),
+      tools(keyButton("0", t("review.differ"), () => this.#answer({ kind: "differ", group: pair[0], groups: [pair[1]] }, t("kept.noted.differ"))),
+        this.#skipButton(pair.join()))]);
+  }
+
+  /** @returns {Promise<Panel|undefined>} */
+  async #unsortedPanel() {
+    const parts = await this.client.reviewParts(this.whole.id, { grouping: this.whole.grouping.id });
+    const part = parts.find(([first]) => !this.#review.skipped.has(`part ${first}`));
+    if (!part) {
+      return undefined;
+    }
+    const { grid, submit } = await this.#ticks(part, "review.makeClass", (images) => this.#makeClass(images));
+    return () => [element("p", {}, t("review.unsorted")), grid, tools(submit, this.#skipButton(`part ${part[0]}`))];
+  }
+}
+
+customElements.define("ic-review", ReviewView);
+
+export const show = viewOf(ReviewView);
