@@ -75,6 +75,12 @@ class Review(CollectionTest):
         self.add(classes_from=self.grouping)  # the corrections come along
         self.assertEqual(self.review()["confirmed"], 4)
 
+    def test_a_draft_that_answers_agree_with_is_kept(self):
+        """Without the draft, these images would follow the confirmed ones that look like them."""
+        self.begin(sold=shots("clock") | shots("mug", 3), new=shots("balloon") | shots("mug") - shots("mug", 3))
+        for name, file in (("sold", "clock-1.jpg"), ("new", "balloon-1.jpg"), ("sold", "mug-1.jpg")):
+            self.assertEqual(self.decide("gather", {file}, group=self.id(name)), set())
+
     def test_new_files_are_sorted_and_strangers_offered_as_a_class(self):
         self.begin(clocks=shots("clock", 4), mugs=shots("mug", 4))
         self.send({"clock-5.jpg", "mug-5.jpg"} | shots("balloon") | shots("mushroom"))

@@ -19,8 +19,14 @@
 #define SHARPNESS    3.5 /* times the log of the number of classes, among which scores are shared */
 #define PRIOR_IMAGES 3   /* a class's spread starts as that of all classes, with this weight */
 #define MARGIN       0.6 /* how far a class reaches from its spread towards that of unrelated photos */
-#define DRAFT_LEAD   0.03 /* added to the score of an image's first class */
 #define SIMILAR      0.15 /* the centred cosine from which an image may follow an answer */
+
+/* The lead of an image's drafted class falls from FULL_LEAD to LEAST_LEAD, as the share of
+ * corrections among the answers rises to POOR_DRAFT. */
+#define FULL_LEAD     0.5
+#define LEAST_LEAD    0.03
+#define POOR_DRAFT    0.35
+#define PRIOR_ANSWERS 5
 
 /* A spread is the mean squared distance of images from a class's mean. */
 static const struct spreads {
@@ -183,6 +189,8 @@ struct sorting {
     struct ica_guess *guesses;       /* per image */
     const struct ica_lesson *lesson; /* NULL if the images have no first classes */
     struct table answers;            /* the lesson's answered rows */
+    size_t n_corrections;            /* without one, no image leaves its first class */
+    double lead;                     /* added to the score of an image's first class */
 };
 
 static void clear_guesses(struct ica_guess guesses[], size_t n)
@@ -231,7 +239,8 @@ static int32_t choose(const struct sorting *self, size_t row, int32_t best)
                     fits_any(self->classifier, self->lesson ? self->lesson->rows[image] : vector);
         return fits ? best : ICA_NONE_OF_THESE;
     }
-    if (first == best || self->lesson->sources[image] != ICA_LABEL_DRAFTED) {
+    if (first == best || self->n_corrections == 0 ||
+        self->lesson->sources[image] != ICA_LABEL_DRAFTED) {
         return first;
     }
     const struct ica_ridge *answers = &self->answers.ridge;
@@ -289,7 +298,7 @@ static void guess_block(void *context, size_t first, size_t n, struct ica_scratc
         struct ica_guess *guess = &self->guesses[self->table.images[first + i]];
         for (size_t c = 0, at = i * n_classes; c < n_classes; c++, at++) {
             scores[at] += (double)classes[c].bias + PEER_WEIGHT * votes[at] +
-                          (first_class(self, first + i) == (int32_t)c ? DRAFT_LEAD : 0);
+                          (first_class(self, first + i) == (int32_t)c ? self->lead : 0);
         }
         rank(scores + i * n_classes, n_classes, guess);
         ica_guess_overrule(guess, choose(self, first + i, guess->likely[0]));
@@ -364,30 +373,50 @@ static struct table select_rows(const struct ica_lesson *lesson, enum ica_label_
     return table;
 }
 
+/* Whether the row is as close to its class's mean as the members are on average. */
+static bool is_typical(const struct table *table, size_t row, const struct ica_classifier *draft)
+{
+    const float *mean = draft->classes[table->classes[row]].mean;
+    return ica_dot(table->ridge.rows[row], mean, draft->dim) >= ica_dot(mean, mean, draft->dim);
+}
+
 /* A class's mean counts as one example until a typical member is confirmed. After that it would
  * only hold on to the draft's errors. */
 static void add_means(struct table *examples, const struct ica_classifier *draft)
 {
     size_t n = examples->ridge.n;
     for (size_t c = 0; c < draft->n_classes; c++) {
-        const float *mean = draft->classes[c].mean;
-        double usual = ica_dot(mean, mean, draft->dim);
         bool is_shown = false;
         for (size_t i = 0; i < n && !is_shown; i++) {
-            is_shown = examples->classes[i] == c &&
-                       ica_dot(examples->ridge.rows[i], mean, draft->dim) >= usual;
+            is_shown = examples->classes[i] == c && is_typical(examples, i, draft);
         }
         if (!is_shown) {
-            add_row(examples, mean, SIZE_MAX, c);
+            add_row(examples, draft->classes[c].mean, SIZE_MAX, c);
         }
     }
 }
 
+/* A few examples sort worse than finished labels, so the draft holds until answers contradict it.
+ * Confirming typical images is no test of it. */
+static void weigh_draft(struct sorting *self, const struct ica_classifier *draft)
+{
+    size_t n_tests = PRIOR_ANSWERS;
+    for (size_t i = 0; i < self->answers.ridge.n; i++) {
+        bool is_wrong = self->lesson->sources[self->answers.images[i]] == ICA_LABEL_CORRECTED;
+        self->n_corrections += is_wrong;
+        n_tests += is_wrong || !is_typical(&self->answers, i, draft);
+    }
+    double share = (double)self->n_corrections / (double)n_tests;
+    double trust = self->lesson->is_by_aspect ? 1 : fmax(0, 1 - share / POOR_DRAFT);
+    self->lead = fmax(LEAST_LEAD, FULL_LEAD * trust * trust);
+}
+
 /* The weights are for the directions, while the reaches need the rows as they are. */
-static enum ica_status learn_lesson(struct ica_classifier *out, const struct ica_lesson *lesson,
+static enum ica_status learn_lesson(struct ica_classifier *out, struct sorting *sorting,
                                     struct ica_work work, struct ica_scratch *memory,
                                     struct ica_error *err)
 {
+    const struct ica_lesson *lesson = sorting->lesson;
     struct table examples = select_rows(lesson, ICA_LABEL_CONFIRMED, memory);
     struct table members = select_rows(lesson, ICA_LABEL_DRAFTED, memory);
     enum ica_status status = outline(out, members.ridge, lesson->has_siglip, memory, err);
@@ -395,6 +424,7 @@ static enum ica_status learn_lesson(struct ica_classifier *out, const struct ica
         return status;
     }
     add_means(&examples, out);
+    weigh_draft(sorting, out);
     for (size_t i = 0; i < members.ridge.n; i++) {
         members.ridge.rows[i] = lesson->rows[members.images[i]];
     }
@@ -412,13 +442,14 @@ enum ica_status ica_classifier_revise(const struct ica_lesson *lesson, struct ic
     struct ica_scratch scratch = {0};
     struct ica_classifier classifier;
     struct sorting sorting = {&classifier, select_rows(lesson, ICA_LABEL_DRAFTED, &scratch),
-                              guesses, lesson, select_rows(lesson, ICA_LABEL_ANSWERED, &scratch)};
+                              guesses, lesson,
+                              .answers = select_rows(lesson, ICA_LABEL_ANSWERED, &scratch)};
     for (size_t i = 0; i < lesson->n && !scratch.failed; i++) {
         if (lesson->labels[i] == ICA_NONE_OF_THESE) {
             add_row(&sorting.table, lesson->directions[i], i, 0);
         }
     }
-    enum ica_status status = learn_lesson(&classifier, lesson, work, &scratch, err);
+    enum ica_status status = learn_lesson(&classifier, &sorting, work, &scratch, err);
     status = status ? status : sort(&sorting, work, &scratch, err);
     ica_scratch_clear(&scratch);
     return status;

@@ -65,6 +65,7 @@ enum ica_label_source {
     ICA_LABEL_DRAFTED,   /* weak evidence: it only adds to its class's mean */
     ICA_LABEL_CONFIRMED, /* an example, which keeps its class */
     ICA_LABEL_ANSWERED, /* an example that also draws similar images out of their drafted classes */
+    ICA_LABEL_CORRECTED, /* such an answer, where the draft had another class */
 };
 
 /* A set whose images have first classes. The arrays are borrowed. */
@@ -77,6 +78,7 @@ struct ica_lesson {
     size_t dim;
     size_t n_classes; /* each has a row */
     bool has_siglip;
+    bool is_by_aspect; /* the classes are not subjects, so similar vectors say little about them */
 };
 
 struct ica_guess {

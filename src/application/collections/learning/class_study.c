@@ -2,9 +2,11 @@
 #include "application/collections/learning/class_study.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/derived/derived_result.h"
 #include "base/memory.h"
+#include "domain/collection/settings_text.h"
 #include "domain/vectors/dot.h"
 
 int64_t ica_class_study_group(const struct ica_class_study *self, int32_t label)
@@ -40,6 +42,27 @@ static bool find_directions(struct ica_lesson *lesson, struct ica_scratch *memor
     return !memory->failed;
 }
 
+/* The log without its moves of single images; the items belong to `memory`. */
+static struct ica_decisions without_answers(const struct ica_decisions *all,
+                                            struct ica_scratch *memory)
+{
+    struct ica_decisions rest = {.items = ica_scratch_array(memory, all->n, sizeof *all->items)};
+    for (; rest.items && rest.n < all->n; rest.n++) {
+        struct ica_decision *one = &rest.items[rest.n];
+        *one = all->items[rest.n];
+        one->is_undone |= one->kind == ICA_DECISION_GATHER && one->n_groups == 0;
+    }
+    return rest;
+}
+
+static enum ica_label_source source_of(const struct ica_draft *first, const struct ica_draft *now)
+{
+    return !now->is_confirmed                               ? ICA_LABEL_DRAFTED
+           : has_class(first) && first->group != now->group ? ICA_LABEL_CORRECTED
+           : first->is_confirmed                            ? ICA_LABEL_CONFIRMED
+                                                            : ICA_LABEL_ANSWERED;
+}
+
 /* False when out of memory. */
 static bool prepare(struct ica_class_study *self, const struct ica_snapshot *snapshot,
                     const struct ica_grouping *grouping)
@@ -52,13 +75,16 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
     self->images = ica_scratch_array(&self->memory, n, sizeof *self->images);
     self->ids = ica_scratch_array(&self->memory, n, sizeof *self->ids);
     lesson->dim = self->vectors.dim;
+    char by[ICA_MAX_OPTION_NAME];
+    ica_settings_text_get(grouping->settings, "by", by, sizeof by);
+    lesson->is_by_aspect = *by && strcmp(by, "subject") != 0;
     lesson->has_siglip = self->vectors.n_siglip > 0;
     lesson->rows = ica_scratch_array(&self->memory, n, sizeof *lesson->rows);
     lesson->labels = ica_scratch_array(&self->memory, n, sizeof *lesson->labels);
     lesson->sources = ica_scratch_array(&self->memory, n, sizeof *lesson->sources);
+    const struct ica_decisions regroupings = without_answers(snapshot->decisions, &self->memory);
     if (self->memory.failed ||
-        !ica_decisions_revise_drafts(&(struct ica_decisions){0}, grouping, images->numbers, n,
-                                     first) ||
+        !ica_decisions_revise_drafts(&regroupings, grouping, images->numbers, n, first) ||
         !ica_decisions_revise_drafts(snapshot->decisions, grouping, images->numbers, n, now)) {
         return false;
     }
@@ -72,13 +98,10 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
     lesson->n_classes = ica_numbers_sort_unique(self->ids, lesson->n_classes);
     for (size_t row = 0; row < lesson->n; row++) {
         size_t i = self->images[row];
-        bool is_inherited = first[i].is_confirmed && first[i].group == now[i].group;
         lesson->rows[row] = self->vectors.rows + i * lesson->dim;
         lesson->labels[row] =
             has_class(&now[i]) ? ica_class_study_label(self, now[i].group) : ICA_NONE_OF_THESE;
-        lesson->sources[row] = is_inherited          ? ICA_LABEL_CONFIRMED
-                               : now[i].is_confirmed ? ICA_LABEL_ANSWERED
-                                                     : ICA_LABEL_DRAFTED;
+        lesson->sources[row] = source_of(&first[i], &now[i]);
     }
     return find_directions(lesson, &self->memory);
 }
@@ -101,6 +124,7 @@ enum ica_status ica_class_study_make(struct ica_class_study *self,
     ica_sha256_add(&stored.inputs, &self->vectors.n_siglip, sizeof self->vectors.n_siglip);
     ica_sha256_add(&stored.inputs, lesson->labels, lesson->n * sizeof *lesson->labels);
     ica_sha256_add(&stored.inputs, lesson->sources, lesson->n * sizeof *lesson->sources);
+    ica_sha256_add(&stored.inputs, &lesson->is_by_aspect, sizeof lesson->is_by_aspect);
     void *items = NULL;
     size_t n = 0;
     status = ica_derived_result_load(&stored, sizeof *self->guesses, &items, &n, err);

@@ -6,7 +6,7 @@
 
 #include "domain/themes/contents.h"
 
-#define MIN_ANSWERS 10 /* for an estimate of the errors, as well as one per class */
+#define MIN_ANSWERS 10 /* for an estimate of the errors, beyond one per class */
 
 int64_t ica_review_image(const struct ica_review *self, size_t row)
 {
@@ -63,9 +63,8 @@ static void adopt_shown(struct ica_review *self, const struct ica_decided_groups
         self->n_confirmed += is_confirmed(self, row);
         self->n_unsorted += is_unsorted(self, row);
     }
-    self->has_estimate =
-        self->n_confirmed == study->lesson.n ||
-        (self->n_confirmed >= MIN_ANSWERS && self->n_confirmed >= study->lesson.n_classes);
+    self->has_estimate = self->n_confirmed == study->lesson.n ||
+                         self->n_confirmed >= study->lesson.n_classes + MIN_ANSWERS;
 }
 
 static int compare_pairs(const void *a, const void *b)
