@@ -171,7 +171,7 @@ class Guides(unittest.TestCase):
         self.step("--classes-from")
         self.step("answer")
         self.assertEqual(len(files_in(self.home / "labelled/mug")), 5)
-        self.assertEqual([row["description"] for row in self.table("labels.csv") if row["confirmed"] == "true"], ["mug"] * 2)
+        self.assertEqual([row["description"] for row in self.table("labels.csv") if row["confirmed"] == "1"], ["mug"] * 2)
 
         groups = self.step("collections add")
         self.assertNotIn("balloon-1 (1).jpg", groups)

@@ -26,7 +26,7 @@
 #define FULL_LEAD     0.5
 #define LEAST_LEAD    0.03
 #define POOR_DRAFT    0.35
-#define PRIOR_ANSWERS 5
+#define PRIOR_ANSWERS 8
 
 /* A spread is the mean squared distance of images from a class's mean. */
 static const struct spreads {
