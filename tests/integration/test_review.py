@@ -81,6 +81,13 @@ class Review(CollectionTest):
         for name, file in (("sold", "clock-1.jpg"), ("new", "balloon-1.jpg"), ("sold", "mug-1.jpg")):
             self.assertEqual(self.decide("gather", {file}, group=self.id(name)), set())
 
+    def test_no_image_returns_to_a_hidden_class(self):
+        self.begin(mixed=shots("clock") | shots("balloon") | shots("mushroom"), mugs=shots("mug"))
+        self.decide("gather", shots("balloon", 2), into="new", text="balloons")
+        self.decide("hide", group=self.id("mixed"))
+        self.decide("gather", shots("mug", 1), group=self.id("mugs"))
+        self.assertEqual({one["name"]: one["size"] for one in self.review()["classes"]}, {"balloons": 5, "mugs": 5})
+
     def test_new_files_are_sorted_and_strangers_offered_as_a_class(self):
         self.begin(clocks=shots("clock", 4), mugs=shots("mug", 4))
         self.send({"clock-5.jpg", "mug-5.jpg"} | shots("balloon") | shots("mushroom"))

@@ -55,6 +55,18 @@ static struct ica_decisions without_answers(const struct ica_decisions *all,
     return rest;
 }
 
+/* An image that had left a class before that was hidden must not vanish into it again. */
+static void keep_visible(struct ica_draft drafts[], const struct ica_decided_groups *shown)
+{
+    for (size_t g = 0; g < shown->n_groups; g++) {
+        for (size_t i = 0; shown->items[g].is_hidden && i < shown->n; i++) {
+            if (drafts[i].group == shown->items[g].id && shown->groups[i] != ICA_NO_CLUSTER) {
+                drafts[i].group = shown->groups[i];
+            }
+        }
+    }
+}
+
 static enum ica_label_source source_of(const struct ica_draft *first, const struct ica_draft *now)
 {
     return !now->is_confirmed                               ? ICA_LABEL_DRAFTED
@@ -88,6 +100,7 @@ static bool prepare(struct ica_class_study *self, const struct ica_snapshot *sna
         !ica_decisions_revise_drafts(snapshot->decisions, grouping, images->numbers, n, now)) {
         return false;
     }
+    keep_visible(now, &snapshot->groups[ica_snapshot_find_grouping(snapshot, grouping->id)]);
     for (size_t i = 0; i < n; i++) {
         if (images->items[i].is_embedded && !images->items[i].is_hidden) {
             self->images[lesson->n++] = i;

@@ -18,8 +18,8 @@ struct ica_class_study {
     struct ica_scratch memory;
 };
 
-/* `grouping` need not be stored yet. Clear `self` whatever is returned. Fails like the store, or
- * with ICA_ECANCELLED. */
+/* `grouping` is one of the snapshot's, or a newer state of it. Clear `self` whatever is returned.
+ * Fails like the store, or with ICA_ECANCELLED. */
 enum ica_status
 ica_class_study_make(struct ica_class_study *self, struct ica_collections *collections,
                      const struct ica_snapshot *snapshot, const struct ica_grouping *grouping,

@@ -275,19 +275,6 @@ export class CollectionView extends HTMLElement {
     return answer;
   }
 
-  /**
-   * Each image's value in the last decision of a kind that names it.
-   * @template T
-   * @param {string} kind
-   * @param {(decision: import("../../api/collections.js").MadeDecision) => T} said
-   * @returns {Promise<Record<string, T>>}
-   */
-  async decidedOfImages(kind, said) {
-    const decisions = await this.client.decisions(this.collection.id, { signal: this.life });
-    return Object.fromEntries(decisions.filter((one) => one.kind === kind && !one.undone)
-      .flatMap((one) => one.images.map((image) => [image, said(one)])));
-  }
-
   /** Save the files of some images as a ZIP archive. @param {string[]} only @param {string} [title] */
   exportImages(only, title) {
     return this.#exporting.run("zip", this.whole, this.whole.images, { only, title });
