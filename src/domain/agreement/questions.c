@@ -19,8 +19,9 @@ struct chooser {
     const struct ica_lesson *lesson;
     const struct ica_guess *guesses;
     struct ica_questions out;
-    float **means; /* per class; centred and of length 1 */
-    double *keys;  /* per row, for sorting */
+    float **means;   /* per class; centred and of length 1 */
+    double *lengths; /* per class: the sum of its members' cosines to the mean */
+    double *keys;    /* per row, for sorting */
     size_t *order;
     struct ica_scratch *memory;
 };
@@ -52,6 +53,7 @@ static void survey_classes(struct chooser *self)
         }
     }
     for (size_t c = 0; c < lesson->n_classes; c++) {
+        self->lengths[c] = sqrt(ica_dot(self->means[c], self->means[c], lesson->dim));
         (void)ica_unit_length(self->means[c], lesson->dim, self->means[c]);
     }
     for (size_t row = 0; row < lesson->n; row++) {
@@ -70,6 +72,20 @@ static void survey_classes(struct chooser *self)
         class->size++;
         class->n_confirmed += is_confirmed(self, row);
         self->out.n_errors += is_confirmed(self, row) ? 0 : 1 - (double)self->guesses[row].chance;
+    }
+}
+
+static void count_tests(struct chooser *self)
+{
+    const struct ica_lesson *lesson = self->lesson;
+    for (size_t row = 0; row < lesson->n; row++) {
+        int32_t c = self->guesses[row].label;
+        if (c != ICA_NONE_OF_THESE && is_confirmed(self, row)) {
+            double usual = self->lengths[c] / (double)self->out.classes[c].size;
+            self->out.n_tests +=
+                lesson->sources[row] == ICA_LABEL_CORRECTED ||
+                ica_dot(lesson->directions[row], self->means[c], lesson->dim) < usual;
+        }
     }
 }
 
@@ -169,12 +185,14 @@ struct ica_questions ica_questions_choose(const struct ica_lesson *lesson,
     self.out.classes = ica_scratch_array(memory, lesson->n_classes, sizeof *self.out.classes);
     self.out.rows = ica_scratch_array(memory, limit, sizeof *self.out.rows);
     self.means = ica_scratch_matrix(memory, lesson->n_classes, lesson->dim);
+    self.lengths = ica_scratch_array(memory, lesson->n_classes, sizeof *self.lengths);
     self.keys = ica_scratch_array(memory, lesson->n, sizeof *self.keys);
     self.order = ica_scratch_array(memory, lesson->n, sizeof *self.order);
     if (memory->failed) {
         return self.out;
     }
     survey_classes(&self);
+    count_tests(&self);
     for (size_t c = 0; c < lesson->n_classes; c++) {
         find_twin(&self, c);
     }

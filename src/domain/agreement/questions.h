@@ -19,6 +19,7 @@ struct ica_questions {
     struct ica_class_survey *classes;
     size_t *rows; /* unconfirmed images, in the order in which to ask about them */
     size_t n_rows;
+    size_t n_tests; /* confirmed images that are corrections, or among their class's less typical */
     double n_errors; /* expected among the unconfirmed images that have a class */
 };
 

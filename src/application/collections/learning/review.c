@@ -6,7 +6,8 @@
 
 #include "domain/themes/contents.h"
 
-#define MIN_ANSWERS 10 /* for an estimate of the errors, beyond one per class */
+/* Naming each drafted class, or confirming typical images, tells nothing about the errors. */
+#define MIN_TESTS 10
 
 int64_t ica_review_image(const struct ica_review *self, size_t row)
 {
@@ -63,8 +64,6 @@ static void adopt_shown(struct ica_review *self, const struct ica_decided_groups
         self->n_confirmed += is_confirmed(self, row);
         self->n_unsorted += is_unsorted(self, row);
     }
-    self->has_estimate = self->n_confirmed == study->lesson.n ||
-                         self->n_confirmed >= study->lesson.n_classes + MIN_ANSWERS;
 }
 
 static int compare_pairs(const void *a, const void *b)
@@ -126,6 +125,9 @@ enum ica_status ica_review_make(struct ica_review *self, struct ica_collections 
         return ica_error_nomem(err, "the questions");
     }
     find_pairs(self);
+    self->has_estimate = self->n_confirmed == study->lesson.n ||
+                         (self->questions.n_tests >= MIN_TESTS &&
+                          self->n_confirmed >= grouping->n_texts + MIN_TESTS);
     return ICA_OK;
 }
 
