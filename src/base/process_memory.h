@@ -10,12 +10,6 @@
 /* Physical memory in bytes. */
 uint64_t ica_memory_of_machine(void);
 
-/* The cgroup memory limit in bytes, as set by a container or systemd: the lowest of all enclosing
- * cgroups, or UINT64_MAX if there is none. Supports v1 and v2
- * (docs.kernel.org/admin-guide/cgroup-v2.html). `root` is the prefix of /proc and /sys: "", except
- * in tests. */
-uint64_t ica_cgroup_memory_limit(const char *root);
-
 /* ---- How much memory this process takes ---- */
 
 /* Resident set size in bytes; 0 if unknown. */

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/cgroup.h"
 #include "base/file_io.h"
-#include "base/process_memory.h"
 
 #define MAX_PATH_BYTES 256
 
@@ -41,6 +41,10 @@ static void test_least_of_all_around_counts(void **state)
     put(root, "sys/fs/cgroup/system.slice/memory.max", "2000000000\n");
     put(root, "sys/fs/cgroup/memory.max", "3000000000\n");
     assert_true(ica_cgroup_memory_limit(root) == 2000000000);
+    put(root, "sys/fs/cgroup/system.slice/images.service/cpu.max", "max 100000\n");
+    assert_true(ica_cgroup_cpu_limit(root) == UINT64_MAX);
+    put(root, "sys/fs/cgroup/system.slice/cpu.max", "125000 50000\n");
+    assert_int_equal(ica_cgroup_cpu_limit(root), 3);
     remove_root(root);
 }
 
@@ -53,6 +57,11 @@ static void test_version_1(void **state)
     put(root, "proc/self/cgroup", "5:cpu,memory:/docker/4f1\n4:pids:/docker/4f1\n0::/\n");
     put(root, "sys/fs/cgroup/memory/memory.limit_in_bytes", "536870912\n");
     assert_true(ica_cgroup_memory_limit(root) == 536870912);
+    put(root, "sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
+    put(root, "sys/fs/cgroup/cpu/cpu.cfs_quota_us", "-1\n");
+    assert_true(ica_cgroup_cpu_limit(root) == UINT64_MAX);
+    put(root, "sys/fs/cgroup/cpu/cpu.cfs_quota_us", "200000\n");
+    assert_int_equal(ica_cgroup_cpu_limit(root), 2);
     remove_root(root);
 }
 

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "base/cgroup.h"
 #include "base/log.h"
 #include "base/process_memory.h"
 #include "http/access/address_rates.h"

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "adapters/system/threads/thread_executor.h"
+#include "base/cgroup.h"
 #include "base/network_address.h"
 #include "base/process_memory.h"
 #include "cli/health.h"

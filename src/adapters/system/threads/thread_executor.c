@@ -14,6 +14,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "base/cgroup.h"
 #include "base/deadline.h"
 #include "base/memory.h"
 
@@ -344,6 +345,8 @@ size_t ica_thread_executor_default_workers(void)
     if (sched_getaffinity(0, sizeof usable, &usable)) {
         return 1;
     }
-    int count = CPU_COUNT(&usable);
+    uint64_t count = (uint64_t)CPU_COUNT(&usable);
+    uint64_t quota = ica_cgroup_cpu_limit("");
+    count = quota < count ? quota : count;
     return count < 1 ? 1 : count > ICA_MAX_THREADS ? ICA_MAX_THREADS : (size_t)count;
 }

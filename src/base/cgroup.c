@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "base/cgroup.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define MAX_PATH_BYTES 4096
+#define MAX_LINE_BYTES 2048
+
+typedef uint64_t read_limit(const char *folder, bool is_v2);
+
+/* The first or second number in a file; UINT64_MAX for "max", for -1, or without the file. */
+static uint64_t read_number(const char *folder, const char *name, bool is_second)
+{
+    char path[MAX_PATH_BYTES];
+    char line[MAX_LINE_BYTES] = "";
+    bool fits = snprintf(path, sizeof path, "%s/%s", folder, name) < (int)sizeof path;
+    FILE *file = fits ? fopen(path, "re") : NULL;
+    if (file) {
+        (void)!fgets(line, sizeof line, file);
+        (void)fclose(file);
+    }
+    const char *text = line + (is_second ? strcspn(line, " ") : 0);
+    char *end = NULL;
+    uint64_t number = strtoull(text, &end, 10);
+    return end == text ? UINT64_MAX : number;
+}
+
+static uint64_t read_memory(const char *folder, bool is_v2)
+{
+    return read_number(folder, is_v2 ? "memory.max" : "memory.limit_in_bytes", false);
+}
+
+static uint64_t read_cpus(const char *folder, bool is_v2)
+{
+    uint64_t quota = read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_quota_us", false);
+    uint64_t period = read_number(folder, is_v2 ? "cpu.max" : "cpu.cfs_period_us", is_v2);
+    return quota == UINT64_MAX || period == 0 ? UINT64_MAX : quota / period + (quota % period > 0);
+}
+
+static bool has_controller(char *list, const char *wanted)
+{
+    const char *name = strsep(&list, ",");
+    while (name && strcmp(name, wanted) != 0) {
+        name = strsep(&list, ",");
+    }
+    return name != NULL;
+}
+
+/* Each line of /proc/self/cgroup is "number:controllers:group". In a container, the group may have
+ * the host's name for it but be mounted at the root. */
+static uint64_t find_least(const char *root, const char *controller, read_limit *reader)
+{
+    char path[MAX_PATH_BYTES];
+    char line[MAX_LINE_BYTES];
+    uint64_t least = UINT64_MAX;
+    (void)snprintf(path, sizeof path, "%s/proc/self/cgroup", root);
+    FILE *groups = fopen(path, "re");
+    while (groups && fgets(line, sizeof line, groups)) {
+        char *group = line;
+        (void)strsep(&group, ":");
+        char *controllers = strsep(&group, ":");
+        if (!group || (*controllers && !has_controller(controllers, controller))) {
+            continue;
+        }
+        bool is_v2 = !*controllers;
+        for (char *end = group + strcspn(group, "\n"); end; end = strrchr(group, '/')) {
+            *end = 0;
+            (void)snprintf(path, sizeof path, "%s/sys/fs/cgroup/%s%s", root,
+                           is_v2 ? "" : controller, group);
+            uint64_t limit = reader(path, is_v2);
+            least = limit < least ? limit : least;
+        }
+    }
+    if (groups) {
+        (void)fclose(groups);
+    }
+    return least;
+}
+
+uint64_t ica_cgroup_memory_limit(const char *root)
+{
+    return find_least(root, "memory", read_memory);
+}
+
+uint64_t ica_cgroup_cpu_limit(const char *root)
+{
+    return find_least(root, "cpu", read_cpus);
+}
