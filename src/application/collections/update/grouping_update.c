@@ -45,7 +45,8 @@ struct update {
     bool follows_siglip; /* more SigLIP embeddings would improve the groups */
     bool is_by_subject;  /* `auto`, with a model that can be compared with names */
     size_t n_reviewed;   /* images that the background pass has embedded, if this is its review */
-    struct ica_category_levels categories; /* only their names */
+    const struct ica_queue_progress *progress; /* the state of the background pass, or NULL */
+    struct ica_category_levels categories;     /* only their names */
     struct ica_edited_groups edited;
     bool drops_themes;
     int32_t *labels;                    /* owned, per row of the run: the cluster, or ICA_NOISE */
@@ -473,9 +474,24 @@ static enum ica_status sort_into_categories(struct update *update, struct ica_er
     return status ? ica_error_set(err, status, "%s", failure.text) : ICA_OK;
 }
 
+static bool is_review_due(const struct ica_queue_progress *progress,
+                          const struct ica_grouping *grouping)
+{
+    bool is_by_category = ica_grouping_is_by_category(grouping->settings);
+    int64_t n_reviewed = is_by_category ? grouping->categories.n_reviewed : grouping->n_reviewed;
+    int64_t parts = progress->done == progress->total ? LAST_REVIEW_PARTS : REVIEW_PARTS;
+    return (int64_t)progress->done > n_reviewed && !ica_grouping_is_by_event(grouping->settings) &&
+           (is_by_category || n_reviewed > 0) &&
+           ((int64_t)progress->done - n_reviewed) * parts >= (int64_t)progress->total;
+}
+
 static enum ica_status bring_up_to_date(struct update *update, struct ica_error *err)
 {
     const struct ica_grouping *grouping = &update->out;
+    /* A client may have replaced the groups since they were chosen for a review. */
+    if (update->progress && !is_review_due(update->progress, grouping)) {
+        return ICA_OK;
+    }
     if (ica_grouping_is_by_category(grouping->settings)) {
         return sort_into_categories(update, err);
     }
@@ -516,7 +532,7 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
 }
 
 static enum ica_status update_grouping(struct ica_collections *collections, const char *id,
-                                       int64_t grouping, size_t n_reviewed,
+                                       int64_t grouping, const struct ica_queue_progress *progress,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
@@ -526,14 +542,15 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
         struct ica_collections *with_model = NULL;
         status = ica_collection_read(store, id, &before, err);
         /* A review must not wait for a model to embed all images. */
-        if (!status && n_reviewed == 0) {
+        if (!status && !progress) {
             status = ica_grouping_model_open(&with_model, collections, id, grouping, monitor, err);
         }
         if (!status) {
             const struct update update = {.collections = with_model ? with_model : collections,
                                           .for_learning = collections,
                                           .monitor = monitor,
-                                          .n_reviewed = n_reviewed};
+                                          .n_reviewed = progress ? progress->done : 0,
+                                          .progress = progress};
             status = update_once(update, id, grouping, before.groupings_revision, err);
         }
         ica_collections_close(with_model);
@@ -545,7 +562,7 @@ enum ica_status ica_grouping_update(struct ica_collections *collections, const c
                                     int64_t grouping, const struct ica_monitor *monitor,
                                     struct ica_error *err)
 {
-    enum ica_status status = update_grouping(collections, id, grouping, 0, monitor, err);
+    enum ica_status status = update_grouping(collections, id, grouping, NULL, monitor, err);
     /* If the update embedded all new images itself, no background batch will ask for a review. */
     return status || !ica_collections_config(collections)->background
                ? status
@@ -558,17 +575,6 @@ struct selection {
     const struct ica_queue_progress *progress; /* NULL: select events */
     struct ica_number_list ids;
 };
-
-static bool is_review_due(const struct ica_queue_progress *progress,
-                          const struct ica_grouping *grouping)
-{
-    bool is_by_category = ica_grouping_is_by_category(grouping->settings);
-    int64_t n_reviewed = is_by_category ? grouping->categories.n_reviewed : grouping->n_reviewed;
-    int64_t parts = progress->done == progress->total ? LAST_REVIEW_PARTS : REVIEW_PARTS;
-    return (int64_t)progress->done > n_reviewed && !ica_grouping_is_by_event(grouping->settings) &&
-           (is_by_category || n_reviewed > 0) &&
-           ((int64_t)progress->done - n_reviewed) * parts >= (int64_t)progress->total;
-}
 
 static enum ica_status select_grouping(void *context, const struct ica_grouping_summary *summary,
                                        struct ica_error *err)
@@ -591,8 +597,7 @@ static enum ica_status update_selected(struct ica_collections *collections, cons
     status = status ? status : queries->ops->groupings(queries, select_grouping, &selection, err);
     ica_collection_queries_close(queries);
     for (size_t i = 0; i < selection.ids.n && !status; i++) {
-        status = update_grouping(collections, id, selection.ids.items[i],
-                                 progress ? progress->done : 0, monitor, err);
+        status = update_grouping(collections, id, selection.ids.items[i], progress, monitor, err);
     }
     free(selection.ids.items);
     return status;
