@@ -21,7 +21,7 @@ struct chooser {
     struct ica_questions out;
     float **means;   /* per class; centred and of length 1 */
     double *lengths; /* per class: the sum of its members' cosines to the mean */
-    double *keys;    /* per row, for sorting */
+    double *keys;    /* the sort key of each row */
     size_t *order;
     struct ica_scratch *memory;
 };

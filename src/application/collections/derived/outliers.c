@@ -21,7 +21,7 @@
 #define MAX_SCORE  0.999 /* junk has 1, and leads the list */
 
 struct group {
-    double *sum; /* of its members' embeddings */
+    double *sum; /* the sum of its members' embeddings */
     size_t size;
     double most; /* the highest similarity of a member */
     bool is_judged;

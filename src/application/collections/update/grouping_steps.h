@@ -120,7 +120,7 @@ struct ica_class_sorting {
     const struct ica_monitor *monitor;
     struct ica_grouping out; /* the stored grouping, or one that was just sorted by names */
     int64_t next_group;
-    const bool *is_edited;        /* as in struct ica_edited_groups; NULL: all groups are */
+    const bool *is_edited;        /* per id, whether a user edited the group; NULL: all */
     struct ica_assignment *moved; /* gets the images that move; NULL, or with room for all */
     size_t n_moved;
 };

@@ -29,8 +29,8 @@
 #define LAST_REVIEW_PARTS 20
 
 struct update {
-    struct ica_collections *collections;  /* with the grouping's own model */
-    struct ica_collections *for_learning; /* with the engine's model */
+    struct ica_collections *collections;  /* clustering uses the grouping's own model */
+    struct ica_collections *for_learning; /* the classifier always uses the engine's model */
     struct ica_snapshot *snapshot;
     size_t grouping; /* index in the snapshot */
     const struct ica_monitor *monitor;
