@@ -52,12 +52,6 @@ struct class_search {
     bool is_found;
 };
 
-static enum ica_status add_decision(void *decisions, const struct ica_decision *decision,
-                                    struct ica_error *err)
-{
-    return ica_decisions_add(decisions, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
-}
-
 static enum ica_status find_class(void *context, const struct ica_grouping *grouping,
                                   struct ica_error *err)
 {
@@ -87,7 +81,7 @@ static enum ica_status check_class(struct edit_builder *builder,
     if (status != ICA_ENOTFOUND) {
         return status;
     }
-    status = reader->ops->decisions(reader, add_decision, &search.decisions, err);
+    status = ica_lookup_decisions(reader, &search.decisions, err);
     status = status ? status : reader->ops->groupings(reader, find_class, &search, err);
     ica_decisions_clear(&search.decisions);
     return status || search.is_found ? status : ICA_ENOTFOUND;

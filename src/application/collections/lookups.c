@@ -302,3 +302,15 @@ enum ica_status ica_lookup_themes(struct ica_collection_queries *queries, int64_
     free(themes.hidden.items);
     return status;
 }
+
+static enum ica_status copy_decision(void *decisions, const struct ica_decision *decision,
+                                     struct ica_error *err)
+{
+    return ica_decisions_add(decisions, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
+}
+
+enum ica_status ica_lookup_decisions(struct ica_collection_reader *reader,
+                                     struct ica_decisions *out, struct ica_error *err)
+{
+    return reader->ops->decisions(reader, copy_decision, out, err);
+}

@@ -41,6 +41,11 @@ enum ica_status ica_lookup_members(struct ica_collection_queries *queries, int64
                                    int64_t group, size_t limit, struct ica_number_list *out,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
+/* Append the whole log of decisions. */
+enum ica_status ica_lookup_decisions(struct ica_collection_reader *reader,
+                                     struct ica_decisions *out,
+                                     struct ica_error *err) ICA_MUST_CHECK;
+
 enum ica_marked { ICA_MARKED_ASIDE, ICA_MARKED_FINE, ICA_MARKED_FAVOURITE };
 
 /* Append the images that have this mark (struct ica_cull_mark); ascending. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -268,12 +269,6 @@ enum ica_status ica_collection_read(struct ica_collection_store *store, const ch
                : ica_error_set(err, ICA_ENOTFOUND, "Collection %.16s not found.", id);
 }
 
-static enum ica_status add_decision(void *context, const struct ica_decision *decision,
-                                    struct ica_error *err)
-{
-    return ica_decisions_add(context, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
-}
-
 static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection_reader *reader,
                             struct ica_error *err)
 {
@@ -287,8 +282,7 @@ static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection
     enum ica_status status = reader->ops->images(reader, add_image, images, err);
     status = status ? status : list_numbers(images, err);
     status = status ? status : reader->ops->groupings(reader, add_grouping, groupings, err);
-    status =
-        status ? status : reader->ops->decisions(reader, add_decision, snapshot->decisions, err);
+    status = status ? status : ica_lookup_decisions(reader, snapshot->decisions, err);
     snapshot->groups = ica_array_new(groupings->n, sizeof *snapshot->groups);
     snapshot->marks = ica_array_new(images->n, sizeof *snapshot->marks);
     if (!snapshot->groups || !snapshot->marks) {

@@ -63,10 +63,7 @@ static enum ica_status print_review(const struct ica_settings *settings,
     }
     for (size_t c = 0; c < review->n_classes; c++) {
         const struct ica_class *one = &review->classes[c];
-        int32_t label = ica_class_study_label(&review->study, one->id);
-        const struct ica_class_survey survey = label == ICA_NONE_OF_THESE
-                                                   ? (struct ica_class_survey){0}
-                                                   : review->questions.classes[label];
+        const struct ica_class_survey survey = ica_review_survey(review, one->id);
         ica_json_add(&classes, json_pack("{s:I, s:o, s:I, s:I}", "id", (json_int_t)one->id, "name",
                                          ica_json_text(one->name), "size", (json_int_t)survey.size,
                                          "confirmed", (json_int_t)survey.n_confirmed));

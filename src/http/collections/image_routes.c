@@ -139,12 +139,6 @@ struct confirming {
     struct ica_decisions decisions;
 };
 
-static enum ica_status add_decision(void *decisions, const struct ica_decision *decision,
-                                    struct ica_error *err)
-{
-    return ica_decisions_add(decisions, decision) ? ICA_OK : ica_error_nomem(err, "a decision");
-}
-
 static enum ica_status set_confirmed(void *context, const struct ica_grouping *grouping,
                                      struct ica_error *err)
 {
@@ -173,7 +167,7 @@ static enum ica_status add_confirmed(struct ica_collection_reader *reader, int64
                                      json_t *answer, struct ica_error *err)
 {
     struct confirming page = {.grouping = grouping, .images = json_object_get(answer, "images")};
-    enum ica_status status = reader->ops->decisions(reader, add_decision, &page.decisions, err);
+    enum ica_status status = ica_lookup_decisions(reader, &page.decisions, err);
     status = status ? status : reader->ops->groupings(reader, set_confirmed, &page, err);
     ica_decisions_clear(&page.decisions);
     return status;

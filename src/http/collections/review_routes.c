@@ -27,10 +27,7 @@ static const struct ica_option options[] = {
 
 static json_t *class_json(const struct ica_review *review, const struct ica_class *class)
 {
-    int32_t label = ica_class_study_label(&review->study, class->id);
-    const struct ica_class_survey survey = label == ICA_NONE_OF_THESE
-                                               ? (struct ica_class_survey){0}
-                                               : review->questions.classes[label];
+    const struct ica_class_survey survey = ica_review_survey(review, class->id);
     json_t *examples = json_array();
     for (size_t i = 0; i < survey.size && i < ICA_CLASS_EXAMPLES; i++) {
         ica_json_add(&examples, json_integer(ica_review_image(review, survey.examples[i])));

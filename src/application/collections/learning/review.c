@@ -14,6 +14,13 @@ int64_t ica_review_image(const struct ica_review *self, size_t row)
     return self->snapshot->images->numbers[self->study.images[row]];
 }
 
+struct ica_class_survey ica_review_survey(const struct ica_review *self, int64_t group)
+{
+    int32_t label = ica_class_study_label(&self->study, group);
+    return label == ICA_NONE_OF_THESE ? (struct ica_class_survey){0}
+                                      : self->questions.classes[label];
+}
+
 static bool is_confirmed(const struct ica_review *self, size_t row)
 {
     return self->study.lesson.sources[row] != ICA_LABEL_DRAFTED;

@@ -44,6 +44,9 @@ enum ica_status ica_review_make(struct ica_review *self, struct ica_collections 
 /* The number of the image in a row of the study. */
 int64_t ica_review_image(const struct ica_review *self, size_t row);
 
+/* The counts and examples of a class; all zero if it is empty. */
+struct ica_class_survey ica_review_survey(const struct ica_review *self, int64_t group);
+
 struct ica_review_part {
     int64_t *images; /* numbers, the most typical first */
     size_t n;
