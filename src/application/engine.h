@@ -41,8 +41,8 @@ struct ica_engine {
     struct ica_vector_cache *text_vectors;    /* NULL: no caching */
     struct ica_second_embedder *siglip;       /* NULL: it is not installed */
     struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
-    /* Clients wait for its runs and may time out; its collections catch up in the background. */
-    bool is_server;
+    bool is_server;                           /* its collections catch up in the background */
+    bool may_time_out;     /* a client waits for the run without hearing of its progress */
     bool has_siglip_stage; /* monitors get the stages of SigLIP, which the APIs do not have */
 };
 

@@ -86,7 +86,8 @@ struct ica_timings {
 /* How much of a run SigLIP saw, as the second model. */
 struct ica_siglip_coverage {
     size_t n_seen;
-    double rest_s; /* the time that the other images would take; 0 if unknown */
+    size_t n_skipped; /* images that the effort `auto` usually embeds, and left out for speed */
+    double rest_s;    /* the time that the other images would take; 0 if unknown */
 };
 
 struct ica_result {

@@ -33,6 +33,10 @@ struct ica_job {
     size_t done;                   /* progress within the stage; `total` is 0 while unknown */
     size_t total;
     char message[ICA_MAX_ERROR_TEXT]; /* error message or notice */
+    /* Set by take: how many owners in a row have vanished during the collection's jobs. One that
+     * stored embeddings begins a new row. */
+    unsigned n_deaths;
+    bool is_given_up; /* for report: it has failed, and would fail again (see add_routine) */
 };
 
 /* The right to write for a job. Texts are borrowed. */
@@ -91,6 +95,11 @@ struct ica_job_store_ops {
      * with ICA_EBUSY (`max_waiting` others wait), ICA_ENOTFOUND (no such collection). */
     enum ica_status (*add)(struct ica_job_store *self, const char *collection, bool forgets_missing,
                            size_t max_waiting, struct ica_job *out, struct ica_error *err);
+
+    /* Add a job that no user asked for. Does nothing if the collection's last job was given up and
+     * add has not been called since. Fails like add. */
+    enum ica_status (*add_routine)(struct ica_job_store *self, const char *collection,
+                                   size_t max_waiting, struct ica_error *err);
 
     /* Lease the longest-waiting job for `lease_ms`, skipping collections that are being worked on.
      * A requeued job goes to the back of the queue, so that it cannot block the others.

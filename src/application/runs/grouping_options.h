@@ -14,7 +14,7 @@
 
 /* How many images SigLIP embeds, if it is installed. */
 enum ica_effort {
-    ICA_EFFORT_AUTO, /* quick if the describer needs no pixels; else ample, or normal in a server */
+    ICA_EFFORT_AUTO, /* ample; quick if the describer needs no pixels, normal if it may time out */
     ICA_EFFORT_QUICK,
     ICA_EFFORT_NORMAL,
     ICA_EFFORT_BEST,
