@@ -141,6 +141,11 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
     }
     ica_run_close(job->run);
     ica_progress_erase(&job->progress);
+    if (job->result.siglip.n_skipped > 0 && !job->settings->quiet) {
+        ica_complain(
+            "--describer %s skips SigLIP; --effort best is slower, but finds better groups",
+            grouping.describer);
+    }
     return status;
 }
 

@@ -206,7 +206,7 @@ static void test_limits_and_names_are_checked(void **state)
     ica_run_close(run);
 }
 
-static void test_a_server_keeps_the_normal_effort_by_default(void **state)
+static void test_the_effort_is_normal_if_a_run_may_time_out(void **state)
 {
     static const struct ica_describer_ops ops = {.name = "slow", .looks_at_pictures = true};
     const struct fixture *f = *state;
@@ -214,12 +214,12 @@ static void test_a_server_keeps_the_normal_effort_by_default(void **state)
     struct ica_describer *describers[] = {&slow, NULL};
     struct ica_engine engine = f->engine;
     engine.describers = describers;
-    for (int is_server = 0; is_server < 2; is_server++) {
+    for (int may_time_out = 0; may_time_out < 2; may_time_out++) {
         struct ica_grouping_options options = {.describer = "slow", .effort = ICA_EFFORT_AUTO};
         struct ica_describer *chosen;
-        engine.is_server = is_server;
+        engine.may_time_out = may_time_out;
         assert_int_equal(ica_engine_settle_options(&engine, &options, &chosen, NULL), ICA_OK);
-        assert_int_equal(options.effort, is_server ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE);
+        assert_int_equal(options.effort, may_time_out ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE);
     }
 }
 
@@ -314,7 +314,7 @@ static void test_vectors_come_as_they_are_ready(void **state)
         cmocka_unit_test_setup_teardown(test_numbers_that_are_not_finite, setup, tear_down),       \
         cmocka_unit_test_setup_teardown(test_no_file_and_no_readable_file, setup, tear_down),      \
         cmocka_unit_test_setup_teardown(test_limits_and_names_are_checked, setup, tear_down),      \
-        cmocka_unit_test_setup_teardown(test_a_server_keeps_the_normal_effort_by_default, setup,   \
+        cmocka_unit_test_setup_teardown(test_the_effort_is_normal_if_a_run_may_time_out, setup,    \
                                         tear_down),                                                \
         cmocka_unit_test_setup_teardown(test_monitor_cancels, setup, tear_down),                   \
         cmocka_unit_test_setup_teardown(test_order_does_not_matter, setup, tear_down),             \

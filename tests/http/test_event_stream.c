@@ -149,7 +149,7 @@ static void begin_answer(struct fixture *f, size_t n, bool good)
 {
     struct ica_http_upload *upload;
     const struct ica_slice type = {CONTENT_TYPE, strlen(CONTENT_TYPE)};
-    const struct ica_http_form form = {.has_options = true, .is_ahead = true};
+    const struct ica_http_form form = {.has_options = true, .has_events = true};
     const struct ica_http_client client = {.is_there = is_there, .context = &f->client_is_there};
     assert_int_equal(ica_http_upload_open(&upload, &f->service, form, type, client, NULL), ICA_OK);
     assert_int_equal(ica_http_upload_begin(upload, NULL), ICA_OK);

@@ -612,6 +612,20 @@ static enum ica_status group_scored(void *context, struct ica_run_scores *scores
     return status;
 }
 
+/* How many more images SigLIP would have seen with the usual describer, and no client to time out.
+ */
+static size_t count_skipped(struct ica_engine engine, struct ica_grouping_options options,
+                            const struct ica_result *result)
+{
+    size_t budget = ica_run_scores_budget(&engine, options);
+    engine.may_time_out = false;
+    options.describer = ICA_AUTO_DESCRIBER;
+    size_t usual = ica_size_min(ica_run_scores_budget(&engine, options), result->n_images);
+    bool shapes_groups =
+        options.clustering.strategy == ICA_STRATEGY_AUTO || ica_grouping_has_categories(&options);
+    return shapes_groups && usual > budget ? usual - ica_size_min(usual, result->siglip.n_seen) : 0;
+}
+
 static enum ica_status finish(struct ica_run *run, struct known_groups known,
                               const struct ica_grouping_options *options, struct ica_result *result,
                               struct ica_error *err)
@@ -625,6 +639,8 @@ static enum ica_status finish(struct ica_run *run, struct known_groups known,
     ica_run_features_clear(&self.features);
     if (status) {
         ica_result_clear(result);
+    } else if (!known.of) {
+        result->siglip.n_skipped = count_skipped(run->context.engine, *options, result);
     }
     return status;
 }

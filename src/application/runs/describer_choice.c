@@ -90,7 +90,7 @@ enum ica_status ica_engine_settle_options(const struct ica_engine *engine,
     }
     if (options->effort == ICA_EFFORT_AUTO) {
         bool is_slow = *describer && (*describer)->ops->looks_at_pictures;
-        enum ica_effort usual = engine->is_server ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE;
+        enum ica_effort usual = engine->may_time_out ? ICA_EFFORT_NORMAL : ICA_EFFORT_AMPLE;
         options->effort = is_slow ? usual : ICA_EFFORT_QUICK;
     }
     if (options->effort == ICA_EFFORT_QUICK && *describer &&

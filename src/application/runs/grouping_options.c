@@ -75,8 +75,8 @@ static const struct ica_option options[] = {
      .fallback = "auto", .choices = efforts,
      .help = "how many images SigLIP looks at, if it is installed: `quick` none, `normal` up to "
              "640, `best` all",
-     .details = "`auto` is up to 10,000; it is `normal` in a server, and `quick` with the "
-                "describers `concepts` and `none`."},
+     .details = "`auto` is up to 10,000; it is `normal` in a request without progress events, "
+                "and `quick` with the describers `concepts` and `none`."},
     {.name = "themes", .type = ICA_OPTION_CHOICE, INTO(themes),
      .group = "Model and descriptions", .argument = "WHEN",
      .fallback = "auto", .choices = themes,

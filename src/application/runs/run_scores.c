@@ -290,8 +290,8 @@ size_t ica_run_scores_count_seen(const struct ica_run_scores *self)
 struct ica_siglip_coverage ica_run_scores_coverage(const struct ica_run_scores *self)
 {
     size_t n_seen = self->is_siglip_model ? 0 : ica_run_scores_count_seen(self);
-    return (struct ica_siglip_coverage){n_seen,
-                                        self->fastest_s * (double)(self->features->n - n_seen)};
+    return (struct ica_siglip_coverage){
+        .n_seen = n_seen, .rest_s = self->fastest_s * (double)(self->features->n - n_seen)};
 }
 
 struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)

@@ -54,12 +54,16 @@ enum ica_status ica_http_progress_step(struct ica_http_progress *progress, doubl
 {
     enum ica_status status = ICA_OK;
     bool is_read = out->size == 0;
-    if (!progress->stage || strcmp(progress->stage, stage) != 0) {
+    bool is_new_stage = !progress->stage || strcmp(progress->stage, stage) != 0;
+    if (is_new_stage) {
         status = ica_http_progress_end(progress, now_s, counts, out);
         progress->stage = stage;
+    }
+    if (is_new_stage || done < progress->done) { /* each count has its own rate */
         progress->stage_began_s = now_s;
         progress->first = done;
     }
+    progress->done = done;
     progress->total = total;
     bool due = is_read && done < total && now_s - progress->written_s >= PAUSE_S;
     if (!status && due) {

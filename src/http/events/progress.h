@@ -18,6 +18,7 @@ struct ica_http_progress {
     const char *stage; /* static; NULL before the first */
     double stage_began_s;
     size_t first; /* steps already done at the stage's first report */
+    size_t done;
     size_t total;
 };
 

@@ -71,7 +71,8 @@ void ica_http_cluster_begin(struct ica_http_request *request)
 {
     request->wants_events =
         ica_header_accepts(header_value(request, MHD_HTTP_HEADER_ACCEPT), ICA_HTTP_EVENT_STREAM);
-    begin(request, (struct ica_http_form){.has_options = true, .is_ahead = request->wants_events});
+    begin(request,
+          (struct ica_http_form){.has_options = true, .has_events = request->wants_events});
 }
 
 void ica_http_cluster_images_begin(struct ica_http_request *request)

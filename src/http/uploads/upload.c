@@ -98,13 +98,15 @@ static enum ica_status open_run(struct ica_http_upload *upload, struct ica_error
         .miniature_pixels = upload->form.has_vectors ? 0 : ICA_MINIATURE_PIXELS,
         .max_images = service->shared->limits.max_images,
         .ids_are_lines = true,
-        .max_waiting_bytes = upload->form.is_ahead ? MAX_BYTES_AHEAD : 0,
+        .max_waiting_bytes = upload->form.has_events ? MAX_BYTES_AHEAD : 0,
         .exact_pixels = service->config.exact_pixels,
         .thumbnails = may_show ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
         .thumbnail_side = THUMBNAIL_SIDE,
         .files = ica_file_spool_files(&upload->kept),
     };
-    return ica_run_open(&upload->run, &service->engine, &options, &upload->monitor, err);
+    struct ica_engine engine = service->engine; /* the run copies it */
+    engine.may_time_out = !upload->form.has_events;
+    return ica_run_open(&upload->run, &engine, &options, &upload->monitor, err);
 }
 
 enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_http_service *service,

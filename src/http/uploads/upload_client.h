@@ -12,7 +12,8 @@
 struct ica_http_form {
     /* accept option fields and give the full answer; else ignore all parts but files */
     bool has_options;
-    bool is_ahead;    /* read ahead of the workers, within bounds */
+    bool has_events;  /* reply with progress events, and so read ahead of the workers, within bounds
+                       */
     bool has_vectors; /* reply with embeddings instead of groups */
 };
 

@@ -143,6 +143,12 @@ static enum ica_status write_json(const struct ica_result *result,
     member(&writer, "reason", json_string(result->reason), ",");
     member(&writer, "describer", json_string(result->describer), ",");
     member(&writer, "language", json_string(ica_language_code(result->language)), ",");
+    if (result->siglip.n_seen + result->siglip.n_skipped > 0) {
+        member(&writer, "siglip",
+               json_pack("{s:I, s:I}", "seen", (json_int_t)result->siglip.n_seen, "skipped",
+                         (json_int_t)result->siglip.n_skipped),
+               ",");
+    }
     member(&writer, "timings", ica_json_timings(&result->timings), "}\n");
     ica_contents_clear(&writer.contents);
     ica_scratch_clear(&writer.memory);
