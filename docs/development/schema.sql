@@ -367,6 +367,15 @@ WHEN new.state <> 'running' OR new.owner <> old.owner BEGIN
     DELETE FROM job_batches WHERE job = old.id;
 END;
 
+-- A row is added when a job is taken, and deleted when its owner reports an outcome. So whoever
+-- takes a job and finds a row knows that the last owner has died.
+CREATE TABLE job_attempts (
+    collection TEXT PRIMARY KEY NOT NULL REFERENCES collections (id) ON DELETE CASCADE,
+    n_deaths INTEGER NOT NULL DEFAULT 0,
+    n_vectors INTEGER NOT NULL DEFAULT 0, -- at the last death; a change starts the count again
+    given_up TEXT -- the job that was given up; the row then stays until a user asks for another
+);
+
 -- Locks for work that only one process should do.
 CREATE TABLE locks (
     name TEXT PRIMARY KEY NOT NULL,

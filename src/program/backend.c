@@ -131,7 +131,7 @@ static enum ica_status switch_to(struct program *program, const char *model, str
     }
     if (ica_program_missing_siglip(&program->backend->parts) &&
         !ica_program_missing_siglip(&next->parts)) {
-        ica_jobs_request_all(next->parts.jobs); /* for better names */
+        ica_jobs_request_routine(next->parts.jobs, NULL); /* for better names */
     }
     next->previous = program->backend;
     program->backend = next;

@@ -121,6 +121,30 @@ static void test_owners_vanish(void **state)
     assert_string_equal(take(f, "c", LEASE_MS).id, job.id);
 }
 
+/* The deaths that were counted before this one. */
+static unsigned take_and_die(struct fixture *f)
+{
+    struct ica_job job = take(f, "a", NO_LEASE_MS);
+    assert_string_not_equal(job.id, "");
+    (void)usleep(2000);
+    return job.n_deaths;
+}
+
+static void test_only_deaths_in_a_row_are_counted(void **state)
+{
+    struct fixture *f = *state;
+    struct ica_job job = add(f, 1);
+    assert_int_equal(take_and_die(f), 0);
+    assert_int_equal(take_and_die(f), 1);
+    assert_int_equal(f->store->ops->release(f->store, "a", &f->err), ICA_OK);
+    assert_int_equal(take_and_die(f), 2);
+    assert_true(report(f, "a", &job, ICA_JOB_WAITING)); /* as at SIGTERM */
+    assert_int_equal(take_and_die(f), 0);
+    assert_int_equal(f->store->ops->cancel(f->store, job.id, &f->err), ICA_OK);
+    (void)add(f, 1);
+    assert_int_equal(take_and_die(f), 0);
+}
+
 static void test_cancelled(void **state)
 {
     struct fixture *f = *state;
@@ -407,6 +431,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_one_at_a_time, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_owners_vanish, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_only_deaths_in_a_row_are_counted, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_cancelled, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_writes_need_the_lease, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_a_batch_is_written_once, set_up, tear_down),

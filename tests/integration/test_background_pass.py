@@ -31,6 +31,7 @@ class BackgroundPass(CollectionTest):
         checkpoint = tiny_checkpoint.write("siglip", folder / "checkpoint")
         subprocess.run([support.PROGRAM, "models", "add", checkpoint, "--name", SIGLIP, "--models-dir", folder / "models"],
                        check=True, capture_output=True)
+        cls.checkpoint = checkpoint
         cls.siglip = folder / "models" / SIGLIP
 
     def setUp(self):
@@ -87,6 +88,30 @@ class BackgroundPass(CollectionTest):
         self.install()
         with Keeper(*self.flags):
             self.until(lambda: self.query(n_reviewed) == [(4,)])
+
+    @support.no_new_threads
+    def test_a_review_follows_siglip_2_and_is_given_up_if_it_keeps_dying(self):
+        self.flags = ("--collections", str(self.store), "--models-dir", str(self.models))
+        with Keeper(*self.flags) as server:
+            shop = server.create("Shop", settings={"by": "colour"})
+            server.send(shop, photos(("red", 2), ("blue", 2)))
+            n_jobs, groups = len(server.wait()), server.groups(shop)
+        self.install()
+        subprocess.run([support.PROGRAM, "models", "add", self.checkpoint, "--name", "siglip2-base-patch16-224",
+                        "--models-dir", self.models], check=True, capture_output=True)
+        self.query("CREATE TRIGGER hang BEFORE INSERT ON groupings BEGIN"
+                   " SELECT (WITH RECURSIVE endless AS (SELECT 1 UNION ALL SELECT 1 FROM endless) SELECT count(*) FROM endless); END")
+        for n_deaths in range(3):
+            with Worker(self.store, "--models-dir", str(self.models), "--model", "efficientnet-lite2") as worker:
+                self.until(lambda n=n_deaths: self.query("SELECT n_deaths FROM job_attempts") == [(n,)])
+                worker.process.kill()
+        with Keeper(*self.flags) as server:
+            self.assertIn("died 3 times", server.wait()[0]["message"])
+            self.query(f"DELETE FROM vectors WHERE id = {max(self.embeddings().values())}")
+            self.query("DELETE FROM embedding_passes")  # the pass ends once more
+            self.until(lambda: len(self.embeddings()) == 4)
+            self.assertEqual(server.groups(shop), groups)
+        self.assertEqual(self.query("SELECT count(*) FROM jobs"), [(n_jobs + 1,)])
 
     def test_it_follows_new_and_changed_images_and_keeps_the_revision(self):
         address = self.add(("red", 3), ("blue", 3))

@@ -141,6 +141,7 @@ class Killed(FaultTest):
             else:
                 self.kill_server(random.uniform(0, 0.4), shop, kept, texts, after_a_round=n % 2 == 1)
             self.assert_whole()
+            self.ask("DELETE FROM job_attempts")  # or a job that is hit three times would be given up
         self.assertGreater(len(kept), 100)
         self.assertGreater(len(texts), 5)
         self.command("update", "photos")

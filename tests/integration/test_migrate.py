@@ -17,7 +17,7 @@ from s3_server import S3Server
 INVALID, CORRUPT, NOT_FOUND = 2, 3, 5
 STORES = pathlib.Path(__file__).resolve().parents[1] / "data/collections"
 QUIET = ("--no-background-embedding",)
-NOT_COPIED = {"jobs", "job_batches", "locks", "events", "embedding_queue", "sqlite_sequence", "blob_store"}
+NOT_COPIED = {"jobs", "job_attempts", "job_batches", "locks", "events", "embedding_queue", "sqlite_sequence", "blob_store"}
 
 
 def rows(store):

@@ -86,6 +86,17 @@ class Workers(CollectionTest):
             self.assert_complete(collection, MANY)
 
     @support.no_new_threads
+    def test_deaths_do_not_add_up_while_an_import_advances(self):
+        collection = self.add_folder(MANY[:400])
+        for _ in range(3):
+            before = self.count_images()
+            with Worker(self.store) as worker:
+                self.stall(worker, lambda n=before: self.count_images() > n)
+                worker.process.kill()
+        with Worker(self.store):
+            self.assert_complete(collection, MANY[:400])
+
+    @support.no_new_threads
     def test_a_stalled_worker_writes_nothing(self):
         collection = self.add_folder(MANY)
         with Worker(self.store, *SHORT_LEASE) as stalled:

@@ -5,6 +5,7 @@
 #include "application/collections/analysis/analysis.h"
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/second_embedding.h"
+#include "application/jobs/jobs.h"
 #include "base/deadline.h"
 #include "base/log.h"
 #include "base/memory.h"
@@ -22,10 +23,11 @@ static bool should_continue(void *stop, const char *stage, size_t done, size_t t
     return !atomic_load((const atomic_bool *)stop);
 }
 
-/* One user of the queue: an analyser, or the background model if that is NULL. */
+/* One user of the queue: an analyser or an embedder. */
 struct task {
     struct ica_background_pass *pass;
     struct ica_analyser *analyser;
+    struct ica_embedder *embedder;
     struct ica_model model;
     const struct ica_monitor *monitor;
     struct ica_background_times *times;
@@ -39,7 +41,7 @@ static enum ica_status run_batch(const struct task *task, const struct ica_queue
     struct ica_embedding_queue *queue = config->store->queue;
     const struct ica_second_embedding work = {.collections = collections,
                                               .id = batch->collection,
-                                              .embedder = config->background,
+                                              .embedder = task->embedder,
                                               .is_background = true,
                                               .monitor = task->monitor};
     struct ica_analysis_failures failed = {0};
@@ -51,12 +53,26 @@ static enum ica_status run_batch(const struct task *task, const struct ica_queue
     enum ica_status finished = queue->ops->finish(queue, &task->model, batch, failed.images.items,
                                                   failed.images.n, status ? NULL : err);
     ica_analysis_failures_report(&failed, task->model.name);
-    status = status ? status : finished;
-    if (!status && !task->analyser) {
-        status = ica_groupings_review(collections, batch->collection, task->monitor, err);
+    return status ? status : finished;
+}
+
+/* A review runs as a job, so that it is given up like one if it does not fit into memory. */
+static enum ica_status review_if_due(const struct task *task, const struct ica_queue_batch *batch,
+                                     struct ica_error *err)
+{
+    struct ica_job_store *jobs = task->pass->jobs;
+    bool only_at_end = ica_now_s() < task->times->closed_s + CLOSING_INTERVAL_S;
+    bool is_due = false;
+    if (batch->n == 0 || task->embedder != ica_review_embedder(task->pass->collections)) {
+        return ICA_OK;
     }
-    /* A review that conflicts with an edit is retried after the next batch. */
-    return status == ICA_ECONFLICT && !finished ? ICA_OK : status;
+    enum ica_status status = ica_groupings_need_review(task->pass->collections, batch->collection,
+                                                       only_at_end, &is_due, err);
+    if (status || !is_due) {
+        return status;
+    }
+    task->times->closed_s = ica_now_s();
+    return jobs->ops->add_routine(jobs, batch->collection, ICA_MAX_WAITING_JOBS, err);
 }
 
 /* Run the analyser's closing step if it is due after `batch`. Clusters are made when no image is
@@ -121,7 +137,8 @@ static bool work_on(const struct task *task)
     enum ica_status status =
         queue->ops->take(queue, &task->model, limit, pass->lease_ms, &batch, &error);
     status = status || batch.n == 0 ? status : run_batch(task, &batch, &error);
-    status = status || !task->analyser ? status : close_if_due(task, &batch, &error);
+    status =
+        status ? status : (task->analyser ? close_if_due : review_if_due)(task, &batch, &error);
     pass->is_urgent = batch.is_promoted;
     if (status && status != ICA_ECANCELLED) {
         back_off(task, &batch, &error);
@@ -146,6 +163,23 @@ static bool analyse(struct task task, bool goes_first)
     return has_worked;
 }
 
+/* Searches prefer SigLIP 2, but groups need SigLIP. If both are installed, one follows the other.
+ */
+static bool embed(struct task task)
+{
+    struct ica_embedder *for_search = ica_collections_config(task.pass->collections)->background;
+    struct ica_embedder *for_groups = ica_review_embedder(task.pass->collections);
+    struct ica_embedder *all[] = {for_search, for_groups == for_search ? NULL : for_groups};
+    bool has_worked = false;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(all) && all[i] && !has_worked; i++) {
+        task.embedder = all[i];
+        task.model = all[i]->model;
+        task.times = &task.pass->embedding[i];
+        has_worked = work_on(&task);
+    }
+    return has_worked;
+}
+
 /* Analysers that do not go first take turns with embedding, unless a search waits for that. */
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop)
@@ -157,15 +191,11 @@ enum ica_background_step ica_background_pass_step(struct ica_background_pass *pa
     if (!executor->ops->is_idle(executor)) {
         return ICA_BACKGROUND_YIELDED;
     }
-    struct task task = {.pass = pass, .monitor = &monitor, .times = &pass->embedding};
+    const struct task task = {.pass = pass, .monitor = &monitor};
     if (analyse(task, true)) {
         return ICA_BACKGROUND_WORKED;
     }
-    bool has_worked = false;
-    if (config->background) {
-        task.model = config->background->model;
-        has_worked = work_on(&task);
-    }
+    bool has_worked = embed(task);
     if (!(has_worked && pass->is_urgent) && !atomic_load(stop)) {
         has_worked |= analyse(task, false);
     }

@@ -67,15 +67,17 @@ static void format_owner(const char *pid, char name[ICA_MAX_JOB_OWNER])
     (void)gethostname(host, MAX_HOST);
     find_scope(scope);
     read_start_time(pid, start);
-    (void)snprintf(name, ICA_MAX_JOB_OWNER, "%s/%.*s %.10s %s", host, SCOPE_DIGITS, scope, pid,
+    (void)snprintf(name, ICA_MAX_JOB_OWNER, "%s/%.*s %.10s %s ", host, SCOPE_DIGITS, scope, pid,
                    start);
 }
 
-void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER])
+void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER], unsigned runner)
 {
     char pid[MAX_NUMBER];
     (void)snprintf(pid, sizeof pid, "%ld", (long)getpid());
     format_owner(pid, name);
+    size_t used = strlen(name);
+    (void)snprintf(name + used, ICA_MAX_JOB_OWNER - used, "%u", runner);
 }
 
 bool ica_job_owner_is_gone(const char *name)
@@ -88,5 +90,5 @@ bool ica_job_owner_is_gone(const char *name)
                        name + host + 1);
     }
     format_owner(pid, now);
-    return *pid && strncmp(now, name, host + 1) == 0 && strcmp(now, name) != 0;
+    return *pid && strncmp(now, name, host + 1) == 0 && strncmp(now, name, strlen(now)) != 0;
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs collection updates as queued jobs, each under a lease that a heartbeat renews. Between jobs,
- * the worker thread scans folders, deletes unused files and embeds images in the background. */
+/* Runs collection updates as queued jobs, each under a lease that a heartbeat renews.
+ *
+ * Each job has a thread, a runner, and the executor lets their tasks take turns. Between jobs, the
+ * first runner deletes unused files and embeds images in the background. */
 #include "application/jobs/jobs.h"
 
 #include <pthread.h>
@@ -26,6 +28,9 @@
 #define YIELD_MS        200  /* polling interval while the background pass yields to requests */
 #define SWEEP_S         3600 /* interval between garbage collections of unused files */
 #define SWEEP_LOCK_MS   (2 * SWEEP_S * 1000)
+#define MAX_DEATHS      3
+#define N_RUNNERS       4
+#define LONG_S          1.0 /* after this, a job no longer holds up those of other collections */
 
 /* A running job. */
 struct work {
@@ -163,8 +168,21 @@ static enum ica_status run(struct work *work, struct ica_collection_summary *sum
                            struct ica_error *err)
 {
     struct ica_error error = {0};
-    enum ica_status status = update_under_lease(work, summary, &error);
+    bool is_deadly = work->job.n_deaths >= MAX_DEATHS;
+    enum ica_status status =
+        is_deadly ? ica_error_set(
+                        &error, ICA_ENOMEM,
+                        "The process died %d times during this update, perhaps for lack of memory.",
+                        MAX_DEATHS)
+                  : update_under_lease(work, summary, &error);
+    if (status == ICA_ENOMEM) {
+        size_t used = strlen(error.text);
+        (void)snprintf(error.text + used, sizeof error.text - used,
+                       " The groups are kept, and automatic updates are paused until you update "
+                       "the collection.");
+    }
     lock(work);
+    work->job.is_given_up = status == ICA_ENOMEM;
     work->job.message[0] = 0;
     work->job.state = !status                        ? ICA_JOB_DONE
                       : is_interrupted(work, status) ? ICA_JOB_WAITING
@@ -214,7 +232,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
     pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
     struct work work = {.config = config, .owner = owner, .monitor = monitor, .mutex = &mutex};
     struct ica_job wanted;
-    ica_job_owner_name(owner);
+    ica_job_owner_name(owner, 0);
     *summary = (struct ica_collection_summary){0};
     release_dead(store);
     enum ica_status status =
@@ -222,6 +240,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
     while (!status && (wanted.state == ICA_JOB_WAITING || wanted.state == ICA_JOB_RUNNING)) {
         status = store->ops->take(store, owner, lease_ms(config), collection, &work.job, err);
         if (!status && *work.job.id) {
+            work.job.n_deaths = 0; /* a user who runs it again wants another try */
             return run(&work, summary, err);
         }
         if (!status) {
@@ -233,23 +252,45 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
                : status;
 }
 
-/* ---- The worker thread ----------------------------------------------------------------------- */
+/* ---- The runners ----------------------------------------------------------------------------- */
+
+struct runner {
+    struct ica_jobs *jobs;
+    char owner[ICA_MAX_JOB_OWNER];
+    struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
+    bool may_hold_job; /* a write that takes or ends a job has failed, or its answer was lost */
+    bool has_failed;   /* a store failure was logged, and is not logged again */
+    /* Guarded by the mutex: */
+    struct work work; /* the current job; its id is empty if there is none */
+    double began_s;   /* when that job began */
+};
 
 struct ica_jobs {
     struct ica_jobs_config config;
-    char owner[ICA_MAX_JOB_OWNER];
-    struct ica_scheduler *scheduler; /* NULL: this process runs no jobs */
+    struct runner runners[N_RUNNERS];
+    struct ica_indexer indexer;
+    atomic_bool is_stopping;
+    pthread_mutex_t mutex;
+    double scanned_s; /* time of the last folder scan; guarded by the mutex */
+    /* The first runner's: */
     struct ica_batch_worker batches;
     struct ica_background_pass background;
-    struct ica_indexer indexer;
     bool has_resumed;
-    bool may_hold_job;     /* a write that takes or ends a job has failed, or its answer was lost */
-    pthread_mutex_t mutex; /* guards the members below */
-    struct work work;      /* the current job; its id is empty if there is none */
-    double scanned_s;      /* time of the last folder scan */
-    double swept_s;        /* time of the last garbage collection */
-    bool has_failed;       /* a store failure was logged, and is not logged again */
+    double swept_s; /* time of the last garbage collection */
 };
+
+/* The job with this id, or for this collection, if it runs here. Needs the mutex. */
+static struct work *find_work(struct ica_jobs *jobs, const char *id)
+{
+    for (size_t i = 0; i < N_RUNNERS; i++) {
+        struct work *work = &jobs->runners[i].work;
+        if (*work->job.id &&
+            (strcmp(work->job.id, id) == 0 || strcmp(work->job.collection, id) == 0)) {
+            return work;
+        }
+    }
+    return NULL;
+}
 
 static enum ica_status find_dead_owner(void *context, const struct ica_job *job,
                                        struct ica_error *err)
@@ -279,11 +320,18 @@ static void release_dead(struct ica_job_store *store)
 static enum ica_status request_update(void *context, const struct ica_collection *collection,
                                       struct ica_error *err)
 {
-    struct ica_job_store *jobs = ((struct ica_jobs *)context)->config.store;
-    struct ica_job job;
-    return *collection->folder
-               ? jobs->ops->add(jobs, collection->id, false, ICA_MAX_WAITING_JOBS, &job, err)
-               : ICA_OK;
+    struct ica_job_store *store = ((struct ica_jobs *)context)->config.store;
+    return store->ops->add_routine(store, collection->id, ICA_MAX_WAITING_JOBS, err);
+}
+
+static enum ica_status request_scan(void *context, const struct ica_collection *collection,
+                                    struct ica_error *err)
+{
+    struct ica_jobs *jobs = context;
+    (void)pthread_mutex_lock(&jobs->mutex);
+    bool is_running = find_work(jobs, collection->id) != NULL;
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    return *collection->folder && !is_running ? request_update(jobs, collection, err) : ICA_OK;
 }
 
 /* Queue an update of each folder-based collection, if a scan is due. */
@@ -291,12 +339,12 @@ static void scan_folders(struct ica_jobs *jobs)
 {
     struct ica_collection_store *store = ica_collections_config(jobs->config.collections)->store;
     struct ica_error error = {0};
-    if (jobs->config.interval_s == 0 ||
-        ica_now_s() - jobs->scanned_s < (double)jobs->config.interval_s) {
-        return;
-    }
-    jobs->scanned_s = ica_now_s();
-    if (store->ops->list(store, NULL, request_update, jobs, &error)) {
+    (void)pthread_mutex_lock(&jobs->mutex);
+    bool is_due = jobs->config.interval_s > 0 &&
+                  ica_now_s() - jobs->scanned_s >= (double)jobs->config.interval_s;
+    jobs->scanned_s = is_due ? ica_now_s() : jobs->scanned_s;
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    if (is_due && store->ops->list(store, NULL, request_scan, jobs, &error)) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
 }
@@ -305,14 +353,14 @@ static void scan_folders(struct ica_jobs *jobs)
 static bool is_sweeper(const struct ica_jobs *jobs)
 {
     struct ica_job_store *store = jobs->config.store;
+    const char *owner = jobs->runners[0].owner;
     char holder[ICA_MAX_JOB_OWNER];
-    enum ica_status status =
-        store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+    enum ica_status status = store->ops->lock(store, "sweep", owner, SWEEP_LOCK_MS, holder, NULL);
     if (!status && ica_job_owner_is_gone(holder) && !store->ops->release(store, holder, NULL)) {
-        status = store->ops->lock(store, "sweep", jobs->owner, SWEEP_LOCK_MS, holder, NULL);
+        status = store->ops->lock(store, "sweep", owner, SWEEP_LOCK_MS, holder, NULL);
     }
     /* A full disk has no room for the lock, and needs the sweep most. */
-    return status ? status == ICA_EFULL : strcmp(holder, jobs->owner) == 0;
+    return status ? status == ICA_EFULL : strcmp(holder, owner) == 0;
 }
 
 /* Remove unused files, if a sweep is due. */
@@ -334,56 +382,60 @@ static void sweep(struct ica_jobs *jobs, const atomic_bool *stop)
     }
 }
 
-/* First releases any job that this process may hold unknowingly, rather than let its lease
+/* First releases any job that this runner may hold unknowingly, rather than let its lease
  * expire. */
-static enum ica_status take_next(struct ica_jobs *jobs, struct ica_job *out, struct ica_error *err)
+static enum ica_status take_next(struct runner *runner, struct ica_job *out, struct ica_error *err)
 {
-    struct ica_job_store *store = jobs->config.store;
+    struct ica_job_store *store = runner->jobs->config.store;
     enum ica_status status =
-        jobs->may_hold_job ? store->ops->release(store, jobs->owner, err) : ICA_OK;
+        runner->may_hold_job ? store->ops->release(store, runner->owner, err) : ICA_OK;
     if (!status) {
-        status = store->ops->take(store, jobs->owner, lease_ms(&jobs->config), NULL, out, err);
+        status =
+            store->ops->take(store, runner->owner, lease_ms(&runner->jobs->config), NULL, out, err);
     }
-    jobs->may_hold_job = status != ICA_OK;
+    runner->may_hold_job = status != ICA_OK;
     return status;
 }
 
 /* Take and do a job, if there is one. False: pause before the next. */
-static bool do_next(struct ica_jobs *jobs, const atomic_bool *stop)
+static bool do_next(struct runner *runner)
 {
+    struct ica_jobs *jobs = runner->jobs;
     struct ica_error error = {0};
     struct ica_job job;
     struct ica_collection_summary summary;
-    if (take_next(jobs, &job, &error)) {
-        if (!jobs->has_failed) {
+    if (take_next(runner, &job, &error)) {
+        if (!runner->has_failed) {
             ica_log(ICA_LOG_WARNING, AREA, "Jobs are waiting: %s", error.text);
         }
-        jobs->has_failed = true;
+        runner->has_failed = true;
         return false;
     }
-    bool had_failed = jobs->has_failed;
-    jobs->has_failed = false;
+    bool had_failed = runner->has_failed;
+    runner->has_failed = false;
     if (!*job.id) {
         return false;
     }
     (void)pthread_mutex_lock(&jobs->mutex);
-    jobs->work = (struct work){.config = &jobs->config,
-                               .owner = jobs->owner,
-                               .is_stopping = stop,
-                               .mutex = &jobs->mutex,
-                               .job = job};
+    runner->work = (struct work){.config = &jobs->config,
+                                 .owner = runner->owner,
+                                 .is_stopping = &jobs->is_stopping,
+                                 .mutex = &jobs->mutex,
+                                 .job = job};
+    runner->began_s = ica_now_s();
     (void)pthread_mutex_unlock(&jobs->mutex);
-    enum ica_status status = run(&jobs->work, &summary, &error);
+    enum ica_status status = run(&runner->work, &summary, &error);
     if (status && (status != ICA_EBUSY || !had_failed)) {
-        ica_log(status == ICA_EFULL || status == ICA_EBUSY ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA,
-                "collection %s: %s", job.collection, error.text);
+        bool is_serious = status == ICA_EFULL || status == ICA_EBUSY || status == ICA_ENOMEM;
+        ica_log(is_serious ? ICA_LOG_WARNING : ICA_LOG_INFO, AREA, "collection %s: %s",
+                job.collection, error.text);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
-    jobs->work.job.id[0] = 0;
+    runner->work.job.id[0] = 0;
     (void)pthread_mutex_unlock(&jobs->mutex);
-    jobs->may_hold_job = !jobs->work.is_outcome_stored;
-    jobs->has_failed = status == ICA_EBUSY || jobs->may_hold_job;
-    return !jobs->has_failed;
+    runner->may_hold_job = !runner->work.is_outcome_stored;
+    runner->has_failed = status == ICA_EBUSY || runner->may_hold_job;
+    return !runner->has_failed;
 }
 
 /* Resume the work that exited processes left unfinished. */
@@ -394,27 +446,60 @@ static void resume(struct ica_jobs *jobs)
     enum ica_status status =
         ica_maintenance_resume(jobs->config.collections, jobs->config.store, &error);
     jobs->has_resumed = status != ICA_EBUSY;
-    if (status && !jobs->has_failed) {
+    if (status && !jobs->runners[0].has_failed) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
 }
 
-static unsigned work_on_jobs(void *context, const atomic_bool *stop)
+/* Returns the milliseconds until there may be more to do. */
+static unsigned work_between_jobs(struct ica_jobs *jobs)
 {
-    struct ica_jobs *jobs = context;
-    if (!jobs->has_resumed) {
-        resume(jobs);
-    }
-    scan_folders(jobs);
-    if (do_next(jobs, stop) ||
-        (!jobs->has_failed && ica_shared_batches_help(&jobs->batches, stop))) {
+    const atomic_bool *stop = &jobs->is_stopping;
+    bool has_failed = jobs->runners[0].has_failed;
+    if (!has_failed && ica_shared_batches_help(&jobs->batches, stop)) {
         return 0;
     }
     sweep(jobs, stop);
-    enum ica_background_step done = jobs->has_failed
-                                        ? ICA_BACKGROUND_NOTHING
-                                        : ica_background_pass_step(&jobs->background, stop);
+    enum ica_background_step done =
+        has_failed ? ICA_BACKGROUND_NOTHING : ica_background_pass_step(&jobs->background, stop);
     return done == ICA_BACKGROUND_WORKED ? 0 : done == ICA_BACKGROUND_YIELDED ? YIELD_MS : POLL_MS;
+}
+
+/* A runner steps in only when all before it have long jobs. So short jobs run one after the other,
+ * and idle processes get the first pick. */
+static bool is_needed(const struct runner *runner)
+{
+    struct ica_jobs *jobs = runner->jobs;
+    bool are_busy = true;
+    (void)pthread_mutex_lock(&jobs->mutex);
+    for (const struct runner *other = jobs->runners; other < runner; other++) {
+        are_busy &= *other->work.job.id && ica_now_s() - other->began_s >= LONG_S;
+    }
+    (void)pthread_mutex_unlock(&jobs->mutex);
+    return (are_busy || runner->may_hold_job) && !atomic_load(&jobs->is_stopping);
+}
+
+static unsigned work_on_jobs(void *context, const atomic_bool *stop)
+{
+    struct runner *runner = context;
+    struct ica_jobs *jobs = runner->jobs;
+    bool is_first = runner == jobs->runners;
+    (void)stop;
+    if (!is_needed(runner)) {
+        return POLL_MS;
+    }
+    if (is_first && !jobs->has_resumed) {
+        resume(jobs);
+    }
+    scan_folders(jobs);
+    return do_next(runner) ? 0 : is_first ? work_between_jobs(jobs) : POLL_MS;
+}
+
+static void wake(struct ica_jobs *jobs)
+{
+    for (size_t i = 0; i < N_RUNNERS; i++) {
+        ica_scheduler_wake(jobs->runners[i].scheduler);
+    }
 }
 
 enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_config *config,
@@ -427,17 +512,20 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
     }
     jobs->config = *config;
     jobs->scanned_s = jobs->swept_s = -1e9; /* both are due immediately */
-    ica_job_owner_name(jobs->owner);
     jobs->batches = (struct ica_batch_worker){.collections = config->collections,
                                               .store = config->store,
-                                              .owner = jobs->owner,
+                                              .owner = jobs->runners[0].owner,
                                               .lease_ms = lease_ms(config)};
-    jobs->background = (struct ica_background_pass){.collections = config->collections,
-                                                    .lease_ms = lease_ms(config)};
+    jobs->background = (struct ica_background_pass){
+        .collections = config->collections, .jobs = config->store, .lease_ms = lease_ms(config)};
     (void)pthread_mutex_init(&jobs->mutex, NULL);
-    enum ica_status status = config->only_queues
-                                 ? ICA_OK
-                                 : ica_scheduler_start(&jobs->scheduler, work_on_jobs, jobs, err);
+    enum ica_status status = ICA_OK;
+    for (unsigned i = 0; i < N_RUNNERS && !status && !config->only_queues; i++) {
+        struct runner *runner = &jobs->runners[i];
+        runner->jobs = jobs;
+        ica_job_owner_name(runner->owner, i);
+        status = ica_scheduler_start(&runner->scheduler, work_on_jobs, runner, err);
+    }
     if (!status && !config->only_queues) {
         status = ica_indexer_start(&jobs->indexer, config->collections, err);
     }
@@ -455,27 +543,21 @@ enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
     struct ica_job_store *store = jobs->config.store;
     enum ica_status status =
         store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS, out, err);
-    ica_scheduler_wake(jobs->scheduler);
+    wake(jobs);
     return status;
 }
 
-static enum ica_status request_one(void *context, const struct ica_collection *collection,
-                                   struct ica_error *err)
-{
-    struct ica_job job;
-    return ica_jobs_request(context, collection->id, false, &job, err);
-}
-
-void ica_jobs_request_all(struct ica_jobs *jobs)
+void ica_jobs_request_routine(struct ica_jobs *jobs, const char *collection)
 {
     struct ica_error error = {0};
     if (!jobs) {
         return;
     }
     struct ica_collection_store *store = ica_collections_config(jobs->config.collections)->store;
-    if (store->ops->list(store, NULL, request_one, jobs, &error)) {
+    if (store->ops->list(store, collection, request_update, jobs, &error)) {
         ica_log(ICA_LOG_WARNING, AREA, "%s", error.text);
     }
+    wake(jobs);
 }
 
 enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_job *out,
@@ -488,8 +570,9 @@ enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_
         return status ? status : ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", id);
     }
     (void)pthread_mutex_lock(&jobs->mutex);
-    if (strcmp(jobs->work.job.id, id) == 0 && out->state == ICA_JOB_RUNNING) {
-        *out = jobs->work.job; /* more recent than the stored state */
+    const struct work *work = find_work(jobs, id);
+    if (work && out->state == ICA_JOB_RUNNING) {
+        *out = work->job; /* more recent than the stored state */
     }
     (void)pthread_mutex_unlock(&jobs->mutex);
     return ICA_OK;
@@ -512,8 +595,9 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ic
 {
     struct ica_job_store *store = jobs->config.store;
     (void)pthread_mutex_lock(&jobs->mutex);
-    if (strcmp(jobs->work.job.id, id) == 0) {
-        atomic_store(&jobs->work.is_cancelled, true);
+    struct work *work = find_work(jobs, id);
+    if (work) {
+        atomic_store(&work->is_cancelled, true);
     }
     (void)pthread_mutex_unlock(&jobs->mutex);
     return store->ops->cancel(store, id, err);
@@ -521,8 +605,15 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id, struct ic
 
 void ica_jobs_halt(struct ica_jobs *jobs)
 {
-    ica_scheduler_halt(jobs ? jobs->scheduler : NULL);
-    ica_scheduler_halt(jobs ? jobs->indexer.scheduler : NULL);
+    if (!jobs) {
+        return;
+    }
+    atomic_store(&jobs->is_stopping,
+                 true); /* all at once, or one would take what another hands back */
+    for (size_t i = 0; i < N_RUNNERS; i++) {
+        ica_scheduler_halt(jobs->runners[i].scheduler);
+    }
+    ica_scheduler_halt(jobs->indexer.scheduler);
 }
 
 void ica_jobs_close(struct ica_jobs *jobs)
@@ -530,10 +621,14 @@ void ica_jobs_close(struct ica_jobs *jobs)
     if (!jobs) {
         return;
     }
+    ica_jobs_halt(jobs);
     ica_scheduler_stop(jobs->indexer.scheduler);
-    if (jobs->scheduler) {
-        ica_scheduler_stop(jobs->scheduler);
-        (void)jobs->config.store->ops->release(jobs->config.store, jobs->owner, NULL);
+    for (size_t i = 0; i < N_RUNNERS && jobs->runners[i].scheduler; i++) {
+        const struct runner *runner = &jobs->runners[i];
+        ica_scheduler_stop(runner->scheduler);
+        if (i == 0 || runner->may_hold_job) { /* the first may have the lock for sweeping */
+            (void)jobs->config.store->ops->release(jobs->config.store, runner->owner, NULL);
+        }
     }
     (void)pthread_mutex_destroy(&jobs->mutex);
     free(jobs);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asynchronous work on collections: a thread runs jobs one at a time, and periodically scans the
- * collections' folders for new images. When there is no job, it runs the background pass
- * (background_work.c). */
+/* Asynchronous work on collections: a few threads run jobs, one per collection, and periodically
+ * scan the collections' folders for new images. When there is no job, one of them runs the
+ * background pass (background_work.c). */
 #ifndef ICA_APPLICATION_JOBS_JOBS_H
 #define ICA_APPLICATION_JOBS_JOBS_H
 
@@ -32,8 +32,9 @@ enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
                                  bool forgets_missing, struct ica_job *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* Queue an update of every collection; a failure is logged. Accepts NULL. */
-void ica_jobs_request_all(struct ica_jobs *jobs);
+/* Queue an update that no user asked for: of one collection, or of all if `collection` is NULL.
+ * Those whose last job was given up are skipped, and a failure is logged. `jobs` may be NULL. */
+void ica_jobs_request_routine(struct ica_jobs *jobs, const char *collection);
 
 /* A job as it is at this moment. Thread-safe. ICA_ENOTFOUND. */
 enum ica_status ica_jobs_find(struct ica_jobs *jobs, const char *id, struct ica_job *out,
@@ -54,7 +55,7 @@ enum ica_status ica_jobs_cancel(struct ica_jobs *jobs, const char *id,
 /* End the background work for good; all other calls still work. Accepts NULL. */
 void ica_jobs_halt(struct ica_jobs *jobs);
 
-/* Stop the thread. The current job resumes after the next start. `jobs` may be NULL. */
+/* Stop the threads. The current jobs resume after the next start. `jobs` may be NULL. */
 void ica_jobs_close(struct ica_jobs *jobs);
 
 /* Bring a collection up to date now, in this thread, for a user who waits. If another process does

@@ -103,11 +103,10 @@ enum ica_status ica_maintenance_resume(struct ica_collections *collections,
     enum ica_status status = store->ops->list(store, NULL, collect_id, &ids, err);
     for (size_t i = 0; i < ids.n && !status; i++) {
         bool found = false;
-        struct ica_job job;
         status = store->ops->images(store, ids.items[i], &config->engine->embedder->model,
                                     find_unprocessed, &found, err);
         if (found) {
-            status = jobs->ops->add(jobs, ids.items[i], false, ICA_MAX_WAITING_JOBS, &job, err);
+            status = jobs->ops->add_routine(jobs, ids.items[i], ICA_MAX_WAITING_JOBS, err);
         }
     }
     free(ids.items);

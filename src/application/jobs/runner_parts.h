@@ -12,8 +12,9 @@
 
 /* ---- Processes as owners of jobs (job_owner.c) ---- */
 
-/* The name of this process: "HOST/SCOPE PID START". SCOPE stands for boot and PID namespace. */
-void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER]);
+/* The name of a thread of this process that runs jobs: "HOST/SCOPE PID START RUNNER". SCOPE stands
+ * for boot and PID namespace. */
+void ica_job_owner_name(char name[ICA_MAX_JOB_OWNER], unsigned runner);
 
 /* Whether the process of that name ran in this scope and has ended. For other scopes, only lease
  * expiry can show that. */
@@ -27,11 +28,12 @@ bool ica_job_owner_is_gone(const char *name);
 /* Belongs to one thread. */
 struct ica_background_pass {
     struct ica_collections *collections; /* borrowed */
+    struct ica_job_store *jobs;          /* borrowed */
     unsigned lease_ms;
     struct ica_background_times {
-        double resume_s;                       /* when the work resumes after a failure */
-        double closed_s;                       /* when the closing step last ran */
-    } embedding, analysers[ICA_MAX_ANALYSERS]; /* initially 0 */
+        double resume_s;                          /* when the work resumes after a failure */
+        double closed_s;                          /* when the closing step last ran */
+    } embedding[2], analysers[ICA_MAX_ANALYSERS]; /* initially 0 */
     bool is_urgent;  /* a search waits for the batch that was embedded last */
     bool has_warned; /* a failure was logged since the last success */
 };
@@ -42,7 +44,7 @@ enum ica_background_step {
     ICA_BACKGROUND_WORKED,
 };
 
-/* Embed one batch and review the groups if that is due, ending early once `*stop` is true. Failures
+/* Embed one batch and queue a review if that is due, ending early once `*stop` is true. Failures
  * are logged and tried again later. */
 enum ica_background_step ica_background_pass_step(struct ica_background_pass *pass,
                                                   const atomic_bool *stop);

@@ -203,11 +203,11 @@ static void name_changed_groups(const struct ica_http_config *config, const char
                                 const struct ica_group_counts *before)
 {
     struct ica_error error = {0};
-    struct ica_job job;
     bool can_refine = false;
-    if (ica_group_names_refresh(config->collections, id, before, &can_refine, &error) ||
-        (can_refine && ica_jobs_request(config->jobs, id, false, &job, &error))) {
+    if (ica_group_names_refresh(config->collections, id, before, &can_refine, &error)) {
         ica_log(ICA_LOG_WARNING, "collections", "The groups keep their old names: %s", error.text);
+    } else if (can_refine) {
+        ica_jobs_request_routine(config->jobs, id);
     }
 }
 

@@ -447,12 +447,32 @@ static const char drafts[] = "ALTER TABLE groupings ADD drafts bytea NOT NULL DE
                              "  ADD answers_stamp bigint NOT NULL DEFAULT 0;"
                              "ALTER TABLE decisions ADD group_ids bytea NOT NULL DEFAULT '';";
 
+static const char job_attempts[] =
+    "CREATE TABLE job_attempts (" IN_COLLECTION " PRIMARY KEY,"
+    "  n_deaths bigint NOT NULL DEFAULT 0, n_vectors bigint NOT NULL DEFAULT 0, given_up" TEXT ");";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
-    {1, images},      {1, embeddings},      {1, groupings},       {1, assignments},
-    {1, jobs},        {1, events},          {1, embedding_queue}, {1, server_state},
-    {1, access_keys}, {1, vector_indexes},  {2, themes},          {3, traits},
-    {4, scopes},      {4, corrections},     {5, labels},          {6, hidden_images},
-    {6, annotations}, {7, videos_and_text}, {8, view_role},       {9, drafts},
+    {1, images},
+    {1, embeddings},
+    {1, groupings},
+    {1, assignments},
+    {1, jobs},
+    {1, events},
+    {1, embedding_queue},
+    {1, server_state},
+    {1, access_keys},
+    {1, vector_indexes},
+    {2, themes},
+    {3, traits},
+    {4, scopes},
+    {4, corrections},
+    {5, labels},
+    {6, hidden_images},
+    {6, annotations},
+    {7, videos_and_text},
+    {8, view_role},
+    {9, drafts},
+    {9, job_attempts},
     {0, NULL},
 };
 

@@ -4,8 +4,10 @@
  * text is its generated name. */
 #include "application/collections/update/grouping_update.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "application/collections/collection_run.h"
 #include "application/collections/grouping_settings.h"
@@ -15,6 +17,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "domain/events/capture.h"
+#include "domain/stages.h"
 
 /* Growth is less accurate than regrouping, so a review is due once it has placed a twentieth of the
  * images; or half, if the groups then need new captions. A fixed share keeps the amortised cost per
@@ -27,6 +30,8 @@
  * pass another twentieth. */
 #define REVIEW_PARTS      4
 #define LAST_REVIEW_PARTS 20
+
+#define MAX_SIDE_BY_SIDE 10000 /* images of a collection that is regrouped while others are */
 
 struct update {
     struct ica_collections *collections;  /* clustering uses the grouping's own model */
@@ -339,13 +344,12 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
     update->out.captures_stamp = ica_grouping_is_by_event(update->out.settings)
                                      ? ica_captures_stamp(update->snapshot->images)
                                      : 0;
+    size_t n_seen = update->n_reviewed > run->n_siglip ? update->n_reviewed : run->n_siglip;
     if (update->follows_siglip) {
-        size_t n_seen = update->n_reviewed > 0 ? update->n_reviewed : run->n_siglip;
         update->out.n_reviewed = n_seen > 0 ? (int64_t)n_seen : 1;
     }
     if (update->is_by_category) {
-        update->out.categories.n_reviewed =
-            (uint32_t)(update->n_reviewed > 0 ? update->n_reviewed : run->n_siglip);
+        update->out.categories.n_reviewed = (uint32_t)n_seen;
     }
     if (run->n > 0 || !update->is_by_category) { /* categories outlast an empty collection */
         update->out.n_texts = 0;
@@ -388,7 +392,7 @@ static size_t count_grown(const struct ica_snapshot *snapshot, const struct ica_
 }
 
 /* Group all embedded images from scratch. */
-static enum ica_status regroup(struct update *update, struct ica_error *err)
+static enum ica_status group_all(struct update *update, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(update->collections);
     struct ica_grouping_options options;
@@ -426,6 +430,26 @@ static enum ica_status regroup(struct update *update, struct ica_error *err)
     status = status ? status : store_result(update, &run, &result, err);
     ica_result_clear(&result);
     ica_collection_run_close(&run);
+    return status;
+}
+
+/* Jobs run side by side, but memory is sized for one large regrouping. Requests, which have no
+ * monitor, do not wait. */
+static enum ica_status regroup(struct update *update, struct ica_error *err)
+{
+    static atomic_flag is_taken = ATOMIC_FLAG_INIT;
+    static const struct timespec pause = {.tv_nsec = 100 * 1000000L};
+    if (update->snapshot->images->n <= MAX_SIDE_BY_SIDE || !update->monitor) {
+        return group_all(update, err);
+    }
+    while (atomic_flag_test_and_set(&is_taken)) {
+        if (!ica_monitor_step(update->monitor, ICA_STAGE_CLUSTERING, 0, 0)) {
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+        }
+        (void)nanosleep(&pause, NULL);
+    }
+    enum ica_status status = group_all(update, err);
+    atomic_flag_clear(&is_taken);
     return status;
 }
 
@@ -497,7 +521,12 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
     }
     if (!grouping->is_due && !ica_grouping_is_by_event(grouping->settings)) {
         update->is_review = update->n_reviewed > 0 || is_outgrown(update);
-        return update->is_review ? regroup(update, err) : add_new_images(update, err);
+        enum ica_status status =
+            update->is_review ? regroup(update, err) : add_new_images(update, err);
+        if (status == ICA_ENOMEM && update->is_review) {
+            (void)add_new_images(update, NULL); /* they can still join the old groups */
+        }
+        return status;
     }
     bool is_current = !grouping->is_due &&
                       grouping->captures_stamp == ica_captures_stamp(update->snapshot->images);
@@ -558,18 +587,7 @@ static enum ica_status update_grouping(struct ica_collections *collections, cons
     return status;
 }
 
-enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
-                                    int64_t grouping, const struct ica_monitor *monitor,
-                                    struct ica_error *err)
-{
-    enum ica_status status = update_grouping(collections, id, grouping, NULL, monitor, err);
-    /* If the update embedded all new images itself, no background batch will ask for a review. */
-    return status || !ica_collections_config(collections)->background
-               ? status
-               : ica_groupings_review(collections, id, monitor, err);
-}
-
-/* ---- Updates outside a job ------------------------------------------------------------------- */
+/* ---- Choosing the groupings to update ---- */
 
 struct selection {
     const struct ica_queue_progress *progress; /* NULL: select events */
@@ -587,15 +605,22 @@ static enum ica_status select_grouping(void *context, const struct ica_grouping_
                                           : ICA_OK;
 }
 
+static enum ica_status select_groupings(struct ica_collections *collections, const char *id,
+                                        struct selection *selection, struct ica_error *err)
+{
+    struct ica_collection_queries *queries = NULL;
+    enum ica_status status = ica_collections_query(collections, id, &queries, err);
+    status = status ? status : queries->ops->groupings(queries, select_grouping, selection, err);
+    ica_collection_queries_close(queries);
+    return status;
+}
+
 static enum ica_status update_selected(struct ica_collections *collections, const char *id,
                                        const struct ica_queue_progress *progress,
                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct selection selection = {.progress = progress};
-    struct ica_collection_queries *queries = NULL;
-    enum ica_status status = ica_collections_query(collections, id, &queries, err);
-    status = status ? status : queries->ops->groupings(queries, select_grouping, &selection, err);
-    ica_collection_queries_close(queries);
+    enum ica_status status = select_groupings(collections, id, &selection, err);
     for (size_t i = 0; i < selection.ids.n && !status; i++) {
         status = update_grouping(collections, id, selection.ids.items[i], progress, monitor, err);
     }
@@ -609,16 +634,48 @@ enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, c
     return update_selected(collections, id, NULL, NULL, err);
 }
 
-enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
-                                     const struct ica_monitor *monitor, struct ica_error *err)
+struct ica_embedder *ica_review_embedder(const struct ica_collections *collections)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
-    struct ica_embedding_queue *queue = config->store->queue;
+    return config->background && config->engine->models
+               ? ica_model_set_embedder(config->engine->models, ICA_SIGLIP_MODEL)
+               : NULL;
+}
+
+/* Leaves `out` as it is if no background pass runs SigLIP. */
+static enum ica_status read_progress(struct ica_collections *collections, const char *id,
+                                     struct ica_queue_progress *out, struct ica_error *err)
+{
+    struct ica_embedding_queue *queue = ica_collections_config(collections)->store->queue;
+    const struct ica_embedder *siglip = ica_review_embedder(collections);
+    return siglip ? queue->ops->progress(queue, &siglip->model, id, out, err) : ICA_OK;
+}
+
+enum ica_status ica_groupings_need_review(struct ica_collections *collections, const char *id,
+                                          bool only_at_end, bool *is_due, struct ica_error *err)
+{
     struct ica_queue_progress progress = {0};
-    if (!ica_model_is_called(&config->background->model, ICA_SIGLIP_MODEL)) {
-        return ICA_OK; /* the vocabulary has no embeddings of SigLIP 2 */
+    struct selection selection = {.progress = &progress};
+    enum ica_status status = read_progress(collections, id, &progress, err);
+    if (!status && (!only_at_end || progress.done == progress.total)) {
+        status = select_groupings(collections, id, &selection, err);
     }
-    enum ica_status status =
-        queue->ops->progress(queue, &config->background->model, id, &progress, err);
-    return status ? status : update_selected(collections, id, &progress, monitor, err);
+    *is_due = selection.ids.n > 0;
+    free(selection.ids.items);
+    return status;
+}
+
+enum ica_status ica_grouping_update(struct ica_collections *collections, const char *id,
+                                    int64_t grouping, const struct ica_monitor *monitor,
+                                    struct ica_error *err)
+{
+    struct ica_queue_progress progress = {0};
+    enum ica_status status = update_grouping(collections, id, grouping, NULL, monitor, err);
+    status = status ? status : read_progress(collections, id, &progress, err);
+    if (status || progress.done == 0) {
+        return status;
+    }
+    status = update_selected(collections, id, &progress, monitor, err);
+    return status == ICA_ECONFLICT ? ICA_OK
+                                   : status; /* a review gives way to edits, and stays due */
 }

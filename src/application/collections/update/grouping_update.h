@@ -31,10 +31,14 @@ enum ica_status ica_grouping_follow_answers(struct ica_collections *collections,
 enum ica_status ica_groupings_follow_edit(struct ica_collections *collections, const char *id,
                                           struct ica_error *err) ICA_MUST_CHECK;
 
-/* Review the groupings by label or by category, if the background pass has embedded
- * enough of the images since their last review. Fails in the same ways. */
-enum ica_status ica_groupings_review(struct ica_collections *collections, const char *id,
-                                     const struct ica_monitor *monitor,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+/* SigLIP, if the background pass runs it; else NULL. */
+struct ica_embedder *ica_review_embedder(const struct ica_collections *collections);
+
+/* Whether the background pass has embedded so many images since a grouping's last review that its
+ * next update reviews it. With `only_at_end`, the pass must also be complete. Fails like the store.
+ */
+enum ica_status ica_groupings_need_review(struct ica_collections *collections, const char *id,
+                                          bool only_at_end, bool *is_due,
+                                          struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

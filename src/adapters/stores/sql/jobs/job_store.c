@@ -15,6 +15,8 @@
     "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total,"          \
     " message, owner"
 
+#define IS_GIVEN_UP " given_up IS NOT NULL"
+
 static enum ica_status read_job(void *out, struct ica_statement *row, struct ica_error *err)
 {
     struct ica_job *job = out;
@@ -55,6 +57,14 @@ static enum ica_status read_name(void *out, struct ica_statement *row, struct ic
     return ICA_OK;
 }
 
+static enum ica_status forget_attempts(const struct ica_database *database, const char *collection,
+                                       struct ica_error *err)
+{
+    return ica_sql_execute(
+        database,
+        ICA_SQL("DELETE FROM job_attempts WHERE collection = ?1", ICA_AS_TEXT(collection)), err);
+}
+
 /* ---- Adding ---- */
 
 struct add_args {
@@ -62,6 +72,7 @@ struct add_args {
     bool forgets_missing;
     size_t max_waiting;
     struct ica_job *out;
+    bool is_routine;
 };
 
 static enum ica_status lock_collection(const struct ica_database *database, const char *id,
@@ -91,6 +102,7 @@ static enum ica_status insert_job(const struct ica_database *database,
         ICA_SQL_LOCKING(database,
                         "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE id IN"
                         " (SELECT id FROM jobs WHERE state NOT IN ('waiting', 'running')"
+                        "  AND id NOT IN (SELECT given_up FROM job_attempts WHERE" IS_GIVEN_UP ")"
                         "  ORDER BY created_ms DESC" ICA_SQL_NO_LIMIT " OFFSET ?1)",
                         "FOR UPDATE SKIP LOCKED", ")"),
         {ICA_AS_INT(MAX_KEPT)}};
@@ -111,8 +123,17 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
         "UPDATE jobs SET forgets_missing = (forgets_missing OR ?2 <> 0)"
         " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
         {ICA_AS_TEXT(add_args->collection), ICA_AS_INT(add_args->forgets_missing)}};
+    const struct ica_sql check = {
+        "SELECT 1 FROM job_attempts WHERE collection = ?1 AND" IS_GIVEN_UP,
+        {ICA_AS_TEXT(add_args->collection)}};
+    int64_t is_given_up = 0;
     *add_args->out = (struct ica_job){0};
     enum ica_status status = lock_collection(database, add_args->collection, err);
+    status = status ? status : ica_sql_number(database, &check, &is_given_up, err);
+    if (status || (is_given_up && add_args->is_routine)) {
+        return status;
+    }
+    status = is_given_up ? forget_attempts(database, add_args->collection, err) : ICA_OK;
     status = status ? status : ica_sql_run(database, &join, read_job, add_args->out, err);
     return status || *add_args->out->id ? status : insert_job(database, add_args, err);
 }
@@ -120,8 +141,16 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
 static enum ica_status add(struct ica_job_store *self, const char *collection, bool forgets_missing,
                            size_t max_waiting, struct ica_job *out, struct ica_error *err)
 {
-    struct add_args add_args = {collection, forgets_missing, max_waiting, out};
+    struct add_args add_args = {collection, forgets_missing, max_waiting, out, false};
     *out = (struct ica_job){0};
+    return ica_pool_write(ica_job_pool(self), add_in_transaction, &add_args, err);
+}
+
+static enum ica_status add_routine(struct ica_job_store *self, const char *collection,
+                                   size_t max_waiting, struct ica_error *err)
+{
+    struct ica_job job;
+    struct add_args add_args = {collection, false, max_waiting, &job, true};
     return ica_pool_write(ica_job_pool(self), add_in_transaction, &add_args, err);
 }
 
@@ -137,6 +166,24 @@ struct take_args {
     const char *collection;
     struct ica_job *out;
 };
+
+/* An attempt is recorded before it begins, since a killed process records nothing. Attempts belong
+ * to the collection, because all its jobs do the same work. */
+static enum ica_status begin_attempt(const struct ica_database *database, struct ica_job *job,
+                                     struct ica_error *err)
+{
+    int64_t n_deaths = 0;
+    const struct ica_sql upsert = {
+        "INSERT INTO job_attempts (collection) VALUES (?1)"
+        " ON CONFLICT (collection) DO UPDATE SET (n_deaths, n_vectors) = (SELECT"
+        "  CASE WHEN count(*) = job_attempts.n_vectors THEN job_attempts.n_deaths + 1 ELSE 1 END,"
+        "  count(*) FROM images JOIN vectors ON image = images.id WHERE images.collection = ?1)"
+        " RETURNING n_deaths",
+        {ICA_AS_TEXT(job->collection)}};
+    enum ica_status status = ica_sql_number(database, &upsert, &n_deaths, err);
+    job->n_deaths = (unsigned)n_deaths;
+    return status;
+}
 
 /* `find` locks the collection too: that keeps other takers from its second job, and skips it while
  * an earlier owner is writing (job_lease.c). `claim` then checks again with a newer snapshot. */
@@ -164,7 +211,11 @@ static enum ica_status take_in_transaction(const struct ica_database *database, 
     if (!status && *id) {
         status = run_now(database, claim, read_job, take_args->out, err);
     }
-    return status || !*take_args->out->id ? status : ica_sql_execute(database, &drop_batches, err);
+    if (status || !*take_args->out->id) {
+        return status;
+    }
+    status = ica_sql_execute(database, &drop_batches, err);
+    return status ? status : begin_attempt(database, take_args->out, err);
 }
 
 static enum ica_status take(struct ica_job_store *self, const char *owner, unsigned lease_ms,
@@ -177,17 +228,29 @@ static enum ica_status take(struct ica_job_store *self, const char *owner, unsig
 
 /* ---- Running jobs ---------------------------------------------------------------------------- */
 
-/* A transaction of one statement, which has the time as ?9 and returns an owner. */
+/* A statement that has the time as ?9 and returns an owner. */
 struct lease_write {
     const struct ica_sql *sql;
-    char *owner; /* stays as it is if no row is returned */
+    char *owner;                 /* stays as it is if no row is returned */
+    const struct ica_job *ended; /* the job that the statement ends or requeues, or NULL */
 };
 
 static enum ica_status write_lease(const struct ica_database *database, void *context,
                                    struct ica_error *err)
 {
     const struct lease_write *write = context;
-    return run_now(database, *write->sql, read_name, write->owner, err);
+    const struct ica_job *job = write->ended;
+    enum ica_status status = job ? ica_job_lock_collection(database, job->id, err) : ICA_OK;
+    status = status ? status : run_now(database, *write->sql, read_name, write->owner, err);
+    if (status || !job || !*write->owner) {
+        return status;
+    }
+    const struct ica_sql give_up = {
+        "INSERT INTO job_attempts (collection, given_up) VALUES (?1, ?2)"
+        " ON CONFLICT (collection) DO UPDATE SET given_up = ?2",
+        {ICA_AS_TEXT(job->collection), ICA_AS_TEXT(job->id)}};
+    return job->is_given_up ? ica_sql_execute(database, &give_up, err)
+                            : forget_attempts(database, job->collection, err);
 }
 
 static enum ica_status report(struct ica_job_store *self, const char *owner, unsigned lease_ms,
@@ -202,8 +265,8 @@ static enum ica_status report(struct ica_job_store *self, const char *owner, uns
          ICA_AS_TEXT(ica_choice_name(ica_job_states, (int)job->state)), ICA_AS_TEXT(job->stage),
          ICA_AS_TEXT(job->message), ICA_AS_INT(job->done), ICA_AS_INT(job->total),
          ICA_AS_INT(lease_ms)}};
-    enum ica_status status = ica_pool_write(ica_job_pool(self), write_lease,
-                                            &(struct lease_write){&update, holder}, err);
+    struct lease_write write = {&update, holder, job->state == ICA_JOB_RUNNING ? NULL : job};
+    enum ica_status status = ica_pool_write(ica_job_pool(self), write_lease, &write, err);
     *lost = !status && !*holder;
     return status;
 }
@@ -233,7 +296,13 @@ static enum ica_status cancel_in_transaction(const struct ica_database *database
     const struct ica_sql update = {"UPDATE jobs SET state = 'cancelled', changed_ms = ?9"
                                    " WHERE id = ?1 AND state IN ('waiting', 'running')",
                                    {ICA_AS_TEXT(id)}};
+    /* The owner of a cancelled job reports no outcome, but has not died. */
+    const struct ica_sql forget = {
+        "DELETE FROM job_attempts WHERE collection ="
+        " (SELECT collection FROM jobs WHERE id = ?1 AND state = 'running')",
+        {ICA_AS_TEXT(id)}};
     enum ica_status status = ica_job_lock_collection(database, id, err);
+    status = status ? status : ica_sql_execute(database, &forget, err);
     status = status ? status : ica_sql_number(database, &find, &exists, err);
     if (!status && !exists) {
         return ica_error_set(err, ICA_ENOTFOUND, "Job %.16s not found.", (const char *)id);
@@ -315,8 +384,8 @@ static enum ica_status take_lock(struct ica_job_store *self, const char *name, c
         " RETURNING owner",
         {ICA_AS_TEXT(name), ICA_AS_TEXT(owner), ICA_AS_INT(lease_ms)}};
     holder[0] = 0;
-    return ica_pool_write(ica_job_pool(self), write_lease, &(struct lease_write){&upsert, holder},
-                          err);
+    return ica_pool_write(ica_job_pool(self), write_lease,
+                          &(struct lease_write){&upsert, holder, NULL}, err);
 }
 
 /* ---- Opening ---- */
@@ -329,6 +398,7 @@ static void destroy(struct ica_job_store *self)
 
 static const struct ica_job_store_ops ops = {
     .add = add,
+    .add_routine = add_routine,
     .take = take,
     .report = report,
     .bind = ica_job_lease_bind,

@@ -469,6 +469,13 @@ static const struct ica_upgrade upgrades[] = {
             "ALTER TABLE groupings ADD COLUMN answers_stamp INTEGER NOT NULL DEFAULT 0;"
             "ALTER TABLE decisions ADD COLUMN group_ids BLOB NOT NULL DEFAULT x'';"},
 
+    {.version = 18,
+     .sql = "CREATE TABLE job_attempts ("
+            "  collection TEXT PRIMARY KEY NOT NULL REFERENCES collections (id) ON DELETE CASCADE,"
+            "  n_deaths INTEGER NOT NULL DEFAULT 0,"
+            "  n_vectors INTEGER NOT NULL DEFAULT 0,"
+            "  given_up TEXT);"},
+
     /* This step stays last, as it reads groupings and decisions in the newest format. */
     {.version = 15, .run = ica_assignments_build},
 };
