@@ -126,6 +126,7 @@ int icai_run_add_image(struct icai_run *run, const char *name, const void *conte
     struct ica_buffer file = {.max_bytes = (size_t)run->settings.base.max_file_size_bytes};
     enum ica_status status = ica_buffer_append(&file, content, size, &reason);
     if (!status) {
+        ica_run_begin_stream(run->run);
         status = ica_run_add(run->run, name, strlen(name), &file, &reason);
     } else if (status == ICA_ETOOLARGE) {
         status = ica_run_reject(run->run, name, strlen(name), &reason, &reason);
@@ -192,8 +193,6 @@ static int finish(struct icai_run *run, const int32_t groups[], size_t n_groups,
     struct ica_sidecars sidecars = {{&ica_xmp_sidecar, ica_takeout_json_read}, run->feed.names};
     if (run->n_contents == 0) {
         ica_sidecars_attach(&sidecars, run->run);
-    } else if (icai_run_size(run) > run->max_pictures) {
-        ica_run_drop_pictures(run->run); /* or the groups would depend on which came first */
     }
     if (!status && *run->settings.base.like) {
         status = groups ? ica_error_set(&reason, ICA_EINVALID,

@@ -11,6 +11,7 @@
 #include "adapters/system/folder/walked_folder.h"
 #include "application/collections/update/collection_update.h"
 #include "application/describing/describers.h"
+#include "application/runs/run_scores.h"
 #include "capi/capi.h"
 #include "support/http/served.h"
 #include "support/memory_decoder.h"
@@ -191,17 +192,41 @@ static void test_paths_and_bytes(void **state)
     assert_shared(add_bytes(open_run(NULL)));
 }
 
-static void test_beyond_the_budget_the_first_bytes_are_not_preferred(void **state)
+static enum ica_status check_sample(void *context, struct ica_run_scores *scores,
+                                    struct ica_error *err)
+{
+    const struct ica_result_image *images = scores->rows.images;
+    (void)context;
+    assert_int_equal(ica_run_scores_embed_doubtful(scores, err), ICA_OK);
+    for (size_t row = 0; row < scores->features->n; row++) {
+        size_t rank = 0;
+        for (size_t other = 0; other < scores->features->n; other++) {
+            rank += strcmp(images[other].sha256, images[row].sha256) < 0;
+        }
+        assert_int_equal(scores->siglip[row] != NULL, rank < ICA_NORMAL_BUDGET);
+        assert_true(!scores->siglip[row] || scores->siglip[row][row % 256] > 0);
+    }
+    return ICA_OK;
+}
+
+static void test_a_long_stream_is_sampled_by_content(void **state)
 {
     (void)state;
-    struct icai_run *run = add_bytes(open_run("effort=normal"));
-    struct icai_result *result = NULL;
-    while (icai_run_size(run) <= ICA_NORMAL_BUDGET) {
-        assert_int_equal(icai_run_add_image(run, "bad.jpg", "x", 1, NULL), 0);
+    const int n = ICA_NORMAL_BUDGET + 60;
+    struct ica_embedder *real = engine->ports.embedder;
+    struct ica_embedder fast = {siglip.ops, real->model};
+    fast.model.crop = siglip.model.crop;
+    engine->ports.embedder = &fast;
+    struct icai_run *run = open_run("effort=normal");
+    engine->ports.embedder = real;
+    for (int i = 0; i < n; i++) {
+        char text[MAX_TEXT];
+        (void)snprintf(text, sizeof text, "rgb %d %d 0", i % 256, i / 256);
+        assert_int_equal(icai_run_add_image(run, "a.jpg", text, strlen(text), NULL), 0);
     }
-    assert_int_equal(icai_run_cluster(run, &result, NULL), 0);
-    assert_int_equal(n_embedded, 0);
-    icai_result_close(result);
+    assert_int_equal(
+        ica_run_score(run->run, &run->settings.base.grouping, check_sample, NULL, NULL), ICA_OK);
+    assert_int_equal(n_decoded, n);
     icai_run_close(run);
 }
 
@@ -303,7 +328,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_a_known_number_of_files),
         TEST(test_paths_and_bytes),
-        TEST(test_beyond_the_budget_the_first_bytes_are_not_preferred),
+        TEST(test_a_long_stream_is_sampled_by_content),
         TEST(test_describing_embeds_only_a_sample),
         TEST(test_uploads),
         TEST(test_a_new_and_a_growing_collection),

@@ -40,8 +40,8 @@ struct ica_run {
     bool has_known_images; /* they bring their quality along, if they have one */
     size_t n_expected;
     size_t shared_budget; /* the most files that SigLIP embeds as they are decoded */
-    size_t max_pictures;  /* the most pictures that are kept for SigLIP */
-    bool has_picture_file;
+    bool keeps_pictures;
+    size_t first_streamed; /* the files from this one on cannot be read again */
     struct ica_image_ids ids;
     /* Files in the order they came */
     struct ica_run_item **items;
@@ -70,7 +70,7 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
     run->context.thumbnails_are_cut = options->thumbnails_are_cut;
     atomic_init(&run->context.thumbnails, (int)options->thumbnails);
     atomic_init(&run->context.feeds_siglip, options->feeds_siglip);
-    run->shared_budget = SIZE_MAX;
+    run->shared_budget = run->first_streamed = SIZE_MAX;
     run->options = *options;
     run->monitor = monitor;
     run->ids.are_lines = options->ids_are_lines;
@@ -114,17 +114,23 @@ void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *opti
 size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options)
 {
     size_t budget = run->options.files ? ica_run_scores_budget(&run->context.engine, *options) : 0;
-    run->max_pictures = ica_size_min(budget, ICA_AMPLE_BUDGET);
-    if (run->max_pictures > 0 && !run->has_picture_file) {
-        ica_miniature_file_open(&run->context.pictures);
-        run->has_picture_file = true;
+    budget = ica_size_min(budget, ICA_AMPLE_BUDGET);
+    if (budget > 0 && !run->context.pictures) {
+        run->context.pictures = ica_kept_pictures_new(budget);
     }
-    return run->max_pictures;
+    run->keeps_pictures = budget > 0 && run->context.pictures;
+    return budget;
+}
+
+void ica_run_begin_stream(struct ica_run *run)
+{
+    run->first_streamed = ica_size_min(run->first_streamed, run->n_items);
+    run->keeps_pictures = run->context.pictures != NULL;
 }
 
 void ica_run_drop_pictures(struct ica_run *run)
 {
-    run->max_pictures = 0;
+    run->keeps_pictures = false;
 }
 
 static enum ica_status cancel(struct ica_run *run, struct ica_error *err)
@@ -185,8 +191,7 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     }
     item->miniature_file = run->n_items >= ICA_SMALL_RUN ? &run->context.miniatures : NULL;
     item->miniature_pixels = run->n_items < ICA_MAX_MINIATURES ? run->context.miniature_pixels : 0;
-    item->keeps_picture =
-        run->n_items < run->max_pictures && !atomic_load(&run->context.feeds_siglip);
+    item->keeps_picture = run->keeps_pictures && !atomic_load(&run->context.feeds_siglip);
     item->key = run->next_key;
     ica_cache_lookup_apply(item, &run->next_is);
     forget_next(run, false);
@@ -575,13 +580,14 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
         status = ica_run_features_add_captures(features, result, err);
     }
     ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
-    pictures.kept = run->max_pictures > 0 ? features->pictures : NULL;
-    pictures.kept_in = &run->context.pictures.base;
+    pictures.kept = run->context.pictures;
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options, features, result,
                                      run->options.files ? &pictures.base : NULL, run->siglip_store,
                                      run->monitor, err);
     }
+    scores.kept = run->context.pictures;
+    scores.first_streamed = run->first_streamed;
     status = status ? status : ica_user_vocabulary_embed(options, &vocabulary, &scores, err);
     status = status ? status : visit(context, &scores, err);
     ica_run_scores_clear(&scores);
@@ -741,7 +747,7 @@ void ica_run_close(struct ica_run *run)
     free(run->items);
     forget_next(run, true);
     ica_miniature_file_close(&run->context.miniatures);
-    ica_miniature_file_close(&run->context.pictures);
+    ica_kept_pictures_free(run->context.pictures);
     ica_image_ids_clear(&run->ids);
     free(run);
 }

@@ -126,7 +126,11 @@ void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *opti
  * number. */
 size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options);
 
-/* Keep no more pictures, and use none of those kept. */
+/* The files that follow cannot be read again, so SigLIP chooses among their kept pictures. This
+ * undoes ica_run_drop_pictures(). */
+void ica_run_begin_stream(struct ica_run *run);
+
+/* Keep no more pictures. */
 void ica_run_drop_pictures(struct ica_run *run);
 
 /* Load the run's model now, unless the features of the next file were cached. Called before

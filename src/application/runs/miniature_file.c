@@ -22,21 +22,14 @@ void ica_miniature_file_open(struct ica_miniature_file *file)
     file->fd = fd > 0 ? fd : 0;
 }
 
-bool ica_miniature_file_write(struct ica_miniature_file *file, const uint8_t *bytes, size_t size,
-                              uint64_t *place)
-{
-    *place = atomic_fetch_add(&file->size, size);
-    return file->fd && pwrite(file->fd, bytes, size, (off_t)*place) == (ssize_t)size;
-}
-
 void ica_miniature_file_put(struct ica_miniature_file *file, struct ica_miniature *miniature)
 {
     size_t size = ica_miniature_size(miniature);
     if (!file->fd || !miniature->samples) {
         return;
     }
-    uint64_t place;
-    if (ica_miniature_file_write(file, miniature->samples, size, &place)) {
+    uint64_t place = atomic_fetch_add(&file->size, size);
+    if (pwrite(file->fd, miniature->samples, size, (off_t)place) == (ssize_t)size) {
         free(miniature->samples);
         miniature->samples = NULL;
         miniature->shelf = &file->base;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Spills a large run's miniatures (tiny copies for confirming near-duplicates) to an unlinked
- * temporary file, since few are ever read. Pictures that wait for SigLIP get such a file too. */
+ * temporary file, since few are ever read. */
 #ifndef ICA_APPLICATION_RUNS_MINIATURE_FILE_H
 #define ICA_APPLICATION_RUNS_MINIATURE_FILE_H
 
@@ -17,10 +17,6 @@ struct ica_miniature_file {
 
 /* Create the temporary file. If that fails, miniatures stay in memory. */
 void ica_miniature_file_open(struct ica_miniature_file *file);
-
-/* Append bytes that `base.read` finds at `*place`; false if there is no room. Thread-safe. */
-bool ica_miniature_file_write(struct ica_miniature_file *file, const uint8_t *bytes, size_t size,
-                              uint64_t *place);
 
 /* Move a miniature's pixels to the file, if there is room. Thread-safe. */
 void ica_miniature_file_put(struct ica_miniature_file *file, struct ica_miniature *miniature);

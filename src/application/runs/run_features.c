@@ -17,7 +17,6 @@ void ica_run_features_clear(struct ica_run_features *features)
     free(features->embeddings);
     free(features->probabilities);
     free(features->colours);
-    free(features->pictures);
     free(features->is_blank);
     ica_scratch_clear(&features->memory);
     for (size_t i = 0; features->miniatures && i < features->view.n; i++) {
@@ -47,11 +46,10 @@ static enum ica_status init(struct ica_run_features *features, size_t n,
     features->colours = ica_array_new(n, sizeof *features->colours);
     features->is_blank = ica_array_new(n, sizeof *features->is_blank);
     features->siglip = ica_array_new(n, sizeof *features->siglip);
-    features->pictures = ica_array_new(n, sizeof *features->pictures);
     features->miniatures =
         context->miniature_pixels ? ica_array_new(n, sizeof *features->miniatures) : NULL;
     if (!features->embeddings || !features->colours || !features->is_blank || !features->siglip ||
-        !features->pictures || (context->miniature_pixels && !features->miniatures) ||
+        (context->miniature_pixels && !features->miniatures) ||
         (model->n_classes && !features->probabilities)) {
         return ica_error_nomem(err, "the embeddings");
     }
@@ -109,7 +107,6 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
     features->colours[row] = item->colours;
     features->siglip[row] = item->siglip;
     item->siglip = NULL;
-    features->pictures[row] = item->picture;
     features->is_blank[row] = ica_quality_has(&item->image.quality, ICA_FAULT_BLANK);
     if (features->miniatures) {
         ica_miniature_file_put(&item->context->miniatures, &item->miniature); /* of a large run */

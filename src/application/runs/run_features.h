@@ -13,7 +13,6 @@ struct ica_run_features {
     float *probabilities;
     struct ica_colour_shares *colours;
     float **siglip; /* per row, what SigLIP made of the first decoding, or NULL */
-    struct ica_kept_picture *pictures;
     bool *is_blank;
     struct ica_miniature *miniatures; /* NULL if the run makes none */
     struct ica_capture *captures;     /* NULL until they are added */

@@ -7,7 +7,6 @@
 
 #include "application/media/media_file.h"
 #include "application/models/embed_picture.h"
-#include "base/log.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -78,15 +77,7 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
 
 static void keep_picture(struct ica_run_item *item, const struct ica_pixels *picture)
 {
-    if (ica_miniature_file_write(&item->context->pictures, picture->samples,
-                                 picture->height * ica_pixels_row_bytes(picture),
-                                 &item->picture.place)) {
-        item->picture.height = picture->height;
-    } else if (!atomic_exchange(&item->context->has_lost_picture, true)) {
-        ica_log(ICA_LOG_WARNING, "runs",
-                "Cannot write to the temporary folder (TMPDIR), so SigLIP sees only the images "
-                "that can be read again.");
-    }
+    ica_kept_pictures_offer(item->context->pictures, &item->image, picture);
 }
 
 /* The colours of all that the model sees: each square has its subject near its centre. */

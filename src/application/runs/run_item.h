@@ -6,6 +6,7 @@
 #include <stdatomic.h>
 
 #include "application/runs/cluster_images.h"
+#include "application/runs/kept_pictures.h"
 #include "application/runs/miniature_file.h"
 
 #define ICA_SMALL_RUN 1000 /* images; larger runs spill rarely used data to disk */
@@ -26,14 +27,7 @@ struct ica_run_context {
     atomic_size_t n_bytes;              /* memory used by all items */
     atomic_bool feeds_siglip;           /* SigLIP embeds each file that is decoded */
     atomic_size_t n_siglip;             /* items that SigLIP embedded */
-    struct ica_miniature_file pictures; /* spill file of the pictures kept for SigLIP */
-    atomic_bool has_lost_picture;
-};
-
-/* SigLIP's picture from the first decoding, in the context's `pictures`. */
-struct ica_kept_picture {
-    uint64_t place;
-    uint32_t height; /* 0: there is none */
+    struct ica_kept_pictures *pictures; /* owned; may be NULL */
 };
 
 /* Made by the run's thread; between queueing and the end of its task it belongs to one worker. */
@@ -44,7 +38,6 @@ struct ica_run_item {
     size_t n_bytes;             /* this item's share of the context's `n_bytes` */
     bool keeps_picture;
     /* Result */
-    struct ica_kept_picture picture;
     struct ica_result_image image;
     struct ica_colour_shares colours;
     struct ica_feature_key key; /* cache key; "" = do not cache */

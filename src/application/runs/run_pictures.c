@@ -19,25 +19,14 @@ enum ica_status ica_run_file_decode(const struct ica_engine *engine, struct ica_
     return status;
 }
 
-static bool read_kept(const struct ica_run_pictures *pictures, size_t row, uint32_t width,
-                      struct ica_pixels *out)
-{
-    const struct ica_kept_picture *kept = &pictures->kept[row];
-    if (kept->height > 0 && !ica_pixels_init(out, width, kept->height, ICA_PIXELS_RGB, NULL) &&
-        pictures->kept_in->read(pictures->kept_in, kept->place, out->samples,
-                                kept->height * ica_pixels_row_bytes(out))) {
-        return true;
-    }
-    ica_pixels_clear(out);
-    return false;
-}
-
 static enum ica_status get(struct ica_pictures *self, size_t row,
                            const struct ica_picture_size *size, struct ica_pixels *out,
                            struct ica_error *err)
 {
     const struct ica_run_pictures *pictures = (const struct ica_run_pictures *)self;
-    if (size->is_for_siglip && pictures->kept && read_kept(pictures, row, size->crop.size, out)) {
+    if (size->is_for_siglip &&
+        ica_kept_pictures_read(pictures->kept, &pictures->result->images[row], size->crop.size,
+                               out)) {
         return ICA_OK;
     }
     bool for_model = size->crop.size > 0;

@@ -223,14 +223,26 @@ enum ica_status ica_run_scores_embed_all(struct ica_run_scores *self, struct ica
     return status;
 }
 
+/* Move the rows that SigLIP can still see to the front of `order`, and return their number. */
+static size_t keep_available(const struct ica_run_scores *self, size_t order[])
+{
+    size_t n = 0;
+    for (size_t i = 0; i < self->features->n; i++) {
+        const struct ica_result_image *image = &self->rows.images[order[i]];
+        order[n] = order[i];
+        n += image->source < self->first_streamed || !ica_kept_pictures_left_out(self->kept, image);
+    }
+    return n;
+}
+
 /* Groups are sampled in proportion to the root of their size, so small ones are checked too. Within
  * a group, members are taken evenly from its order by content. Lower priorities come first;
  * HUGE_VAL means never. */
 static void assign_priorities(const int32_t labels[], const size_t order[], size_t n,
                               size_t per_group, size_t sizes[], size_t ranks[], double priorities[])
 {
-    for (size_t row = 0; row < n; row++) {
-        sizes[labels[row]]++;
+    for (size_t i = 0; i < n; i++) {
+        sizes[labels[order[i]]]++;
     }
     for (size_t i = 0; i < n; i++) {
         size_t label = (size_t)labels[order[i]];
@@ -241,10 +253,9 @@ static void assign_priorities(const int32_t labels[], const size_t order[], size
 }
 
 /* Embed the rows of `order` with the lowest finite priorities, within the budget. */
-static enum ica_status embed_by_priority(struct ica_run_scores *self, size_t order[],
+static enum ica_status embed_by_priority(struct ica_run_scores *self, size_t order[], size_t n,
                                          const double priorities[], struct ica_error *err)
 {
-    size_t n = self->features->n;
     size_t n_embedded = ica_run_scores_count_seen(self);
     size_t n_chosen = 0;
     if (!ica_index_sort(order, n, ica_index_by_double, priorities)) {
@@ -270,9 +281,10 @@ enum ica_status ica_run_scores_embed_spread(struct ica_run_scores *self, const i
     double *priorities = ica_scratch_array(&scratch, n, sizeof *priorities);
     bool has_memory = !scratch.failed && !ica_canonical_order(self->features, order, err);
     if (has_memory) {
+        n = keep_available(self, order);
         assign_priorities(labels, order, n, per_group, sizes, ranks, priorities);
     }
-    enum ica_status status = has_memory ? embed_by_priority(self, order, priorities, err)
+    enum ica_status status = has_memory ? embed_by_priority(self, order, n, priorities, err)
                                         : ica_error_nomem(err, "the embeddings");
     ica_scratch_clear(&scratch);
     return status;
@@ -344,6 +356,7 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struc
         return ica_error_nomem(err, "the embeddings");
     }
     enum ica_status status = ica_run_scores_update(self, err);
+    n = keep_available(self, order);
     for (size_t i = 0; i < n; i++) {
         bool is_doubtful = ica_best_share(&self->scores[order[i]]) < DOUBTFUL_SHARE;
         /* Identical images are sampled together, or they would get different embeddings. */
@@ -352,7 +365,7 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struc
             is_copy ? priorities[order[i - 1]]
                     : fmod((double)i * GOLDEN_RATIO, 1) / (is_doubtful ? DOUBTFUL_RATE : 1);
     }
-    return status ? status : embed_by_priority(self, order, priorities, err);
+    return status ? status : embed_by_priority(self, order, n, priorities, err);
 }
 
 struct joining {

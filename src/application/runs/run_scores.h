@@ -22,6 +22,8 @@ struct ica_run_scores {
     const struct ica_colour_shares *colours;
     struct ica_features joined;
     struct ica_pictures *pictures;
+    const struct ica_kept_pictures *kept;
+    size_t first_streamed; /* from this file on, only the kept pictures are available */
     struct ica_work work;
     struct ica_scratch scratch;
     struct ica_name_scores *scores;

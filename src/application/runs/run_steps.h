@@ -93,9 +93,8 @@ struct ica_run_pictures {
     struct ica_pictures base;
     const struct ica_engine *engine;
     struct ica_file_source *files;
-    const struct ica_result *result;     /* maps rows to files */
-    const struct ica_kept_picture *kept; /* per row; NULL: none */
-    const struct ica_miniature_source *kept_in;
+    const struct ica_result *result;      /* maps rows to files */
+    const struct ica_kept_pictures *kept; /* may be NULL */
 };
 
 /* The arguments must outlive `pictures`, which needs no cleanup. */
