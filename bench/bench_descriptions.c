@@ -18,7 +18,7 @@
 
 #include "adapters/describers/concepts/concepts_describer.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/npy.h"
@@ -311,7 +311,7 @@ int main(int argc, char **argv)
     }
     struct ica_vector_cache *embeddings = NULL;
     struct ica_vocabulary_source *vocabulary = NULL;
-    if (ica_vector_files_open(&embeddings, NULL, ICA_DATA_DIR "/concepts", &err) ||
+    if (ica_precomputed_vectors_open(&embeddings, ICA_DATA_DIR "/concepts", &err) ||
         ica_vocabulary_tables_open(&vocabulary, ICA_DATA_DIR "/concepts", embeddings, &err) ||
         ica_concepts_describer_open(&describer, ICA_DATA_DIR "/concepts", vocabulary, &err)) {
         fprintf(stderr, "%s\n", err.text);

@@ -5,11 +5,13 @@
     bench_start.py PROGRAM STORE MODEL PHOTOS... [--runs 5] [--query TEXT]
 
 STORE is a folder of models (--models-dir). The cache starts empty. Times are median (least-most).
+It also counts the images that are embedded again, and touches PROGRAM to imitate a rebuild.
 """
 import argparse
 import os
 import pathlib
 import shutil
+import subprocess
 import tempfile
 
 from measure import MB, Run, clean_environment, find_images, machine, run, spread
@@ -38,23 +40,32 @@ def measure(arguments: argparse.Namespace, folder: pathlib.Path) -> None:
     photos = folder / "photos"
     environment = clean_environment()
     del environment["ICA_NO_CACHE"]
+    flags = ["--quiet", "--model", arguments.model, "--models-dir", arguments.store, "--cache-dir", folder / "cache"]
 
     def command(*words: str | pathlib.Path) -> Run:
-        result: Run = run([arguments.program, *words, "--quiet", "--model", arguments.model, "--models-dir",
-                           arguments.store, "--cache-dir", folder / "cache"], env=environment)
+        result: Run = run([arguments.program, *words, *flags], env=environment)
         return result
 
     def with_new_photo() -> Run:
-        os.utime(min(photos.iterdir()))
+        with min(photos.iterdir()).open("ab") as file:
+            file.write(b"\0")
         return command("cluster", photos)
+
+    def count_embedded(title: str, *words: str | pathlib.Path) -> None:
+        log = subprocess.run([arguments.program, *words, *flags, "--log-level", "debug"], env=environment,
+                             capture_output=True, text=True, check=True).stderr
+        print(f"images embedded again {title}: {log.count('embeds an image')}")
 
     report("first run", [command("cluster", photos)])
     report("all photos cached", [command("cluster", photos) for _ in range(arguments.runs)])
     report("one new photo", [with_new_photo() for _ in range(arguments.runs)])
     if arguments.query:
+        count_embedded("by a search", "search", arguments.query, photos, "--index", folder / "other.db")
         search = ("search", arguments.query, photos, "--index", folder / "index.db")
         report("first text search", [command(*search)])
         report("later text searches", [command(*search) for _ in range(arguments.runs)])
+    os.utime(arguments.program)
+    count_embedded("after a rebuild", "cluster", photos)
     print(f"cache    {sum(path.stat().st_size for path in (folder / 'cache').rglob('*')) // MB} MB")
 
 

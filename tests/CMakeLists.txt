@@ -239,7 +239,7 @@ file(GLOB integration CONFIGURE_DEPENDS integration/test_*.py)
 list(TRANSFORM integration REPLACE ".*/test_(.*)\\.py$" "\\1")
 set(not_sanitized
   deploy install layers manifests photo_sets shells # about scripts and packages
-  captioners default_onnx embed guides openai_llama search words # C tests cover the same code, far sooner
+  captioners default_onnx embed embed_once guides openai_llama search words # C tests cover the same code, far sooner
   failover main_job)
 if(ICA_SANITIZE MATCHES thread)
   set(integration

@@ -38,10 +38,13 @@ struct ica_engine {
     struct ica_concept_store *own_concepts;   /* the user's few-shot concepts; NULL: unsupported */
     struct ica_feature_cache *features;       /* NULL: no caching */
     struct ica_vocabulary_source *vocabulary; /* NULL: none */
-    struct ica_vector_cache *text_vectors;    /* NULL: no caching */
-    struct ica_second_embedder *siglip;       /* NULL: it is not installed */
-    struct ica_analyser *const *analysers;    /* NULL-terminated; NULL: none */
-    bool is_server;                           /* its collections catch up in the background */
+    struct ica_vector_cache *text_vectors;    /* precomputed; NULL: none */
+    struct ica_feature_cache *name_cache;     /* `features`, even where images are not cached */
+    /* In a second pass, the first one's model: its cached facts spare decoding. Else NULL. */
+    const struct ica_model *first_model;
+    struct ica_second_embedder *siglip;    /* NULL: it is not installed */
+    struct ica_analyser *const *analysers; /* NULL-terminated; NULL: none */
+    bool is_server;                        /* its collections catch up in the background */
     bool may_time_out;     /* a client waits for the run without hearing of its progress */
     bool has_siglip_stage; /* monitors get the stages of SigLIP, which the APIs do not have */
 };

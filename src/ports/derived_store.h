@@ -14,8 +14,8 @@
 
 struct ica_derived_key {
     const char *collection; /* its id */
-    const char *name;
-    const char *inputs; /* identifies what it was computed from */
+    const char *name;       /* for get(), "" matches any */
+    const char *inputs;     /* identifies what it was computed from */
 };
 
 struct ica_derived_store;

@@ -10,6 +10,12 @@
 #include "domain/model.h"
 #include "domain/weight_rows.h"
 
+/* How an embedder computes its vectors. */
+struct ica_recipe {
+    char sha256[ICA_SHA256_HEX_SIZE]; /* covers the model's files, its settings and the precision */
+    uint64_t network_bytes;
+};
+
 /* ---- Images ----
  * Turns model-size pixels into embedding vectors and, where the model has a classifier, class
  * logits, in one pass. Thread-safe: several callers share one engine, which runs as many images at
@@ -26,6 +32,9 @@ struct ica_embedder_ops {
      * to the last bit. All or nothing. ICA_EMODEL (inference failed), ICA_ENOMEM. */
     enum ica_status (*embed)(struct ica_embedder *self, size_t n, const struct ica_pixels images[],
                              float *vectors, float *logits, struct ica_error *err);
+
+    /* May be NULL, which keeps the vectors out of the feature cache. */
+    struct ica_recipe (*recipe)(const struct ica_embedder *self);
 
     /* Releases everything, `self` included; no call may be in progress. */
     void (*destroy)(struct ica_embedder *self);
@@ -71,6 +80,9 @@ struct ica_text_embedder_ops {
      * ICA_ENOMEM. */
     enum ica_status (*embed)(struct ica_text_embedder *self, size_t n, const char *const texts[],
                              float *vectors, struct ica_error *err);
+
+    /* May be NULL, which keeps the vectors out of the feature cache. */
+    struct ica_recipe (*recipe)(const struct ica_text_embedder *self);
 
     /* Releases everything, `self` included; no call may be in progress. */
     void (*destroy)(struct ica_text_embedder *self);

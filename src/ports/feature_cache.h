@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: feature cache. Caches embeddings and image metadata, so that no file is decoded and
- * embedded twice. Losing an entry only costs time. Thread-safe. */
+/* Port: feature cache. It holds embeddings of images and names, which spare an inference, and facts
+ * about files, which spare a decoding. Losing an entry only costs time. Thread-safe. */
 #ifndef ICA_PORTS_FEATURE_CACHE_H
 #define ICA_PORTS_FEATURE_CACHE_H
 
@@ -14,9 +14,10 @@
 #include "domain/quality/quality.h"
 #include "ports/cache_counts.h"
 
-/* The SHA-256 of all that the features depend on. */
+/* The SHA-256 of all that an entry depends on. */
 struct ica_feature_key {
     char text[ICA_SHA256_TEXT_SIZE];
+    unsigned bonus_days; /* a costly entry is evicted as if it had been used this much later */
 };
 
 struct ica_image_features {
@@ -35,15 +36,22 @@ struct ica_image_features {
 struct ica_feature_cache;
 
 struct ica_feature_cache_ops {
-    /* Fill the all-zero `out` with the entry for `key`, if it has `n_numbers`; false on a miss. The
-     * caller frees notes and numbers. The pixels of the miniature (the tiny copy for near-duplicate
-     * detection) are read from the cache on demand. */
-    bool (*find)(struct ica_feature_cache *self, const struct ica_feature_key *key,
-                 size_t n_numbers, struct ica_image_features *out);
+    /* Fill the all-zero `out`, except for its numbers; false on a miss. The caller frees the notes.
+     * The pixels of the miniature (the tiny copy for near-duplicate detection) are read from the
+     * cache on demand. */
+    bool (*find_facts)(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       struct ica_image_features *out);
 
-    /* Store a copy of `features`, whose miniature must be in memory. May evict other entries. */
-    void (*keep)(struct ica_feature_cache *self, const struct ica_feature_key *key,
-                 const struct ica_image_features *features);
+    /* Store all of `features` but the numbers. The miniature must be in memory. */
+    void (*keep_facts)(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       const struct ica_image_features *features);
+
+    /* False, with `out` unchanged, unless there is an entry of `n` numbers. */
+    bool (*find_vector)(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
+                        float out[]);
+
+    void (*keep_vector)(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
+                        const float vector[]);
 
     /* Make the entries stored so far visible to lookups, including those of other processes. */
     void (*flush)(struct ica_feature_cache *self);
@@ -54,23 +62,16 @@ struct ica_feature_cache_ops {
 
 struct ica_feature_cache {
     const struct ica_feature_cache_ops *ops;
-    struct ica_cache_counts counts;
-    /* Hash of the features' other inputs: the executable, the device, ... */
-    char maker[ICA_SHA256_TEXT_SIZE];
+    struct ica_cache_counts counts; /* lookups of images' embeddings */
+    /* Identifies the executable, for the keys of facts: they are stored in its own layout. */
+    char build[ICA_SHA256_TEXT_SIZE];
 };
 
-static inline bool ica_feature_cache_find(struct ica_feature_cache *self,
-                                          const struct ica_feature_key *key, size_t n_numbers,
-                                          struct ica_image_features *out)
+static inline void ica_feature_cache_flush(struct ica_feature_cache *self)
 {
-    return ica_cache_count(&self->counts, self->ops->find(self, key, n_numbers, out));
-}
-
-static inline void ica_feature_cache_keep(struct ica_feature_cache *self,
-                                          const struct ica_feature_key *key,
-                                          const struct ica_image_features *features)
-{
-    self->ops->keep(self, key, features);
+    if (self) {
+        self->ops->flush(self);
+    }
 }
 
 static inline void ica_feature_cache_destroy(struct ica_feature_cache *self)

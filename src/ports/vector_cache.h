@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Port: cache of embeddings that are slow to compute: a text encoder needs minutes for a
- * vocabulary. Losing an entry only costs time. Thread-safe. */
+/* Port: the read-only cache of text embeddings that is installed with the program. Thread-safe. */
 #ifndef ICA_PORTS_VECTOR_CACHE_H
 #define ICA_PORTS_VECTOR_CACHE_H
 
@@ -23,16 +22,6 @@ struct ica_text_rows {
 struct ica_vector_cache;
 
 struct ica_vector_cache_ops {
-    /* Fill `out` with the n x dim floats cached under `key`, the SHA-256 of all they depend on.
-     * Fails with ICA_ENOTFOUND (missing, incomplete or of another size), ICA_ENOMEM; `out` is
-     * then unchanged. */
-    enum ica_status (*load)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
-                            size_t n, size_t dim, float *out, struct ica_error *err);
-
-    /* Store the rows under `key`. After a failure, such as ICA_EIO, nothing is stored. */
-    enum ica_status (*save)(struct ica_vector_cache *self, const char key[ICA_SHA256_TEXT_SIZE],
-                            size_t n, size_t dim, const float *rows, struct ica_error *err);
-
     /* Fill the rows that are installed with the program, mark them in `found`, and return how many
      * there are. They are quantized, so their length is only close to 1. */
     size_t (*find_precomputed)(struct ica_vector_cache *self, const struct ica_text_rows *request);
@@ -44,21 +33,6 @@ struct ica_vector_cache_ops {
 struct ica_vector_cache {
     const struct ica_vector_cache_ops *ops;
 };
-
-static inline enum ica_status ica_vector_cache_load(struct ica_vector_cache *self,
-                                                    const char key[ICA_SHA256_TEXT_SIZE], size_t n,
-                                                    size_t dim, float *out, struct ica_error *err)
-{
-    return self->ops->load(self, key, n, dim, out, err);
-}
-
-static inline enum ica_status ica_vector_cache_save(struct ica_vector_cache *self,
-                                                    const char key[ICA_SHA256_TEXT_SIZE], size_t n,
-                                                    size_t dim, const float *rows,
-                                                    struct ica_error *err)
-{
-    return self->ops->save(self, key, n, dim, rows, err);
-}
 
 static inline size_t ica_vector_cache_find_precomputed(struct ica_vector_cache *self,
                                                        const struct ica_text_rows *request)

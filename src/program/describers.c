@@ -8,7 +8,7 @@
 #include "adapters/describers/concepts/vocabulary_tables.h"
 #include "adapters/describers/openai/openai_describer.h"
 #include "adapters/stores/concept_file/concept_file.h"
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/describers.h"
 #include "base/text_file.h"
@@ -80,10 +80,9 @@ enum ica_status ica_program_open_vocabulary(struct program *program,
                                             struct ica_error *err)
 {
     char concepts[ICA_MAX_PATH];
-    const char *cache_dir = program->cache_dir[0] ? program->cache_dir : NULL;
     enum ica_status status = ica_path_concepts(concepts, settings->data_dir, err);
     if (!status) {
-        status = ica_vector_files_open(&program->word_vectors, cache_dir, concepts, err);
+        status = ica_precomputed_vectors_open(&program->word_vectors, concepts, err);
     }
     return status ? status
                   : ica_vocabulary_tables_open(&program->vocabulary, concepts,
@@ -126,16 +125,6 @@ static enum ica_status read_phrases(const char *path, struct ica_phrases *phrase
     return status ? ica_error_prefix(err, status, "--phrases %s: ", path) : ICA_OK;
 }
 
-static bool has_text_tower(struct ica_model_set *models)
-{
-    const struct ica_embedder *model;
-    bool found = false;
-    for (size_t i = 0; (model = ica_model_set_at(models, i)); i++) {
-        found |= *model->model.text.input != 0;
-    }
-    return found;
-}
-
 /* Where a model reads words there is a describer that uses them. */
 enum ica_status ica_program_open_zero_shot(struct program *program,
                                            const struct ica_settings *settings,
@@ -146,7 +135,7 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
     if (*settings->phrases) {
         status = read_phrases(settings->phrases, &program->phrases, err);
     }
-    if (status || !has_text_tower(program->models)) {
+    if (status || !ica_model_set_has_text(program->models)) {
         return status || !*settings->phrases
                    ? status
                    : ica_error_set(
@@ -165,23 +154,20 @@ enum ica_status ica_program_open_zero_shot(struct program *program,
         .classes = &program->class_names,
         .phrases = &program->phrases,
         .vocabulary = program->vocabulary,
-        .cache = program->word_vectors,
+        .precomputed = program->word_vectors,
+        .cache = program->cache,
+        .parallel = &program->executor->parallel,
     };
     return status ? status : ica_zero_shot_describer_open(next_describer(program), &config, err);
 }
 
-enum ica_status ica_program_open_cascade(struct program *program, bool is_server,
-                                         struct ica_error *err)
+enum ica_status ica_program_open_cascade(struct program *program, struct ica_error *err)
 {
     struct ica_embedder *siglip = ica_model_set_embedder(program->models, ICA_SIGLIP_MODEL);
     if (!siglip) {
         return ICA_OK;
     }
-    const struct ica_embedder *usual = ica_model_set_embedder(program->models, ICA_DEFAULT_MODEL);
-    siglip->model.crop.shared_side = usual ? usual->model.crop.short_side : 0;
-    struct ica_feature_cache *cache =
-        is_server ? NULL : program->features; /* uploads leave no trace on disk */
-    enum ica_status status = ica_second_embedder_open(&program->siglip, siglip, cache, err);
+    enum ica_status status = ica_second_embedder_open(&program->siglip, siglip, err);
     return status
                ? status
                : ica_cascade_describer_open(next_describer(program), program->describers[0], err);

@@ -46,14 +46,14 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
         status = ica_program_open_describers(program, settings, n_threads, err);
     }
     if (!status) {
+        ica_program_open_features(program, settings);
         status = ica_program_open_zero_shot(program, settings, err);
     }
     if (!status) {
         status = ica_program_choose_model(program, settings, err);
     }
     if (!status) {
-        ica_program_open_features(program, settings);
-        status = ica_program_open_cascade(program, stays, err);
+        status = ica_program_open_cascade(program, err);
     }
     if (!status) {
         *out = (struct ica_engine){
@@ -72,6 +72,7 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
             .features = program->features,
             .vocabulary = program->vocabulary,
             .text_vectors = program->word_vectors,
+            .name_cache = program->cache,
             .analysers = program->analysers,
             .siglip = program->siglip,
             .is_server = stays,
@@ -102,7 +103,7 @@ void ica_program_close_engine(struct program *program)
     ica_manifest_catalogue_close(program->catalogue);
     ica_vocabulary_source_destroy(program->vocabulary);
     ica_vector_cache_destroy(program->word_vectors);
-    ica_feature_cache_destroy(program->features);
+    ica_feature_cache_destroy(program->cache);
     ica_phrases_clear(&program->phrases);
     ica_phrases_clear(&program->class_names);
     ica_decoder_destroy(program->decoder);

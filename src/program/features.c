@@ -8,45 +8,30 @@
 #include "base/sha256.h"
 #include "program/program.h"
 
-/* Hash what the cached features depend on: the program's build, the device, the class table and the
- * graph. */
-static void hash_dependencies(const struct program *program, const struct ica_settings *settings,
-                              char fingerprint[ICA_SHA256_TEXT_SIZE])
+static void identify_build(char build[ICA_SHA256_TEXT_SIZE])
 {
     struct stat st = {0};
     char file[PATH_MAX];
-    struct ica_sha256 hash;
     if (ica_binary_path(file)) {
         (void)stat(file, &st);
     }
-    const int64_t numbers[] = {st.st_size, st.st_mtim.tv_sec, st.st_mtim.tv_nsec,
-                               settings->precision};
-    const struct ica_weight_rows *classes = &program->everyday;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, numbers, sizeof numbers);
-    ica_sha256_add(&hash, settings->device, strlen(settings->device) + 1);
-    ica_sha256_add(&hash, classes->weights, classes->n * classes->dim * sizeof *classes->weights);
-    for (size_t i = 0; i < program->catalogue->n_entries; i++) {
-        const struct ica_catalogue_entry *entry = &program->catalogue->entries[i];
-        if (entry->int8_graph_path) {
-            ica_sha256_add(&hash, entry->model.name, strlen(entry->model.name) + 1);
-        }
-    }
-    ica_sha256_text(&hash, fingerprint);
+    const int64_t numbers[] = {st.st_size, st.st_mtim.tv_sec, st.st_mtim.tv_nsec};
+    ica_sha256_of(numbers, sizeof numbers, build);
 }
 
 void ica_program_open_features(struct program *program, const struct ica_settings *settings)
 {
     char path[ICA_MAX_PATH];
-    char fingerprint[ICA_SHA256_TEXT_SIZE];
+    char build[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};
-    if (settings->no_cache || !program->cache_dir[0] ||
-        ica_path_join(path, program->cache_dir, "images.db", NULL)) {
+    if ((settings->no_cache && !ica_model_set_has_text(program->models)) ||
+        !program->cache_dir[0] || ica_path_join(path, program->cache_dir, "images.db", NULL)) {
         return;
     }
-    hash_dependencies(program, settings, fingerprint);
-    if (ica_sqlite_feature_cache_open(&program->features, path, settings->cache_size_bytes,
-                                      fingerprint, &error)) {
+    identify_build(build);
+    if (ica_sqlite_feature_cache_open(&program->cache, path, settings->cache_size_bytes, build,
+                                      &error)) {
         ica_log(ICA_LOG_INFO, "cache", "%s", error.text);
     }
+    program->features = settings->no_cache ? NULL : program->cache;
 }

@@ -202,7 +202,15 @@ enum ica_status ica_program_open_model_set(struct program *program,
         .everyday = &program->everyday,
         .metric = &program->metric,
     };
-    return ica_model_set_open(&program->models, &config, err);
+    status = ica_model_set_open(&program->models, &config, err);
+    struct ica_embedder *siglip =
+        status ? NULL : ica_model_set_embedder(program->models, ICA_SIGLIP_MODEL);
+    if (siglip) {
+        const struct ica_embedder *usual =
+            ica_model_set_embedder(program->models, ICA_DEFAULT_MODEL);
+        siglip->model.crop.shared_side = usual ? usual->model.crop.short_side : 0;
+    }
+    return status;
 }
 
 /* The name of the model to use: the one that is given, else the store's default, else the

@@ -48,7 +48,8 @@ struct program {
     struct ica_vector_cache *word_vectors;
     struct ica_vocabulary_source *vocabulary;
     struct ica_second_embedder *siglip;                       /* NULL unless it is installed */
-    struct ica_feature_cache *features;                       /* NULL: embeddings are not cached */
+    struct ica_feature_cache *cache;                          /* may be NULL */
+    struct ica_feature_cache *features;                       /* the same, unless --no-cache */
     struct ica_describer *describers[ICA_MAX_DESCRIBERS + 1]; /* NULL after the last */
     struct ica_analyser *analysers[ICA_MAX_ANALYSERS + 1];    /* NULL after the last */
     struct ica_image_index *index;
@@ -181,9 +182,8 @@ enum ica_status ica_program_open_model_set(struct program *program,
 /* Open the cache of image features; on failure, run without it. Needs the model set. */
 void ica_program_open_features(struct program *program, const struct ica_settings *settings);
 
-/* Open the describer `cascade`, if SigLIP is installed. Call after opening the feature cache. */
-enum ica_status ica_program_open_cascade(struct program *program, bool is_server,
-                                         struct ica_error *err);
+/* Open the describer `cascade`, if SigLIP is installed. */
+enum ica_status ica_program_open_cascade(struct program *program, struct ica_error *err);
 
 /* Add the zero-shot describer if a model has a text encoder. */
 enum ica_status ica_program_open_zero_shot(struct program *program,

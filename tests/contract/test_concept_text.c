@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
 #include "support/test_monitor.h"
@@ -53,7 +53,7 @@ static int set_up(void **state)
 static int read_tables(void **state)
 {
     (void)state;
-    return ica_vector_files_open(&embeddings, NULL, CONCEPTS, NULL) ||
+    return ica_precomputed_vectors_open(&embeddings, CONCEPTS, NULL) ||
            ica_vocabulary_tables_open(&source, CONCEPTS, embeddings, NULL) ||
            ica_vocabulary_get_name_tree(source, &tree, NULL);
 }

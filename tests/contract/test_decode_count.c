@@ -93,7 +93,7 @@ static int close_engine(void **state)
 static void start_counting(void)
 {
     ica_second_embedder_close(engine->ports.siglip);
-    assert_int_equal(ica_second_embedder_open(&engine->ports.siglip, &siglip, NULL, NULL), ICA_OK);
+    assert_int_equal(ica_second_embedder_open(&engine->ports.siglip, &siglip, NULL), ICA_OK);
     n_decoded = n_embedded = 0;
 }
 
@@ -165,8 +165,8 @@ static void assert_shared(struct icai_run *run)
     assert_int_equal(n_embedded, N);
     float *embedding = test_calloc(siglip.model.dim, sizeof *embedding);
     for (size_t i = 0; i < N; i++) {
-        const struct ica_second_image image = {result->base.images[i].sha256, false,
-                                               &result->base.images[i].info};
+        const struct ica_cached_image image = {result->base.images[i].sha256, false,
+                                               &result->base.images[i].info, NULL};
         assert_true(ica_second_embedder_find(engine->ports.siglip, image, embedding));
         assert_true(embedding[20 * i] > 0);
     }

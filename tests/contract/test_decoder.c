@@ -14,6 +14,8 @@
 #include "adapters/decoding/lcms/lcms_colour.h"
 #include "adapters/decoding/local_decoder/local_decoder.h"
 #include "adapters/decoding/sandboxed_decoder/sandboxed_decoder.h"
+#include "application/models/cached_embeddings.h"
+#include "base/memory.h"
 #include "domain/image/format.h"
 #include "program/codecs/codecs.h"
 #include "support/test_picture.h"
@@ -752,6 +754,65 @@ static void test_a_second_model_gets_the_picture_that_it_would_get_alone(void **
     }
 }
 
+static void hash_model_input(const struct fixture *fixture,
+                             const struct ica_decode_request *request, struct ica_sha256 *hash)
+{
+    static const struct ica_model_input input = {.layout = ICA_LAYOUT_NCHW,
+                                                 .is_float = true,
+                                                 .mean = {120, 110, 100},
+                                                 .scale = {0.5F, 0.25F, 0.125F}};
+    struct ica_decoded decoded = {0};
+    assert_int_equal(ica_decoder_decode(fixture->decoder, request, &decoded, NULL), ICA_OK);
+    size_t size = decoded.model.height * ica_pixels_row_bytes(&decoded.model) * sizeof(float);
+    float *tensor = test_malloc(size);
+    ica_model_pixels_write(&input, &decoded.model, tensor);
+    ica_sha256_add(hash, tensor, size);
+    test_free(tensor);
+    ica_decoded_clear(&decoded);
+}
+
+/* If this fails, cached embeddings are stale: raise ICA_PREPROCESSING_VERSION, and add its hash. */
+static void test_other_pixels_need_another_version(void **state)
+{
+    static const char *const recorded[ICA_PREPROCESSING_VERSION + 1] = {
+        [1] = "7b466e9354ba4568b4554ff7f53888c7b10bd1246f8d48cc963ad1e65ca3797c",
+    };
+    static const char *const names[] = {"../../../samples/clock-1.jpg",
+                                        "thumbnail-photo.jpg",
+                                        "progressive.jpg",
+                                        "orientation-6.jpg",
+                                        "panorama.jpg",
+                                        "alpha.png",
+                                        "16-bit.png",
+                                        "white-art.png",
+                                        "colour.webp",
+                                        "animated-fade.gif",
+                                        "lzw.tiff"};
+    static const struct ica_crop crops[] = {
+        {.short_side = 36, .size = 32},
+        {.short_side = 32,
+         .size = 32,
+         .rule = ICA_RESIZE_STRETCH,
+         .filter = ICA_FILTER_BILINEAR,
+         .shared_side = 72},
+        {.short_side = 32, .size = 32, .rule = ICA_RESIZE_PAD},
+    };
+    struct ica_sha256 hash;
+    char found[ICA_SHA256_TEXT_SIZE];
+    ica_sha256_init(&hash);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
+        struct test_file file = test_file_read(names[i]);
+        for (size_t c = 0; c < 2 * ICA_ARRAY_LEN(crops); c++) {
+            const struct ica_decode_request request = {
+                .bytes = file.bytes, .size_bytes = file.size, .crop = crops[c / 2], .exact = c % 2};
+            hash_model_input(*state, &request, &hash);
+        }
+        free(file.bytes);
+    }
+    ica_sha256_text(&hash, found);
+    assert_string_equal(found, recorded[ICA_PREPROCESSING_VERSION]);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -777,6 +838,7 @@ int main(void)
         cmocka_unit_test(test_no_thumbnail_unless_wanted),
         cmocka_unit_test(test_both_sides_can_be_stretched),
         cmocka_unit_test(test_a_second_model_gets_the_picture_that_it_would_get_alone),
+        cmocka_unit_test(test_other_pixels_need_another_version),
         cmocka_unit_test(test_padding_is_srgb_and_upright),
         cmocka_unit_test(test_exact_pixels_are_resized_once),
         cmocka_unit_test(test_refuses_what_is_no_image),

@@ -9,7 +9,7 @@
 
 #include "adapters/describers/concepts/concepts_describer.h"
 #include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "support/cmocka_all.h"
@@ -59,7 +59,7 @@ static int set_up(void **state)
     struct ica_error err = {0};
     *state = fixture;
     fixture->probabilities = ica_array_new((size_t)N_ROWS * N_CLASSES, sizeof(float));
-    if (ica_vector_files_open(&fixture->embeddings, NULL, CONCEPTS, &err) ||
+    if (ica_precomputed_vectors_open(&fixture->embeddings, CONCEPTS, &err) ||
         ica_vocabulary_tables_open(&fixture->vocabulary, CONCEPTS, fixture->embeddings, &err) ||
         ica_concepts_describer_open(&fixture->describer, CONCEPTS, fixture->vocabulary, &err)) {
         print_error("%s\n", err.text);

@@ -12,11 +12,11 @@
 #include "adapters/stores/sqlite/feature_cache.h"
 #include "support/cmocka_all.h"
 
-#define N_NUMBERS 500
+#define N_NUMBERS 768
 #define SIDE      64
 #define MAX_BYTES (UINT64_C(1) << 30)
 
-static const char maker[ICA_SHA256_TEXT_SIZE] = "somebody";
+static const char build[ICA_SHA256_TEXT_SIZE] = "somebody";
 
 struct fixture {
     char folder[64];
@@ -27,7 +27,7 @@ struct fixture {
 static void reopen(struct fixture *f, uint64_t max_bytes)
 {
     ica_feature_cache_destroy(f->cache);
-    assert_int_equal(ica_sqlite_feature_cache_open(&f->cache, f->path, max_bytes, maker, NULL),
+    assert_int_equal(ica_sqlite_feature_cache_open(&f->cache, f->path, max_bytes, build, NULL),
                      ICA_OK);
 }
 
@@ -55,7 +55,7 @@ static int tear_down(void **state)
 
 static struct ica_feature_key key_of(int number)
 {
-    struct ica_feature_key key;
+    struct ica_feature_key key = {0};
     (void)snprintf(key.text, sizeof key.text, "%064d", number);
     return key;
 }
@@ -64,7 +64,6 @@ static struct ica_feature_key key_of(int number)
 static void keep(struct fixture *f, int number)
 {
     char notes[] = "\ndog\n";
-    float numbers[N_NUMBERS];
     uint8_t samples[2 * SIDE * SIDE];
     struct ica_image_features features = {
         .info = {.format = "jpeg",
@@ -77,15 +76,10 @@ static void keep(struct fixture *f, int number)
         .sharpness = 0.5,
         .colours.share = {1},
         .miniature = {.samples = samples, .width = SIDE, .height = SIDE, .colours = {{{7}}}},
-        .n_numbers = N_NUMBERS,
-        .numbers = numbers,
     };
-    for (size_t i = 0; i < N_NUMBERS; i++) {
-        numbers[i] = (float)number + (float)i / N_NUMBERS;
-    }
     memset(samples, number % 256, sizeof samples);
     const struct ica_feature_key key = key_of(number);
-    ica_feature_cache_keep(f->cache, &key, &features);
+    f->cache->ops->keep_facts(f->cache, &key, &features);
 }
 
 static bool has(struct fixture *f, int number)
@@ -93,8 +87,8 @@ static bool has(struct fixture *f, int number)
     struct ica_image_features found = {0};
     struct ica_miniature miniature;
     const struct ica_feature_key key = key_of(number);
-    if (!ica_feature_cache_find(f->cache, &key, N_NUMBERS, &found)) {
-        assert_null(found.numbers);
+    if (!f->cache->ops->find_facts(f->cache, &key, &found)) {
+        assert_null(found.notes);
         return false;
     }
     assert_string_equal(found.info.format, "jpeg");
@@ -105,12 +99,10 @@ static bool has(struct fixture *f, int number)
     assert_int_equal(found.file_bytes, 1234);
     assert_string_equal(found.sha256, "0123abcd");
     assert_true(found.sharpness == 0.5 && found.colours.share[0] == 1);
-    assert_true(found.numbers[N_NUMBERS - 1] == (float)number + (N_NUMBERS - 1.F) / N_NUMBERS);
     assert_int_equal(found.miniature.colours[0][0][0], 7);
     bool is_whole = ica_miniature_load(&found.miniature, &miniature); /* stored separately */
     assert_true(!is_whole || miniature.samples[SIDE * SIDE] == number % 256);
     ica_miniature_clear(&miniature);
-    free(found.numbers);
     free(found.notes);
     return is_whole;
 }
@@ -128,9 +120,6 @@ static void test_remembers(void **state)
         assert_true(has(f, i));
     }
     assert_false(has(f, 100));
-    struct ica_image_features found = {0};
-    const struct ica_feature_key key = key_of(1);
-    assert_false(ica_feature_cache_find(f->cache, &key, N_NUMBERS + 1, &found));
 }
 
 static uint64_t file_bytes(const struct fixture *f)
@@ -147,7 +136,7 @@ static void let_a_day_pass(struct fixture *f)
     ica_feature_cache_destroy(f->cache);
     f->cache = NULL;
     assert_int_equal(sqlite3_open(f->path, &database), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(database, "UPDATE images SET day = day - 1", NULL, NULL, NULL),
+    assert_int_equal(sqlite3_exec(database, "UPDATE entries SET day = day - 1", NULL, NULL, NULL),
                      SQLITE_OK);
     assert_int_equal(sqlite3_close(database), SQLITE_OK);
 }
@@ -163,7 +152,7 @@ static void test_forgets_the_oldest(void **state)
     keep(f, 200);
     reopen(f, MAX_BYTES);
     assert_true(file_bytes(f) <= 1 << 20);
-    assert_false(has(f, 0));
+    assert_false(has(f, 199));
     assert_true(has(f, 200));
 }
 
@@ -176,9 +165,9 @@ static void test_is_full_for_today(void **state)
         keep(f, i);
     }
     reopen(f, MAX_BYTES);
-    assert_true(file_bytes(f) <= 3 << 19); /* Pending writes add to the limit. */
+    assert_true(file_bytes(f) <= 1 << 20);
     assert_true(has(f, 0));
-    assert_false(has(f, 999));
+    assert_false(has(f, 500));
 }
 
 static void test_damage_costs_time_only(void **state)
@@ -208,19 +197,59 @@ static void test_damage_costs_time_only(void **state)
     assert_true(has(f, 1));
 }
 
-/* SigLIP's rows have neither a format nor a miniature. */
-static void test_remembers_a_bare_embedding(void **state)
+#define CHEAP  20 /* bonus days */
+#define COSTLY 90
+
+static struct ica_feature_key vector_key(int number, unsigned bonus_days)
+{
+    struct ica_feature_key key = key_of(10000 * (int)bonus_days + number);
+    key.bonus_days = bonus_days;
+    return key;
+}
+
+static void keep_vectors(struct fixture *f, int n, unsigned bonus_days)
+{
+    for (int i = 0; i < n; i++) {
+        const struct ica_feature_key key = vector_key(i, bonus_days);
+        const float vector[N_NUMBERS] = {[N_NUMBERS - 1] = (float)i};
+        f->cache->ops->keep_vector(f->cache, &key, N_NUMBERS, vector);
+    }
+    ica_feature_cache_flush(f->cache);
+}
+
+static int count_vectors(struct fixture *f, int n, unsigned bonus_days)
+{
+    int n_found = 0;
+    for (int i = 0; i < n; i++) {
+        const struct ica_feature_key key = vector_key(i, bonus_days);
+        float vector[N_NUMBERS];
+        assert_false(f->cache->ops->find_vector(f->cache, &key, N_NUMBERS - 1, vector));
+        if (f->cache->ops->find_vector(f->cache, &key, N_NUMBERS, vector)) {
+            assert_true(vector[N_NUMBERS - 1] == (float)i);
+            n_found++;
+        }
+    }
+    return n_found;
+}
+
+static void test_cheap_rows_make_room_for_costly_ones(void **state)
 {
     struct fixture *f = *state;
-    float numbers[] = {1, 2, 3};
-    const struct ica_image_features bare = {.n_numbers = 3, .numbers = numbers};
-    const struct ica_feature_key key = key_of(1);
-    struct ica_image_features found = {0};
-    ica_feature_cache_keep(f->cache, &key, &bare);
-    reopen(f, MAX_BYTES);
-    assert_true(ica_feature_cache_find(f->cache, &key, 3, &found));
-    assert_memory_equal(found.numbers, numbers, sizeof numbers);
-    free(found.numbers);
+    reopen(f, UINT64_C(1) << 20);
+    for (int i = 0; i < 200; i++) {
+        keep(f, i);
+    }
+    assert_true(has(f, 1));
+    keep_vectors(f, 600, CHEAP);
+    assert_false(has(f, 0));
+    assert_true(has(f, 1)); /* a run may still need its miniature */
+    keep_vectors(f, 150, COSTLY);
+    let_a_day_pass(f);
+    reopen(f, UINT64_C(1) << 20);
+    keep_vectors(f, 600, CHEAP);
+    assert_int_equal(count_vectors(f, 150, COSTLY), 150);
+    assert_in_range(count_vectors(f, 600, CHEAP), 1, 300);
+    assert_false(has(f, 1));
 }
 
 static void test_is_for_its_user_alone(void **state)
@@ -235,7 +264,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_remembers, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(test_remembers_a_bare_embedding, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_cheap_rows_make_room_for_costly_ones, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(test_forgets_the_oldest, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_is_full_for_today, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_damage_costs_time_only, set_up, tear_down),

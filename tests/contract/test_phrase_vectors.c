@@ -2,13 +2,13 @@
 /* The precomputed class-name embeddings of SigLIP, with a text encoder that only counts calls. */
 #include "support/cmocka_all.h"
 
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/sqlite/feature_cache.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "application/describing/phrase_vectors.h"
 #include "base/file_io.h"
 #include "base/memory.h"
@@ -24,7 +24,7 @@ struct fixture {
     size_t n_encoded;
     size_t last_done; /* from the last progress report */
     size_t last_total;
-    const char *cache_folder;
+    struct ica_feature_cache *saved;
     struct ica_phrases names;
     struct ica_vector_cache *cache;
     struct ica_phrase_vectors *vectors;
@@ -42,6 +42,12 @@ static enum ica_status encode(struct ica_text_embedder *self, size_t n, const ch
     return ICA_OK;
 }
 
+static struct ica_recipe recipe(const struct ica_text_embedder *self)
+{
+    (void)self;
+    return (struct ica_recipe){0};
+}
+
 static bool note_progress(void *context, const char *stage, size_t done, size_t total)
 {
     struct fixture *it = context;
@@ -53,7 +59,7 @@ static bool note_progress(void *context, const char *stage, size_t done, size_t 
 
 static int setup(void **state)
 {
-    static const struct ica_text_embedder_ops ops = {.embed = encode};
+    static const struct ica_text_embedder_ops ops = {.embed = encode, .recipe = recipe};
     struct fixture *it = calloc(1, sizeof *it);
     assert_non_null(it);
     it->encoder =
@@ -85,11 +91,11 @@ static const float *get_rows(struct fixture *it, const char *precomputed_folder)
     ica_phrase_vectors_close(it->vectors);
     ica_vector_cache_destroy(it->cache);
     it->n_encoded = 0;
-    assert_int_equal(ica_vector_files_open(&it->cache, it->cache_folder, precomputed_folder, NULL),
-                     ICA_OK);
-    assert_int_equal(ica_phrase_vectors_open(&it->vectors, &it->names, it->cache, NULL), ICA_OK);
-    assert_int_equal(ica_phrase_vectors_get(it->vectors, &it->encoder, &monitor, &rows, NULL),
-                     ICA_OK);
+    assert_int_equal(ica_precomputed_vectors_open(&it->cache, precomputed_folder, NULL), ICA_OK);
+    assert_int_equal(ica_phrase_vectors_open(&it->vectors, &it->names, NULL), ICA_OK);
+    const struct ica_phrase_encoder encoder = {
+        &it->encoder, it->cache, it->saved, {NULL, &monitor}, "phrases"};
+    assert_int_equal(ica_phrase_vectors_get(it->vectors, &encoder, &rows, NULL), ICA_OK);
     return rows;
 }
 
@@ -116,32 +122,30 @@ static void test_only_new_names_are_encoded(void **state)
     assert_int_equal(it->last_total, 2);
 }
 
-static void test_an_edit_of_a_long_list_encodes_few_names(void **state)
+static void test_an_edit_of_a_long_list_encodes_one_name(void **state)
 {
     struct fixture *it = *state;
     char folder[] = "/tmp/ica-phrases-XXXXXX";
     char text[64];
-    it->cache_folder = mkdtemp(folder);
+    static const char build[ICA_SHA256_TEXT_SIZE] = "";
+    assert_non_null(mkdtemp(folder));
+    char *path = ica_file_path(folder, "images.db");
+    assert_int_equal(ica_sqlite_feature_cache_open(&it->saved, path, 1 << 30, build, NULL), ICA_OK);
     it->encoder.model.dim = 4;
     for (int i = 0; i < 5000; i++) {
         (void)snprintf(text, sizeof text, "article %d", i);
         assert_int_equal(ica_phrases_add(&it->names, text, strlen(text), NULL), ICA_OK);
     }
-    (void)get_rows(it, NULL);
+    (void)get_rows(it, folder);
     assert_int_equal(it->n_encoded, it->names.n);
-    assert_float_equal(get_rows(it, NULL)[4000], 0.5, 1e-6);
+    assert_float_equal(get_rows(it, folder)[4000], 0.5, 1e-6);
     assert_int_equal(it->n_encoded, 0);
-    free(it->names.texts[0]);
-    memmove(it->names.texts, it->names.texts + 1, --it->names.n * sizeof *it->names.texts);
-    (void)get_rows(it, NULL);
-    assert_in_range(it->n_encoded, 1, 100);
-    glob_t files;
-    (void)snprintf(text, sizeof text, "%s/*", folder);
-    assert_int_equal(glob(text, 0, NULL, &files), 0);
-    for (size_t i = 0; i < files.gl_pathc; i++) {
-        assert_int_equal(unlink(files.gl_pathv[i]), 0);
-    }
-    globfree(&files);
+    it->names.texts[0][0] = 'f';
+    (void)get_rows(it, folder);
+    assert_int_equal(it->n_encoded, 1);
+    ica_feature_cache_destroy(it->saved);
+    assert_int_equal(unlink(path), 0);
+    free(path);
     assert_int_equal(rmdir(folder), 0);
 }
 
@@ -180,7 +184,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_names_of_the_vocabulary_are_precomputed, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(test_only_new_names_are_encoded, setup, teardown),
-        cmocka_unit_test_setup_teardown(test_an_edit_of_a_long_list_encodes_few_names, setup,
+        cmocka_unit_test_setup_teardown(test_an_edit_of_a_long_list_encodes_one_name, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(test_other_weights_encode_everything, setup, teardown),
         cmocka_unit_test_setup_teardown(test_a_damaged_file_is_ignored, setup, teardown),

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/vocabulary_tables.h"
-#include "adapters/stores/vector_files/vector_files.h"
+#include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "domain/description/concept_text.h"
 #include "domain/events/calendar.h"
 #include "domain/result.h"
@@ -45,7 +45,7 @@ static int read_tables(void **state)
 {
     struct ica_error error = {0};
     (void)state;
-    if (ica_vector_files_open(&embeddings, NULL, CONCEPTS, &error) ||
+    if (ica_precomputed_vectors_open(&embeddings, CONCEPTS, &error) ||
         ica_vocabulary_tables_open(&source, CONCEPTS, embeddings, &error) ||
         source->ops->get_name_tree(source, true, &tree, &error)) {
         print_error("%s See data/concepts/SOURCES.md.\n", error.text);

@@ -365,6 +365,8 @@ static void test_derived_results_need_the_same_inputs_and_are_bounded(void **sta
     assert_int_equal(stored_size(f, "0", "v1"), 0);
     assert_int_equal(stored_size(f, "1", "v1"), 3);
     assert_int_equal(stored_size(f, "1", "v2"), 0);
+    assert_int_equal(stored_size(f, "", "v1"), 3);
+    assert_int_equal(stored_size(f, "", "v2"), 0);
 }
 
 int main(void)

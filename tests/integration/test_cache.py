@@ -121,9 +121,9 @@ class Cache(unittest.TestCase):
         self.assertEqual(self.loads("cluster", "photos"), 1)
 
     def count_embedded(self):
-        """Each embedding inserts a row, and row ids are never reused."""
+        """Each embedding inserts a row beside that of its file, and row ids are never reused."""
         with contextlib.closing(sqlite3.connect(self.database)) as database:
-            return database.execute("SELECT seq FROM sqlite_sequence").fetchone()[0]
+            return database.execute("SELECT seq FROM sqlite_sequence").fetchone()[0] / 2
 
     def test_an_image_is_embedded_once_whichever_command_is_first(self):
         commands = [("cluster", "photos"), ("collections", "add", "photos", "--collections", "store"),
@@ -195,7 +195,7 @@ class Cache(unittest.TestCase):
     def test_damage(self):
         first = self.cluster()
         with sqlite3.connect(self.database) as database:
-            database.execute("UPDATE images SET facts = zeroblob(length(facts))")
+            database.execute("UPDATE entries SET content = zeroblob(length(content))")
         database.close()
         self.assertEqual(self.cluster(), first)
         self.database.write_bytes(b"no database" * 1000)

@@ -39,14 +39,12 @@ class Words(unittest.TestCase):
 
     def test_it_is_the_default_of_a_model_that_reads_words(self):
         self.add_clip()
-        first = json.loads(self.cluster("--model", "clip-tiny").stdout)
-        cached = {path: path.stat().st_ino for path in (self.folder / "cache").glob("words-*.f32")}
-        self.assertTrue(cached)
-        second = json.loads(self.cluster("--model", "clip-tiny").stdout)
+        runs = [self.cluster("--model", "clip-tiny", "--log-level", "debug") for _ in range(2)]
+        self.assertEqual(["embeds a text" in done.stderr for done in runs], [True, False])
+        first, second = (json.loads(done.stdout) for done in runs)
         self.assertEqual(first["describer"], "zero-shot")
         self.assertTrue(all(group["description"] for group in first["clusters"]))
         self.assertEqual(first["clusters"], second["clusters"])  # words come from the cache
-        self.assertEqual({path: path.stat().st_ino for path in (self.folder / "cache").glob("words-*.f32")}, cached)
         other = json.loads(self.cluster("--model", "clip-tiny", "--describer", "none").stdout)
         self.assertEqual(other["describer"], "none")
 

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """`--vocabulary` with the published SigLIP."""
+import contextlib
 import json
 import pathlib
+import sqlite3
 import subprocess
 import tempfile
 import unittest
@@ -38,12 +40,13 @@ class Vocabulary(unittest.TestCase):
             self.assertEqual([name for name in (MUG, LIGHT, UNRELATED) for text in texts if name in text], list(wanted))
 
     def test_command_line(self):
-        self.flags += ["--cache-dir", self.folder / "cache"]
+        self.flags += ["--cache-dir", self.folder / "cache", "--no-cache"]  # only names are cached
         cached = []
         for effort in ("quick", "normal"):
             self.assert_uses(self.ask("cluster", self.photos, "--vocabulary", self.file, "--effort", effort)["clusters"], MUG, LIGHT)
-            cached.append({path: path.stat().st_ino for path in self.folder.glob("cache/words-*")})
-        self.assertTrue(cached[0])
+            with contextlib.closing(sqlite3.connect(self.folder / "cache/images.db")) as database:
+                cached.append(database.execute("SELECT id FROM entries").fetchall())
+        self.assertEqual(len(cached[0]), 3)
         self.assertEqual(*cached)
 
     def test_a_collection_keeps_the_names_and_not_the_file(self):

@@ -18,34 +18,16 @@ from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import ray_environment
-import tiny_checkpoint
+from tiny_siglip import SIGLIP, install_stand_in
 
 ROOT = ray_environment.ROOT
 SAMPLES = sorted((ROOT / "samples").glob("*.jpg"))
-SIGLIP = "siglip-base-patch16-224"
 STORED = ROOT / "tests/data/checkpoint-1"  # the _checkpoint of stored_dataset() in format 1
 
 
 def stored_dataset():
     return ray.data.from_arrow(pa.table({"path": ["clock.jpg", "broken.jpg"],
                                          "bytes": [(ROOT / "samples/clock-1.jpg").read_bytes(), b"not an image"]}))
-
-
-def install_stand_in(folder):
-    """Install a tiny SigLIP with random weights, and tables that claim to be made for it. Returns the engine's options."""
-    with mock.patch.multiple(tiny_checkpoint, WIDTH=768, LAYERS=1), mock.patch.dict(tiny_checkpoint.VISION, hidden_size=768, num_hidden_layers=1):
-        checkpoint = tiny_checkpoint.write("siglip-vision", folder / "checkpoint")
-    subprocess.run([os.environ["ICA_TEST_PROGRAM"], "models", "add", checkpoint, "--name", SIGLIP, "--models-dir", folder / "store"],
-                   check=True, capture_output=True)
-    manifest = folder / "store" / SIGLIP / "manifest.json"
-    own, published = (next(file["sha256"] for file in json.loads(path.read_text())["files"] if file["name"] == "model.safetensors")
-                      for path in (manifest, ROOT / f"models/{SIGLIP}.json"))
-    for path in [*ROOT.glob("data/concepts/**/*.*"), ROOT / "models/efficientnet-lite2.json"]:
-        copy = folder / str(path.relative_to(ROOT)).removeprefix("data/").replace(published[:16], own[:16])
-        copy.parent.mkdir(parents=True, exist_ok=True)
-        copy.write_bytes(path.read_bytes().replace(published.encode(), own.encode()))
-    (folder / "weights").symlink_to(ROOT / "deps/models")
-    return {"models_dir": folder / "store", "data_dir": folder}
 
 
 def contents(folder):

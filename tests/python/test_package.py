@@ -64,6 +64,14 @@ class Images(unittest.TestCase):
         with self.assertRaisesRegex(TypeError, "float64"):
             ica.embed([np.zeros((4, 4, 3))])
 
+    def test_bytes_share_the_cache_of_the_command_line(self):
+        script = f"import image_cluster_ai as ica; ica.embed(open({str(SAMPLES[0])!r}, 'rb').read())"
+        with tempfile.TemporaryDirectory() as folder:
+            env = {**os.environ, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0", "PYTHONPATH": os.pathsep.join(PACKAGES)}
+            subprocess.run([sys.executable, "-c", script], env=env, check=True)
+            done = subprocess.run([PROGRAM, "embed", *SAMPLES[:2], "--log-level", "debug"], env=env, capture_output=True, text=True, check=True)
+        self.assertEqual(done.stderr.count("embeds an image"), 1)
+
     def test_pillow_pictures_mean_what_their_files_mean(self):
         grey = np.asarray(PIL.open(SAMPLES[0]).convert("L"))
         exif = PIL.Exif()

@@ -75,7 +75,7 @@ static enum ica_status replace_siglip(struct ica_error *err)
     }
     enum ica_status status =
         program.siglip ? ICA_OK : ica_cascade_describer_open(end, program.describers[0], err);
-    status = status ? status : ica_second_embedder_open(&engine.siglip, &siglip, NULL, err);
+    status = status ? status : ica_second_embedder_open(&engine.siglip, &siglip, err);
     return status ? status : ica_memory_decoder_open(&engine.decoder, err);
 }
 

@@ -424,14 +424,14 @@ static enum ica_status add_images(struct ica_collection_result *out,
     return status;
 }
 
-static enum ica_status compute_scores(struct ica_collection_result *out,
-                                      struct ica_collections *collections,
-                                      const struct ica_snapshot *snapshot,
-                                      const struct ica_result_options *result_options,
-                                      struct ica_shown_images *shown,
-                                      struct ica_grouping_options options, struct ica_error *err)
+static enum ica_status
+compute_scores(struct ica_collection_result *out, struct ica_collections *collections,
+               const struct ica_snapshot *snapshot, const struct ica_result_options *result_options,
+               struct ica_shown_images *shown, struct ica_grouping_options options,
+               const struct ica_derived_result *stored, struct ica_error *err)
 {
     struct ica_collection_run run;
+    size_t n_wanted = shown->n;
     size_t n_groups = snapshot->groups[result_options->grouping].n_groups;
     if (result_options->only_duplicates) {
         options.describer = ICA_NO_DESCRIBER;
@@ -450,6 +450,9 @@ static enum ica_status compute_scores(struct ica_collection_result *out,
         ica_shown_images_match(shown, &run);
         status = finish_groups(&out->result, collections, &run, shown, n_groups, options, err);
     }
+    if (!status && stored && shown->n == n_wanted && !run.vocabularies.was_missing) {
+        ica_stored_scores_save(stored, &out->result);
+    }
     out->images = run.images;
     run.images = NULL;
     ica_collection_run_close(&run);
@@ -466,17 +469,13 @@ find_scores(struct ica_collection_result *out, struct ica_collections *collectio
     const struct ica_derived_result stored = ica_stored_scores_of(
         collections, snapshot, result_options->grouping, shown, options->describer);
     const struct ica_model *model = &ica_collections_config(collections)->engine->embedder->model;
-    size_t n_wanted = shown->n;
     enum ica_status status = add_images(out, snapshot, shown, err);
     if (status || ica_stored_scores_load(&stored, model, options, &out->result)) {
         return status;
     }
     ica_collection_result_clear(out);
-    status = compute_scores(out, collections, snapshot, result_options, shown, *options, err);
-    if (!status && shown->n == n_wanted) {
-        ica_stored_scores_save(&stored, &out->result);
-    }
-    return status;
+    return compute_scores(out, collections, snapshot, result_options, shown, *options, &stored,
+                          err);
 }
 
 static bool are_all_named(const struct ica_decided_groups *groups,
@@ -508,7 +507,8 @@ static enum ica_status build_result(struct ica_collection_result *out,
         options.describer = ICA_NO_DESCRIBER;
     }
     if (!status && result_options->only_duplicates) {
-        status = compute_scores(out, collections, snapshot, result_options, shown, options, err);
+        status =
+            compute_scores(out, collections, snapshot, result_options, shown, options, NULL, err);
     } else if (!status) {
         status = find_scores(out, collections, snapshot, result_options, shown, &options, err);
         status =

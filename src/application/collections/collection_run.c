@@ -47,10 +47,14 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
     *run = (struct ica_collection_run){.snapshot = snapshot, .config = config};
     enum ica_status status =
         ica_original_files_open(&run->files, collections, &snapshot->collection, err);
+    run->vocabularies = (struct ica_stored_vocabularies){.store = store->derived,
+                                                         .collection = snapshot->collection.id};
     const struct ica_run_options options = {
         .max_images = ICA_MAX_IMAGES,
         .miniature_pixels = ICA_MINIATURE_PIXELS,
+        .has_uploads = !run->files.folder,
         .files = &run->files.base,
+        .vocabularies = &run->vocabularies,
     };
     if (!status) {
         status = ica_run_open(&run->run, config->engine, &options, monitor, err);

@@ -5,9 +5,11 @@
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collections.h"
+#include "application/runs/user_vocabulary.h"
 
 struct ica_collection_run {
     struct ica_run *run;
+    struct ica_stored_vocabularies vocabularies;
     const struct ica_snapshot *snapshot;
     struct ica_original_files files;            /* for describers that need pixels */
     const struct ica_collection_image **images; /* owned array, per row of the result */

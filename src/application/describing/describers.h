@@ -10,6 +10,7 @@
 #include "domain/description/words/phrases.h"
 #include "ports/captioner.h"
 #include "ports/describer.h"
+#include "ports/feature_cache.h"
 #include "ports/vector_cache.h"
 #include "ports/vocabulary.h"
 
@@ -51,7 +52,9 @@ struct ica_zero_shot_config {
     const struct ica_phrases *classes;        /* class names, ordered as in `concepts` */
     const struct ica_phrases *phrases;        /* the user's, instead of the classes; n = 0: none */
     struct ica_vocabulary_source *vocabulary; /* the one that `concepts` uses; may be NULL */
-    struct ica_vector_cache *cache;           /* may be NULL */
+    struct ica_vector_cache *precomputed;     /* may be NULL */
+    struct ica_feature_cache *cache;          /* may be NULL */
+    struct ica_parallel *parallel;
 };
 
 /* Its describe() fails with ICA_EUNAVAILABLE for a model without text tower. ICA_ENOMEM. */

@@ -8,17 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/cached_embeddings.h"
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/scratch.h"
-#include "domain/stages.h"
 #include "domain/vectors/dot.h"
-
-#define ENCODING_VERSION "2" /* raise it when the same model gives a text another vector */
 
 #define MAX_PROMPTED (sizeof ICA_DEFAULT_PROMPT + ICA_MAX_PHRASE_BYTES)
 
-#define CHUNK_SIZE 31 /* phrases per cache entry, on average; a prime uses all bits of a hash */
+#define TEXTS_PER_WORKER 8 /* between two looks at the monitor */
 
 /* The vectors of one model. */
 struct of_model {
@@ -29,14 +27,12 @@ struct of_model {
 
 struct ica_phrase_vectors {
     const struct ica_phrases *phrases;
-    struct ica_vector_cache *cache;
     pthread_mutex_t mutex;
     struct of_model *first; /* guarded by mutex; what is in the list stays */
 };
 
 enum ica_status ica_phrase_vectors_open(struct ica_phrase_vectors **out,
-                                        const struct ica_phrases *phrases,
-                                        struct ica_vector_cache *cache, struct ica_error *err)
+                                        const struct ica_phrases *phrases, struct ica_error *err)
 {
     struct ica_phrase_vectors *vectors = calloc(1, sizeof *vectors);
     *out = vectors;
@@ -44,7 +40,6 @@ enum ica_status ica_phrase_vectors_open(struct ica_phrase_vectors **out,
         return ica_error_nomem(err, "the phrases");
     }
     vectors->phrases = phrases;
-    vectors->cache = cache;
     (void)pthread_mutex_init(&vectors->mutex, NULL);
     return ICA_OK;
 }
@@ -61,83 +56,61 @@ static void write_prompt(const char *phrase, char text[MAX_PROMPTED])
     }
 }
 
-/* All that the vectors depend on. */
-static void make_key(const struct ica_text_rows *phrases, const struct ica_model *model,
-                     char key[ICA_SHA256_TEXT_SIZE])
+struct round {
+    const struct ica_phrase_encoder *encoder;
+    const struct ica_text_rows *all;
+    const size_t *rows;
+    struct ica_error *failures;
+};
+
+static void encode_one(void *context, size_t i)
 {
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, model->name, strlen(model->name) + 1);
-    ica_sha256_add(&hash, model->version, strlen(model->version) + 1);
-    ica_sha256_add(&hash, model->weights_sha256, strlen(model->weights_sha256) + 1);
-    const bool rules[] = {model->text.is_lower_case, model->text.is_padded_with_0};
-    ica_sha256_add(&hash, rules, sizeof rules);
-    ica_sha256_add(&hash, ENCODING_VERSION, sizeof ENCODING_VERSION);
-    for (size_t i = 0; i < phrases->n; i++) {
-        ica_sha256_add(&hash, phrases->texts[i], strlen(phrases->texts[i]) + 1);
-    }
-    ica_sha256_text(&hash, key);
+    const struct round *round = context;
+    const struct ica_text_rows *all = round->all;
+    size_t row = round->rows[i];
+    round->failures[i].status =
+        ica_cached_text_embed(round->encoder->text, round->encoder->cache, all->texts[row],
+                              all->rows + row * all->dim, &round->failures[i]);
 }
 
-/* The chunk that begins at row `first`. The hash (FNV-1a) of a text decides whether a chunk ends
- * with it, so adding or removing a phrase leaves the other chunks as they were. */
-static struct ica_text_rows chunk_at(const struct ica_text_rows *all, size_t first)
+/* Fill the rows that are not precomputed, from the cache or with the encoder. */
+static enum ica_status encode_missing(const struct ica_text_rows *all,
+                                      const struct ica_phrase_encoder *encoder,
+                                      struct ica_scratch *scratch, struct ica_error *err)
 {
-    struct ica_text_rows chunk = {.dim = all->dim,
-                                  .texts = all->texts + first,
-                                  .rows = all->rows + first * all->dim,
-                                  .found = all->found + first};
-    for (uint32_t hash = 1; hash % CHUNK_SIZE != 0 && first + chunk.n < all->n;) {
-        hash = 2166136261U;
-        for (const char *at = chunk.texts[chunk.n++]; *at; at++) {
-            hash = (hash ^ (unsigned char)*at) * 16777619U;
+    const struct ica_work work = encoder->work;
+    size_t per_round = work.parallel ? TEXTS_PER_WORKER * work.parallel->n_workers : 1;
+    size_t *missing = ica_scratch_array(scratch, all->n, sizeof *missing);
+    struct ica_error *failures = ica_scratch_array(scratch, per_round, sizeof *failures);
+    if (scratch->failed) {
+        return ica_error_nomem(err, "the phrases");
+    }
+    size_t n_missing = 0;
+    for (size_t row = 0; row < all->n; row++) {
+        if (!all->found[row] &&
+            !ica_cached_text_find(encoder->text, encoder->cache, all->texts[row],
+                                  all->rows + row * all->dim)) {
+            missing[n_missing++] = row;
         }
     }
-    return chunk;
-}
-
-/* Encode the texts that were not found, and cache the chunk. Only the last one warns. */
-static enum ica_status encode_chunk(const struct ica_text_rows *chunk,
-                                    const struct ica_phrase_encoder *encoder, size_t *n_encoded,
-                                    size_t n_missing, struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < chunk->n && !status; i++) {
-        if (!chunk->found[i]) {
-            status = ica_monitor_step(encoder->monitor, encoder->stage, (*n_encoded)++, n_missing)
-                         ? ica_text_embedder_embed(encoder->text, 1, &chunk->texts[i],
-                                                   chunk->rows + i * chunk->dim, err)
-                         : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    if (n_missing > 0) {
+        ica_log(ICA_LOG_INFO, "words", "%s: embedding %zu phrases", encoder->text->model.name,
+                n_missing);
+    }
+    for (size_t done = 0; done < n_missing; done += per_round) {
+        if (!ica_monitor_step(work.monitor, encoder->stage, done, n_missing)) {
+            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+        }
+        size_t n = ica_size_min(per_round, n_missing - done);
+        ica_parallel_run(work.parallel, n, encode_one,
+                         &(struct round){encoder, all, missing + done, failures});
+        for (size_t i = 0; i < n; i++) {
+            if (failures[i].status) {
+                return ica_error_set(err, failures[i].status, "%s", failures[i].text);
+            }
         }
     }
-    char key[ICA_SHA256_TEXT_SIZE];
-    struct ica_error failure = {0};
-    make_key(chunk, &encoder->text->model, key);
-    if (!status && encoder->cache && memchr(chunk->found, false, chunk->n) &&
-        ica_vector_cache_save(encoder->cache, key, chunk->n, chunk->dim, chunk->rows, &failure) &&
-        *n_encoded == n_missing) {
-        ica_log(ICA_LOG_WARNING, "words", "cannot cache the phrase embeddings: %s", failure.text);
-    }
-    return status;
-}
-
-/* Take the precomputed rows and the cached chunks, and return how many rows are still missing. */
-static size_t find_known(const struct ica_text_rows *all, const struct ica_phrase_encoder *encoder)
-{
-    size_t n_missing = all->n - ica_vector_cache_find_precomputed(encoder->cache, all);
-    for (size_t first = 0; first < all->n && n_missing > 0;) {
-        const struct ica_text_rows chunk = chunk_at(all, first);
-        char key[ICA_SHA256_TEXT_SIZE];
-        make_key(&chunk, &encoder->text->model, key);
-        bool is_cached =
-            !ica_vector_cache_load(encoder->cache, key, chunk.n, chunk.dim, chunk.rows, NULL);
-        for (size_t i = 0; i < chunk.n && is_cached; i++) {
-            n_missing -= !chunk.found[i];
-            chunk.found[i] = true;
-        }
-        first += chunk.n;
-    }
-    return n_missing;
+    return ICA_OK;
 }
 
 enum ica_status ica_phrases_embed(const struct ica_phrases *phrases,
@@ -165,16 +138,11 @@ enum ica_status ica_phrases_embed(const struct ica_phrases *phrases,
         write_prompt(phrases->texts[i], prompts + i * MAX_PROMPTED);
         texts[i] = prompts + i * MAX_PROMPTED;
     }
-    size_t n_missing = encoder->cache ? find_known(&all, encoder) : n;
-    if (n_missing > 0) {
-        ica_log(ICA_LOG_INFO, "words", "%s: embedding %zu phrases", model->name, n_missing);
+    if (encoder->precomputed) {
+        (void)ica_vector_cache_find_precomputed(encoder->precomputed, &all);
     }
-    enum ica_status status = ICA_OK;
-    for (size_t first = 0, n_encoded = 0; first < n && n_encoded < n_missing && !status;) {
-        const struct ica_text_rows chunk = chunk_at(&all, first);
-        status = encode_chunk(&chunk, encoder, &n_encoded, n_missing, err);
-        first += chunk.n;
-    }
+    enum ica_status status = encode_missing(&all, encoder, &scratch, err);
+    ica_feature_cache_flush(encoder->cache);
     for (size_t i = 0; i < n && !status; i++) {
         if (!ica_unit_length(rows + i * all.dim, all.dim, rows + i * all.dim)) {
             status = ica_error_set(err, ICA_EMODEL,
@@ -186,25 +154,24 @@ enum ica_status ica_phrases_embed(const struct ica_phrases *phrases,
     return status;
 }
 
-static enum ica_status add(struct ica_phrase_vectors *vectors, struct ica_text_embedder *text,
-                           const struct ica_monitor *monitor, struct of_model **out,
+static enum ica_status add(struct ica_phrase_vectors *vectors,
+                           const struct ica_phrase_encoder *encoder, struct of_model **out,
                            struct ica_error *err)
 {
     struct of_model *of = calloc(1, sizeof *of);
     size_t count = 0;
-    if (of && ica_size_multiply(vectors->phrases->n, text->model.dim, &count)) {
+    if (of && ica_size_multiply(vectors->phrases->n, encoder->text->model.dim, &count)) {
         of->rows = ica_array_new(count, sizeof *of->rows);
     }
-    const struct ica_phrase_encoder encoder = {text, vectors->cache, monitor, ICA_STAGE_PHRASES};
     enum ica_status status = of && of->rows
-                                 ? ica_phrases_embed(vectors->phrases, &encoder, of->rows, err)
+                                 ? ica_phrases_embed(vectors->phrases, encoder, of->rows, err)
                                  : ica_error_nomem(err, "the phrases");
     if (status) {
         free(of ? of->rows : NULL);
         free(of);
         return status;
     }
-    of->model = text->model;
+    of->model = encoder->text->model;
     of->next = vectors->first;
     vectors->first = of;
     *out = of;
@@ -212,18 +179,17 @@ static enum ica_status add(struct ica_phrase_vectors *vectors, struct ica_text_e
 }
 
 enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
-                                       struct ica_text_embedder *text,
-                                       const struct ica_monitor *monitor, const float **out,
+                                       const struct ica_phrase_encoder *encoder, const float **out,
                                        struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     (void)pthread_mutex_lock(&vectors->mutex);
     struct of_model *of = vectors->first;
-    while (of && !ica_model_is_same(&of->model, &text->model)) {
+    while (of && !ica_model_is_same(&of->model, &encoder->text->model)) {
         of = of->next;
     }
     if (!of) {
-        status = add(vectors, text, monitor, &of, err);
+        status = add(vectors, encoder, &of, err);
     }
     *out = of ? of->rows : NULL;
     (void)pthread_mutex_unlock(&vectors->mutex);

@@ -10,6 +10,7 @@
 #include "base/parallel.h"
 #include "domain/description/words/phrases.h"
 #include "ports/embedder.h"
+#include "ports/feature_cache.h"
 #include "ports/vector_cache.h"
 
 #define ICA_DEFAULT_PROMPT                                                                         \
@@ -17,31 +18,29 @@
 
 struct ica_phrase_encoder {
     struct ica_text_embedder *text;
-    struct ica_vector_cache *cache; /* may be NULL */
-    const struct ica_monitor *monitor;
+    struct ica_vector_cache *precomputed; /* may be NULL */
+    struct ica_feature_cache *cache;      /* may be NULL */
+    struct ica_work work;
     const char *stage; /* what the monitor receives */
 };
 
-/* Fill `rows` with one unit vector per phrase. After an edit of the list or a cancellation, most
- * come from the cache. Fails like ica_phrase_vectors_get(), which also keeps them in memory. */
+/* Fill `rows` with one unit vector per phrase. Each is cached on its own, so an edit of the
+ * list or a cancellation loses none. Fails like ica_phrase_vectors_get(). */
 enum ica_status ica_phrases_embed(const struct ica_phrases *phrases,
                                   const struct ica_phrase_encoder *encoder, float rows[],
                                   struct ica_error *err) ICA_MUST_CHECK;
 
 struct ica_phrase_vectors;
 
-/* `phrases` and `cache` are borrowed; `cache` may be NULL. Fails with ICA_ENOMEM. */
+/* `phrases` is borrowed. Fails with ICA_ENOMEM. */
 enum ica_status ica_phrase_vectors_open(struct ica_phrase_vectors **out,
                                         const struct ica_phrases *phrases,
-                                        struct ica_vector_cache *cache,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Point `*out` to one unit vector of text->model.dim floats per phrase, valid until `vectors` is
- * closed. `monitor` receives ICA_STAGE_PHRASES and may cancel. Fails with ICA_ECANCELLED,
- * ICA_ENOMEM, or an error of the text embedder. */
+ * closed. Fails with ICA_ECANCELLED, ICA_ENOMEM, or an error of the text embedder. */
 enum ica_status ica_phrase_vectors_get(struct ica_phrase_vectors *vectors,
-                                       struct ica_text_embedder *text,
-                                       const struct ica_monitor *monitor, const float **out,
+                                       const struct ica_phrase_encoder *encoder, const float **out,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 /* `vectors` may be NULL. */

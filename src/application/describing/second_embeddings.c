@@ -6,9 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/models/embed_picture.h"
 #include "base/memory.h"
-#include "base/sha256.h"
 
 /* A slot of a direct-mapped cache. */
 struct cache_slot {
@@ -18,14 +16,12 @@ struct cache_slot {
 
 struct ica_second_embedder {
     struct ica_embedder *embedder;
-    struct ica_feature_cache *cache;
     pthread_mutex_t mutex;
     struct cache_slot cache_slot[ICA_RECENT_EMBEDDINGS]; /* guarded by the mutex */
 };
 
 enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
-                                         struct ica_embedder *embedder,
-                                         struct ica_feature_cache *cache, struct ica_error *err)
+                                         struct ica_embedder *embedder, struct ica_error *err)
 {
     struct ica_second_embedder *self = calloc(1, sizeof *self);
     *out = NULL;
@@ -34,28 +30,8 @@ enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
         return ica_error_nomem(err, "the describer");
     }
     self->embedder = embedder;
-    self->cache = cache;
     *out = self;
     return ICA_OK;
-}
-
-static struct ica_feature_key make_key(const struct ica_second_embedder *self,
-                                       struct ica_second_image image)
-{
-    struct ica_sha256 hash;
-    struct ica_feature_key key;
-    ica_sha256_init(&hash);
-    if (self->cache) {
-        ica_sha256_add(&hash, self->cache->maker, sizeof self->cache->maker);
-    }
-    ica_sha256_add(&hash, self->embedder->model.weights_sha256, ICA_SHA256_HEX_SIZE);
-    ica_sha256_add(&hash, image.sha256, strlen(image.sha256));
-    ica_sha256_add(&hash, &image.is_exact, sizeof image.is_exact);
-    if (image.info->facts.traits & ICA_TRAIT_TURNED) {
-        ica_sha256_add(&hash, &image.info->orientation, sizeof image.info->orientation);
-    }
-    ica_sha256_text(&hash, key.text);
-    return key;
 }
 
 static struct cache_slot *slot_of(struct ica_second_embedder *self,
@@ -65,10 +41,10 @@ static struct cache_slot *slot_of(struct ica_second_embedder *self,
     return &self->cache_slot[strtoul(digits, NULL, 16) % ICA_RECENT_EMBEDDINGS];
 }
 
-bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_second_image image,
+bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_cached_image image,
                               float out[])
 {
-    const struct ica_feature_key key = make_key(self, image);
+    const struct ica_feature_key key = ica_cached_image_key(self->embedder, image);
     size_t dim = self->embedder->model.dim;
     const struct cache_slot *slot = slot_of(self, &key);
     (void)pthread_mutex_lock(&self->mutex);
@@ -77,18 +53,11 @@ bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_secon
         memcpy(out, slot->embedding, dim * sizeof *out);
     }
     (void)pthread_mutex_unlock(&self->mutex);
-    struct ica_image_features cached = {0};
-    if (!found && self->cache && ica_feature_cache_find(self->cache, &key, dim, &cached)) {
-        memcpy(out, cached.numbers, dim * sizeof *out);
-        free(cached.numbers);
-        free(cached.notes);
-        found = true;
-    }
-    return found;
+    return found || ica_cached_image_find(self->embedder, image, out);
 }
 
 static void cache_put(struct ica_second_embedder *self, const struct ica_feature_key *key,
-                      float *embedding)
+                      const float *embedding)
 {
     size_t dim = self->embedder->model.dim;
     struct cache_slot *slot = slot_of(self, key);
@@ -99,19 +68,15 @@ static void cache_put(struct ica_second_embedder *self, const struct ica_feature
         memcpy(slot->embedding, embedding, dim * sizeof *embedding);
     }
     (void)pthread_mutex_unlock(&self->mutex);
-    if (self->cache) {
-        const struct ica_image_features features = {.n_numbers = dim, .numbers = embedding};
-        ica_feature_cache_keep(self->cache, key, &features);
-    }
 }
 
 enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
-                                          struct ica_second_image image,
+                                          struct ica_cached_image image,
                                           const struct ica_pixels *picture, float out[],
                                           struct ica_error *err)
 {
-    const struct ica_feature_key key = make_key(self, image);
-    enum ica_status status = ica_embed_picture(self->embedder, picture, out, NULL, err);
+    const struct ica_feature_key key = ica_cached_image_key(self->embedder, image);
+    enum ica_status status = ica_cached_image_embed(self->embedder, image, picture, out, err);
     if (!status) {
         cache_put(self, &key, out);
     }

@@ -1,36 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Embeds single images of a run with a second, slower model, and caches the results. Thread-safe.
- */
+/* Embeds single images of a run with a second, slower model. Recent results also stay in memory,
+ * which serves uploads: they never enter the feature cache. Thread-safe. */
 #ifndef ICA_APPLICATION_DESCRIBING_SECOND_EMBEDDINGS_H
 #define ICA_APPLICATION_DESCRIBING_SECOND_EMBEDDINGS_H
 
-#include "ports/embedder.h"
-#include "ports/feature_cache.h"
+#include "application/models/cached_embeddings.h"
 
 #define ICA_RECENT_EMBEDDINGS 4096 /* kept in memory, at most */
 
 struct ica_second_embedder;
 
-/* Both are borrowed. `cache` may be NULL, and `embedder` has no classes. ICA_ENOMEM. */
+/* `embedder` is borrowed, and has no classes. ICA_ENOMEM. */
 enum ica_status ica_second_embedder_open(struct ica_second_embedder **out,
                                          struct ica_embedder *embedder,
-                                         struct ica_feature_cache *cache,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* An image is identified by its file's content, so every command, copy and upload finds it. */
-struct ica_second_image {
-    const char *sha256;
-    bool is_exact; /* decoded with `--pixels exact` */
-    const struct ica_image_info *info;
-};
-
 /* Write the image's embedding, if it is cached. */
-bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_second_image image,
+bool ica_second_embedder_find(struct ica_second_embedder *self, struct ica_cached_image image,
                               float out[]);
 
 /* Embed the image's `picture`, and cache the result. Fails like the embedder. */
 enum ica_status ica_second_embedder_embed(struct ica_second_embedder *self,
-                                          struct ica_second_image image,
+                                          struct ica_cached_image image,
                                           const struct ica_pixels *picture, float out[],
                                           struct ica_error *err) ICA_MUST_CHECK;
 

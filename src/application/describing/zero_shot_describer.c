@@ -222,8 +222,10 @@ static enum ica_status describe(struct ica_describer *self,
     if (has_vocabulary(describer, request->model)) {
         return ica_describer_describe(describer->config.concepts, request, monitor, out, err);
     }
-    enum ica_status status =
-        ica_phrase_vectors_get(describer->vectors, text, monitor, &vectors, err);
+    const struct ica_zero_shot_config *config = &describer->config;
+    const struct ica_phrase_encoder encoder = {
+        text, config->precomputed, config->cache, {config->parallel, monitor}, ICA_STAGE_PHRASES};
+    enum ica_status status = ica_phrase_vectors_get(describer->vectors, &encoder, &vectors, err);
     if (!status) {
         status = word_evidence_init(&evidence, request, vectors, describer->phrases->n, SCALE, err);
     }
@@ -262,8 +264,7 @@ enum ica_status ica_zero_shot_describer_open(struct ica_describer **out,
     describer->base.ops = &ops;
     describer->config = *config;
     describer->phrases = config->phrases->n > 0 ? config->phrases : config->classes;
-    enum ica_status status =
-        ica_phrase_vectors_open(&describer->vectors, describer->phrases, config->cache, err);
+    enum ica_status status = ica_phrase_vectors_open(&describer->vectors, describer->phrases, err);
     if (status) {
         free(describer);
         return status;

@@ -152,6 +152,7 @@ enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error 
         .max_images = ICA_BATCH_FILES,
         .miniature_pixels = batch->preview_side ? ICA_MINIATURE_PIXELS : 0,
         .thumbnails = batch->preview_side ? ICA_THUMBNAILS_ALL : ICA_THUMBNAILS_NONE,
+        .has_uploads = !batch->folder,
         .is_background = batch->is_background,
         .feeds_siglip = batch->feeds_siglip,
         .thumbnail_side = batch->preview_side,
@@ -164,8 +165,5 @@ enum ica_status ica_batch_embed(const struct ica_batch *batch, struct ica_error 
         status = ica_run_embed(embedding.run, forward_result, &embedding, err);
     }
     ica_run_close(embedding.run);
-    if (batch->engine->features) { /* flush now, so that other processes find the entries */
-        batch->engine->features->ops->flush(batch->engine->features);
-    }
     return status;
 }

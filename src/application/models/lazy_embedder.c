@@ -2,8 +2,12 @@
 #include "application/models/lazy_embedder.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include "application/models/network_embedder.h"
+#include "base/log.h"
+#include "base/memory.h"
+#include "base/sha256.h"
 #include "domain/description/concepts/everyday_classes.h"
 
 static struct ica_network_config network_config(const struct ica_model_set_config *config,
@@ -22,13 +26,41 @@ static struct ica_network_config network_config(const struct ica_model_set_confi
     };
 }
 
-/* The memory of the graph that the engine will choose; `int8_path` is NULL if it is missing. */
-static uint64_t graph_bytes(const struct ica_model_set_config *config,
-                            const struct ica_catalogue_entry *entry, const char *graph,
-                            const char *int8_graph, const char *int8_path)
+/* For the graph that the engine will choose; `int8_path` is NULL if that one is missing. */
+static struct ica_recipe make_recipe(const struct ica_model_set_config *config,
+                                     const struct ica_model_package *package,
+                                     const struct ica_model *model, const char *graph,
+                                     const char *int8_graph, const char *int8_path)
 {
     bool is_int8 = int8_path && ica_precision_prefers_int8(config->precision, config->device);
-    return ica_model_package_graph_bytes(&entry->package, is_int8 ? int8_graph : graph);
+    const char *chosen = is_int8 ? int8_graph : graph;
+    const char *const texts[] = {chosen,
+                                 config->device,
+                                 model->version,
+                                 model->weights_sha256,
+                                 model->embedding_output,
+                                 model->logits_output,
+                                 model->text.output};
+    const uint32_t numbers[] = {config->precision, model->pooling, model->input.is_bgr};
+    struct ica_recipe recipe = {.network_bytes = ica_model_package_graph_bytes(package, chosen)};
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(texts); i++) {
+        ica_sha256_add(&hash, texts[i], strlen(texts[i]) + 1);
+    }
+    for (size_t i = 0; i < package->n_files; i++) {
+        ica_sha256_add(&hash, package->files[i].sha256, strlen(package->files[i].sha256));
+    }
+    ica_sha256_add(&hash, numbers, sizeof numbers);
+    ica_sha256_add(&hash, model->input.mean, sizeof model->input.mean);
+    ica_sha256_add(&hash, model->input.scale, sizeof model->input.scale);
+    if (config->everyday && model->n_everyday) {
+        ica_sha256_add(&hash, config->everyday->weights,
+                       model->n_everyday * model->dim * sizeof(float));
+        ica_sha256_add(&hash, config->everyday->biases, model->n_everyday * sizeof(float));
+    }
+    ica_sha256_text(&hash, recipe.sha256);
+    return recipe;
 }
 
 /* ---- Images -----------------------------------------------------------------------------------
@@ -78,12 +110,18 @@ static enum ica_status embed(struct ica_embedder *self, size_t n, const struct i
     if (status) {
         return status;
     }
+    ica_log(ICA_LOG_DEBUG, "models", "%s embeds an image", self->model.name);
     for (size_t i = 0; i < n && !status; i++) {
         status = embed_one(embedder, &images[i], vectors + i * self->model.dim,
                            logits ? logits + i * self->model.n_classes : NULL, err);
     }
     ica_residents_release(embedder->residents, &embedder->resident);
     return status;
+}
+
+static struct ica_recipe image_recipe(const struct ica_embedder *self)
+{
+    return ((const struct ica_lazy_embedder *)self)->recipe;
 }
 
 /* It belongs to the set. */
@@ -95,6 +133,7 @@ static void leave_alone(struct ica_embedder *self)
 static const struct ica_embedder_ops lazy_ops = {
     .name = "lazy",
     .embed = embed,
+    .recipe = image_recipe,
     .destroy = leave_alone,
 };
 
@@ -122,8 +161,9 @@ void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_resid
     if (config->metric && ica_weight_rows_fit(config->metric, &entry->model)) {
         embedder->base.model.metric = config->metric;
     }
-    embedder->resident.bytes =
-        graph_bytes(config, entry, package->graph, package->int8_graph, entry->int8_graph_path);
+    embedder->recipe = make_recipe(config, package, &embedder->base.model, package->graph,
+                                   package->int8_graph, entry->int8_graph_path);
+    embedder->resident.bytes = embedder->recipe.network_bytes;
     ica_residents_join(residents, &embedder->resident);
 }
 
@@ -169,10 +209,16 @@ static enum ica_status embed_text(struct ica_text_embedder *self, size_t n,
     struct ica_lazy_text_embedder *embedder = (struct ica_lazy_text_embedder *)self;
     enum ica_status status = ica_residents_acquire(embedder->residents, &embedder->resident, err);
     if (!status) {
+        ica_log(ICA_LOG_DEBUG, "models", "%s embeds a text", self->model.name);
         status = ica_text_embedder_embed(embedder->loaded, n, texts, vectors, err);
         ica_residents_release(embedder->residents, &embedder->resident);
     }
     return status;
+}
+
+static struct ica_recipe text_recipe(const struct ica_text_embedder *self)
+{
+    return ((const struct ica_lazy_text_embedder *)self)->recipe;
 }
 
 static void leave_text_alone(struct ica_text_embedder *self)
@@ -182,6 +228,7 @@ static void leave_text_alone(struct ica_text_embedder *self)
 
 static const struct ica_text_embedder_ops lazy_text_ops = {
     .embed = embed_text,
+    .recipe = text_recipe,
     .destroy = leave_text_alone,
 };
 
@@ -195,15 +242,11 @@ void ica_lazy_text_embedder_open(struct ica_lazy_text_embedder *embedder,
         .residents = residents,
         .config = config,
         .entry = entry,
-        .resident =
-            {
-                .name = entry->model.name,
-                .bytes = graph_bytes(config, entry, entry->package.text_graph,
-                                     entry->package.int8_text_graph, entry->int8_text_graph_path),
-                .load = load_text,
-                .unload = unload_text,
-            },
+        .recipe = make_recipe(config, &entry->package, &entry->model, entry->package.text_graph,
+                              entry->package.int8_text_graph, entry->int8_text_graph_path),
+        .resident = {.name = entry->model.name, .load = load_text, .unload = unload_text},
     };
+    embedder->resident.bytes = embedder->recipe.network_bytes;
     ica_residents_join(residents, &embedder->resident);
 }
 

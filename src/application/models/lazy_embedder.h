@@ -9,6 +9,7 @@
 
 struct ica_lazy_embedder {
     struct ica_embedder base;
+    struct ica_recipe recipe;
     struct ica_resident resident;
     struct ica_residents *residents;
     const struct ica_model_set_config *config;
@@ -18,6 +19,7 @@ struct ica_lazy_embedder {
 
 struct ica_lazy_text_embedder {
     struct ica_text_embedder base;
+    struct ica_recipe recipe;
     struct ica_resident resident;
     struct ica_residents *residents;
     const struct ica_model_set_config *config;

@@ -85,6 +85,15 @@ struct ica_text_embedder *ica_model_set_text(struct ica_model_set *set,
     return NULL;
 }
 
+bool ica_model_set_has_text(const struct ica_model_set *set)
+{
+    bool found = false;
+    for (size_t i = 0; i < set->n; i++) {
+        found |= *set->images[i].base.model.text.input != 0;
+    }
+    return found;
+}
+
 struct ica_embedder *ica_model_set_at(struct ica_model_set *set, size_t index)
 {
     return index < set->n ? &set->images[index].base : NULL;

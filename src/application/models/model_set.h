@@ -52,6 +52,9 @@ struct ica_embedder *ica_model_set_embedder(struct ica_model_set *set, const cha
 struct ica_text_embedder *ica_model_set_text(struct ica_model_set *set,
                                              const struct ica_model *model);
 
+/* Whether any installed model has a text tower. */
+bool ica_model_set_has_text(const struct ica_model_set *set);
+
 /* The configuration's extra classifier rows. */
 const struct ica_weight_rows *ica_model_set_everyday(const struct ica_model_set *set);
 

@@ -25,7 +25,8 @@ struct reader {
     const struct ica_name_tree *tree;
     const struct ica_search_tables *tables;
     struct ica_text_embedder *encoder; /* NULL without SigLIP */
-    const char *subject;               /* English; follows each name, unless it is NULL */
+    struct ica_feature_cache *cache;
+    const char *subject; /* English; follows each name, unless it is NULL */
 };
 
 /* The known phrase that is spelt most like `word`, other than the forms of the `n` found so far. */
@@ -89,7 +90,10 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
         prompt.data[i] = prompt.data[i] == '_' ? ' ' : prompt.data[i];
     }
     const char *text = ica_buffer_text(&prompt);
-    status = status ? status : ica_text_embedder_embed(reader->encoder, 1, &text, embedding, err);
+    if (!status && !ica_cached_text_find(reader->encoder, reader->cache, text, embedding)) {
+        status = ica_cached_text_embed(reader->encoder, reader->cache, text, embedding, err);
+        ica_feature_cache_flush(reader->cache);
+    }
     if (!status) {
         (void)ica_unit_length(embedding, vocabulary->dim, embedding);
         ica_category_set_phrase(categories, index, embedding);
@@ -258,6 +262,7 @@ static enum ica_status open_tables(struct reader *reader, const struct ica_engin
             ICA_SIGLIP_MODEL, model->name);
     }
     if (engine->models && (is_siglip || ica_engine_has_siglip(engine))) {
+        reader->cache = engine->name_cache;
         reader->encoder = ica_model_set_text(
             engine->models, is_siglip ? model : ica_second_embedder_model(engine->siglip));
     }

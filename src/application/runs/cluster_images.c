@@ -63,6 +63,7 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
         return ica_error_nomem(err, "a run");
     }
     run->context.engine = *engine;
+    run->context.engine.features = options->has_uploads ? NULL : engine->features;
     run->context.skips_embedding = options->skips_embedding;
     run->context.exact_pixels = options->exact_pixels;
     run->context.miniature_pixels = options->miniature_pixels;
@@ -267,11 +268,7 @@ enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t
     struct ica_run_item *item = NULL;
     *known = false;
     forget_next(run, true);
-    if (!run->context.engine.features) {
-        return ICA_OK;
-    }
-    ica_cache_lookup_key(&run->context, file, &run->next_key);
-    if (!ica_cache_lookup(&run->context, &run->next_key, &run->next_is)) {
+    if (!ica_cache_lookup(&run->context, file, &run->next_key, &run->next_is)) {
         return ICA_OK;
     }
     if (run->options.skips_embedding &&
@@ -588,7 +585,9 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     }
     scores.kept = run->context.pictures;
     scores.first_streamed = run->first_streamed;
-    status = status ? status : ica_user_vocabulary_embed(options, &vocabulary, &scores, err);
+    status = status ? status
+                    : ica_user_vocabulary_embed(options, run->options.vocabularies, &vocabulary,
+                                                &scores, err);
     status = status ? status : visit(context, &scores, err);
     ica_run_scores_clear(&scores);
     ica_phrases_clear(&vocabulary);
@@ -741,6 +740,7 @@ void ica_run_close(struct ica_run *run)
     }
     atomic_store(&run->context.cancelled, true);
     ica_executor_queue_close(run->context.engine.executor, run->lane);
+    ica_feature_cache_flush(run->context.engine.features); /* for the next run, or process */
     for (size_t i = 0; i < run->n_items; i++) {
         ica_run_item_free(run->items[i]);
     }

@@ -48,6 +48,7 @@ struct ica_run_options {
     bool ids_are_lines;   /* ids have no control characters: domain/image/image_id.h */
     bool exact_pixels;    /* preprocess exactly as PyTorch's transforms do: ports/decoder.h */
     bool skips_embedding; /* for ica_run_embed(): findings need have only `info` and `quality` */
+    bool has_uploads;     /* they must leave no trace on disk, so the feature cache is not used */
     bool is_background;   /* the files of all other runs go first */
     bool feeds_siglip;    /* for ica_run_embed(): SigLIP embeds each file that is decoded */
     /* recompute known images' flags and foreign score, which depend on the set */
@@ -58,6 +59,7 @@ struct ica_run_options {
     /* Rereads files for describers that need pixels; borrowed. If NULL, such describers produce
      * nothing. */
     struct ica_file_source *files;
+    struct ica_stored_vocabularies *vocabularies; /* a collection's, or NULL; borrowed */
 };
 
 /* A run's progress in files, including unreadable ones. */

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "application/media/media_file.h"
-#include "application/models/embed_picture.h"
 #include "base/memory.h"
 #include "domain/image/multi_crop.h"
 #include "domain/image/pixels.h"
@@ -30,6 +29,12 @@ static size_t bytes_kept(const struct ica_run_item *item)
     return sizeof *item + floats * sizeof(float) + miniature + item->image.thumbnail.capacity;
 }
 
+static struct ica_cached_image cached_image(const struct ica_run_item *item)
+{
+    return (struct ica_cached_image){item->image.sha256, item->context->exact_pixels,
+                                     &item->image.info, item->context->engine.features};
+}
+
 static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels *picture)
 {
     struct ica_embedder *embedder = item->context->engine.embedder;
@@ -39,11 +44,12 @@ static enum ica_status embed(struct ica_run_item *item, const struct ica_pixels 
         return ica_error_nomem(&item->error, "an embedding");
     }
     struct ica_second_embedder *siglip = item->context->engine.siglip;
-    const struct ica_second_image image = {item->image.sha256, item->context->exact_pixels,
-                                           &item->image.info};
+    const struct ica_cached_image image = cached_image(item);
     enum ica_status status = ICA_OK;
     if (!siglip || ica_second_embedder_model(siglip) != &embedder->model) {
-        status = ica_embed_picture(embedder, picture, features, features + dim, &item->error);
+        status = ica_cached_image_find(embedder, image, features)
+                     ? ICA_OK
+                     : ica_cached_image_embed(embedder, image, picture, features, &item->error);
     } else if (!ica_second_embedder_find(siglip, image, features)) {
         status = ica_second_embedder_embed(siglip, image, picture, features, &item->error);
     }
@@ -60,8 +66,7 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
 {
     struct ica_run_context *context = item->context;
     struct ica_second_embedder *siglip = context->engine.siglip;
-    const struct ica_second_image image = {item->image.sha256, context->exact_pixels,
-                                           &item->image.info};
+    const struct ica_cached_image image = cached_image(item);
     item->siglip = ica_array_new(ica_second_embedder_model(siglip)->dim, sizeof *item->siglip);
     if (!item->siglip || ica_second_embedder_find(siglip, image, item->siglip)) {
         return;
@@ -166,7 +171,8 @@ static void remember(const struct ica_run_item *item, const struct ica_miniature
     struct ica_image_features features;
     (void)ica_run_item_features(item, &features);
     features.miniature = *miniature;
-    ica_feature_cache_keep(item->context->engine.features, &item->key, &features);
+    struct ica_feature_cache *cache = item->context->engine.features;
+    cache->ops->keep_facts(cache, &item->key, &features);
 }
 
 static enum ica_status process(struct ica_run_item *item)

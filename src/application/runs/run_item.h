@@ -40,7 +40,7 @@ struct ica_run_item {
     /* Result */
     struct ica_result_image image;
     struct ica_colour_shares colours;
-    struct ica_feature_key key; /* cache key; "" = do not cache */
+    struct ica_feature_key key; /* for caching its facts; "" = do not */
     uint32_t miniature_pixels;  /* size of the tiny copy for near-duplicate detection; 0 = none */
     struct ica_miniature miniature;            /* empty unless wanted */
     struct ica_miniature_file *miniature_file; /* spill file; borrowed; NULL = keep in memory */

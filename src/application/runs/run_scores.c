@@ -139,8 +139,8 @@ static void embed_one(void *context, size_t i)
         self->siglip[row] = self->computed[row];
         return;
     }
-    const struct ica_second_image image = {self->rows.images[row].sha256, self->pictures->is_exact,
-                                           &self->rows.images[row].info};
+    const struct ica_cached_image image = {self->rows.images[row].sha256, self->pictures->is_exact,
+                                           &self->rows.images[row].info, self->engine->features};
     float *embedding = ica_array_new(model->dim, sizeof *embedding);
     enum ica_status status = embedding ? ICA_OK : ica_error_nomem(err, "an embedding");
     if (!status && !ica_second_embedder_find(siglip, image, embedding)) {

@@ -2,12 +2,14 @@
 /* Reads and embeds the names that a user prefers for groups. */
 #include "application/runs/user_vocabulary.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "application/describing/phrase_vectors.h"
 #include "base/log.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/collection/settings_text.h"
 #include "domain/dataset/class_list.h"
@@ -106,7 +108,77 @@ enum ica_status ica_user_vocabulary_check(const struct ica_engine *engine,
     return status;
 }
 
+static struct ica_phrase_encoder encoder_of(const struct ica_engine *engine,
+                                            const struct ica_monitor *monitor)
+{
+    return (struct ica_phrase_encoder){find_encoder(engine),
+                                       engine->text_vectors,
+                                       engine->name_cache,
+                                       {&engine->executor->parallel, monitor},
+                                       engine->has_siglip_stage ? ICA_STAGE_VOCABULARY
+                                                                : ICA_STAGE_CLUSTERING};
+}
+
+/* The precision is left out: a server and its workers may differ in it. */
+static void hash_inputs(const struct ica_phrases *names, const struct ica_model *model,
+                        char out[ICA_SHA256_TEXT_SIZE])
+{
+    struct ica_sha256 hash;
+    ica_sha256_init(&hash);
+    ica_sha256_add(&hash, model->weights_sha256, strlen(model->weights_sha256));
+    ica_sha256_add(&hash, ICA_DEFAULT_PROMPT, sizeof ICA_DEFAULT_PROMPT);
+    for (size_t i = 0; i < names->n; i++) {
+        ica_sha256_add(&hash, names->texts[i], strlen(names->texts[i]) + 1);
+    }
+    ica_sha256_text(&hash, out);
+}
+
+/* Fails with ICA_ENOTFOUND, without a message, and like the store. */
+static enum ica_status load_rows(struct ica_derived_store *store, const struct ica_derived_key *key,
+                                 float rows[], size_t size, struct ica_error *err)
+{
+    struct ica_buffer bytes = {.max_bytes = SIZE_MAX};
+    enum ica_status status = store->ops->get(store, key, &bytes, err);
+    bool found = !status && bytes.data && bytes.size == size;
+    if (found) {
+        memcpy(rows, bytes.data, size);
+    }
+    ica_buffer_clear(&bytes);
+    return status || found ? status : ICA_ENOTFOUND;
+}
+
+enum ica_status ica_user_vocabulary_store(const struct ica_engine *engine,
+                                          const struct ica_grouping_options *options,
+                                          struct ica_stored_vocabularies stored, int64_t grouping,
+                                          const struct ica_monitor *monitor, struct ica_error *err)
+{
+    struct ica_phrases names = {0};
+    bool is_used = strcmp(options->describer, ICA_NO_DESCRIBER) != 0;
+    enum ica_status status = is_used ? ica_user_vocabulary_read(options, &names, err) : ICA_OK;
+    const struct ica_phrase_encoder encoder =
+        names.n > 0 ? encoder_of(engine, monitor) : (struct ica_phrase_encoder){0};
+    if (!status && encoder.text) {
+        char name[48];
+        char inputs[ICA_SHA256_TEXT_SIZE];
+        const struct ica_derived_key key = {stored.collection, name, inputs};
+        (void)snprintf(name, sizeof name, "vocabulary/%lld", (long long)grouping);
+        hash_inputs(&names, &encoder.text->model, inputs);
+        size_t size = names.n * encoder.text->model.dim * sizeof(float);
+        float *rows = ica_array_new(size, 1);
+        status = rows ? load_rows(stored.store, &key, rows, size, err)
+                      : ica_error_nomem(err, "the vocabulary");
+        if (status == ICA_ENOTFOUND) {
+            status = ica_phrases_embed(&names, &encoder, rows, err);
+            status = status ? status : stored.store->ops->put(stored.store, &key, rows, size, err);
+        }
+        free(rows);
+    }
+    ica_phrases_clear(&names);
+    return status;
+}
+
 enum ica_status ica_user_vocabulary_embed(const struct ica_grouping_options *options,
+                                          struct ica_stored_vocabularies *stored,
                                           struct ica_phrases *names, struct ica_run_scores *scores,
                                           struct ica_error *err)
 {
@@ -117,17 +189,28 @@ enum ica_status ica_user_vocabulary_embed(const struct ica_grouping_options *opt
     if (status || names->n == 0) {
         return status;
     }
-    const struct ica_phrase_encoder encoder = {
-        find_encoder(engine), engine->text_vectors, scores->work.monitor,
-        engine->has_siglip_stage ? ICA_STAGE_VOCABULARY : ICA_STAGE_CLUSTERING};
+    const struct ica_phrase_encoder encoder = encoder_of(engine, scores->work.monitor);
     if (!encoder.text) {
         ica_log(ICA_LOG_WARNING, "words", "The vocabulary is ignored: SigLIP is not installed.");
         return ICA_OK;
     }
-    float *rows =
-        ica_scratch_array(&scores->scratch, names->n, encoder.text->model.dim * sizeof *rows);
+    size_t size = names->n * encoder.text->model.dim * sizeof(float);
+    float *rows = ica_scratch_array(&scores->scratch, size, 1);
+    if (!rows) {
+        return ica_error_nomem(err, "the vocabulary");
+    }
+    if (stored) {
+        char inputs[ICA_SHA256_TEXT_SIZE];
+        hash_inputs(names, &encoder.text->model, inputs);
+        status = load_rows(stored->store, &(struct ica_derived_key){stored->collection, "", inputs},
+                           rows, size, err);
+        if (status == ICA_ENOTFOUND && engine->is_server) {
+            stored->was_missing = true;
+            return ICA_OK;
+        }
+    }
     scores->rows.preferred =
         (struct ica_preferred_names){names->n, (const char *const *)names->texts, rows};
-    return rows ? ica_phrases_embed(names, &encoder, rows, err)
-                : ica_error_nomem(err, "the vocabulary");
+    return !stored || status == ICA_ENOTFOUND ? ica_phrases_embed(names, &encoder, rows, err)
+                                              : status;
 }

@@ -58,6 +58,7 @@ struct ica_engine ica_engine_embedding_with(const struct ica_engine *engine,
 {
     struct ica_engine copy = *engine;
     copy.embedder = model;
+    copy.first_model = model == engine->embedder ? NULL : &engine->embedder->model;
     copy.classifier = NULL;
     return copy;
 }
@@ -316,7 +317,6 @@ static enum ica_status refine(struct ica_search_source *base, const size_t rows[
     struct ica_index_summary summary = {0};
     struct ica_error model_failure = {0};
     enum ica_status status = ICA_OK;
-    engine.features = NULL; /* cache keys need file details that the index lacks */
     for (size_t folder = 0; folder < where->n && !status; folder++) {
         int64_t *generation = &self->view->passes[ICA_REFINED].generations[folder];
         struct ica_chunk_file files[ICA_REFINE_BATCH];

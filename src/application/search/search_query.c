@@ -52,7 +52,7 @@ enum ica_status ica_search_query_image(struct ica_search_query *out,
                                        const struct ica_engine *engine, const char *name,
                                        struct ica_buffer *file, struct ica_error *err)
 {
-    const struct ica_run_options options = {.max_images = 1};
+    const struct ica_run_options options = {.max_images = 1, .has_uploads = engine->is_server};
     struct ica_run *run = NULL;
     enum ica_status status = init(out, &engine->embedder->model, err);
     if (!status) {

@@ -95,6 +95,7 @@ static enum ica_status open_run(struct ica_http_upload *upload, struct ica_error
     const struct ica_http_service *service = upload->service;
     const bool may_show = upload->form.has_options && !upload->form.has_vectors;
     const struct ica_run_options options = {
+        .has_uploads = true,
         .miniature_pixels = upload->form.has_vectors ? 0 : ICA_MINIATURE_PIXELS,
         .max_images = service->shared->limits.max_images,
         .ids_are_lines = true,

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An LRU cache of image features in a SQLite file.
+/* The feature cache in a SQLite file.
  *
- * A row holds an image's features in their in-memory layout: the key ensures that only the same
- * program reads them back. The miniature (a tiny copy for comparing near-duplicates) is most of the
- * row, and is read only on demand.
+ * A row holds an embedding, or a file's facts in their in-memory layout. The miniature (a tiny copy
+ * for comparing near-duplicates) is most of the latter, and is read only on demand.
  *
  * Rows are buffered and written in batches, so that no process keeps the file locked while it
  * works. If another process holds the lock, the batch is dropped: this is only a cache. */
@@ -25,42 +24,43 @@
 #include "domain/image/format.h"
 #include "support/sql/rows.h"
 
-#define VERSION     1
+#define VERSION     2
 #define MAX_PENDING 64
 #define KEEP_SHARE  0.9 /* eviction shrinks the cache to this share of its limit */
 #define DAY_S       86400
 
-static const char settings[] = "PRAGMA page_size = 16384;"
-                               "PRAGMA auto_vacuum = INCREMENTAL;"
+static const char settings[] = "PRAGMA auto_vacuum = INCREMENTAL;"
                                "PRAGMA journal_mode = WAL;"
                                "PRAGMA synchronous = OFF;";
 
 static const char schema[] =
-    "CREATE TABLE IF NOT EXISTS images ("
+    "CREATE TABLE IF NOT EXISTS entries ("
     "  id INTEGER PRIMARY KEY AUTOINCREMENT," /* never reused: runs hold on to ids */
     "  key TEXT NOT NULL UNIQUE,"
-    "  day INTEGER NOT NULL," /* day of last use */
+    "  day INTEGER NOT NULL,"     /* day of last use, plus the key's bonus */
+    "  is_lent INTEGER NOT NULL," /* a run got the miniature's id on that day */
+    "  size INTEGER NOT NULL,"
     "  checksum INTEGER NOT NULL,"
-    "  facts BLOB NOT NULL,"
+    "  content BLOB NOT NULL,"
     "  miniature_checksum INTEGER NOT NULL,"
     "  miniature BLOB NOT NULL);"
-    "CREATE INDEX IF NOT EXISTS images_by_day ON images (day);"
-    "PRAGMA user_version = 1;";
+    "CREATE INDEX IF NOT EXISTS eviction_order ON entries (day, id DESC, is_lent, size);"
+    "PRAGMA user_version = 2;";
 
 static const struct ica_schema words = {.what = "cache", .option = "--cache-dir"};
 
 enum statement_id { FIND, READ_MINIATURE, INSERT, TOUCH, N_STATEMENTS };
 
 static const char *const questions[N_STATEMENTS] = {
-    [FIND] = "SELECT id, day, checksum, facts FROM images WHERE key = ?1",
-    [READ_MINIATURE] = "SELECT miniature_checksum, miniature FROM images WHERE id = ?1",
-    [INSERT] = "INSERT OR REPLACE INTO images"
-               " (key, day, checksum, facts, miniature_checksum, miniature)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-    [TOUCH] = "UPDATE images SET day = ?2 WHERE id = ?1",
+    [FIND] = "SELECT id, day, checksum, content, is_lent FROM entries WHERE key = ?1",
+    [READ_MINIATURE] = "SELECT miniature_checksum, miniature FROM entries WHERE id = ?1",
+    [INSERT] = "INSERT OR REPLACE INTO entries"
+               " (key, day, checksum, content, miniature_checksum, miniature, is_lent, size)"
+               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, length(?4) + length(?6))",
+    [TOUCH] = "UPDATE entries SET day = ?2, is_lent = ?3 WHERE id = ?1",
 };
 
-/* Header of a row's `facts` blob; the model's output follows, then the notes, if any. */
+/* The content of a row of facts; the notes follow, if any. */
 struct row_header {
     struct ica_image_features features; /* without pointers */
     char format[16];
@@ -68,8 +68,8 @@ struct row_header {
 
 struct row {
     struct ica_feature_key key;
-    uint8_t *facts; /* owned; the samples of the miniature follow */
-    size_t n_facts;
+    uint8_t *content; /* owned; the samples of the miniature follow */
+    size_t size;
     size_t n_samples;
 };
 
@@ -116,64 +116,69 @@ static const void *verified_column(sqlite3_stmt *statement, int column, uint32_t
     return is_intact ? bytes : NULL;
 }
 
-static bool unpack_row(struct feature_cache *cache, size_t n_numbers,
-                       struct ica_image_features *out)
+/* Lock the cache until end_lookup(). Returns the content of the key's row if it is intact, and
+ * records its use; the day is precise enough. */
+static const uint8_t *begin_lookup(struct feature_cache *cache, const struct ica_feature_key *key,
+                                   bool lends, size_t *size)
 {
-    sqlite3_stmt *row = cache->statements[FIND];
-    struct row_header header;
-    size_t n_bytes = n_numbers * sizeof(float);
-    size_t size = (size_t)sqlite3_column_bytes(row, 3);
-    const uint8_t *bytes = verified_column(row, 3, (uint32_t)sqlite3_column_int64(row, 2), size);
-    if (!bytes || size < sizeof header + n_bytes) {
-        return false;
-    }
-    memcpy(&header, bytes, sizeof header);
-    if (header.features.n_numbers != n_numbers) {
-        return false;
-    }
-    *out = header.features;
-    const struct ica_format *format = ica_format_find(header.format);
-    out->numbers = malloc(n_bytes);
-    if (!out->numbers) {
-        *out = (struct ica_image_features){0};
-        return false;
-    }
-    /* The format table's string outlives the row. A second model's row has no format. */
-    out->info.format = format ? format->name : NULL;
-    memcpy(out->numbers, bytes + sizeof header, n_bytes);
-    if (size > sizeof header + n_bytes) {
-        out->notes = ica_text_copy((const char *)bytes + sizeof header + n_bytes);
-    }
-    out->miniature.shelf = &cache->shelf;
-    out->miniature.place = (uint64_t)sqlite3_column_int64(row, 0);
-    return true;
-}
-
-/* Record the row's use for LRU eviction; the day is precise enough. */
-static void touch(struct feature_cache *cache)
-{
-    sqlite3_stmt *row = cache->statements[FIND];
-    sqlite3_stmt *statement = cache->statements[TOUCH];
-    if (sqlite3_column_int64(row, 1) < today()) {
-        (void)sqlite3_bind_int64(statement, 1, sqlite3_column_int64(row, 0));
-        (void)sqlite3_bind_int64(statement, 2, today());
-        (void)step_query(cache, TOUCH);
-        (void)sqlite3_reset(statement);
-    }
-}
-
-static bool find(struct ica_feature_cache *self, const struct ica_feature_key *key,
-                 size_t n_numbers, struct ica_image_features *out)
-{
-    struct feature_cache *cache = (struct feature_cache *)self;
     (void)pthread_mutex_lock(&cache->mutex);
-    (void)sqlite3_bind_text(cache->statements[FIND], 1, key->text, -1, SQLITE_STATIC);
-    bool found = step_query(cache, FIND) && unpack_row(cache, n_numbers, out);
-    if (found) {
-        touch(cache);
+    sqlite3_stmt *row = cache->statements[FIND];
+    sqlite3_stmt *touch = cache->statements[TOUCH];
+    int64_t day = today() + key->bonus_days;
+    (void)sqlite3_bind_text(row, 1, key->text, -1, SQLITE_STATIC);
+    if (!step_query(cache, FIND)) {
+        return NULL;
     }
+    if (sqlite3_column_int64(row, 1) != day || sqlite3_column_int(row, 4) != lends) {
+        (void)sqlite3_bind_int64(touch, 1, sqlite3_column_int64(row, 0));
+        (void)sqlite3_bind_int64(touch, 2, day);
+        (void)sqlite3_bind_int(touch, 3, lends);
+        (void)step_query(cache, TOUCH);
+        (void)sqlite3_reset(touch);
+    }
+    *size = (size_t)sqlite3_column_bytes(row, 3);
+    return verified_column(row, 3, (uint32_t)sqlite3_column_int64(row, 2), *size);
+}
+
+static void end_lookup(struct feature_cache *cache)
+{
     (void)sqlite3_reset(cache->statements[FIND]);
     (void)pthread_mutex_unlock(&cache->mutex);
+}
+
+static bool find_facts(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       struct ica_image_features *out)
+{
+    struct feature_cache *cache = (struct feature_cache *)self;
+    struct row_header header;
+    size_t size = 0;
+    const uint8_t *bytes = begin_lookup(cache, key, true, &size);
+    bool found = bytes && size >= sizeof header;
+    if (found) {
+        memcpy(&header, bytes, sizeof header);
+        const struct ica_format *format = ica_format_find(header.format);
+        *out = header.features;
+        out->info.format = format ? format->name : ""; /* the table's string outlives the row */
+        out->notes =
+            size > sizeof header ? ica_text_copy((const char *)bytes + sizeof header) : NULL;
+        out->miniature.shelf = &cache->shelf;
+        out->miniature.place = (uint64_t)sqlite3_column_int64(cache->statements[FIND], 0);
+    }
+    end_lookup(cache);
+    return found;
+}
+
+static bool find_vector(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
+                        float out[])
+{
+    struct feature_cache *cache = (struct feature_cache *)self;
+    size_t size = 0;
+    const uint8_t *bytes = begin_lookup(cache, key, false, &size);
+    bool found = bytes && size == n * sizeof *out;
+    if (found) {
+        memcpy(out, bytes, size);
+    }
+    end_lookup(cache);
     return found;
 }
 
@@ -202,11 +207,11 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
 static void write_row(struct feature_cache *cache, const struct row *row)
 {
     sqlite3_stmt *statement = cache->statements[INSERT];
-    const uint8_t *samples = row->facts + row->n_facts;
+    const uint8_t *samples = row->content + row->size;
     (void)sqlite3_bind_text(statement, 1, row->key.text, -1, SQLITE_STATIC);
-    (void)sqlite3_bind_int64(statement, 2, today());
-    (void)sqlite3_bind_int64(statement, 3, checksum(row->facts, row->n_facts));
-    (void)sqlite3_bind_blob64(statement, 4, row->facts, row->n_facts, SQLITE_STATIC);
+    (void)sqlite3_bind_int64(statement, 2, today() + row->key.bonus_days);
+    (void)sqlite3_bind_int64(statement, 3, checksum(row->content, row->size));
+    (void)sqlite3_bind_blob64(statement, 4, row->content, row->size, SQLITE_STATIC);
     (void)sqlite3_bind_int64(statement, 5, checksum(samples, row->n_samples));
     (void)sqlite3_bind_blob64(statement, 6, samples, row->n_samples, SQLITE_STATIC);
     (void)step_query(cache, INSERT);
@@ -219,42 +224,37 @@ static int64_t read_number(struct feature_cache *cache, const char *sql)
     return ica_sql_number(&cache->database, ICA_PLAIN_SQL(sql), &number, NULL) ? 0 : number;
 }
 
-/* Evict the least recently used rows if needed; returns whether there is room. Rows used today
- * stay: a run may still read their miniatures. */
-static bool evict_if_full(struct feature_cache *cache)
+/* Among rows of one day the newest go first, so that a set that is larger than the cache finds its
+ * first part again. Rows that were lent today stay: a run may still read their miniatures. */
+static void evict_if_full(struct feature_cache *cache)
 {
-    char command[240];
     double pages = (double)read_number(cache, "PRAGMA page_count") -
                    (double)read_number(cache, "PRAGMA freelist_count");
     double bytes = pages * (double)read_number(cache, "PRAGMA page_size");
-    if (bytes <= (double)cache->max_bytes) {
-        return true;
+    int64_t excess = (int64_t)(bytes - KEEP_SHARE * (double)cache->max_bytes);
+    const struct ica_sql evict = {
+        "DELETE FROM entries WHERE id IN (SELECT id FROM"
+        " (SELECT id, sum(size) OVER (ORDER BY day, id DESC) - size AS freed FROM entries"
+        " WHERE day < ?1 OR NOT is_lent) WHERE freed < ?2)",
+        {ICA_AS_INT(today()), ICA_AS_INT(excess)}};
+    if (bytes > (double)cache->max_bytes && !ica_sql_execute(&cache->database, &evict, NULL)) {
+        (void)!ica_database_run(&cache->database, "PRAGMA incremental_vacuum", NULL);
     }
-    double share = 1 - KEEP_SHARE * (double)cache->max_bytes / bytes;
-    int64_t n = (int64_t)(share * (double)read_number(cache, "SELECT count(*) FROM images")) + 1;
-    int before = sqlite3_total_changes(cache->database.handle);
-    (void)snprintf(command, sizeof command,
-                   "DELETE FROM images WHERE id IN"
-                   " (SELECT id FROM images WHERE day < %lld ORDER BY day, id LIMIT %lld);"
-                   "PRAGMA incremental_vacuum;",
-                   (long long)today(), (long long)n);
-    return !ica_database_run(&cache->database, command, NULL) &&
-           sqlite3_total_changes(cache->database.handle) - before >= n;
 }
 
 /* Write the buffered rows, unless another process is writing. Call with the mutex held. */
 static void write_pending(struct feature_cache *cache)
 {
-    bool may_write =
-        cache->n_pending > 0 && evict_if_full(cache) && !ica_database_begin(&cache->database, NULL);
+    bool may_write = cache->n_pending > 0 && !ica_database_begin(&cache->database, NULL);
     for (size_t i = 0; i < cache->n_pending; i++) {
         if (may_write) {
             write_row(cache, &cache->pending[i]);
         }
-        free(cache->pending[i].facts);
+        free(cache->pending[i].content);
     }
     cache->n_pending = 0;
     if (may_write) {
+        evict_if_full(cache);
         (void)!ica_database_end(&cache->database, ICA_OK, NULL);
     }
 }
@@ -262,7 +262,6 @@ static void write_pending(struct feature_cache *cache)
 /* Serialise an image's features into one allocation. False if out of memory. */
 static bool pack(struct row *row, const struct ica_image_features *features)
 {
-    size_t n_bytes = features->n_numbers * sizeof(float);
     size_t n_notes = features->notes ? strlen(features->notes) + 1 : 0;
     struct row_header header;
     memset(&header, 0, sizeof header); /* zeroes the padding too */
@@ -273,37 +272,50 @@ static bool pack(struct row *row, const struct ica_image_features *features)
     header.features.miniature.samples = NULL;
     (void)snprintf(header.format, sizeof header.format, "%s",
                    features->info.format ? features->info.format : "");
-    row->n_facts = sizeof header + n_bytes + n_notes;
+    row->size = sizeof header + n_notes;
     row->n_samples = ica_miniature_size(&features->miniature);
-    row->facts = malloc(row->n_facts + row->n_samples);
-    if (!row->facts) {
+    row->content = malloc(row->size + row->n_samples);
+    if (!row->content) {
         return false;
     }
-    memcpy(row->facts, &header, sizeof header);
-    memcpy(row->facts + sizeof header, features->numbers, n_bytes);
+    memcpy(row->content, &header, sizeof header);
     if (n_notes) {
-        memcpy(row->facts + sizeof header + n_bytes, features->notes, n_notes);
+        memcpy(row->content + sizeof header, features->notes, n_notes);
     }
     if (row->n_samples) {
-        memcpy(row->facts + row->n_facts, features->miniature.samples, row->n_samples);
+        memcpy(row->content + row->size, features->miniature.samples, row->n_samples);
     }
     return true;
 }
 
-static void insert(struct ica_feature_cache *self, const struct ica_feature_key *key,
-                   const struct ica_image_features *features)
+static void insert(struct feature_cache *cache, struct row row)
 {
-    struct feature_cache *cache = (struct feature_cache *)self;
-    struct row row = {.key = *key};
-    if (!pack(&row, features)) {
-        return;
-    }
     (void)pthread_mutex_lock(&cache->mutex);
     cache->pending[cache->n_pending++] = row;
     if (cache->n_pending == MAX_PENDING) {
         write_pending(cache);
     }
     (void)pthread_mutex_unlock(&cache->mutex);
+}
+
+static void keep_facts(struct ica_feature_cache *self, const struct ica_feature_key *key,
+                       const struct ica_image_features *features)
+{
+    struct row row = {.key = *key};
+    if (pack(&row, features)) {
+        insert((struct feature_cache *)self, row);
+    }
+}
+
+static void keep_vector(struct ica_feature_cache *self, const struct ica_feature_key *key, size_t n,
+                        const float vector[])
+{
+    size_t size = n * sizeof *vector;
+    const struct row row = {.key = *key, .content = malloc(size), .size = size};
+    if (row.content) {
+        memcpy(row.content, vector, size);
+        insert((struct feature_cache *)self, row);
+    }
 }
 
 static void flush(struct ica_feature_cache *self)
@@ -379,12 +391,16 @@ static void make_file(const char *path)
     }
 }
 
-static const struct ica_feature_cache_ops ops = {
-    .find = find, .keep = insert, .flush = flush, .destroy = destroy};
+static const struct ica_feature_cache_ops ops = {.find_facts = find_facts,
+                                                 .keep_facts = keep_facts,
+                                                 .find_vector = find_vector,
+                                                 .keep_vector = keep_vector,
+                                                 .flush = flush,
+                                                 .destroy = destroy};
 
 enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, const char *path,
                                               uint64_t max_bytes,
-                                              const char maker[ICA_SHA256_TEXT_SIZE],
+                                              const char build[ICA_SHA256_TEXT_SIZE],
                                               struct ica_error *err)
 {
     *out = NULL;
@@ -396,7 +412,7 @@ enum ica_status ica_sqlite_feature_cache_open(struct ica_feature_cache **out, co
         return ica_error_nomem(err, "the image cache");
     }
     cache->base.ops = &ops;
-    memcpy(cache->base.maker, maker, sizeof cache->base.maker);
+    memcpy(cache->base.build, build, sizeof cache->base.build);
     cache->shelf.read = read_miniature;
     cache->database.path = copy;
     cache->database.driver = &ica_sqlite_driver;

@@ -6,6 +6,7 @@
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 
 #include <limits.h>
+#include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,6 +26,12 @@ struct head {
     uint32_t dim;
     char weights_sha256[HASH_DIGITS];
     char body_sha256[HASH_DIGITS]; /* covers everything after the head */
+};
+
+struct files {
+    struct ica_vector_cache base;
+    char folder[PATH_MAX];
+    atomic_int n_checked; /* files with a lower number need not be hashed again */
 };
 
 struct table {
@@ -91,20 +98,20 @@ static bool find_row(const struct table *table, const char *text, float *out)
 
 /* Returns whether the next file is worth reading. Number 0 is the one file of version 0.4.0, whose
  * name has no number. */
-static bool search_file(const char *folder, atomic_int *n_checked, int number,
-                        const struct ica_text_rows *request, size_t *n_found)
+static bool search_file(struct files *files, int number, const struct ica_text_rows *request,
+                        size_t *n_found)
 {
     char path[PATH_MAX];
     struct ica_buffer content = {.max_bytes = MAX_FILE_BYTES};
     struct table table;
     bool lacks_texts = false;
     /* "%.0d" prints nothing for 0. */
-    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s%.0d.i8", folder, KEY_DIGITS,
-                           request->weights_sha256, -number) < (int)sizeof path &&
+    bool exists = snprintf(path, sizeof path, "%s/text-vectors-%.*s%.0d.i8", files->folder,
+                           KEY_DIGITS, request->weights_sha256, -number) < (int)sizeof path &&
                   ica_file_read(path, &content, NULL) == ICA_OK;
-    if (exists && parse(&content, request, number < *n_checked, &table)) {
-        if (number >= *n_checked) {
-            *n_checked = number + 1;
+    if (exists && parse(&content, request, number < files->n_checked, &table)) {
+        if (number >= files->n_checked) {
+            files->n_checked = number + 1;
         }
         for (size_t i = 0; i < request->n; i++) {
             if (!request->found[i] && *request->texts[i]) {
@@ -121,16 +128,36 @@ static bool search_file(const char *folder, atomic_int *n_checked, int number,
     return lacks_texts;
 }
 
-size_t ica_precomputed_vectors_find(const char *folder, atomic_int *n_checked,
-                                    const struct ica_text_rows *request)
+static size_t find(struct ica_vector_cache *self, const struct ica_text_rows *request)
 {
+    struct files *files = (struct files *)self;
     size_t n_found = 0;
     int number = 1;
-    while (search_file(folder, n_checked, number, request, &n_found)) {
+    while (search_file(files, number, request, &n_found)) {
         number++;
     }
     if (n_found == 0) {
-        (void)search_file(folder, n_checked, 0, request, &n_found);
+        (void)search_file(files, 0, request, &n_found);
     }
     return n_found;
+}
+
+static void destroy(struct ica_vector_cache *self)
+{
+    free(self);
+}
+
+enum ica_status ica_precomputed_vectors_open(struct ica_vector_cache **out, const char *folder,
+                                             struct ica_error *err)
+{
+    static const struct ica_vector_cache_ops ops = {.find_precomputed = find, .destroy = destroy};
+    struct files *files = calloc(1, sizeof *files);
+    *out = NULL;
+    if (!files) {
+        return ica_error_nomem(err, "the text embeddings");
+    }
+    files->base.ops = &ops;
+    (void)snprintf(files->folder, sizeof files->folder, "%s", folder);
+    *out = &files->base;
+    return ICA_OK;
 }

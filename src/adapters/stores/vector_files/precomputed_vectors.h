@@ -4,14 +4,11 @@
 #ifndef ICA_ADAPTERS_STORES_VECTOR_FILES_PRECOMPUTED_VECTORS_H
 #define ICA_ADAPTERS_STORES_VECTOR_FILES_PRECOMPUTED_VECTORS_H
 
-#include <stdatomic.h>
-
 #include "ports/vector_cache.h"
 
-/* The port's `find_precomputed`, from `folder`/text-vectors-HASH-1.i8 and so on, where HASH is the
- * first 16 digits of the weights' SHA-256. A damaged file is logged and ignored. `*n_checked`
- * starts at 0, and spares later calls hashing the same files. */
-size_t ica_precomputed_vectors_find(const char *folder, atomic_int *n_checked,
-                                    const struct ica_text_rows *request);
+/* They are read from `folder`/text-vectors-HASH-1.i8 and so on, where HASH is the first 16 digits
+ * of the weights' SHA-256. A damaged file is logged and ignored. ICA_ENOMEM. */
+enum ica_status ica_precomputed_vectors_open(struct ica_vector_cache **out, const char *folder,
+                                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -533,6 +533,20 @@ static enum ica_status bring_up_to_date(struct update *update, struct ica_error 
     return is_current ? ICA_OK : regroup(update, err);
 }
 
+static enum ica_status store_vocabulary(const struct update *update, const char *id,
+                                        struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(update->collections);
+    const struct ica_stored_vocabularies stored = {.store = config->store->derived,
+                                                   .collection = id};
+    struct ica_grouping_options options;
+    /* Invalid settings are reported by the step that needs them. */
+    return ica_grouping_settings_read(update->out.settings, &config->grouping, &options, NULL)
+               ? ICA_OK
+               : ica_user_vocabulary_store(config->engine, &options, stored, update->out.id,
+                                           update->monitor, err);
+}
+
 /* The model was chosen before the snapshot, so settings that changed in between are a conflict. */
 static enum ica_status update_once(struct update update, const char *id, int64_t grouping,
                                    int64_t groupings_revision, struct ica_error *err)
@@ -548,7 +562,8 @@ static enum ica_status update_once(struct update update, const char *id, int64_t
     } else if (update.grouping != SIZE_MAX) { /* else it was removed */
         update.out = update.snapshot->groupings->items[update.grouping];
         update.next_group = update.snapshot->collection.next_group;
-        status = bring_up_to_date(&update, err);
+        status = store_vocabulary(&update, id, err);
+        status = status ? status : bring_up_to_date(&update, err);
     }
     ica_category_levels_clear(&update.categories);
     free(update.labels);

@@ -128,7 +128,6 @@ enum ica_status ica_second_embedding_run(const struct ica_second_embedding *work
     struct ica_original_files files = {0};
     struct ica_engine engine = *config->engine;
     engine.embedder = work->embedder;
-    engine.features = NULL; /* the store is the cache */
     enum ica_status status = ica_collection_read(config->store, work->id, &collection, err);
     status = status ? status : ica_original_files_open(&files, work->collections, &collection, err);
     struct ica_batch settings = {.engine = &engine,

@@ -24,7 +24,8 @@ static enum ica_status get(struct ica_derived_store *self, const struct ica_deri
                            struct ica_buffer *out, struct ica_error *err)
 {
     const struct ica_sql sql = {
-        "SELECT content FROM derived_results WHERE collection = ?1 AND name = ?2 AND inputs = ?3",
+        "SELECT content FROM derived_results WHERE collection = ?1 AND (name = ?2 OR ?2 = '')"
+        " AND inputs = ?3 LIMIT 1",
         {ICA_AS_TEXT(key->collection), ICA_AS_TEXT(key->name), ICA_AS_TEXT(key->inputs)}};
     return ica_pool_read(pool_of(self), &sql, read_content, out, err);
 }
