@@ -40,21 +40,24 @@ def measure(arguments: argparse.Namespace, folder: pathlib.Path) -> None:
     photos = folder / "photos"
     environment = clean_environment()
     del environment["ICA_NO_CACHE"]
-    flags = ["--quiet", "--model", arguments.model, "--models-dir", arguments.store, "--cache-dir", folder / "cache"]
+    flags = ["--model", arguments.model, "--models-dir", arguments.store, "--cache-dir", folder / "cache"]
 
     def command(*words: str | pathlib.Path) -> Run:
-        result: Run = run([arguments.program, *words, *flags], env=environment)
+        result: Run = run([arguments.program, *words, *flags, "--quiet"], env=environment)
         return result
 
-    def with_new_photo() -> Run:
+    def change_photo() -> None:
         with min(photos.iterdir()).open("ab") as file:
             file.write(b"\0")
+
+    def with_new_photo() -> Run:
+        change_photo()
         return command("cluster", photos)
 
     def count_embedded(title: str, *words: str | pathlib.Path) -> None:
         log = subprocess.run([arguments.program, *words, *flags, "--log-level", "debug"], env=environment,
                              capture_output=True, text=True, check=True).stderr
-        print(f"images embedded again {title}: {log.count('embeds an image')}")
+        print(f"images embedded {title}: {log.count('embeds an image')}")
 
     report("first run", [command("cluster", photos)])
     report("all photos cached", [command("cluster", photos) for _ in range(arguments.runs)])
@@ -64,6 +67,8 @@ def measure(arguments: argparse.Namespace, folder: pathlib.Path) -> None:
         search = ("search", arguments.query, photos, "--index", folder / "index.db")
         report("first text search", [command(*search)])
         report("later text searches", [command(*search) for _ in range(arguments.runs)])
+    change_photo()
+    count_embedded("after one photo changed", "cluster", photos)
     os.utime(arguments.program)
     count_embedded("after a rebuild", "cluster", photos)
     print(f"cache    {sum(path.stat().st_size for path in (folder / 'cache').rglob('*')) // MB} MB")

@@ -35,7 +35,7 @@ class Words(unittest.TestCase):
 
     def cluster(self, *options):
         return run("cluster", *SAMPLES, "--models-dir", self.store, "--cache-dir",
-                   self.folder / "cache", "--quiet", "--format", "json", *options)
+                   self.folder / "cache", "--format", "json", *options)
 
     def test_it_is_the_default_of_a_model_that_reads_words(self):
         self.add_clip()
