@@ -98,7 +98,7 @@ test("photos, progress and time left show during the first import", async (conte
     ({ groups: [], ungrouped: [...ungrouped, ...groups.flatMap(({ members }) => members)] }));
   await client.button("kept.ownFolder").click();
   await client.button("folders.choose", { name: "Pictures" }).click();
-  await page.getByText(/\/900 · next step in /).waitFor();
+  await page.getByText(/\/900 · .+ more/).waitFor();
   await assertPhotosFirst(page, "ic-cluster-wall .photo");
   isImporting = false;
   await client.cards.first().waitFor();

@@ -3,11 +3,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { connect } from "node:net";
 import { after, before, beforeEach } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { eventually, pageTest } from "./support/browser.mjs";
+import { assertFits, eventually, pageTest } from "./support/browser.mjs";
 import { Client, t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Proxy } from "./support/proxy.mjs";
@@ -58,6 +59,59 @@ progressTest("a slow upload is shown as it goes", async (client, page) => {
   assert.ok(texts.some((text) => text.includes(t("work.stage.sending"))));
   assert.ok(texts.some((text) => text.includes(t("work.stage.embedding"))));
   assert.ok(texts.some((text) => text.includes(t("work.speed", { size: "" }).trim())), "no speed");
+});
+
+/** Change the JSON of the server's answers to GET. */
+const alter = (page, url, change) => page.route(url, async (route) => {
+  const response = await route.fetch();
+  await route.fulfill({ response, ...(route.request().method() === "GET" && { json: change(await response.json()) }) });
+});
+
+pageTest("a long wait for SigLIP is timed, and a quicker result offered", () => server.url, {}, async (page, _, context) => {
+  const slow = createServer((request, response) => request.resume().on("end", () =>
+    response.writeHead(200, { "content-type": "text/event-stream" })
+      .write(`event: progress\ndata: ${JSON.stringify({ stage: "clustering", done: 1, total: 30, seconds_left: 600 })}\n\n`)));
+  await new Promise((resolve) => { slow.listen(0, "127.0.0.1", resolve); });
+  context.after(() => slow.close());
+  await alter(page, "**/v1/info", (info) => ({ ...info, describers: [...info.describers, "cascade"], version: "altered" }));
+  await page.route("**/v1/cluster", (route) => route.continue({ url: `http://127.0.0.1:${slow.address().port}/` }), { times: 1 });
+  await page.reload();
+  await page.locator(".version", { hasText: "altered" }).waitFor({ state: "attached" });
+  const client = new Client(page);
+  await client.choose(images.slice(0, 4));
+  await client.start();
+  await client.progress.filter({ hasText: /about \d+.min.* left/ }).waitFor();
+  await assertFits(page, "the offer");
+  const effort = await page.evaluateHandle(() => {
+    const [{ send }, sent] = [XMLHttpRequest.prototype, []];
+    XMLHttpRequest.prototype.send = function record(form) {
+      sent.push(form.get("effort"));
+      send.call(this, form);
+    };
+    return sent;
+  });
+  await client.button("work.quicker").click();
+  await client.waitForResults();
+  assert.deepEqual(await effort.jsonValue(), ["quick"]);
+});
+
+pageTest("a collection offers quicker groups, and shows why its job failed", () => server.url, {}, async (page) => {
+  const { id } = await (await page.request.post(`${server.url}v1/collections`, { data: { name: "Slow" } })).json();
+  const job = { id: "played", state: "running", stage: "embedding", done: 1, total: 5000, message: null };
+  await alter(page, `**/v1/collections/${id}`, (one) => ({ ...one, background: { model: "siglip", done: 0, total: 0, failed: 0 } }));
+  await page.route("**/v1/jobs?*", (route) => route.fulfill({ json: { jobs: [job] } }));
+  await page.route("**/v1/jobs/played", (route) => route.fulfill({ json: Object.assign(job,
+    route.request().method() === "DELETE" ? { state: "cancelled" } : { done: job.done + 1 }) }));
+  await page.goto(`${server.url}#/c/${id}`);
+  await new Client(page).button("work.quicker").click();
+  await eventually(() => assert.equal(job.state, "cancelled"));
+  const { groupings } = await (await page.request.get(`${server.url}v1/collections/${id}`)).json();
+  assert.equal(groupings[0].settings.effort, "normal");
+
+  Object.assign(job, { state: "failed", message: "It needs 3000 MB." });
+  await page.reload();
+  await page.locator(".notice", { hasText: job.message }).getByRole("button", { name: t("app.retry") }).waitFor();
+  await page.unrouteAll({ behavior: "wait" });
 });
 
 progressTest("cancelling frees the server's place", async (client) => {

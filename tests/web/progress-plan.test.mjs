@@ -43,6 +43,17 @@ test("rate and time left are told when there is something to go by", () => {
   assert.ok(plan.secondsLeft(3000) < plan.secondsLeft(2000));
 });
 
+test("a long wait for SigLIP is timed, and gets the offer that is quicker", () => {
+  const plan = new ProgressPlan({ pending: 0, now: 0, usesSiglip: true });
+  plan.update({ stage: "clustering", done: 0, total: 2000 }, -9000); // The model loads.
+  plan.update({ stage: "clustering", done: 1, total: 2000 }, 100);
+  for (const [done, effort] of [[100, "normal"], [1000, "quick"], [1900, null]]) { // ten images a second
+    plan.update({ stage: "clustering", done, total: 2000 }, done * 100);
+    assert.ok(Math.abs(plan.secondsLeft(done * 100) - (2000 - done) / 10) < 3);
+    assert.equal(plan.quickerEffort(done * 100), effort);
+  }
+});
+
 test("nothing to do is no division by zero", () => {
   const plan = new ProgressPlan({ pending: 0, now: 0 });
   plan.update({ stage: "preparing", done: 0, total: 0 }, 0);
@@ -62,13 +73,13 @@ test("a collection's job only goes forward, and times only its current step", ()
   for (const [now, stage, done, total, text] of [
     [0, null, 0, 0, /^Preparing$/],
     [1, "embedding", 10, 300, /^Analysing 10\/300$/],
-    [11, "embedding", 110, 300, /^Analysing 110\/300 · next step in 20.sec/],
+    [11, "embedding", 110, 300, /^Analysing 110\/300 · 20.sec/],
     [12, "embedding", 100, 300, /^Analysing 110\/300/],
     [30, "clustering", 2, 4, /^Grouping …$/], // too brief to count
     [31, "clustering", 0, 200, /^Grouping …$/],
     [60, "clustering", 10, 200, /^Grouping …$/], // The model has loaded.
-    [65, "clustering", 20, 200, /^Grouping 20\/200 · next step in 2.min/],
-    [99, "clustering", 20, 200, /^Grouping 20\/200 · next step in 2.min/],
+    [65, "clustering", 20, 200, /^Grouping 20\/200 · 2.min/],
+    [99, "clustering", 20, 200, /^Grouping 20\/200 · 2.min/],
     [140, "clustering", 5, 300, /^Grouping …$/], // a second count
     [150, "clustering", 250, 300, /^Grouping …$/],
     [151, "embedding", 0, 64, /^Finishing …$/], // quality is measured late

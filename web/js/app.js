@@ -317,16 +317,19 @@ async function forgetResult() {
 /**
  * @param {Record<string, string>} [otherOptions] in place of the chooser's, for the images of the result shown
  * @param {boolean} [throwsRefusal] if the server refuses them, return to the result and reject
+ * @param {string} [effort] in place of that of the options
  */
-async function work(otherOptions, throwsRefusal = false) {
+async function work(otherOptions, throwsRefusal = false, effort = "") {
   const { options: chosen, originals } = chooser.settings;
-  const options = otherOptions ?? chosen;
+  const options = { ...(otherOptions ?? chosen), ...(effort && { effort }) };
+  const usesSiglip = server?.describers.includes("cascade") && options.effort !== "quick"
+    && (options.strategy || "auto") === "auto" && !["concepts", "none"].includes(options.describer);
   switchOptions = otherOptions;
   abort = new AbortController();
   const { signal } = abort;
   show("working");
   scrollTo(0, 0);
-  progress.start(images, originals ? 0 : images.unprepared.length);
+  progress.start(images, originals ? 0 : images.unprepared.length, usesSiglip);
   try {
     const modules = loadResults();
     modules.catch(() => {}); // heard of below
@@ -362,7 +365,7 @@ async function work(otherOptions, throwsRefusal = false) {
       leaveWork();
       throw error;
     }
-    await giveUp(error);
+    await (signal.reason?.effort ? work(otherOptions, throwsRefusal, signal.reason.effort) : giveUp(error));
   } finally {
     abort = null;
   }
@@ -517,6 +520,7 @@ chooser.store = images;
 chooser.addEventListener("start", () => work());
 chooser.addEventListener("chosen", resumeIfChosen);
 progress.addEventListener("cancel", () => abort?.abort());
+progress.addEventListener("quicker", ({ detail }) => abort?.abort({ effort: detail }));
 progress.addEventListener("again", () => work(switchOptions));
 progress.addEventListener("back", leaveWork);
 addEventListener("popstate", onHistory);

@@ -150,7 +150,9 @@ export default {
     untouched: "Your files are never moved or changed.",
   },
   work: {
-    next: "next step in {time}",
+    quicker: "Get rougher groups sooner",
+    catchesUp: "The best groups take a while. Rougher ones improve by themselves later.",
+    next: "{time} more",
     stage: {
       finishing: "Finishing",
       preparing: "Preparing",

@@ -153,7 +153,9 @@ export default {
     untouched: "Tus archivos nunca se mueven ni se modifican.",
   },
   work: {
-    next: "siguiente paso en {time}",
+    quicker: "Obtener antes grupos aproximados",
+    catchesUp: "Los mejores grupos tardan. Los aproximados mejoran solos después.",
+    next: "{time} más",
     stage: {
       finishing: "Terminando",
       preparing: "Preparar",

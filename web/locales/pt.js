@@ -153,7 +153,9 @@ export default {
     untouched: "Seus arquivos nunca são movidos nem alterados.",
   },
   work: {
-    next: "próxima etapa em {time}",
+    quicker: "Obter grupos aproximados mais cedo",
+    catchesUp: "Os melhores grupos demoram. Os aproximados melhoram sozinhos depois.",
+    next: "mais {time}",
     stage: {
       finishing: "Finalizando",
       preparing: "Preparar",

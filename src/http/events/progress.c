@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "domain/stages.h"
+
 #define PAUSE_S      0.1 /* between events */
 #define SHOW_SPEED_S 0.5 /* before, a rate says little */
 
@@ -59,7 +61,9 @@ enum ica_status ica_http_progress_step(struct ica_http_progress *progress, doubl
         status = ica_http_progress_end(progress, now_s, counts, out);
         progress->stage = stage;
     }
-    if (is_new_stage || done < progress->done) { /* each count has its own rate */
+    /* Each count has its own rate, and SigLIP's first image also waits for the model to load. */
+    bool has_loaded = progress->done == 0 && strcmp(stage, ICA_STAGE_CLUSTERING) == 0;
+    if (is_new_stage || done < progress->done || has_loaded) {
         progress->stage_began_s = now_s;
         progress->first = done;
     }

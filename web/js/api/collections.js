@@ -455,6 +455,9 @@ export const job = (number, how) => ask(`v1/jobs/${encodeURIComponent(number)}`,
 /** Newest first. @type {(id: string, how?: How) => Promise<Job[]>} */
 export const jobs = async (id, how) => (await ask(withQuery("v1/jobs", { collection: id }), how)).jobs;
 
+/** @type {(number: string) => Promise<unknown>} */
+export const cancelJob = (number) => ask(`v1/jobs/${number}`, { method: "DELETE" });
+
 /** @type {(job: Job) => boolean} */
 export const isFinished = ({ state }) => state !== "waiting" && state !== "running";
 

@@ -483,13 +483,15 @@ export class KeptCollection extends KeptContents {
   /**
    * Regroup all images, keeping the user's decisions.
    * @param {Record<string, string>} settings the complete settings
+   * @param {api.Job|null} [replaced] a job to cancel
    */
-  async regroup(settings) {
+  async regroup(settings, replaced) {
     try {
       const { job } = await this.#enqueue(async () => {
-        const revision = (await api.collection(this.id)).revision;
+        const revision = replaced ? api.ANY_REVISION : (await api.collection(this.id)).revision;
         return api.changeGrouping(this.id, revision, this.grouping.id, { settings });
       });
+      await (replaced && replaced.id !== job.id && api.cancelJob(replaced.id));
       await this.follow(job, "level");
     } catch (error) {
       this.#level = null;
@@ -608,9 +610,11 @@ export class KeptCollection extends KeptContents {
       if (this.isBusy || this.#isDeleted || this.#isPaused) {
         return null;
       }
-      const oldest = (await api.jobs(this.id)).filter((job) => !api.isFinished(job)).at(-1);
-      if (oldest) {
-        return oldest;
+      const jobs = await api.jobs(this.id);
+      const oldest = jobs.filter((job) => !api.isFinished(job)).at(-1);
+      // A job that nobody watched may have been given up.
+      if (oldest || (jobs[0]?.state === "failed" && jobs[0].message && this.job?.state !== "failed")) {
+        return oldest ?? jobs[0];
       }
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);

@@ -5,11 +5,15 @@ export const STAGES = ["preparing", "sending", "embedding", "clustering", "descr
 
 /** How the time is shared out, roughly; a stage's own counts correct it as they come. */
 const WEIGHTS = { preparing: 30, sending: 10, embedding: 50, clustering: 4, describing: 6 };
+const SIGLIP_WEIGHT = 500; // of clustering, where that waits for SigLIP
+export const MANY_IMAGES = 1280; // twice what SigLIP sees with the effort "normal"
+export const LONG_WAIT_S = 30; // A longer one gets the offer of a quicker result.
 const ENDING_S = 2;
 const SOONEST_S = 0.7; // no rate from less time than this
 
 export class ProgressPlan {
   #weights;
+  #usesSiglip;
   #share = 0;
   #stage = STAGES[0];
   #stageStart;
@@ -23,9 +27,11 @@ export class ProgressPlan {
    * @param {object} how
    * @param {number} how.pending share of the images that have to be prepared, 0 to 1
    * @param {number} how.now milliseconds
+   * @param {boolean} [how.usesSiglip] whether the groups wait for SigLIP
    */
-  constructor({ pending, now }) {
-    this.#weights = { ...WEIGHTS, preparing: WEIGHTS.preparing * pending };
+  constructor({ pending, now, usesSiglip = false }) {
+    this.#usesSiglip = usesSiglip;
+    this.#weights = { ...WEIGHTS, preparing: WEIGHTS.preparing * pending, ...(usesSiglip && { clustering: SIGLIP_WEIGHT }) };
     this.#stageStart = now;
   }
 
@@ -34,7 +40,8 @@ export class ProgressPlan {
     if (STAGES.indexOf(stage) < STAGES.indexOf(this.#stage)) {
       return;
     }
-    if (stage !== this.#stage) {
+    // Each count has its own rate, and SigLIP's first image also waits for the model to load.
+    if (stage !== this.#stage || done < this.#done || (stage === "clustering" && this.#done === 0)) {
       this.#stage = stage;
       this.#stageStart = now;
       this.#firstDone = done;
@@ -92,6 +99,12 @@ export class ProgressPlan {
     const after = this.#sum((index, current) => index > current);
     const rest = ((seconds + left) * after) / Math.max(1, this.#weights[this.#stage]);
     return Math.max(0, left + rest);
+  }
+
+  /** The effort with which starting again is clearly quicker than waiting for SigLIP, or null. */
+  quickerEffort(now) {
+    const isLong = this.#usesSiglip && this.#stage === "clustering" && this.secondsLeft(now) > LONG_WAIT_S;
+    return !isLong ? null : this.#total - this.#done > MANY_IMAGES ? "normal" : "quick";
   }
 
   #sum(counts) {

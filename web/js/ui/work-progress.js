@@ -12,7 +12,7 @@ const TICK_MS = 250;
 const DEAL_MS = 900; // between two pictures that come to the front
 const DECK = 3;
 
-/** Sends "cancel", and after a failure "again" or "back". */
+/** Sends "cancel", "quicker" with an effort as its detail, and after a failure "again" or "back". */
 export class WorkProgress extends HTMLElement {
   #plan = null;
   #store = null;
@@ -33,6 +33,7 @@ export class WorkProgress extends HTMLElement {
   #text = element("p", { className: "failure" });
   #detail = element("p", { className: "hint", lang: "en" });
   #cancel = button("button", "", () => this.dispatchEvent(new Event("cancel")));
+  #quicker = button("button", "", () => this.dispatchEvent(new CustomEvent("quicker", { detail: this.#quicker.value })));
   #buttons = element("div", { className: "buttons" });
 
   connectedCallback() {
@@ -46,10 +47,11 @@ export class WorkProgress extends HTMLElement {
    * Begin anew.
    * @param {import("../images/image-store.js").ImageStore} store
    * @param {number} unprepared how many of its images have to be made smaller first
+   * @param {boolean} usesSiglip whether the groups wait for SigLIP
    */
-  start(store, unprepared) {
+  start(store, unprepared, usesSiglip) {
     const now = performance.now();
-    this.#plan = new ProgressPlan({ pending: unprepared / Math.max(1, store.size), now });
+    this.#plan = new ProgressPlan({ pending: unprepared / Math.max(1, store.size), now, usesSiglip });
     this.#bar.value = 0;
     this.#store = store;
     this.#started = now;
@@ -121,8 +123,9 @@ export class WorkProgress extends HTMLElement {
       return step;
     }));
     this.#cancel.textContent = t("work.cancel");
+    this.#quicker.textContent = t("work.quicker");
     if (!this.#buttons.contains(this.#cancel)) { // it may have the focus
-      this.#buttons.replaceChildren(this.#cancel);
+      this.#buttons.replaceChildren(this.#cancel, this.#quicker);
     }
     this.#draw();
   }
@@ -149,6 +152,8 @@ export class WorkProgress extends HTMLElement {
     document.title = `${percent} % · ${TITLE}`;
     this.#numbers.replaceChildren(...this.#words(performance.now())
       .map((words) => element("span", {}, words)));
+    this.#quicker.value = this.#plan.quickerEffort(performance.now()) ?? "";
+    this.#quicker.hidden = !this.#quicker.value;
     this.#warning.hidden = !this.#quiet;
     this.#warning.textContent = t("work.quiet");
     this.#deal();

@@ -18,6 +18,7 @@ import { icon } from "../icons.js";
 import { say } from "../live.js";
 import { menuItem, menuOf } from "../menu.js";
 import "../notice-list.js";
+import { MANY_IMAGES } from "../progress-plan.js";
 import { renameInPlace } from "../rename-field.js";
 import { Results } from "../results-view.js";
 import { keptPlace } from "../route.js";
@@ -123,6 +124,7 @@ export class CollectionPage extends HTMLElement {
   #body = element("div", { className: "kept-body" });
   #work = new WorkBar();
   #progress = new JobProgress("");
+  #isHurried = false;
   /** @type {any} */
   #notices = element("ic-notices", { className: "notices" });
   /** @type {any} messages that must not push the photos down */
@@ -205,6 +207,7 @@ export class CollectionPage extends HTMLElement {
     this.#lifetime = new AbortController();
     this.#viewLifetime.abort();
     this.#collection = this.#view = null;
+    this.#isHurried = false;
     this.classList.remove("read-only");
     this.#bar.search.input.value = "";
     this.#toasts.remove();
@@ -229,8 +232,8 @@ export class CollectionPage extends HTMLElement {
     collection.addEventListener("background", () => this.#drawWork(), { signal });
     collection.addEventListener("grouping", () => this.#noteGrouping(collection), { signal });
     collection.addEventListener("level", () => this.#drawWork(), { signal });
-    collection.addEventListener("trouble", (event) =>
-      this.#showError(/** @type {CustomEvent} */ (event).detail), { signal });
+    collection.addEventListener("trouble", (event) => this.#showError(/** @type {CustomEvent} */ (event).detail,
+      collection.job?.state === "failed" && !collection.isReadOnly ? () => this.#update() : undefined), { signal });
     let timer = 0;
     addEventListener("scroll", () => {
       clearTimeout(timer);
@@ -415,6 +418,23 @@ export class CollectionPage extends HTMLElement {
       this.#notices.remove("empty");
     }
     this.#offerVideos();
+    this.#offerQuicker();
+  }
+
+  /** Only the first groups are worth the hurry. The background pass makes up for it. */
+  #offerQuicker() {
+    const collection = this.#collection;
+    const { effort = "auto", strategy = "auto" } = collection?.grouping.settings ?? {};
+    if (collection?.isBusy && collection.background && !collection.isReadOnly && this.#progress.isLong
+      && !this.#isHurried && effort === "auto" && strategy === "auto" && collection.state.groups.length === 0
+      && Number(collection.job?.total) > MANY_IMAGES) {
+      this.#notices.show("quicker", () => ({ tone: "info", text: t("work.catchesUp"), actions: [{ label: t("work.quicker"), run: () => {
+        this.#isHurried = true;
+        collection.regroup({ ...collection.grouping.settings, effort: "normal" }, collection.job);
+      } }] }));
+    } else {
+      this.#notices.remove("quicker");
+    }
   }
 
   #offerVideos() {

@@ -5,6 +5,7 @@
 // on the models and the machine, so a time is given only for the current one.
 
 import { formatDuration, formatNumber, t } from "../../i18n.js";
+import { LONG_WAIT_S } from "../progress-plan.js";
 
 const STEPS = ["embedding", "clustering", "finishing"];
 const STARTS = [0, 0.45, 0.9, 1]; // of the steps on the bar
@@ -14,6 +15,8 @@ export class JobProgress {
   /** Of the whole job, 0 to 1. */
   share = 0;
   text = "";
+  /** Whether a long wait for the groups has been predicted. */
+  isLong = false;
   #step = 0;
   /** The count that is followed: `first` at the time `since`, and `done` at the time `until`. */
   #count = { done: 0, total: 0, first: 0, since: 0, until: 0 };
@@ -47,6 +50,7 @@ export class JobProgress {
     const counts = step < 2 && total > 0 && !this.#isOver && (step === 0 || isSteady);
     const seconds = (total - done) * (until - since) / (done - first);
     const unit = seconds < 60 ? 10 : 60;
+    this.isLong ||= counts && isSteady && seconds > LONG_WAIT_S;
     this.#isShown ||= counts;
     this.share = Math.max(this.share, STARTS[step] + (counts ? (STARTS[step + 1] - STARTS[step]) * done / total : 0));
     this.text = t(`work.stage.${STEPS[step]}`) + (counts ? ` ${formatNumber(done)}/${formatNumber(total)}` : " …")
