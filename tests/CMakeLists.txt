@@ -245,7 +245,7 @@ if(ICA_SANITIZE MATCHES thread)
   set(integration
     http v1 v1_models load # requests side by side
     library collections collection_names background_pass derived_results # background threads beside requests
-    workers shared_state shared_database) # heartbeats, the relay of events, the pool of connections
+    jobs workers shared_state shared_database) # heartbeats, the relay of events, the pool of connections
 elseif(ICA_SANITIZE)
   list(REMOVE_ITEM integration ${not_sanitized})
   ica_integration_test(main_job test_main_job.py -k any_effort -k long_theme_is_divided -k coarser_groups_are_broader)
@@ -289,7 +289,7 @@ endif()
 if(NOT ICA_SANITIZE)
   set(two_servers collection_files collection_walk)
   set(remote_store collections collection_files collection_walk
-    albums dates image_text people review) # their SQL is in no contract
+    albums dates image_text jobs people review) # their SQL is in no contract
   foreach(variant two_servers remote_store)
     string(TOUPPER ICA_TEST_${variant}=1 setting)
     foreach(name IN LISTS ${variant})
@@ -324,7 +324,7 @@ endif()
 
 # The Python package, over the library that is built here. Python cannot load an instrumented library.
 if(NOT ICA_SANITIZE)
-  foreach(name package client curation datasets duplicates grouping people albums image_text distributed ray_cluster)
+  foreach(name package client curation datasets duplicates grouping people albums image_text interfaces distributed ray_cluster)
     add_test(NAME python/${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python/test_${name}.py -v)
     set_tests_properties(python/${name} PROPERTIES
       TIMEOUT 900 LABELS python
@@ -373,7 +373,7 @@ set(slow_tests integration/collection_rules
   integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/people integration/text_search integration/videos integration/workers integration/collection_faults
   browser/actions browser/collection-views browser/collections browser/same-search browser/saving browser/themes
-  browser/timeline browser/videos-and-text browser/progress style/c unit/clustering fuzz/decoder)
+  browser/timeline browser/videos-and-text browser/progress python/interfaces style/c unit/clustering fuzz/decoder)
 foreach(test IN LISTS tests)
   get_test_property(${test} PROCESSORS slots)
   if(slots GREATER 1)

@@ -1284,7 +1284,7 @@ export interface components {
              */
             cluster_name?: "number" | "text";
             /**
-             * @description How many images SigLIP looks at, if it is installed: `quick` none, `normal` up to 640, `best` all. `auto` is up to 10,000; it is `normal` in a server, and `quick` with the describers `concepts` and `none`.
+             * @description How many images SigLIP looks at, if it is installed: `quick` none, `normal` up to 640, `best` all. `auto` is up to 10,000; it is `normal` in a request without progress events, and `quick` with the describers `concepts` and `none`.
              * @default auto
              * @enum {string}
              */
@@ -1385,6 +1385,13 @@ export interface components {
              * @enum {string}
              */
             language: "en" | "pt" | "es";
+            /** @description How many images SigLIP embedded as the second model. Absent if both counts are 0. */
+            siglip?: {
+                /** @description The images that it embedded. */
+                seen: number;
+                /** @description The images that the effort `auto` left out for speed, which makes the groups less accurate: those beyond 640 in a request without progress events, or all with the describers `concepts` and `none`. The effort `best` skips none. */
+                skipped: number;
+            };
             timings: components["schemas"]["Timings"];
         };
         /** @description A heading over related clusters. */

@@ -87,14 +87,14 @@ class Workers(CollectionTest):
 
     @support.no_new_threads
     def test_deaths_do_not_add_up_while_an_import_advances(self):
-        collection = self.add_folder(MANY[:400])
+        collection = self.add_folder(MANY)
         for _ in range(3):
             before = self.count_images()
             with Worker(self.store) as worker:
                 self.stall(worker, lambda n=before: self.count_images() > n)
                 worker.process.kill()
         with Worker(self.store):
-            self.assert_complete(collection, MANY[:400])
+            self.assert_complete(collection, MANY)
 
     @support.no_new_threads
     def test_a_stalled_worker_writes_nothing(self):
