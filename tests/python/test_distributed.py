@@ -101,10 +101,12 @@ class Runs(Case):
 
         self.assertNotEqual(compare("quick"), compare("auto"))
         before = stored()
-        compare("best")
+        with mock.patch.object(ica.Engine, "cluster_features", autospec=True, side_effect=ica.Engine.cluster_features) as join:
+            self.cluster(SAMPLES[:10], single_machine_limit=0, clusters=2, duplicate_threshold=0, **options)
+        self.assertEqual((join.call_args.args[1]["siglip"].null_count, join.call_args.kwargs["effort"]), (0, "best"))
         self.assertEqual(stored(), before)
         with mock.patch.object(ica.Engine, "siglip_budget", return_value=3):
-            self.cluster(SAMPLES[:10], single_machine_limit=0, clusters=2, duplicate_threshold=0, **options)
+            self.cluster(SAMPLES[:10], **options)
         self.assertCountEqual([n_rows for n_rows, _ in stored().values()], [10, 10, 3])
 
         row = engine.features(["a"], [SAMPLES[0].read_bytes()])

@@ -6,7 +6,6 @@ import os
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
-from functools import partial
 from itertools import islice
 
 import pyarrow as pa
@@ -26,7 +25,7 @@ from .grouping import check_options
 from .progress import Progress
 from .results import Groups, classify_on_workers, group_on_driver, group_on_workers
 from .settings import SINGLE_MACHINE_LIMIT, Settings
-from .siglip import MODEL, add_siglip
+from .siglip import MODEL, SiglipPass
 from .sources import DatasetSource, FileSource, Source
 
 _CONTEXT = {
@@ -141,8 +140,8 @@ def cluster(source: "ray.data.Dataset | datasets.Source", *, output: str | os.Pa
             if classifies and not table.has_pixels:
                 raise InvalidInputError("`like` needs images, because stored embeddings do not say which model made them.")
             group = group_on_driver if table.n_images <= single_machine_limit else classify_on_workers if classifies else group_on_workers
-            refine = partial(add_siglip, images, folder, settings, status, budget)
-            groups = group(table, engine, settings, status, refine, embeddings=embeddings)
+            siglip = SiglipPass(images, folder, settings, status, budget)
+            groups = group(table, engine, settings, status, siglip, embeddings=embeddings)
             folder.write_part("clusters", 0, groups.clusters)
             status.stage("Writing the report")
             folder.write(REPORT, _report(table, groups, images, engine).encode())

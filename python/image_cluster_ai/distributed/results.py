@@ -21,9 +21,10 @@ from . import duplicates_stages, grouping_stages, naming
 from .assignment import Assignment
 from .duplicates import NO_SET, DuplicateSets
 from .feature_table import FeatureTable, readable, tasks_over, unreadable
-from .grouping import find_groups, find_partitions, join_embeddings
+from .grouping import EXEMPLARS, find_groups, find_partitions, join_embeddings
 from .progress import Progress
 from .settings import Settings
+from .siglip import SiglipPass
 
 _CLASSIFIED_AT_ONCE = 4096  # images; each takes about 40 KB
 _Note = TypeVar("_Note")
@@ -39,11 +40,11 @@ def _images_schema(embeddings: bool) -> pa.Schema:
     return tables.IMAGES.append(tables.EMBEDDING) if embeddings else tables.IMAGES
 
 
-def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, siglip: SiglipPass, *,
                     embeddings: bool) -> Groups:
     """What cluster() gives for the same images."""
     gathered = table.gather()
-    rows = refine(readable(gathered))
+    rows = siglip.refine(readable(gathered))
     progress.stage(f"Grouping {table.n_images:,} images on this machine")
     options = {**settings.grouping, **settings.duplicates}
     if table.has_pixels:
@@ -65,11 +66,16 @@ def group_on_driver(table: FeatureTable, engine: Engine, settings: Settings, pro
                   len(result.duplicates))
 
 
-def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, siglip: SiglipPass, *,
                      embeddings: bool) -> Groups:
     """The driver sees only samples, exemplars and representatives."""
     def join_features(exemplars: pa.Table, options: Mapping[str, Option]) -> npt.ArrayLike:
-        return engine.cluster_features(exemplars, progress=False, describer="none", **options).labels
+        # A mix of real embeddings and estimates groups badly, so SigLIP sees all exemplars of a round or none.
+        is_affordable = settings.naming.get("effort") == "best" or (siglip.found is None and 2 * siglip.budget >= EXEMPLARS)
+        if is_affordable and options.get("strategy", "auto") == "auto":
+            exemplars = siglip.refine(exemplars, whole=True)
+        effort = "best" if "siglip" in exemplars.column_names else "quick"
+        return engine.cluster_features(exemplars, progress=False, describer="none", effort=effort, **options).labels
 
     progress.stage(f"Grouping {table.n_images:,} images on the workers")
     described = ["path", "sha256", "details"] if table.has_pixels else []
@@ -84,7 +90,7 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
     names = [naming.Name()] * len(model.sizes)
     if table.has_pixels:
         progress.stage(f"Naming {len(names):,} groups")
-        names = naming.name_groups(engine, scan, model.representatives, refine, **settings.naming)
+        names = naming.name_groups(engine, scan, model.representatives, siglip.refine, **settings.naming)
 
     progress.stage("Assigning the images")
     assigner, wanted = model.assigner, pa.array([row for ids in model.representatives for row in ids], pa.int64())
@@ -100,7 +106,7 @@ def group_on_workers(table: FeatureTable, engine: Engine, settings: Settings, pr
     return Groups(clusters, paths, n_sets)
 
 
-def classify_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, refine: naming.Refine, *,
+def classify_on_workers(table: FeatureTable, engine: Engine, settings: Settings, progress: Progress, siglip: SiglipPass, *,
                         embeddings: bool) -> Groups:
     """Apply the saved classifier `like`. Each part is written at once, so a group's number is its class's position in the file."""
     saved = Path(str(settings.naming["like"])).read_bytes()  # Other nodes may not see the file.
