@@ -10,10 +10,10 @@
 #include "adapters/describers/concepts/weight_table.h"
 #include "domain/clustering/clustering.h"
 #include "domain/clustering/growth/cluster_ids.h"
-#include "domain/clustering/growth/growth.h"
 #include "domain/description/concepts/everyday_classes.h"
 #include "domain/model.h"
 #include "support/cmocka_all.h"
+#include "support/test_growth.h"
 #include "support/test_photos.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -120,8 +120,8 @@ static void grow(const struct test_photos *photos, size_t n_known, enum ica_stra
     struct ica_parallel threads = test_threads(2);
     int64_t next_id = (int64_t)n;
     memcpy(grown, known, n * sizeof *grown);
-    assert_int_equal(ica_growth_run(&photos->features, n_known,
-                                    (struct ica_work){.parallel = &threads}, grown, &next_id, NULL),
+    assert_int_equal(test_grow(&photos->features, n_known, (struct ica_work){.parallel = &threads},
+                               grown, &next_id, NULL),
                      ICA_OK);
     for (size_t i = 0; i < n_known; i++) {
         assert_true(known[i] == ICA_NO_CLUSTER || grown[i] == known[i]);

@@ -426,14 +426,10 @@ static void test_namesakes_are_told_apart_by_their_dates(void **state)
                         "kitchens, 3 May 2024; kitchens, 3 September 2024");
 }
 
-static void sort(const struct ica_theme_label given[], size_t n_given)
+static void sort(void)
 {
     score();
-    const struct ica_label_assignment assignment = {.tree = tree,
-                                                    .scores = it.scores,
-                                                    .n = it.n,
-                                                    .theme_labels = given,
-                                                    .n_theme_labels = n_given};
+    const struct ica_label_assignment assignment = {.tree = tree, .scores = it.scores, .n = it.n};
     assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
 }
 
@@ -464,18 +460,12 @@ static void test_sorting_keeps_the_rest_of_a_theme_together(void **state)
     add(2, "dog", "in a car");
     add(8, "tulip", "");
     add(1, "receipt", "");
-    sort(NULL, 0);
+    sort();
     expect_label(0, "Dogs", "dogs in the snow");
     expect_label(10, "Dogs", "dogs on the beach");
     expect_label(20, "Dogs", "more dogs");
     expect_label(22, "Flowers", "tulips");
     expect_label(30, "Other photos", "other photos");
-
-    const struct ica_theme_label given[] = {it.theme_labels[0], it.theme_labels[10]};
-    set_up(state);
-    add(1, "dog", "on the beach");
-    sort(given, 2);
-    expect_label(0, "Dogs", "dogs on the beach");
 }
 
 static void test_small_groups_pass_their_images_to_a_broader_name(void **state)
@@ -484,29 +474,10 @@ static void test_small_groups_pass_their_images_to_a_broader_name(void **state)
     add(2, "dog", "in a pool");
     add(2, "dog", "jumping into the water");
     add(10, "dog", "running in the snow"); /* a hidden scene */
-    sort(NULL, 0);
+    sort();
     expect_label(0, "Dogs", "dogs in the water");
     expect_label(2, "Dogs", "dogs in the water");
     expect_label(4, "Dogs", "dogs in the snow");
-}
-
-static void test_a_new_image_joins_the_rest_of_its_theme(void **state)
-{
-    (void)state;
-    const uint16_t surfer = find("surfer", "");
-    const uint16_t bather = find("person", "in the water");
-    const struct ica_theme_label given[] = {{tree->names[surfer].theme, ICA_NO_NAME, false},
-                                            {tree->names[bather].theme, bather, false}};
-    const struct ica_name_scores image = {
-        .names = {surfer, bather}, .shares = {0.5F, 0.4F}, .n = 2};
-    const struct ica_label_assignment assignment = {.tree = tree,
-                                                    .scores = &image,
-                                                    .n = 1,
-                                                    .theme_labels = given,
-                                                    .n_theme_labels = 2,
-                                                    .n_library = 1000};
-    assert_int_equal(ica_assign_labels(&assignment, it.theme_labels, NULL), ICA_OK);
-    expect_label(0, "Surfing", "more surfing");
 }
 
 /* Large enough for each embedding to be averaged with its neighbours. */
@@ -577,7 +548,7 @@ static void test_a_few_clear_photos_keep_their_name_in_a_small_theme(void **stat
     (void)state;
     add(60, "dog", "in the snow");
     add(3, "receipt", "");
-    sort(NULL, 0);
+    sort();
     expect_label(60, "Other photos", "receipts");
 }
 
@@ -685,7 +656,6 @@ int main(void)
         TEST(test_namesakes_are_told_apart_by_their_dates),
         TEST(test_sorting_keeps_the_rest_of_a_theme_together),
         TEST(test_small_groups_pass_their_images_to_a_broader_name),
-        TEST(test_a_new_image_joins_the_rest_of_its_theme),
         TEST(test_scores_of_a_large_set_do_not_depend_on_the_order),
         TEST(test_no_scene_repeats_its_subject),
         TEST(test_every_label_is_found_by_its_key),

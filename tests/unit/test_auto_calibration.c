@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "domain/clustering/clustering.h"
-#include "domain/clustering/growth/growth.h"
 #include "support/cmocka_all.h"
+#include "support/test_growth.h"
 #include "support/test_photos.h"
 #include "support/test_random.h"
 
@@ -64,8 +64,8 @@ static double grow(const struct images *images)
     int64_t clusters[N];
     int64_t next_id = KINDS;
     memcpy(clusters, images->kinds, sizeof clusters);
-    assert_int_equal(ica_growth_run(&images->features, N - (size_t)2 * KINDS, ICA_WORK_ALONE,
-                                    clusters, &next_id, NULL),
+    assert_int_equal(test_grow(&images->features, N - (size_t)2 * KINDS, ICA_WORK_ALONE, clusters,
+                               &next_id, NULL),
                      ICA_OK);
     return test_adjusted_rand_index(clusters, images->kinds, N);
 }

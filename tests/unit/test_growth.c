@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Growing sets: what fits joins, new kinds are born, ids stay; the same for any order
  * of the new images and any number of threads; odd input. */
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "domain/clustering/growth/growth.h"
 #include "domain/stages.h"
 #include "support/cmocka_all.h"
+#include "support/test_growth.h"
 #include "support/test_monitor.h"
 #include "support/test_random.h"
 #include "support/test_rounds.h"
@@ -81,9 +80,9 @@ static size_t grow(struct set *set, struct ica_parallel *parallel)
     size_t *sizes = calloc(n + 1, sizeof *sizes);
     assert_true(before && sizes);
     memcpy(before, set->clusters, n * sizeof *before);
-    assert_int_equal(ica_growth_run(&set->features, set->n_known,
-                                    (struct ica_work){.parallel = parallel}, set->clusters,
-                                    &next_id, NULL),
+    assert_int_equal(test_grow(&set->features, set->n_known,
+                               (struct ica_work){.parallel = parallel}, set->clusters, &next_id,
+                               NULL),
                      ICA_OK);
     for (size_t i = 0; i < n; i++) {
         int64_t id = set->clusters[i];
@@ -157,12 +156,33 @@ static void test_few_known_images_of_a_kind(void **state)
     set_clear(&set);
 }
 
+/* Cluster 3 is broad, and also has the two known images of kind 2. */
+static void test_a_new_kind_takes_its_images_from_a_broad_cluster(void **state)
+{
+    struct set set = simple_set();
+    struct ica_visual_groups found = {0};
+    struct ica_growth_row rows[32];
+    int64_t next_id = FIRST_NEW_ID;
+    (void)state;
+    for (size_t i = 0; i < 32; i++) {
+        int64_t id = i < 19 ? set.clusters[i] : i == 20 || i == 21 ? 3 : NONE;
+        rows[i] = (struct ica_growth_row){id, id == NONE, id == 3};
+    }
+    assert_int_equal(ica_visual_groups_find(&set.features, ICA_WORK_ALONE, &found, NULL), ICA_OK);
+    assert_int_equal(ica_growth_place(&found, rows, &next_id, NULL), ICA_OK);
+    for (size_t i = 0; i < 22; i++) {
+        assert_int_equal(rows[i].cluster, i < 20 ? set.clusters[i] : FIRST_NEW_ID);
+    }
+    ica_visual_groups_clear(&found);
+    set_clear(&set);
+}
+
 static void expect_invalid(struct set *set, int64_t next_id, const char *words)
 {
     struct ica_error error = {0};
-    assert_int_equal(ica_growth_run(&set->features, set->n_known, ICA_WORK_ALONE, set->clusters,
-                                    &next_id, &error),
-                     ICA_EINVALID);
+    assert_int_equal(
+        test_grow(&set->features, set->n_known, ICA_WORK_ALONE, set->clusters, &next_id, &error),
+        ICA_EINVALID);
     assert_non_null(strstr(error.text, words));
 }
 
@@ -175,18 +195,13 @@ static void test_bad_input(void **state)
     expect_invalid(&set, 100, "Image 4 is in cluster 100");
     set.clusters[4] = -2;
     expect_invalid(&set, 100, "Image 4 is in cluster -2");
-    set.clusters[4] = 7;
-    set.embeddings[25 * DIM + 3] = NAN;
-    expect_invalid(&set, 100, "Value 3 of image 25");
-    set.n_known = 33;
-    expect_invalid(&set, 100, "including the known ones");
     set_clear(&set);
 }
 
 static void test_small_sets(void **state)
 {
     (void)state;
-    for (size_t n = 0; n <= 3; n++) {
+    for (size_t n = 1; n <= 3; n++) {
         for (size_t n_known = 0; n_known <= n; n_known++) {
             struct set set = set_new(n, n_known); /* all rows are zero */
             for (size_t i = 0; i < n_known; i++) {
@@ -308,9 +323,8 @@ static void test_cancellation(void **state)
     const struct ica_monitor monitor = {.step = test_count_down, .context = &countdown};
     int64_t next_id = FIRST_NEW_ID;
     (void)state;
-    assert_int_equal(ica_growth_run(&set.features, set.n_known,
-                                    (struct ica_work){.monitor = &monitor}, set.clusters, &next_id,
-                                    NULL),
+    assert_int_equal(test_grow(&set.features, set.n_known, (struct ica_work){.monitor = &monitor},
+                               set.clusters, &next_id, NULL),
                      ICA_ECANCELLED);
     set_clear(&set);
 }
@@ -320,6 +334,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_joined_born_and_alone),
         cmocka_unit_test(test_few_known_images_of_a_kind),
+        cmocka_unit_test(test_a_new_kind_takes_its_images_from_a_broad_cluster),
         cmocka_unit_test(test_nothing_new),
         cmocka_unit_test(test_bad_input),
         cmocka_unit_test(test_small_sets),

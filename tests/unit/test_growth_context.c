@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "domain/clustering/growth/growth_context.h"
+#include "domain/clustering/growth/growth.h"
 #include "support/test_random.h"
 
 #define DIM        16
@@ -17,10 +17,9 @@ static void test_near_clusters_are_kept_and_most_else_is_not(void **state)
 {
     struct test_random random = {7};
     float *rows = calloc((N_KNOWN + N_NEW) * DIM, sizeof *rows);
-    int64_t *clusters = calloc(N_KNOWN, sizeof *clusters);
-    bool *chosen = calloc(N_KNOWN, sizeof *chosen);
-    struct ica_cosine_distance known;
-    struct ica_cosine_distance coming;
+    const struct ica_features features = {.n = N_KNOWN + N_NEW, .dim = DIM, .embeddings = rows};
+    struct ica_growth_row *clusters = calloc(features.n, sizeof *clusters);
+    bool *chosen = calloc(features.n, sizeof *chosen);
     size_t counts[N_CLUSTERS] = {0};
     size_t n_chosen = 0;
     (void)state;
@@ -30,27 +29,21 @@ static void test_near_clusters_are_kept_and_most_else_is_not(void **state)
         float noise = (float)test_random_normal(&random);
         rows[i] = i == centre ? noise : rows[centre] + noise / 20;
     }
-    for (size_t i = 0; i < N_KNOWN; i++) {
-        clusters[i] = (int64_t)(i % N_CLUSTERS);
+    for (size_t i = 0; i < features.n; i++) {
+        clusters[i].is_new = i >= N_KNOWN;
+        clusters[i].cluster = i < N_KNOWN ? (int64_t)(i % N_CLUSTERS) : ICA_NO_CLUSTER;
     }
-    assert_true(ica_growth_context_pays(N_KNOWN, N_NEW));
-    assert_false(ica_growth_context_pays(N_KNOWN, N_KNOWN / 2));
-    assert_int_equal(ica_cosine_distance_init(&known, rows, N_KNOWN, DIM, NULL, NULL), ICA_OK);
     assert_int_equal(
-        ica_cosine_distance_init(&coming, rows + N_KNOWN * DIM, N_NEW, DIM, NULL, NULL), ICA_OK);
-    assert_int_equal(ica_growth_context_choose(&known, clusters, N_CLUSTERS, &coming,
-                                               (struct ica_work){0}, chosen, NULL),
-                     ICA_OK);
+        ica_growth_choose(&features, clusters, N_CLUSTERS, ICA_WORK_ALONE, chosen, NULL), ICA_OK);
     for (size_t i = 0; i < N_KNOWN; i++) {
-        counts[clusters[i]] += chosen[i];
+        counts[clusters[i].cluster] += chosen[i];
         n_chosen += chosen[i];
     }
     for (size_t c = 0; c < N_NEW; c++) {
+        assert_true(chosen[N_KNOWN + c]);
         assert_in_range(counts[c], 16, SIZE);
     }
     assert_in_range(n_chosen, ICA_GROWTH_BACKGROUND, ICA_GROWTH_BACKGROUND + N_NEW * SIZE);
-    ica_cosine_distance_clear(&known);
-    ica_cosine_distance_clear(&coming);
     free(rows);
     free(clusters);
     free(chosen);

@@ -203,14 +203,12 @@ struct ballot {
 
 struct candidate {
     bool is_closed;
-    const struct ica_theme_label *given; /* the library's existing label with this name, or NULL */
     size_t votes;
 };
 
 struct assigner {
     const struct ica_label_assignment *in;
     struct ica_theme_label *out;
-    size_t n_library;
     struct ballot *ballots;       /* per image */
     struct candidate *candidates; /* per name */
 };
@@ -248,11 +246,6 @@ static int best_first(const void *left, const void *right)
     return a->worth != b->worth ? (a->worth > b->worth ? -1 : 1) : (int)a->name - (int)b->name;
 }
 
-static bool has_group(const struct assigner *assigner, uint16_t name)
-{
-    return assigner->candidates[name].given && assigner->candidates[name].given->name == name;
-}
-
 static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_support *support)
 {
     const struct ica_label_assignment *in = assigner->in;
@@ -265,13 +258,11 @@ static void fill_ballot(const struct assigner *assigner, size_t row, struct ica_
     for (size_t i = 0; i < support->n; i++) {
         uint16_t index = support->names[i];
         const struct ica_name *name = &in->tree->names[index];
-        bool is_umbrella = name->level > ICA_CONCEPT_BASIC &&
-                           has_group(assigner, index); /* "animals" span themes */
         bool is_true = (double)support->of[index] >= min_support(name, scores->is_estimate) &&
-                       (is_umbrella || themes[name->theme] >= MIN_THEME_SUPPORT) &&
+                       themes[name->theme] >= MIN_THEME_SUPPORT &&
                        (name->subject == ICA_NO_NAME ||
                         (double)support->of[name->subject] >= MIN_SUBJECT_SUPPORT);
-        if (is_true && (is_umbrella || ica_may_name_group(in->tree, index))) {
+        if (is_true && ica_may_name_group(in->tree, index)) {
             const struct choice choice = {index,
                                           (uint16_t)fminf(FULL_VOTE * support->of[index], MAX_VOTE),
                                           support->of[index] / sqrtf(name->size)};
@@ -302,14 +293,14 @@ static void vote(const struct assigner *assigner, size_t row)
 static uint16_t find_loser(const struct assigner *assigner)
 {
     const struct ica_name_tree *tree = assigner->in->tree;
-    size_t least = TYPICAL_VOTE * ica_min_group_size(assigner->n_library);
+    size_t least = TYPICAL_VOTE * ica_min_group_size(assigner->in->n);
     uint16_t loser = ICA_NO_NAME;
     size_t lowest = SIZE_MAX;
     for (uint16_t i = 0; i < tree->n_everyday; i++) {
         const struct candidate *candidate = &assigner->candidates[i];
         size_t rank = tree->names[i].size * least + candidate->votes;
-        if (!candidate->is_closed && !candidate->given && candidate->votes > 0 &&
-            candidate->votes < least && rank < lowest) {
+        if (!candidate->is_closed && candidate->votes > 0 && candidate->votes < least &&
+            rank < lowest) {
             loser = i;
             lowest = rank;
         }
@@ -351,50 +342,25 @@ static bool repeats_theme(const struct ica_name_tree *tree, struct ica_theme_lab
            (name->subject == ICA_NO_NAME && strcmp(name->nouns[0].plural, theme->names[0]) == 0);
 }
 
-/* `themes` starts with those that the library has. */
-static void assign_themes(const struct assigner *assigner, struct ica_theme_choice *themes)
+static void assign_themes(const struct assigner *assigner)
 {
     const struct ica_label_assignment *in = assigner->in;
     for (size_t row = 0; row < in->n; row++) {
         struct ica_theme_label *label = &assigner->out[row];
         if (label->name != ICA_NO_NAME) {
-            const struct ica_theme_label *given = assigner->candidates[label->name].given;
-            label->theme = given ? given->theme : in->tree->names[label->name].theme;
-            label->name = given ? given->name : label->name;
+            label->theme = in->tree->names[label->name].theme;
         } else if (!label->is_visual) {
             label->theme = ica_theme_of_images(in->tree, in->scores, &row, 1);
         }
     }
-    ica_theme_labels_list(in->tree, assigner->out, in->n, assigner->n_library, themes);
+    ica_theme_labels_list(in->tree, assigner->out, in->n, in->n, &(struct ica_theme_choice){0});
     for (size_t row = 0; row < in->n; row++) {
         struct ica_theme_label *label = &assigner->out[row];
         if (label->name != ICA_NO_NAME && label->theme != ICA_NO_THEME &&
-            !has_group(assigner, label->name) && ica_theme_label_is_broad(in->tree, *label) &&
-            repeats_theme(in->tree, *label)) {
+            ica_theme_label_is_broad(in->tree, *label) && repeats_theme(in->tree, *label)) {
             label->name = ICA_NO_NAME;
         }
     }
-}
-
-static void assign_all(const struct assigner *assigner, struct ica_support *support)
-{
-    struct ica_theme_choice themes = {0};
-    for (size_t i = 0; i < assigner->in->n_theme_labels; i++) {
-        const struct ica_theme_label *theme_label = &assigner->in->theme_labels[i];
-        uint16_t name = theme_label->name;
-        if (theme_label->theme != ICA_NO_THEME) {
-            themes.is_listed[theme_label->theme] = true;
-            /* The rest of a theme holds the images that voted for its synonym. */
-            name =
-                name == ICA_NO_NAME ? assigner->in->tree->themes[theme_label->theme].synonym : name;
-        }
-        if (name != ICA_NO_NAME &&
-            (name == theme_label->name || !assigner->candidates[name].given)) {
-            assigner->candidates[name].given = theme_label;
-        }
-    }
-    elect_names(assigner, support);
-    assign_themes(assigner, &themes);
 }
 
 enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
@@ -405,14 +371,14 @@ enum ica_status ica_assign_labels(const struct ica_label_assignment *assignment,
     const struct assigner assigner = {
         .in = assignment,
         .out = out,
-        .n_library = assignment->n_library > assignment->n ? assignment->n_library : assignment->n,
         .ballots = ica_scratch_array(&scratch, assignment->n, sizeof *assigner.ballots),
         .candidates =
             ica_scratch_array(&scratch, assignment->tree->n_names, sizeof *assigner.candidates),
     };
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the themes") : ICA_OK;
     if (!scratch.failed) {
-        assign_all(&assigner, &support);
+        elect_names(&assigner, &support);
+        assign_themes(&assigner);
     }
     ica_scratch_clear(&scratch);
     return status;

@@ -36,11 +36,6 @@ struct ica_label_assignment {
     const struct ica_name_tree *tree;
     const struct ica_name_scores *scores;
     size_t n;
-    /* When adding images to a library: its existing labels, all of which stay, and its size
-     * including the new images. */
-    const struct ica_theme_label *theme_labels;
-    size_t n_theme_labels;
-    size_t n_library;
     bool has_presets; /* labels in the output that are visual or have a name are already decided */
 };
 

@@ -82,21 +82,20 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
                                         update->folder ? &update->files : NULL, err);
 }
 
-/* Whether the grouping needs SigLIP's embedding of each new image. One that is sorted by names
- * spends the effort on the new images alone; others spend it on the whole collection. */
+/* Whether the grouping needs SigLIP's embedding of each new image. One that grows spends
+ * the effort on the new images alone; others spend it on the whole collection. */
 static bool needs_siglip(const struct ica_collections_config *config,
                          const struct ica_grouping *grouping, size_t n_new, size_t n_all)
 {
     struct ica_grouping_options options;
     char model[ICA_MAX_MODEL_NAME];
     ica_grouping_settings_model(grouping->settings, model);
-    bool is_sorted = !grouping->is_due && (ica_grouping_is_sorted(grouping) ||
-                                           ica_grouping_classes_from(grouping->settings));
-    bool may_regroup = grouping->is_due || grouping->n_reviewed > 0 ||
-                       ica_grouping_is_by_category(grouping->settings);
-    return (is_sorted || may_regroup) && !*model &&
+    bool grows = !grouping->is_due &&
+                 (grouping->n_reviewed > 0 || ica_grouping_classes_from(grouping->settings));
+    bool may_regroup = grouping->is_due || ica_grouping_is_by_category(grouping->settings);
+    return (grows || may_regroup) && !*model &&
            !ica_grouping_settings_read(grouping->settings, &config->grouping, &options, NULL) &&
-           (is_sorted ? n_new : n_all) <= ica_run_scores_shared_budget(config->engine, options);
+           (grows ? n_new : n_all) <= ica_run_scores_shared_budget(config->engine, options);
 }
 
 static enum ica_status plan_siglip(const struct update *update, bool *feeds_siglip,

@@ -1,409 +1,415 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Growth is incremental clustering: it adds new images to an existing grouping
- * (domain/clustering/growth/growth.h). */
+/* Adds new images to a grouping. They are grouped with some of the known images by the steps of
+ * `auto`, and follow those into the stored groups (domain/clustering/growth/growth.h). A group that
+ * was sorted by names has a label, and also takes the images that show its subject. */
 #include "application/collections/update/grouping_steps.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/collections/collections.h"
+#include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
+#include "application/runs/run_scores.h"
 #include "base/memory.h"
-#include "base/scratch.h"
 #include "domain/clustering/growth/growth.h"
-#include "domain/clustering/growth/growth_context.h"
+#include "domain/themes/broad_groups.h"
+#include "domain/themes/subjects.h"
 
-/* ---- Selecting the images whose features must be read ---------------------------------------- */
+#define FOLLOWER_SUPPORT 0.15F /* a known image needs this for the subject of a new group */
 
-/* Each image of the snapshot has a row: the known ones first. */
-struct growth_rows {
-    const size_t *rows;      /* per image */
-    const int64_t *clusters; /* per row */
-    size_t n_known;
+/* The parts of a merged group grow separately: a new shoe is like the shoes, but not like shoes and
+ * shirts on average. */
+struct part {
+    bool is_used;
+    uint16_t breadth; /* of its label if that is as broad as "animals", else 0 */
+    int64_t group;    /* the group that contains it now */
 };
 
-/* Rows of a vector table. */
-struct selection {
-    const struct ica_vector_table *table;
-    size_t *known;
-    size_t n_known;
-    size_t *added;
-    size_t n_added;
-    int64_t *clusters; /* per known row */
-    bool *chosen;      /* per known row */
+struct grower {
+    struct ica_collections *collections;
+    const struct ica_snapshot *snapshot;
+    const struct ica_grouping *old;
+    struct ica_grouping_options options;
+    struct ica_edited_groups edited;
+    struct ica_collection_run run;
+    struct ica_scratch memory;
+    bool has_labels;
+    struct part *parts;            /* per group id */
+    struct ica_growth_row *images; /* per image of the snapshot; its cluster is a part */
+    struct ica_growth_row *rows;   /* the same per row of the run */
+    struct ica_grouping out;
+    int64_t next_group;
 };
 
-static void split(struct selection *selection, const struct growth_rows *rows)
+bool ica_grouping_lacks_keys(const struct ica_grouping *grouping)
 {
-    for (size_t i = 0; i < selection->table->n; i++) {
-        size_t row = rows->rows[selection->table->images[i]];
-        if (row < rows->n_known) {
-            selection->clusters[selection->n_known] = rows->clusters[row];
-            selection->known[selection->n_known++] = i;
-        } else {
-            selection->added[selection->n_added++] = i;
-        }
+    bool lacks = false;
+    for (size_t i = 0; i < grouping->n_texts && !lacks; i++) {
+        lacks = grouping->texts[i].origin == ICA_TEXT_SORTED && !*grouping->texts[i].label;
     }
+    return lacks;
 }
 
-static enum ica_status choose(const struct selection *selection, size_t n_ids, struct ica_work work,
-                              struct ica_error *err)
+const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
+                                                          int64_t image)
 {
-    const struct ica_vector_table *table = selection->table;
-    struct ica_cosine_distance known = {0};
-    struct ica_cosine_distance added = {0};
-    enum ica_status status = ica_cosine_distance_init(&known, table->rows, selection->n_known,
-                                                      table->dim, selection->known, err);
-    if (!status) {
-        status = ica_cosine_distance_init(&added, table->rows, selection->n_added, table->dim,
-                                          selection->added, err);
+    const struct ica_assignment wanted = {.image = image};
+    return grouping->n_assignments == 0
+               ? NULL
+               : bsearch(&wanted, grouping->assignments, grouping->n_assignments, sizeof wanted,
+                         ica_assignment_compare);
+}
+
+/* ---- Input ---- */
+
+/* The part for an image that was `found` in one group and is `now` in another. */
+static int64_t part_of(const struct grower *self, int64_t found, int64_t now)
+{
+    if (found < 0 || found >= self->next_group || now == ICA_NO_CLUSTER) {
+        return now;
     }
-    if (!status) {
-        status = ica_growth_context_choose(&known, selection->clusters, n_ids, &added, work,
-                                           selection->chosen, err);
+    if (!self->parts[found].is_used) {
+        self->parts[found] = (struct part){.is_used = true, .group = now};
     }
-    ica_cosine_distance_clear(&known);
-    ica_cosine_distance_clear(&added);
+    return self->parts[found].group == now ? found : now;
+}
+
+/* Returns whether any image is new. */
+static bool list_images(struct grower *self, const struct ica_decided_groups *decided)
+{
+    const struct ica_snapshot_images *images = self->snapshot->images;
+    bool has_new = false;
+    self->parts = ica_scratch_array(&self->memory, (size_t)self->next_group, sizeof *self->parts);
+    self->images = ica_scratch_array(&self->memory, images->n, sizeof *self->images);
+    for (size_t g = 0; g < decided->n_groups && !self->memory.failed; g++) {
+        (void)part_of(self, decided->items[g].id, decided->items[g].id);
+    }
+    for (size_t i = 0; i < images->n && !self->memory.failed; i++) {
+        const struct ica_assignment *old =
+            ica_grouping_find_assignment(self->old, images->numbers[i]);
+        self->images[i] = (struct ica_growth_row){
+            .cluster = old ? part_of(self, old->group, decided->groups[i]) : ICA_NO_CLUSTER,
+            .is_new = !old};
+        has_new |= !old && images->items[i].is_embedded;
+    }
+    for (size_t i = 0; i < self->old->n_texts; i++) {
+        self->has_labels |= self->old->texts[i].origin == ICA_TEXT_SORTED;
+    }
+    return has_new;
+}
+
+/* SigLIP has a say only in the groups of `auto`, and a process that lacks it does without. */
+static enum ica_status read_options(struct grower *self, struct ica_error *err)
+{
+    const struct ica_collections_config *config = ica_collections_config(self->collections);
+    struct ica_grouping_options *options = &self->options;
+    struct ica_describer *describer = NULL;
+    enum ica_status status =
+        ica_grouping_settings_read(self->old->settings, &config->grouping, options, err);
+    if (!status && (options->clustering.strategy != ICA_STRATEGY_AUTO ||
+                    ica_engine_settle_options(config->engine, options, &describer, NULL))) {
+        options->effort = ICA_EFFORT_QUICK;
+    }
+    options->vocabulary = options->stored_settings =
+        NULL; /* the user's names never decide a group */
     return status;
 }
 
-static enum ica_status list_chosen(const struct selection *selection,
-                                   const struct ica_snapshot *snapshot, struct ica_number_list *out,
-                                   struct ica_error *err)
+static enum ica_status open_run(struct grower *self, struct ica_work work, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    size_t next = 0;
-    for (size_t i = 0; i < selection->table->n && !status; i++) {
-        bool is_known = next < selection->n_known && selection->known[next] == i;
-        if (!is_known || selection->chosen[next]) {
-            status = ica_number_list_add(
-                out, snapshot->images->numbers[selection->table->images[i]], err);
-        }
-        next += is_known;
-    }
-    return status;
-}
-
-/* Append the numbers, ascending, of the new images and of the known ones to compare them with; none
- * if no new image has an embedding. Fails with ICA_ECANCELLED, ICA_ENOMEM or a store error. */
-static enum ica_status select_growth_rows(struct ica_collections *collections,
-                                          const struct ica_snapshot *snapshot,
-                                          const struct growth_rows *rows,
-                                          const struct ica_monitor *monitor,
-                                          struct ica_number_list *out, struct ica_error *err)
-{
-    const struct ica_work work = {&ica_collections_config(collections)->engine->executor->parallel,
-                                  monitor};
-    struct ica_vector_table *table;
-    enum ica_status status = ica_collections_vectors(collections, snapshot, &table, err);
+    struct ica_vector_table *table = NULL;
+    enum ica_status status =
+        ica_collections_vectors(self->collections, self->snapshot, &table, err);
     if (status) {
         return status;
     }
-    struct ica_scratch scratch = {0};
-    struct selection selection = {
-        .table = table,
-        .known = ica_scratch_array(&scratch, table->n, sizeof *selection.known),
-        .added = ica_scratch_array(&scratch, table->n, sizeof *selection.added),
-        .clusters = ica_scratch_array(&scratch, table->n, sizeof *selection.clusters),
-        .chosen = ica_scratch_array(&scratch, table->n, sizeof *selection.chosen),
-    };
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "growing groups");
-    } else {
-        split(&selection, rows);
+    const struct ica_features all = {.n = table->n, .dim = table->dim, .embeddings = table->rows};
+    bool *chosen = ica_scratch_array(&self->memory, all.n, sizeof *chosen);
+    int64_t *numbers = ica_scratch_array(&self->memory, all.n, sizeof *numbers);
+    size_t n = 0;
+    self->rows = ica_scratch_array(&self->memory, all.n, sizeof *self->rows);
+    for (size_t i = 0; i < all.n && !self->memory.failed; i++) {
+        self->rows[i] = self->images[table->images[i]];
     }
-    if (selection.n_added > 0) {
-        status = selection.n_known > 0
-                     ? choose(&selection, (size_t)snapshot->collection.next_group, work, err)
-                     : ICA_OK;
-        status = status ? status : list_chosen(&selection, snapshot, out, err);
+    status = self->memory.failed
+                 ? ica_error_nomem(err, "growing groups")
+                 : ica_growth_choose(&all, self->rows, (size_t)self->next_group, work, chosen, err);
+    for (size_t i = 0; i < all.n && !status; i++) {
+        numbers[n] = self->snapshot->images->numbers[table->images[i]];
+        n += chosen[i];
     }
-    ica_scratch_clear(&scratch);
     ica_vector_table_release(table);
-    return status;
+    if (!status && n > 0) {
+        status = ica_collection_run_open(&self->run, self->collections, self->snapshot, numbers, n,
+                                         work.monitor, err);
+    }
+    for (size_t row = 0; row < self->run.n; row++) {
+        self->rows[row] = self->images[self->run.images[row] - self->snapshot->images->items];
+    }
+    return status || self->options.effort == ICA_EFFORT_QUICK
+               ? status
+               : ica_collection_run_add_siglip(&self->run, self->collections, err);
 }
 
-/* ---- Input of incremental clustering ---- */
+/* The effort is spent on the new images, evenly, if there is anything to compare them with. */
+static enum ica_status embed_new(struct grower *self, struct ica_run_scores *scores,
+                                 struct ica_error *err)
+{
+    size_t *rows = ica_scratch_array(&self->memory, self->run.n, sizeof *rows);
+    bool is_useful = scores->is_default_model && (self->has_labels || self->run.n_siglip > 0);
+    size_t n = 0;
+    for (size_t row = 0; row < self->run.n && rows && is_useful; row++) {
+        rows[n] = row;
+        n += self->rows[row].is_new && !scores->siglip[row];
+    }
+    size_t n_chosen = ica_size_min(n, scores->budget);
+    for (size_t i = 0; i < n_chosen; i++) {
+        rows[i] = rows[i * n / n_chosen];
+    }
+    return ica_run_scores_embed(scores, rows, n_chosen, err);
+}
 
-/* All embedded images: those already in the grouping first, then the new ones. */
-struct grower {
-    const struct ica_snapshot *snapshot;
-    const struct ica_grouping *grouping;
-    const struct ica_decided_groups *groups;
-    const struct ica_model *model;
-    size_t *rows; /* per image of the snapshot; not valid for images that were left out */
-    size_t n_known;
-    size_t n;
-    int64_t *numbers; /* per row */
-    int64_t *clusters;
-    float *embeddings;
-    float *probabilities;
-    bool *is_embedded;
-    int64_t *merged_into; /* per existing group id: the group that now contains it */
-    struct ica_scratch memory;
+/* ---- Labels ---- */
+
+struct labels {
+    struct ica_subjects all;
+    struct ica_subjects stored; /* only the subjects that have a group */
+    int64_t *groups;            /* per stored subject */
+    struct ica_theme_label *of_rows;
 };
 
-/* The parts of a merged group grow separately: a new shoe is like the shoes, but not like shoes and
- * shirts on average. Returns the part for an image that was `found` in one group and is `now` in
- * another. */
-static int64_t part_of(struct grower *grower, int64_t found, int64_t now)
+/* Before format 14, only the text of a label was stored. */
+static void read_labels(const struct grower *self, const struct labels *labels)
 {
-    if (found < 0 || found >= grower->snapshot->collection.next_group || now == ICA_NO_CLUSTER) {
-        return now;
-    }
-    if (grower->merged_into[found] == ICA_NO_CLUSTER) {
-        grower->merged_into[found] = now;
-    }
-    return grower->merged_into[found] == now ? found : now;
-}
-
-static int64_t merged_group_of(const struct grower *grower, int64_t part)
-{
-    return part >= 0 && part < grower->snapshot->collection.next_group ? grower->merged_into[part]
-                                                                       : part;
-}
-
-/* Label the known rows by part instead of by merged group. */
-static enum ica_status find_parts(struct grower *grower, struct ica_error *err)
-{
-    const struct ica_grouping *grouping = grower->grouping;
-    size_t n_ids = (size_t)grower->snapshot->collection.next_group;
-    grower->merged_into = ica_scratch_array(&grower->memory, n_ids, sizeof *grower->merged_into);
-    if (!grower->merged_into) {
-        return ica_error_nomem(err, "the groups");
-    }
-    for (size_t id = 0; id < n_ids; id++) {
-        grower->merged_into[id] = ICA_NO_CLUSTER;
-    }
-    for (size_t g = 0; g < grower->groups->n_groups; g++) {
-        int64_t id = grower->groups->items[g].id;
-        (void)part_of(grower, id, id); /* the group is a part of itself */
-    }
-    for (size_t p = 0; p < grouping->n_assignments; p++) {
-        size_t image = ica_snapshot_find_image(grower->snapshot, grouping->assignments[p].image);
-        if (image != SIZE_MAX) {
-            int64_t *cluster = &grower->clusters[grower->rows[image]];
-            *cluster = part_of(grower, grouping->assignments[p].group, *cluster);
+    const struct ica_name_tree *tree = labels->all.tree;
+    memset(labels->stored.breadths, 0, ica_theme_label_count(tree) * sizeof(uint16_t));
+    for (size_t i = 0; i < self->old->n_texts; i++) {
+        const struct ica_group_text *text = &self->old->texts[i];
+        struct ica_theme_label label;
+        if (text->origin == ICA_TEXT_SORTED &&
+            (*text->label ? ica_theme_label_of_key(tree, text->label, &label)
+                          : ica_theme_label_find(tree, text->text, text->theme,
+                                                 self->options.language, &label))) {
+            size_t subject = ica_theme_label_number(tree, label);
+            uint16_t breadth = labels->all.breadths[subject];
+            labels->stored.breadths[subject] = breadth > 0 ? breadth : UINT16_MAX;
+            labels->groups[subject] = text->group;
+            self->parts[text->group].breadth =
+                ica_theme_label_is_broad(tree, label) ? labels->stored.breadths[subject] : 0;
         }
+    }
+}
+
+/* What a group was sorted by, or else what it shows unless its looks lead to a stored group. A
+ * single image settles for a broader subject. Returns ICA_NO_NAME if there is none. */
+static uint16_t find_subject(const struct grower *self, struct labels *labels,
+                             struct ica_rows group)
+{
+    const struct ica_theme_label label = labels->of_rows[group.items[0]];
+    if (!label.is_visual) {
+        return (uint16_t)ica_theme_label_number(labels->all.tree, label);
+    }
+    for (size_t i = 0; i < group.n; i++) {
+        if (self->rows[group.items[i]].cluster != ICA_NO_CLUSTER) {
+            return ICA_NO_NAME;
+        }
+    }
+    struct ica_subjects *subjects = group.n > 1 ? &labels->all : &labels->stored;
+    (void)ica_subjects_weigh(subjects, group);
+    uint16_t best = ica_subjects_best(subjects);
+    bool is_too_broad =
+        group.n > 1 && best != ICA_NO_NAME &&
+        ica_theme_label_is_broad(subjects->tree, ica_subject_label(subjects->tree, best));
+    return is_too_broad ? ICA_NO_NAME : best;
+}
+
+static void follow_label(const struct grower *self, struct labels *labels, struct ica_rows group)
+{
+    uint16_t subject = find_subject(self, labels, group);
+    bool is_stored = subject != ICA_NO_NAME && labels->stored.breadths[subject] > 0;
+    for (size_t i = 0; i < group.n && is_stored; i++) {
+        if (self->rows[group.items[i]].is_new) {
+            self->rows[group.items[i]].cluster = labels->groups[subject];
+        }
+    }
+}
+
+/* A known image may follow new ones only if it shows their subject: two giraffes take a third out
+ * of "animals", but not the elephant. */
+static void choose_followers(struct grower *self, struct labels *labels, struct ica_rows group,
+                             int32_t found[])
+{
+    struct ica_rows added = {ica_scratch_array(&self->memory, group.n, sizeof(size_t)), 0};
+    for (size_t i = 0; i < group.n && added.items; i++) {
+        added.items[added.n] = group.items[i];
+        added.n += self->rows[group.items[i]].is_new;
+    }
+    (void)ica_subjects_weigh(&labels->all, added);
+    uint16_t subject = ica_subjects_best(&labels->all);
+    for (size_t i = 0; i < group.n && subject != ICA_NO_NAME; i++) {
+        struct ica_growth_row *row = &self->rows[group.items[i]];
+        const struct ica_rows one = {&group.items[i], 1};
+        bool fits = ica_subjects_weigh(&labels->all, one)[subject] >= FOLLOWER_SUPPORT;
+        if (row->cluster != ICA_NO_CLUSTER) {
+            const struct part *part = &self->parts[row->cluster];
+            row->may_leave = fits && labels->all.breadths[subject] < part->breadth &&
+                             !self->edited.is_edited[part->group];
+        } else if (!row->is_new && !fits) {
+            found[group.items[i]] = ICA_NOISE;
+        }
+    }
+}
+
+static enum ica_status sort_by_names(struct grower *self, const struct ica_run_scores *scores,
+                                     struct ica_visual_groups *found, struct ica_error *err)
+{
+    const struct ica_name_tree *tree = scores->rows.tree;
+    struct ica_scratch *memory = &self->memory;
+    struct labels labels = {
+        .all = ica_subjects_new(tree, scores->scores, self->run.n, memory),
+        .stored = ica_subjects_new(tree, scores->scores, self->run.n, memory),
+        .groups = ica_scratch_array(memory, ica_theme_label_count(tree), sizeof *labels.groups),
+        .of_rows = ica_scratch_array(memory, self->run.n, sizeof *labels.of_rows)};
+    if (memory->failed || ica_broad_groups_find(found, tree, scores->scores, labels.of_rows, err)) {
+        return ica_error_nomem(err, "growing groups");
+    }
+    read_labels(self, &labels);
+    const struct ica_row_groups groups =
+        ica_rows_divide(found->all, found->groups, found->n_groups, memory);
+    for (size_t g = 0; g < groups.n; g++) {
+        choose_followers(self, &labels, groups.items[g], found->groups);
+        follow_label(self, &labels, groups.items[g]);
     }
     return ICA_OK;
 }
 
-/* Give each image a row. */
-static enum ica_status grower_init(struct grower *grower, struct ica_error *err)
-{
-    const struct ica_snapshot_images *images = grower->snapshot->images;
-    const struct ica_grouping *grouping = grower->grouping;
-    size_t next = 0;
-    grower->rows = ica_scratch_array(&grower->memory, images->n, sizeof *grower->rows);
-    grower->numbers = ica_scratch_array(&grower->memory, images->n, sizeof *grower->numbers);
-    grower->clusters = ica_scratch_array(&grower->memory, images->n, sizeof *grower->clusters);
-    grower->is_embedded =
-        ica_scratch_array(&grower->memory, images->n, sizeof *grower->is_embedded);
-    if (grower->memory.failed) {
-        return ica_error_nomem(err, "the images that are compared");
-    }
-    size_t n_new = 0;
-    for (size_t i = 0; i < images->n; i++) {
-        while (next < grouping->n_assignments &&
-               grouping->assignments[next].image < images->numbers[i]) {
-            next++;
-        }
-        bool is_known = next < grouping->n_assignments &&
-                        grouping->assignments[next].image == images->numbers[i];
-        grower->rows[i] = is_known ? grower->n_known++ : SIZE_MAX - n_new++;
-    }
-    for (size_t i = 0; i < images->n; i++) {
-        size_t *row = &grower->rows[i];
-        *row = *row < images->n ? *row : grower->n_known + (SIZE_MAX - *row);
-        grower->numbers[*row] = images->numbers[i];
-        grower->clusters[*row] = grower->groups->groups[i];
-    }
-    grower->n = images->n;
-    return find_parts(grower, err);
-}
+/* ---- Output ---- */
 
-static enum ica_status copy_features(void *context, int64_t number,
-                                     const struct ica_image_features *stored, struct ica_error *err)
+/* New members come last in their group. */
+static void write_assignments(struct grower *self)
 {
-    struct grower *grower = context;
-    size_t dim = grower->model->dim;
-    size_t n_classes = grower->model->n_classes;
-    size_t image = ica_snapshot_find_image(grower->snapshot, number);
-    (void)err;
-    if (image != SIZE_MAX) {
-        size_t row = grower->rows[image];
-        memcpy(grower->embeddings + row * dim, stored->numbers, dim * sizeof(float));
-        memcpy(grower->probabilities + row * n_classes, stored->numbers + dim,
-               n_classes * sizeof(float));
-        grower->is_embedded[row] = true;
+    size_t n = self->old->n_assignments;
+    struct ica_assignment *all = ica_scratch_array(&self->memory, n + self->run.n, sizeof *all);
+    if (!all) {
+        return;
     }
-    return ICA_OK;
-}
-
-/* Leave out the rows of images whose features were not read. */
-static void drop_unread(struct grower *grower)
-{
-    size_t dim = grower->model->dim;
-    size_t n_classes = grower->model->n_classes;
-    size_t n = 0;
-    size_t n_known = 0;
-    for (size_t row = 0; row < grower->n; row++) {
-        if (!grower->is_embedded[row]) {
-            continue;
-        }
-        n_known += row < grower->n_known;
-        if (n < row) {
-            grower->numbers[n] = grower->numbers[row];
-            grower->clusters[n] = grower->clusters[row];
-            memmove(grower->embeddings + n * dim, grower->embeddings + row * dim,
-                    dim * sizeof(float));
-            memmove(grower->probabilities + n * n_classes, grower->probabilities + row * n_classes,
-                    n_classes * sizeof(float));
-        }
-        n++;
+    for (size_t i = 0; i < n; i++) {
+        all[i] = self->old->assignments[i];
     }
-    grower->n = n;
-    grower->n_known = n_known;
-}
-
-/* Keep only the rows of the images `which`. */
-static void keep_only(struct grower *grower, const struct ica_number_list *which)
-{
-    size_t n = 0;
-    size_t n_known = 0;
-    for (size_t row = 0; row < grower->n; row++) {
-        int64_t number = grower->numbers[row];
-        if (ica_number_find(which->items, which->n, number) != SIZE_MAX) {
-            n_known += row < grower->n_known;
-            grower->rows[ica_snapshot_find_image(grower->snapshot, number)] = n;
-            grower->numbers[n] = number;
-            grower->clusters[n++] = grower->clusters[row];
+    for (size_t row = 0; row < self->run.n; row++) {
+        int64_t image = self->run.images[row]->number;
+        int64_t id = self->rows[row].cluster;
+        const struct ica_assignment *old = ica_grouping_find_assignment(self->old, image);
+        bool is_born = id >= self->snapshot->collection.next_group;
+        id = !is_born && id >= 0 && self->parts[id].is_used ? self->parts[id].group : id;
+        if (!old || is_born) {
+            all[old ? (size_t)(old - self->old->assignments) : n++] =
+                (struct ica_assignment){.image = image, .group = id, .position = ICA_LAST_POSITION};
         }
     }
-    grower->n = n;
-    grower->n_known = n_known;
+    qsort(all, n, sizeof *all, ica_assignment_compare);
+    self->out.assignments = all;
+    self->out.n_assignments = n;
 }
 
-static enum ica_status read_features(struct ica_collections *collections, struct grower *grower,
-                                     const struct ica_monitor *monitor, struct ica_error *err)
+/* The narrowest of the grouping's headings that covers the theme, or else the theme's own. */
+static void write_heading(const struct grower *self, const struct ica_name_tree *tree,
+                          uint16_t theme, char out[ICA_MAX_THEME])
 {
-    struct ica_collection_store *store = ica_collections_config(collections)->store;
-    const struct growth_rows rows = {grower->rows, grower->clusters, grower->n_known};
-    struct ica_number_list which = {0};
-    bool selects = ica_growth_context_pays(grower->n_known, grower->n - grower->n_known);
-    enum ica_status status =
-        selects ? select_growth_rows(collections, grower->snapshot, &rows, monitor, &which, err)
-                : ICA_OK;
-    if (selects) {
-        keep_only(grower, &which);
+    for (uint16_t t = theme; t != ICA_NO_THEME; t = tree->themes[t].broader) {
+        ica_theme_write(tree, t, self->options.language, out);
+        for (size_t i = 0; i < self->old->n_texts; i++) {
+            if (self->old->texts[i].theme && strcmp(self->old->texts[i].theme, out) == 0) {
+                return;
+            }
+        }
     }
-    grower->embeddings = ica_scratch_array(&grower->memory, grower->n * grower->model->dim,
-                                           sizeof *grower->embeddings);
-    grower->probabilities = ica_scratch_array(&grower->memory, grower->n * grower->model->n_classes,
-                                              sizeof *grower->probabilities);
-    if (!status && grower->memory.failed) {
-        status = ica_error_nomem(err, "the images that are compared");
+    ica_theme_write(tree, theme, self->options.language, out);
+}
+
+/* A new group's text is about no member, so it is outdated, and the group is named next. */
+static void write_themes(struct grower *self, const struct ica_scored_rows *scored,
+                         struct ica_visual_groups *found)
+{
+    int64_t first = self->snapshot->collection.next_group;
+    for (size_t row = 0; row < self->run.n; row++) {
+        found->groups[row] = (int32_t)(self->rows[row].cluster - first);
     }
-    if (!status && grower->n > 0) {
-        status = store->ops->features(store, grower->snapshot->collection.id, grower->model,
-                                      which.items, which.n, copy_features, grower, err);
+    const struct ica_row_groups born =
+        ica_rows_divide(found->all, found->groups, self->run.n, &self->memory);
+    struct ica_group_text *texts =
+        ica_scratch_array(&self->memory, self->old->n_texts + born.n, sizeof *texts);
+    char *heading = ica_scratch_array(&self->memory, born.n, ICA_MAX_THEME);
+    if (self->memory.failed) {
+        return;
     }
-    free(which.items);
-    if (!status) {
-        drop_unread(grower);
+    self->out.texts = memcpy(texts, self->old->texts, self->old->n_texts * sizeof *texts);
+    for (size_t g = 0; g < born.n; g++, heading += ICA_MAX_THEME) {
+        const struct ica_rows rows = born.items[g];
+        write_heading(self, scored->tree,
+                      ica_theme_of_images(scored->tree, scored->scores, rows.items, rows.n),
+                      heading);
+        texts[self->out.n_texts++] = (struct ica_group_text){.group = first + (int64_t)g,
+                                                             .text = heading,
+                                                             .theme = heading,
+                                                             .origin = ICA_TEXT_QUICK,
+                                                             .members = {.n_members = 1, .n = 1}};
     }
+}
+
+static enum ica_status grow(void *context, struct ica_run_scores *scores, struct ica_error *err)
+{
+    struct grower *self = context;
+    const struct ica_features *features = NULL;
+    struct ica_visual_groups found = {0};
+    bool knows_names = scores->is_default_model || scores->is_siglip_model;
+    enum ica_status status = ica_features_check(scores->features, err);
+    status = status ? status : embed_new(self, scores, err);
+    status = status ? status : ica_run_scores_best_features(scores, &features, err);
+    status = status ? status : ica_visual_groups_find(features, scores->work, &found, err);
+    if (!status && knows_names && self->has_labels) {
+        status = ica_run_scores_update(scores, err);
+        status = status ? status : sort_by_names(self, scores, &found, err);
+    }
+    status = status ? status : ica_growth_place(&found, self->rows, &self->next_group, err);
+    bool needs_themes = knows_names && self->next_group > self->snapshot->collection.next_group &&
+                        ica_grouping_has_themes(self->old);
+    status = status || !needs_themes ? status : ica_run_scores_update(scores, err);
+    if (!status && needs_themes) {
+        write_themes(self, &scores->rows, &found);
+    }
+    write_assignments(self);
+    ica_visual_groups_clear(&found);
     return status;
-}
-
-/* ---- Storing the result ---- */
-
-/* The old assignments, updated for ungrouped images that now have a group, plus those of the new
- * images. New members come last in their group. */
-static struct ica_assignment *make_assignments(const struct grower *grower, size_t *n)
-{
-    const struct ica_grouping *grouping = grower->grouping;
-    struct ica_assignment *assignments =
-        ica_array_new(grouping->n_assignments + grower->n, sizeof *assignments);
-    if (!assignments) {
-        return NULL;
-    }
-    if (grouping->n_assignments) {
-        memcpy(assignments, grouping->assignments, grouping->n_assignments * sizeof *assignments);
-    }
-    *n = grouping->n_assignments;
-    for (size_t row = 0; row < grower->n; row++) {
-        struct ica_assignment place = {.image = grower->numbers[row],
-                                       .group = merged_group_of(grower, grower->clusters[row]),
-                                       .position = UINT32_MAX};
-        if (row >= grower->n_known) {
-            assignments[(*n)++] = place;
-        } else if (place.group >= grower->snapshot->collection.next_group) {
-            *(struct ica_assignment *)bsearch(&place, assignments, grouping->n_assignments,
-                                              sizeof *assignments, ica_assignment_compare) = place;
-        }
-    }
-    qsort(assignments, *n, sizeof *assignments, ica_assignment_compare);
-    return assignments;
-}
-
-/* New groups get their texts afterwards: naming/group_names.h. */
-static enum ica_status store_grouping(struct ica_collections *collections,
-                                      const struct grower *grower, int64_t next_group,
-                                      struct ica_error *err)
-{
-    struct ica_grouping out = *grower->grouping;
-    struct ica_assignment *assignments = make_assignments(grower, &out.n_assignments);
-    out.assignments = assignments;
-    enum ica_status status =
-        assignments ? ica_grouping_put(collections, grower->snapshot, &out, next_group, err)
-                    : ica_error_nomem(err, "a grouping");
-    free(assignments);
-    return status;
-}
-
-/* ---- Growing a grouping ---- */
-
-static enum ica_status grow(struct ica_collections *collections, const struct grower *grower,
-                            const struct ica_monitor *monitor, struct ica_error *err)
-{
-    const struct ica_collections_config *config = ica_collections_config(collections);
-    const struct ica_model *model = grower->model;
-    const struct ica_features features = {
-        .n = grower->n,
-        .dim = model->dim,
-        .embeddings = grower->embeddings,
-        .n_classes = model->n_classes,
-        .n_everyday = model->n_everyday,
-        .probabilities = model->n_classes ? grower->probabilities : NULL,
-        .is_image_text = model->text.input[0] != 0,
-    };
-    const struct ica_work work = {&config->engine->executor->parallel, monitor};
-    int64_t next_group = grower->snapshot->collection.next_group;
-    enum ica_status status =
-        ica_growth_run(&features, grower->n_known, work, grower->clusters, &next_group, err);
-    return status ? status : store_grouping(collections, grower, next_group, err);
 }
 
 enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor, struct ica_error *err)
 {
-    const struct ica_collections_config *config = ica_collections_config(collections);
-    struct grower grower = {
-        .snapshot = snapshot,
-        .grouping = &snapshot->groupings->items[grouping],
-        .groups = &snapshot->groups[grouping],
-        .model = &config->engine->embedder->model,
-    };
-    enum ica_status status = grower_init(&grower, err);
-    if (!status && grower.n_known < grower.n) {
-        status = read_features(collections, &grower, monitor, err);
+    const struct ica_work work = {&ica_collections_config(collections)->engine->executor->parallel,
+                                  monitor};
+    struct grower self = {.collections = collections,
+                          .snapshot = snapshot,
+                          .old = &snapshot->groupings->items[grouping],
+                          .out = snapshot->groupings->items[grouping],
+                          .next_group = snapshot->collection.next_group};
+    enum ica_status status = ICA_OK;
+    if (list_images(&self, &snapshot->groups[grouping])) {
+        status = read_options(&self, err);
+        status = status ? status : ica_edited_groups_find(&self.edited, snapshot, grouping, err);
+        status = status ? status : open_run(&self, work, err);
     }
-    if (!status && grower.n_known < grower.n) {
-        status = grow(collections, &grower, monitor, err);
+    if (!status && self.run.n > 0) {
+        status = ica_run_score(self.run.run, &self.options, grow, &self, err);
     }
-    ica_scratch_clear(&grower.memory);
+    status = self.memory.failed ? ica_error_nomem(err, "growing groups") : status;
+    if (!status && self.out.n_assignments > self.old->n_assignments) {
+        status = ica_grouping_put(collections, snapshot, &self.out, self.next_group, err);
+    }
+    ica_collection_run_close(&self.run);
+    ica_scratch_clear(&self.edited.memory);
+    ica_scratch_clear(&self.memory);
     return status;
 }
 

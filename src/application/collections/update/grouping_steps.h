@@ -24,7 +24,8 @@ enum ica_status ica_grouping_model_open(struct ica_collections **out,
  * (domain/clustering/growth/growth.h). */
 
 /* Assign the images that the snapshot's grouping at that index lacks; nothing is written if there
- * are none. Fails like ica_grouping_put() too. */
+ * are none. Other images move only into a new group, and only from none or a broad one. Fails like
+ * a run, and like ica_grouping_put(). */
 enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor,
@@ -39,25 +40,11 @@ enum ica_status ica_grouping_put(struct ica_collections *collections,
                                  const struct ica_grouping *grouping, int64_t next_group,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Groupings by label (grouping_labels.c) ----
- * Maintains a grouping whose images were assigned to labels by zero-shot classification
- * (domain/themes/label_assignment.h). A label is a theme and a name. Themes and
- * groups keep their names and ids; new ones are added when enough images match them. */
-
-bool ica_grouping_is_sorted(const struct ica_grouping *grouping);
-
-/* Assign the images that the snapshot's grouping of that index lacks. Other images move only into
- * a new group, and only if they had no name. Fails like a run, and like ica_grouping_put(). */
-enum ica_status ica_grouping_label_new(struct ica_collections *collections,
-                                       const struct ica_snapshot *snapshot, size_t grouping,
-                                       const struct ica_monitor *monitor,
-                                       struct ica_error *err) ICA_MUST_CHECK;
-
 /* NULL if the image is new to the grouping. */
 const struct ica_assignment *ica_grouping_find_assignment(const struct ica_grouping *grouping,
                                                           int64_t image);
 
-/* Whether it was sorted before format 14. Such a grouping is never regrouped unasked. */
+/* Whether it was sorted by names before format 14. Such a grouping is never regrouped unasked. */
 bool ica_grouping_lacks_keys(const struct ica_grouping *grouping);
 
 /* ---- Groupings by event ----

@@ -372,8 +372,8 @@ static enum ica_status store_result(struct update *update, const struct ica_coll
 
 static enum ica_status add_new_images(const struct update *update, struct ica_error *err)
 {
-    return (ica_grouping_is_sorted(&update->out) ? ica_grouping_label_new : ica_grouping_grow)(
-        update->collections, update->snapshot, update->grouping, update->monitor, err);
+    return ica_grouping_grow(update->collections, update->snapshot, update->grouping,
+                             update->monitor, err);
 }
 
 /* The new images, plus those that growth has put into groups; 0 if none is new. */

@@ -1,20 +1,94 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups the known and the new images together, as `auto` would, and takes from that only where the
- * new ones belong. So they are compared with each other too, and a new kind can start a cluster
- * beside an old one that resembles it. */
+/* The known and the new images are grouped together, which decides only where the new ones belong.
+ * So they are compared with each other too, and a new kind can start a cluster beside an old one
+ * that resembles it. */
 #include "domain/clustering/growth/growth.h"
 
 #include <inttypes.h>
 #include <math.h>
 
-#include "domain/clustering/auto/visual_groups.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/centroids.h"
+#include "domain/clustering/neighbours/list_search.h"
+#include "domain/stages.h"
+
+/* ---- Choosing the known images ----
+ * These are the new images' neighbours, some members of their clusters, and a sample of all. */
+
+#define NEIGHBOURS    8  /* per new image */
+#define NEAR_CLUSTERS 3  /* the clusters of this many nearest neighbours are sampled */
+#define MEMBERS       16 /* the sample size per such cluster */
+
+/* Whether the element of that rank is one of `quota` that are spread evenly over `size`. */
+static bool is_sampled(size_t rank, size_t size, size_t quota)
+{
+    return quota >= size || rank * quota / size != (rank + 1) * quota / size;
+}
+
+static enum ica_status find_neighbours(const struct ica_features *features, struct ica_rows added,
+                                       struct ica_rows known, struct ica_work work,
+                                       struct ica_neighbour_lists *out, struct ica_error *err)
+{
+    struct ica_cosine_distance from = {0};
+    struct ica_cosine_distance to = {0};
+    const float *all = features->embeddings;
+    size_t dim = features->dim;
+    enum ica_status status = ica_cosine_distance_init(&from, all, added.n, dim, added.items, err);
+    status = status ? status : ica_cosine_distance_init(&to, all, known.n, dim, known.items, err);
+    status = status
+                 ? status
+                 : ica_cross_search(&from, &to, NEIGHBOURS, work, ICA_STAGE_CLUSTERING, out, err);
+    ica_cosine_distance_clear(&from);
+    ica_cosine_distance_clear(&to);
+    return status;
+}
+
+enum ica_status ica_growth_choose(const struct ica_features *features,
+                                  const struct ica_growth_row rows[], size_t n_ids,
+                                  struct ica_work work, bool chosen[], struct ica_error *err)
+{
+    struct ica_scratch scratch = {0};
+    struct ica_neighbour_lists near = {0};
+    struct ica_rows known = {ica_scratch_array(&scratch, features->n, sizeof(size_t)), 0};
+    struct ica_rows added = {ica_scratch_array(&scratch, features->n, sizeof(size_t)), 0};
+    struct sample {
+        size_t size, rank, quota;
+    } *samples = ica_scratch_array(&scratch, n_ids + 1, sizeof *samples); /* per id + 1 */
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "growing groups") : ICA_OK;
+    for (size_t row = 0; row < features->n && !scratch.failed; row++) {
+        struct ica_rows *part = rows[row].is_new ? &added : &known;
+        part->items[part->n++] = row;
+        samples[rows[row].cluster + 1].size++;
+        chosen[row] = rows[row].is_new;
+    }
+    if (known.n > ICA_GROWTH_BACKGROUND) {
+        status = find_neighbours(features, added, known, work, &near, err);
+    }
+    for (size_t i = 0; i < near.n && !status; i++) {
+        const struct ica_neighbour *list = ica_neighbours_of(&near, i);
+        for (size_t j = 0; j < near.k && list[j].row != ICA_NO_NEIGHBOUR; j++) {
+            size_t row = known.items[list[j].row];
+            chosen[row] = true;
+            if (j < NEAR_CLUSTERS) {
+                samples[rows[row].cluster + 1].quota = MEMBERS;
+            }
+        }
+    }
+    for (size_t i = 0; i < known.n; i++) {
+        struct sample *own = &samples[rows[known.items[i]].cluster + 1];
+        chosen[known.items[i]] |= is_sampled(own->rank++, own->size, own->quota) ||
+                                  is_sampled(i, known.n, ICA_GROWTH_BACKGROUND);
+    }
+    ica_neighbour_lists_clear(&near);
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+/* ---- Placing the new images ---- */
 
 struct growth {
     const struct ica_features *features;
-    size_t n_known;
-    int64_t *clusters; /* per row */
+    struct ica_growth_row *rows;
     int64_t next_id;
     /* The known clusters, numbered from 0 in the order of their ids. */
     int32_t *numbers; /* per row: its cluster's number, or ICA_NOISE */
@@ -27,24 +101,18 @@ struct growth {
 
 static enum ica_status check_input(const struct growth *self, struct ica_error *err)
 {
-    const struct ica_features *features = self->features;
-    if (features->n > INT32_MAX || self->n_known > features->n || features->dim == 0) {
-        return ica_error_set(
-            err, ICA_EINVALID,
-            "Expected at most %d images with embeddings, including the known ones.", INT32_MAX);
-    }
     if (self->next_id < 0 || self->next_id > INT32_MAX) {
         return ica_error_set(err, ICA_EINVALID, "The next cluster id is out of range.");
     }
-    for (size_t i = 0; i < self->n_known; i++) {
-        if (self->clusters[i] < ICA_NO_CLUSTER || self->clusters[i] >= self->next_id) {
+    for (size_t i = 0; i < self->features->n; i++) {
+        if (self->rows[i].cluster < ICA_NO_CLUSTER || self->rows[i].cluster >= self->next_id) {
             return ica_error_set(err, ICA_EINVALID,
                                  "Image %zu is in cluster %" PRId64 ", but ids are 0 to %" PRId64
                                  ".",
-                                 i, self->clusters[i], self->next_id - 1);
+                                 i, self->rows[i].cluster, self->next_id - 1);
         }
     }
-    return ica_features_check(features, err);
+    return ICA_OK;
 }
 
 static enum ica_status sum_clusters(struct growth *self, struct ica_rows all,
@@ -58,7 +126,7 @@ static enum ica_status sum_clusters(struct growth *self, struct ica_rows all,
     self->present = ica_scratch_array(scratch, all.n, sizeof *self->present);
     self->positions = ica_scratch_array(scratch, all.n, sizeof *self->positions);
     for (size_t row = 0; row < all.n && !scratch->failed; row++) {
-        self->numbers[row] = (int32_t)self->clusters[row];
+        self->numbers[row] = (int32_t)self->rows[row].cluster;
     }
     const struct ica_row_groups known =
         ica_rows_divide(all, self->numbers, (size_t)self->next_id, scratch);
@@ -66,7 +134,7 @@ static enum ica_status sum_clusters(struct growth *self, struct ica_rows all,
         return ica_error_nomem(err, "growing groups");
     }
     for (size_t c = 0; c < known.n; c++) {
-        self->ids[c] = self->clusters[known.items[c].items[0]];
+        self->ids[c] = self->rows[known.items[c].items[0]].cluster;
         for (size_t i = 0; i < known.items[c].n; i++) {
             self->numbers[known.items[c].items[i]] = (int32_t)c;
         }
@@ -86,11 +154,12 @@ static void join_twins(const struct growth *self, struct ica_rows all)
         for (; end < all.n &&
                !ica_canonical_compare(self->features, all.items[begin], all.items[end]);
              end++) {
-            id = self->clusters[all.items[end]] > id ? self->clusters[all.items[end]] : id;
+            const struct ica_growth_row *row = &self->rows[all.items[end]];
+            id = !row->is_new && row->cluster > id ? row->cluster : id;
         }
         for (size_t i = begin; i < end; i++) {
-            if (all.items[i] >= self->n_known) {
-                self->clusters[all.items[i]] = id;
+            if (self->rows[all.items[i]].is_new && id != ICA_NO_CLUSTER) {
+                self->rows[all.items[i]].cluster = id;
             }
         }
     }
@@ -123,24 +192,25 @@ static void place_group(struct growth *self, struct ica_rows group)
     bool has_new = false;
     bool holds_cluster = false;
     for (size_t i = 0; i < group.n; i++) {
-        size_t row = group.items[i];
-        int32_t number = self->numbers[row];
-        n_open += self->clusters[row] == ICA_NO_CLUSTER;
-        has_new |= self->clusters[row] == ICA_NO_CLUSTER && row >= self->n_known;
+        const struct ica_growth_row *row = &self->rows[group.items[i]];
+        int32_t number = self->numbers[group.items[i]];
+        n_open += row->cluster == ICA_NO_CLUSTER || row->may_leave;
+        has_new |= row->cluster == ICA_NO_CLUSTER && row->is_new;
         if (number >= 0) {
             self->present[n_present] = (size_t)number;
             n_present += self->counts[number]++ == 0;
-            n_clustered++;
+            n_clustered += !row->may_leave;
             holds_cluster |= 2 * self->counts[number] > self->centroids.sizes[number];
         }
     }
     bool is_known = holds_cluster || 2 * n_clustered >= n_open;
     int64_t born = !is_known && has_new && n_open > 1 ? self->next_id++ : ICA_NO_CLUSTER;
     for (size_t i = 0; i < group.n; i++) {
-        size_t row = group.items[i];
-        if (self->clusters[row] == ICA_NO_CLUSTER) {
-            self->clusters[row] =
-                is_known && row >= self->n_known ? nearest_present(self, n_present, row) : born;
+        struct ica_growth_row *row = &self->rows[group.items[i]];
+        if (born != ICA_NO_CLUSTER && (row->cluster == ICA_NO_CLUSTER || row->may_leave)) {
+            row->cluster = born;
+        } else if (row->cluster == ICA_NO_CLUSTER && row->is_new) {
+            row->cluster = nearest_present(self, n_present, group.items[i]);
         }
     }
     for (size_t i = 0; i < n_present; i++) {
@@ -148,38 +218,28 @@ static void place_group(struct growth *self, struct ica_rows group)
     }
 }
 
-enum ica_status ica_growth_run(const struct ica_features *features, size_t n_known,
-                               struct ica_work work, int64_t clusters[], int64_t *next_id,
-                               struct ica_error *err)
+enum ica_status ica_growth_place(struct ica_visual_groups *found, struct ica_growth_row rows[],
+                                 int64_t *next_id, struct ica_error *err)
 {
-    struct growth self = {
-        .features = features, .n_known = n_known, .clusters = clusters, .next_id = *next_id};
+    const struct ica_features *features = found->features;
+    struct growth self = {.features = features, .rows = rows, .next_id = *next_id};
+    struct ica_cosine_distance distances = {0};
+    const struct ica_row_groups groups =
+        ica_rows_divide(found->all, found->groups, found->n_groups, &found->memory);
     enum ica_status status = check_input(&self, err);
-    if (status || n_known == features->n) {
-        return status;
-    }
-    for (size_t row = n_known; row < features->n; row++) {
-        clusters[row] = ICA_NO_CLUSTER;
-    }
-    struct ica_visual_groups visual = {0};
-    struct ica_cosine_distance rows = {0};
-    struct ica_row_groups groups = {0};
-    status = ica_visual_groups_find(features, work, &visual, err);
     if (!status) {
-        groups = ica_rows_divide(visual.all, visual.groups, visual.n_groups, &visual.memory);
-        status = ica_cosine_distance_init(&rows, features->embeddings, features->n, features->dim,
-                                          visual.all.items, err);
+        status = ica_cosine_distance_init(&distances, features->embeddings, features->n,
+                                          features->dim, found->all.items, err);
     }
-    status = status ? status : sum_clusters(&self, visual.all, &rows, &visual.memory, err);
+    status = status ? status : sum_clusters(&self, found->all, &distances, &found->memory, err);
     if (!status) {
-        join_twins(&self, visual.all);
+        join_twins(&self, found->all);
         for (size_t g = 0; g < groups.n; g++) {
             place_group(&self, groups.items[g]);
         }
         *next_id = self.next_id;
     }
     ica_centroids_clear(&self.centroids);
-    ica_cosine_distance_clear(&rows);
-    ica_visual_groups_clear(&visual);
+    ica_cosine_distance_clear(&distances);
     return status;
 }

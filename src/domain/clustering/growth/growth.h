@@ -4,22 +4,32 @@
 #ifndef ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_H
 #define ICA_DOMAIN_CLUSTERING_GROWTH_GROWTH_H
 
-#include "base/parallel.h"
+#include "domain/clustering/auto/visual_groups.h"
 #include "domain/clustering/growth/cluster_ids.h"
-#include "domain/features.h"
 
-/* Put the new images into the clusters where they fit, and form new clusters of two or more from
- * new images and unclustered known ones.
+#define ICA_GROWTH_BACKGROUND 1024 /* the size of the even sample of known images */
+
+struct ica_growth_row {
+    int64_t cluster; /* its id, or ICA_NO_CLUSTER; a new image that has one keeps it */
+    bool is_new;
+    bool may_leave; /* for a new cluster, because its own is as broad as "animals" */
+};
+
+/* Mark the rows that are needed to place the new ones, so that the time hardly depends on the size
+ * of the set. Ids are below `n_ids`. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_growth_choose(const struct ica_features *features,
+                                  const struct ica_growth_row rows[], size_t n_ids,
+                                  struct ica_work work, bool chosen[],
+                                  struct ica_error *err) ICA_MUST_CHECK;
+
+/* Given the groups that were `found` among the known and the new images together, put the new ones
+ * into the clusters where they fit, or with unclustered ones into new clusters of two or more.
  *
- * The first `n_known` rows of `features` are the known images. clusters[row] is the id of a known
- * image's cluster, below `*next_id`, or ICA_NO_CLUSTER; it is set for the new images. New clusters
- * get the ids from `*next_id` on, which is advanced. An image identical to a cluster's member joins
- * that cluster. Neither the order of the rows nor the number of threads makes a difference.
+ * Ids are below `*next_id`, which new clusters advance. An image identical to a cluster's member
+ * joins that cluster. The order of the rows makes no difference.
  *
- * Fails with ICA_EINVALID (a value that is not finite; an id that is out of range), ICA_ECANCELLED
- * or ICA_ENOMEM. */
-enum ica_status ica_growth_run(const struct ica_features *features, size_t n_known,
-                               struct ica_work work, int64_t clusters[], int64_t *next_id,
-                               struct ica_error *err) ICA_MUST_CHECK;
+ * Fails with ICA_EINVALID (an id is out of range) or ICA_ENOMEM. */
+enum ica_status ica_growth_place(struct ica_visual_groups *found, struct ica_growth_row rows[],
+                                 int64_t *next_id, struct ica_error *err) ICA_MUST_CHECK;
 
 #endif
