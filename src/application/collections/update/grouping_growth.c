@@ -246,14 +246,18 @@ static void choose_followers(struct grower *self, struct labels *labels, struct 
     }
     (void)ica_subjects_weigh(&labels->all, added);
     uint16_t subject = ica_subjects_best(&labels->all);
-    for (size_t i = 0; i < group.n && subject != ICA_NO_NAME; i++) {
+    const struct ica_theme_label label = labels->of_rows[group.items[0]];
+    uint16_t breadth =
+        label.is_visual ? 0 : labels->all.breadths[ica_theme_label_number(labels->all.tree, label)];
+    for (size_t i = 0; i < group.n && added.n > 0; i++) {
         struct ica_growth_row *row = &self->rows[group.items[i]];
         const struct ica_rows one = {&group.items[i], 1};
-        bool fits = ica_subjects_weigh(&labels->all, one)[subject] >= FOLLOWER_SUPPORT;
+        bool fits = subject == ICA_NO_NAME ||
+                    ica_subjects_weigh(&labels->all, one)[subject] >= FOLLOWER_SUPPORT;
         if (row->cluster != ICA_NO_CLUSTER) {
             const struct part *part = &self->parts[row->cluster];
-            row->may_leave = fits && labels->all.breadths[subject] < part->breadth &&
-                             !self->edited.is_edited[part->group];
+            row->may_leave =
+                fits && breadth < part->breadth && !self->edited.is_edited[part->group];
         } else if (!row->is_new && !fits) {
             found[group.items[i]] = ICA_NOISE;
         }
