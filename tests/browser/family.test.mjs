@@ -44,9 +44,9 @@ for (const screen of SCREENS) {
     assert.equal(await client.view.getByText(t("kept.broad")).count(), 0);
     await client.useInGroup("albums.add");
     await client.moveDialog.getByRole("searchbox").fill(name);
+    dates.resolve(); // The order is settled by now, and the edit may have to wait for the request that was held.
     await page.keyboard.press("Enter");
     await client.dock.getByText(t("albums.did.new", { title: name })).waitFor();
-    dates.resolve();
     const ofTrip = (await albumNamed(name)).images;
     assert.equal(ofTrip.length, 9);
     await eventually(async () => assert.deepEqual(await idsIn(client.photos), ofTrip));

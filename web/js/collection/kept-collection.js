@@ -622,7 +622,7 @@ export class KeptCollection extends KeptContents {
         const last = () => [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
         const [before, shape] = [last(), this.#shape];
         await this.#read();
-        this.dispatchEvent(new CollectionEvent(last() !== before ? "elsewhere"
+        this.dispatchEvent(new CollectionEvent(last() !== before && !this.#isStale ? "elsewhere"
           : this.#shape === shape ? "names" : "grown"));
       }
       return null;

@@ -173,13 +173,13 @@ export class CollectionView extends HTMLElement {
 
   async reload() {
     this.ariaBusy = "true";
+    this.#message.hidden = true; // One that comes during the load must stay.
     if (!this.firstChild) {
       this.append(element("p", { className: "view-empty view-waits" }, t("kept.looking")));
     }
     await this.attempt(async () => {
       await this.load();
       this.life.throwIfAborted();
-      this.#message.hidden = true;
       this.draw();
     });
     this.querySelector(".view-waits")?.remove();

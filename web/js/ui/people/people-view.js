@@ -82,7 +82,8 @@ export class PeopleView extends CollectionView {
       : await Promise.all([ask(`${pathOf(id, "faces")}?person=${person}`, how), this.client.allImages(id, { person }, how)]);
     this.#images = this.#images.filter((image) => this.whole.has(String(image.id)))
       .sort((a, b) => knownDate(b).localeCompare(knownDate(a)));
-    this.selection.clear();
+    const shown = new Set(this.shown().ids);
+    this.selection.keep((/** @type {string} */ key) => shown.has(key));
   }
 
   draw() {
