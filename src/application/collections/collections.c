@@ -36,7 +36,7 @@ enum ica_status ica_collections_open(struct ica_collections **out,
     self->engine = *config->engine;
     self->config.engine = &self->engine;
     (void)pthread_mutex_init(&self->catalogues.mutex, NULL);
-    (void)pthread_mutex_init(&self->dates.mutex, NULL);
+    ica_date_cache_init(&self->dates);
     return ICA_OK;
 }
 
@@ -67,8 +67,7 @@ void ica_collections_close(struct ica_collections *self)
     }
     ica_shared_catalogue_release(self->catalogues.last);
     (void)pthread_mutex_destroy(&self->catalogues.mutex);
-    ica_photo_dates_clear(&self->dates.dates);
-    (void)pthread_mutex_destroy(&self->dates.mutex);
+    ica_date_cache_clear(&self->dates);
     free(self);
 }
 
