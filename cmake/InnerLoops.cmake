@@ -15,7 +15,8 @@ set(inner_loops
   domain/quality/measurements.c
   domain/vectors/dot.c
   domain/vectors/unit_length.c)
-set_source_files_properties(${inner_loops} PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
+set_source_files_properties(${inner_loops} domain/description/zero_shot/name_scores.c
+  PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
 if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from these files' many callers.
   set_property(SOURCE domain/vectors/dot.c domain/vectors/unit_length.c APPEND PROPERTY COMPILE_OPTIONS -fsanitize=address)

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/scratch.h"
 #include "domain/model.h"
 
 /* Starts all zero. */
@@ -26,6 +27,11 @@ bool ica_weight_rows_fit(const struct ica_weight_rows *rows, const struct ica_mo
 /* out[i] = biases[i] + weights[i] * vector / |vector|, for all n rows; the same bits on every
  * processor. `vector` has rows->dim numbers; one of length 0 gives the biases. */
 void ica_weight_rows_apply(const struct ica_weight_rows *rows, const float *vector, float *out);
+
+/* The same in float for `n` vectors, which is many times faster. Does nothing if `scratch` fails.
+ */
+void ica_weight_rows_apply_block(const struct ica_weight_rows *rows, const float *const vectors[],
+                                 size_t n, float *const out[], struct ica_scratch *scratch);
 
 /* Free everything and return to all zero. */
 void ica_weight_rows_clear(struct ica_weight_rows *rows);

@@ -189,6 +189,16 @@ static void test_products_are_near_the_truth(void **state)
         }
         kernel->multiply(ica_row_packs_at(&packs, 0), ica_row_packs_at(&packs, 1), packs.depth,
                          products);
+        enum { SOME = ICA_PACK_ROWS - 1, OTHERS = N - ICA_PACK_ROWS };
+        float streamed[SOME * OTHERS];
+        kernel->stream(ica_row_packs_at(&packs, 0), SOME, f.rows.rows + ICA_PACK_ROWS, OTHERS, DIM,
+                       streamed);
+        for (size_t k = 0; k < SOME * OTHERS; k++) {
+            size_t other = ICA_PACK_ROWS + k % OTHERS;
+            double length = sqrt(f.rows.squared_norms[other]);
+            double truth = length * (1 - ica_cosine_distance_pair(&f.rows, k / OTHERS, other));
+            assert_true(fabs((double)streamed[k] - truth) <= length * ica_product_error(DIM));
+        }
         for (size_t a = 0; a < ICA_PACK_ROWS; a++) {
             for (size_t b = 0; b < ICA_PACK_ROWS; b++) {
                 bool there = ICA_PACK_ROWS + b < N;

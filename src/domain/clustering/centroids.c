@@ -9,8 +9,7 @@
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/partition.h"
 #include "domain/vectors/dot.h"
-
-#define BLOCK_ROWS 16
+#include "domain/vectors/row_packs.h"
 
 static void add_member(struct ica_centroids *centroids, size_t row, size_t cluster)
 {
@@ -88,6 +87,7 @@ struct search {
     const int32_t *labels;
     size_t n_candidates;
     int32_t *nearest;
+    float **means; /* per candidate */
 };
 
 static int32_t nearer_neighbour(const struct search *search, size_t row)
@@ -102,33 +102,46 @@ static int32_t nearer_neighbour(const struct search *search, size_t row)
     return (int32_t)(is_next ? label + 1 : label - 1);
 }
 
-/* Rows in blocks, so that each centre that is read from memory serves several rows. */
+/* The row's rough `products` with the means rule out all but a few candidates. */
+static int32_t nearest_candidate(const struct search *search, size_t row, const float products[])
+{
+    const struct ica_cosine_distance *rows = search->centroids->rows;
+    double square = rows->squared_norms[row];
+    bool is_bounded = square >= ICA_MIN_FAST_SQUARE && square <= ICA_MAX_FAST_SQUARE;
+    double error = ica_product_error(rows->dim);
+    double bar = -HUGE_VAL;
+    double best = HUGE_VAL;
+    int32_t nearest = ICA_NOISE;
+    for (size_t c = 0; c < search->n_candidates; c++) {
+        if (search->labels[row] == (int32_t)c || (double)products[c] < bar) {
+            continue;
+        }
+        double distance = ica_centroids_distance(search->centroids, row, c);
+        if (distance < best) {
+            best = distance;
+            nearest = (int32_t)c;
+            bar = is_bounded ? (1 - best - error) * sqrt(square) : bar;
+        }
+    }
+    return nearest;
+}
+
 static void search_block(void *context, size_t first, size_t n_rows, struct ica_scratch *scratch)
 {
-    (void)scratch;
     const struct search *search = context;
-    double best[BLOCK_ROWS];
+    const struct ica_cosine_distance *rows = search->centroids->rows;
     if (search->centroids->is_sequence) {
         for (size_t r = 0; r < n_rows; r++) {
             search->nearest[first + r] = nearer_neighbour(search, first + r);
         }
         return;
     }
-    for (size_t r = 0; r < n_rows; r++) {
-        best[r] = HUGE_VAL;
-        search->nearest[first + r] = ICA_NOISE;
-    }
-    for (size_t c = 0; c < search->n_candidates; c++) {
-        for (size_t r = 0; r < n_rows; r++) {
-            if (search->labels[first + r] == (int32_t)c) {
-                continue;
-            }
-            double distance = ica_centroids_distance(search->centroids, first + r, c);
-            if (distance < best[r]) {
-                best[r] = distance;
-                search->nearest[first + r] = (int32_t)c;
-            }
-        }
+    const float *products =
+        ica_products(rows->rows + first, n_rows, (const float *const *)search->means,
+                     search->n_candidates, rows->dim, scratch);
+    for (size_t r = 0; r < n_rows && products; r++) {
+        search->nearest[first + r] =
+            nearest_candidate(search, first + r, products + r * search->n_candidates);
     }
 }
 
@@ -137,19 +150,31 @@ enum ica_status ica_centroids_nearest(const struct ica_centroids *centroids, con
                                       struct ica_error *err)
 {
     size_t n = centroids->rows->base.n;
+    size_t dim = centroids->rows->dim;
+    struct ica_scratch scratch = {0};
     struct search search = {
         .centroids = centroids,
         .labels = labels,
         .n_candidates = n_candidates,
         .nearest = nearest,
+        .means = ica_scratch_matrix(&scratch, n_candidates, dim),
     };
+    for (size_t c = 0; c < n_candidates && search.means; c++) {
+        for (size_t k = 0; k < dim && centroids->sizes[c] > 0; k++) {
+            search.means[c][k] =
+                (float)(centroids->sums[c * dim + k] / (double)centroids->sizes[c]);
+        }
+    }
     const struct ica_block_loop loop = {.n_rows = n,
-                                        .block_rows = BLOCK_ROWS,
+                                        .block_rows = ICA_PACK_ROWS,
                                         .visit = search_block,
                                         .context = &search,
                                         .first_step = n,
                                         .total_steps = n};
-    return ica_block_loop_run(&loop, work, err);
+    enum ica_status status = search.means ? ica_block_loop_run(&loop, work, err)
+                                          : ica_error_nomem(err, "cluster centres");
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 void ica_centroids_clear(struct ica_centroids *centroids)

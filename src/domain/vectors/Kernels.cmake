@@ -1,6 +1,6 @@
 # The product kernels: each is compiled for its vector unit, and chosen when the program runs.
 set(kernels ${CMAKE_CURRENT_SOURCE_DIR}/domain/vectors)
-set(multiply_add -O3 -ffp-contract=fast) # what the products round to decides nothing
+set(multiply_add -O3 -ffp-contract=fast) # product_kernel.h says what that changes
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   set_source_files_properties(${kernels}/product_avx512.c PROPERTIES
     COMPILE_OPTIONS "${multiply_add};-mavx512f;-mfma;-mprefer-vector-width=512")

@@ -2,6 +2,7 @@
 /* The body of all product kernels; each includes it once with
  *
  *   KERNEL_NAME    name of the product function
+ *   KERNEL_STREAM  name of the product function for unpacked rows
  *   KERNEL_PACK    name of the packing function
  *   KERNEL_LANES   floats of a vector
  *   KERNEL_ROWS    rows of a register tile; divides ICA_PACK_ROWS
@@ -67,6 +68,55 @@ __attribute__((no_sanitize("thread"))) void KERNEL_NAME(const float *a, const fl
             for (size_t row = 0; row < ICA_PACK_ROWS; row += KERNEL_ROWS) {
                 add_tile(a + k * ICA_PACK_ROWS + row, b + k * ICA_PACK_ROWS + column, rest,
                          out + row * ICA_PACK_ROWS + column);
+            }
+        }
+    }
+}
+
+/* Like add_tile(), for rows that are not packed. The `next` ones are fetched meanwhile. */
+__attribute__((no_sanitize("thread", "undefined"))) static void
+stream_tile(const float *const rows[KERNEL_ROWS], const float *const next[KERNEL_ROWS],
+            const float *pack, size_t depth, float out[KERNEL_ROWS][TILE_COLUMNS])
+{
+    vector sums[KERNEL_ROWS][KERNEL_VECTORS] = {{{0}}};
+    for (size_t k = 0; k < depth; k++) {
+        vector columns[KERNEL_VECTORS];
+        __builtin_prefetch(next[k % KERNEL_ROWS] + k, 0, 2);
+#pragma GCC unroll 16
+        for (size_t v = 0; v < KERNEL_VECTORS; v++) {
+            memcpy(&columns[v], pack + k * ICA_PACK_ROWS + v * KERNEL_LANES, sizeof(vector));
+        }
+#pragma GCC unroll 16
+        for (size_t i = 0; i < KERNEL_ROWS; i++) {
+#pragma GCC unroll 16
+            for (size_t v = 0; v < KERNEL_VECTORS; v++) {
+                sums[i][v] += columns[v] * rows[i][k];
+            }
+        }
+    }
+#pragma GCC unroll 32
+    for (size_t i = 0; i < KERNEL_ROWS * KERNEL_VECTORS; i++) {
+        memcpy(&out[i / KERNEL_VECTORS][i % KERNEL_VECTORS * KERNEL_LANES],
+               &sums[i / KERNEL_VECTORS][i % KERNEL_VECTORS], sizeof(vector));
+    }
+}
+
+void KERNEL_STREAM(const float *pack, size_t n, const float *const *others, size_t n_others,
+                   size_t depth, float *out)
+{
+    for (size_t first = 0; first < n_others; first += KERNEL_ROWS) {
+        size_t height = n_others - first < KERNEL_ROWS ? n_others - first : KERNEL_ROWS;
+        const float *rows[2 * KERNEL_ROWS];
+        float tile[KERNEL_ROWS][TILE_COLUMNS];
+        for (size_t r = 0; r < 2 * KERNEL_ROWS; r++) {
+            rows[r] = others[first + r < n_others ? first + r : first];
+        }
+        for (size_t left = 0; left < n; left += TILE_COLUMNS) {
+            stream_tile(rows, rows + KERNEL_ROWS, pack + left, depth, tile);
+            for (size_t i = 0; i < TILE_COLUMNS && left + i < n; i++) {
+                for (size_t r = 0; r < height; r++) {
+                    out[(left + i) * n_others + first + r] = tile[r][i];
+                }
             }
         }
     }

@@ -16,6 +16,7 @@ static const struct ica_product_kernel plain = {
     .name = "plain",
     .usable = everywhere,
     .multiply = ica_product_plain,
+    .stream = ica_stream_plain,
     .pack = ica_pack_plain,
 };
 
@@ -37,6 +38,7 @@ static const struct ica_product_kernel avx512 = {
     .name = "avx512",
     .usable = has_avx512,
     .multiply = ica_product_avx512,
+    .stream = ica_stream_avx512,
     .pack = ica_pack_avx512,
 };
 
@@ -45,6 +47,7 @@ static const struct ica_product_kernel avx2 = {
     .bounds = &ica_byte_avx2,
     .usable = has_avx2,
     .multiply = ica_product_avx2,
+    .stream = ica_stream_avx2,
     .pack = ica_pack_avx2,
 };
 
@@ -56,6 +59,7 @@ static const struct ica_product_kernel neon = {
     .name = "neon",
     .usable = everywhere, /* every 64-bit ARM processor has it */
     .multiply = ica_product_neon,
+    .stream = ica_stream_neon,
     .pack = ica_pack_neon,
 };
 

@@ -7,8 +7,9 @@
  * Rows come in packs: ICA_PACK_ROWS rows side by side, element by element, so that pack[k *
  * ICA_PACK_ROWS + r] is element k of row r. The products of two packs are a square tile.
  *
- * The kernels round differently. So their products decide nothing: with ica_product_error() they
- * bound the true value, and what the bound leaves open is computed in double (dot.h). */
+ * All kernels add in the same order, but round differently without fused multiply-add. So searches
+ * for neighbours only bound the true value with ica_product_error(), and compute in double what the
+ * bound leaves open (dot.h). */
 #ifndef ICA_DOMAIN_VECTORS_PRODUCT_KERNEL_H
 #define ICA_DOMAIN_VECTORS_PRODUCT_KERNEL_H
 
@@ -20,6 +21,20 @@
 
 struct ica_byte_kernel; /* byte_packs.h */
 
+/* out[i * ICA_PACK_ROWS + j] = product of row i of pack `a` and row j of pack `b`, both of
+ * `depth` elements a row. Packs and `out` are aligned to ICA_PACK_ALIGNMENT. */
+typedef void ica_multiply_packs(const float *a, const float *b, size_t depth, float *out);
+
+/* out[i * n_others + j] = product of row i of the pack, for i < n, and others[j]. It suits others
+ * that are used too seldom to be worth packing. */
+typedef void ica_stream_rows(const float *pack, size_t n, const float *const *others,
+                             size_t n_others, size_t depth, float *out);
+
+/* Put the first `depth` elements of up to ICA_PACK_ROWS rows, each times its scale and rounded
+ * once, into a pack. Places beyond `n_rows` are left as they are. */
+typedef void ica_pack_rows(const float *const *rows, const double *scales, size_t n_rows,
+                           size_t depth, float *pack);
+
 struct ica_product_kernel {
     const char *name; /* the instruction set, in lower case */
 
@@ -29,14 +44,9 @@ struct ica_product_kernel {
     /* Whether this processor supports the kernel. */
     bool (*usable)(void);
 
-    /* out[i * ICA_PACK_ROWS + j] = product of row i of pack `a` and row j of pack `b`, both of
-     * `depth` elements a row. Packs and `out` are aligned to ICA_PACK_ALIGNMENT. */
-    void (*multiply)(const float *a, const float *b, size_t depth, float *out);
-
-    /* Put the first `depth` elements of up to ICA_PACK_ROWS rows, each times its scale and rounded
-     * once, into a pack. Places beyond `n_rows` are left as they are. */
-    void (*pack)(const float *const *rows, const double *scales, size_t n_rows, size_t depth,
-                 float *pack);
+    ica_multiply_packs *multiply;
+    ica_stream_rows *stream;
+    ica_pack_rows *pack;
 };
 
 #define ICA_PACK_ALIGNMENT 64 /* bytes */

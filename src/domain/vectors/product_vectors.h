@@ -4,20 +4,10 @@
 #ifndef ICA_DOMAIN_VECTORS_PRODUCT_VECTORS_H
 #define ICA_DOMAIN_VECTORS_PRODUCT_VECTORS_H
 
-#include <stddef.h>
+#include "domain/vectors/product_kernel.h"
 
-void ica_product_avx512(const float *a, const float *b, size_t depth, float *out);
-void ica_product_avx2(const float *a, const float *b, size_t depth, float *out);
-void ica_product_neon(const float *a, const float *b, size_t depth, float *out);
-void ica_product_plain(const float *a, const float *b, size_t depth, float *out);
-
-void ica_pack_avx512(const float *const *rows, const double *scales, size_t n_rows, size_t depth,
-                     float *pack);
-void ica_pack_avx2(const float *const *rows, const double *scales, size_t n_rows, size_t depth,
-                   float *pack);
-void ica_pack_neon(const float *const *rows, const double *scales, size_t n_rows, size_t depth,
-                   float *pack);
-void ica_pack_plain(const float *const *rows, const double *scales, size_t n_rows, size_t depth,
-                    float *pack);
+ica_multiply_packs ica_product_avx512, ica_product_avx2, ica_product_neon, ica_product_plain;
+ica_stream_rows ica_stream_avx512, ica_stream_avx2, ica_stream_neon, ica_stream_plain;
+ica_pack_rows ica_pack_avx512, ica_pack_avx2, ica_pack_neon, ica_pack_plain;
 
 #endif

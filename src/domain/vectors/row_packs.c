@@ -7,6 +7,12 @@
 
 #include "base/memory.h"
 
+static float *aligned(void *memory)
+{
+    size_t past = (uintptr_t)memory % ICA_PACK_ALIGNMENT;
+    return (float *)((char *)memory + (past ? ICA_PACK_ALIGNMENT - past : 0));
+}
+
 enum ica_status ica_row_packs_init(struct ica_row_packs *packs, size_t n_packs, size_t dim,
                                    struct ica_error *err)
 {
@@ -16,8 +22,7 @@ enum ica_status ica_row_packs_init(struct ica_row_packs *packs, size_t n_packs, 
     if (!packs->memory) {
         return ica_error_nomem(err, "packed rows");
     }
-    size_t past = (uintptr_t)packs->memory % ICA_PACK_ALIGNMENT;
-    packs->first = (float *)((char *)packs->memory + (past ? ICA_PACK_ALIGNMENT - past : 0));
+    packs->first = aligned(packs->memory);
     return ICA_OK;
 }
 
@@ -45,4 +50,22 @@ void ica_row_packs_clear(struct ica_row_packs *packs)
 {
     free(packs->memory);
     *packs = (struct ica_row_packs){0};
+}
+
+float *ica_products(const float *const rows[], size_t n, const float *const others[],
+                    size_t n_others, size_t dim, struct ica_scratch *scratch)
+{
+    const struct ica_product_kernel *kernel = ica_product_kernel_best();
+    float *memory = ica_scratch_array(scratch, n > 0 ? dim + 1 : 0, ICA_PACK_ROWS * sizeof *memory);
+    float *out = ica_scratch_array(scratch, n * n_others, sizeof *out);
+    double ones[ICA_PACK_ROWS];
+    for (size_t i = 0; i < ICA_PACK_ROWS; i++) {
+        ones[i] = 1;
+    }
+    for (size_t first = 0; first < n && out; first += ICA_PACK_ROWS) {
+        size_t height = ica_size_min(n - first, ICA_PACK_ROWS);
+        kernel->pack(rows + first, ones, height, dim, aligned(memory));
+        kernel->stream(aligned(memory), height, others, n_others, dim, out + first * n_others);
+    }
+    return out;
 }

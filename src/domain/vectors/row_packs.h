@@ -12,6 +12,7 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
+#include "base/scratch.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
@@ -52,5 +53,10 @@ void ica_row_pack_fill(const struct ica_product_kernel *kernel,
 
 /* Accepts an all-zero struct. */
 void ica_row_packs_clear(struct ica_row_packs *packs);
+
+/* The n x n_others dot products of the rows with the others, or NULL if `scratch` fails. None
+ * depends on where its two rows stand. Fastest if `n` is a multiple of ICA_PACK_ROWS. */
+float *ica_products(const float *const rows[], size_t n, const float *const others[],
+                    size_t n_others, size_t dim, struct ica_scratch *scratch);
 
 #endif

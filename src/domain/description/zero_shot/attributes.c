@@ -27,14 +27,22 @@ struct ica_attributes ica_attributes_find(const struct ica_name_tree *tree, cons
     for (size_t i = 0; i < ICA_COLOUR_COUNT; i++) {
         logits[i] += (siglip ? 1 : 2) * PIXEL_WEIGHT * sqrt((double)colours->share[i]);
     }
+    double best[ICA_ATTRIBUTE_KINDS];
+    double second[ICA_ATTRIBUTE_KINDS];
+    for (size_t kind = 0; kind < ICA_ATTRIBUTE_KINDS; kind++) {
+        best[kind] = second[kind] = -HUGE_VAL;
+    }
+    for (size_t i = 0; i < tree->n_attributes; i++) {
+        size_t kind = tree->attributes[i].kind;
+        second[kind] = fmax(second[kind], fmin(best[kind], logits[i]));
+        best[kind] = fmax(best[kind], logits[i]);
+    }
     struct ica_attributes found = {0};
     for (size_t i = 0; i < tree->n_attributes; i++) {
-        double lead = *tree->attributes[i].words[ICA_LANGUAGE_EN] == '-' ? -HUGE_VAL : HUGE_VAL;
-        for (size_t k = 0; k < tree->n_attributes; k++) {
-            if (k != i && tree->attributes[k].kind == tree->attributes[i].kind) {
-                lead = fmin(lead, logits[i] - logits[k]);
-            }
-        }
+        size_t kind = tree->attributes[i].kind;
+        double rival = logits[i] == best[kind] ? second[kind] : best[kind];
+        double lead =
+            *tree->attributes[i].words[ICA_LANGUAGE_EN] == '-' ? -HUGE_VAL : logits[i] - rival;
         found.clear |= (uint64_t)(lead > (i < ICA_COLOUR_COUNT ? 0 : MIN_LEAD)) << i;
         found.plausible |= (uint64_t)(lead > (i < ICA_COLOUR_COUNT ? -CLOSE_COLOUR : MIN_LEAD))
                            << i;

@@ -25,6 +25,7 @@
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/vectors/dot.h"
+#include "domain/vectors/row_packs.h"
 
 #define MAX_REFERENCES   2048
 #define MAX_EXAMPLES     1024
@@ -63,6 +64,7 @@ struct ica_estimator {
     struct sample peers;      /* neighbours in SigLIP's space; values: their SigLIP embeddings */
     struct sample references; /* neighbours in the fast model's space; values: their projections */
     struct sample examples;   /* seen by SigLIP; values: the weights of the regression */
+    float **weights;          /* those weights, transposed */
     double *mean_error;
 };
 
@@ -105,27 +107,25 @@ static double kernel(double cosine)
 }
 
 /* The cosines of the rows to the sample, n x sample->n, unless `scratch` fails. */
-static double *compare(const struct space *space, const size_t rows[], size_t n,
-                       const struct sample *sample, struct ica_scratch *scratch)
+static float *compare(const struct space *space, const size_t rows[], size_t n,
+                      const struct sample *sample, struct ica_scratch *scratch)
 {
-    double *cosines = ica_scratch_array(scratch, n * sample->n, sizeof *cosines);
-    const float **keys = sample->n > 0 ? make_keys(space, rows, n, scratch) : NULL;
-    if (keys) {
-        ica_dot_block_fast(keys, n, sample->keys, sample->n, space->dim, cosines);
-    }
-    return cosines;
+    n = sample->n > 0 ? n : 0;
+    return ica_products(make_keys(space, rows, n, scratch), n, sample->keys, sample->n, space->dim,
+                        scratch);
 }
 
 /* Average `vector` with the values of its nearest neighbours. The image itself may be in the
  * sample, and is skipped along with its copies. */
-static void smooth(const struct sample *sample, const double cosines[], double gain, float vector[],
+static void smooth(const struct sample *sample, const float cosines[], double gain, float vector[],
                    size_t dim)
 {
     struct neighbour nearest[N_NEIGHBOURS];
     struct ica_top_k top = {nearest, 0, N_NEIGHBOURS, sizeof *nearest, nearest_first};
     for (size_t j = 0; j < sample->n; j++) {
-        if (cosines[j] > UNRELATED_COSINE && cosines[j] < 1 - 1e-4) {
-            ica_top_k_offer(&top, &(struct neighbour){j, cosines[j]});
+        double cosine = (double)cosines[j];
+        if (cosine > UNRELATED_COSINE && cosine < 1 - 1e-4) {
+            ica_top_k_offer(&top, &(struct neighbour){j, cosine});
         }
     }
     ica_top_k_sort(&top);
@@ -147,39 +147,21 @@ struct block {
     float *vectors[ICA_ESTIMATE_BLOCK];
 };
 
-/* Projecting a block at once reads the weights once, which is several times faster. */
 static void project(const struct ica_estimator *self, const struct block *block,
                     struct ica_scratch *scratch)
 {
-    const struct ica_weight_rows *projection = self->projection;
-    const float **weights = ica_scratch_array(scratch, self->dim, sizeof *weights);
-    double *products = ica_scratch_array(scratch, block->n * self->dim, sizeof *products);
-    float *units = ica_scratch_array(scratch, block->n, projection->dim * sizeof *units);
     const float *images[ICA_ESTIMATE_BLOCK] = {0};
-    if (scratch->failed) {
-        return;
-    }
-    for (size_t k = 0; k < self->dim; k++) {
-        weights[k] = projection->weights + k * projection->dim;
-    }
     for (size_t i = 0; i < block->n; i++) {
-        (void)ica_unit_length(self->first.embeddings[block->rows[i]], projection->dim,
-                              units + i * projection->dim);
-        images[i] = units + i * projection->dim;
+        images[i] = self->first.embeddings[block->rows[i]];
     }
-    ica_dot_block_fast(images, block->n, weights, self->dim, projection->dim, products);
-    for (size_t i = 0; i < block->n; i++) {
-        for (size_t k = 0; k < self->dim; k++) {
-            block->vectors[i][k] = projection->biases[k] + (float)products[i * self->dim + k];
-        }
-    }
+    ica_weight_rows_apply_block(self->projection, images, block->n, block->vectors, scratch);
 }
 
 static void write_priors(const struct ica_estimator *self, const struct block *block,
                          struct ica_scratch *scratch)
 {
     const struct sample *references = &self->references;
-    const double *cosines = compare(&self->first, block->rows, block->n, references, scratch);
+    const float *cosines = compare(&self->first, block->rows, block->n, references, scratch);
     if (self->projection) {
         project(self, block, scratch);
     }
@@ -197,16 +179,17 @@ static void add_corrections(const struct ica_estimator *self, const struct block
                             struct ica_scratch *scratch)
 {
     const struct sample *examples = &self->examples;
-    const double *cosines = compare(&self->first, block->rows, block->n, examples, scratch);
-    double *sum = ica_scratch_array(scratch, self->dim, sizeof *sum);
-    for (size_t i = 0; i < block->n && examples->n > 0 && !scratch->failed; i++) {
-        memcpy(sum, self->mean_error, self->dim * sizeof *sum);
-        for (size_t j = 0; j < examples->n; j++) {
-            ica_add_scaled(sum, examples->values + j * self->dim,
-                           kernel(cosines[i * examples->n + j]), self->dim);
-        }
+    const float *cosines = compare(&self->first, block->rows, block->n, examples, scratch);
+    float **kernels = ica_scratch_matrix(scratch, block->n, examples->n);
+    for (size_t i = 0; i < block->n * examples->n && !scratch->failed; i++) {
+        kernels[0][i] = (float)kernel((double)cosines[i]);
+    }
+    const float *sums =
+        ica_products((const float *const *)kernels, block->n, (const float *const *)self->weights,
+                     self->dim, examples->n, scratch);
+    for (size_t i = 0; i < block->n && sums; i++) {
         for (size_t k = 0; k < self->dim; k++) {
-            block->vectors[i][k] += (float)sum[k];
+            block->vectors[i][k] += (float)self->mean_error[k] + sums[i * self->dim + k];
         }
     }
 }
@@ -214,7 +197,7 @@ static void add_corrections(const struct ica_estimator *self, const struct block
 static void write_seen(const struct ica_estimator *self, const struct block *block,
                        struct ica_scratch *scratch)
 {
-    const double *cosines = compare(&self->siglip, block->rows, block->n, &self->peers, scratch);
+    const float *cosines = compare(&self->siglip, block->rows, block->n, &self->peers, scratch);
     for (size_t i = 0; i < block->n && !scratch->failed; i++) {
         (void)ica_unit_length(self->siglip.embeddings[block->rows[i]], self->dim,
                               block->vectors[i]);
@@ -234,7 +217,9 @@ void ica_estimator_apply(const struct ica_estimator *estimator, size_t first_row
     }
     write_seen(estimator, &seen, scratch);
     write_priors(estimator, &unseen, scratch);
-    add_corrections(estimator, &unseen, scratch);
+    if (estimator->examples.n > 0) {
+        add_corrections(estimator, &unseen, scratch);
+    }
 }
 
 /* Up to `most` of the `n` rows, evenly spaced; none when out of memory. */
@@ -265,22 +250,29 @@ static void find_centre(struct space *space, const size_t rows[], size_t n,
     }
 }
 
-static void project_reference(void *context, size_t i)
+/* Some rows of the sample, with its values as their vectors. */
+static struct block block_of(const struct sample *sample, size_t first, size_t n, size_t dim)
 {
-    struct ica_estimator *self = context;
-    ica_weight_rows_apply(self->projection, self->first.embeddings[self->references.rows[i]],
-                          self->references.values + i * self->dim);
+    struct block block = {.n = n};
+    for (size_t i = 0; i < block.n; i++) {
+        block.rows[i] = sample->rows[first + i];
+        block.vectors[i] = sample->values + (first + i) * dim;
+    }
+    return block;
+}
+
+static void project_references(void *context, size_t first, size_t n, struct ica_scratch *scratch)
+{
+    const struct ica_estimator *self = context;
+    const struct block block = block_of(&self->references, first, n, self->dim);
+    project(self, &block, scratch);
 }
 
 static void find_priors_of_examples(void *context, size_t first, size_t n,
                                     struct ica_scratch *scratch)
 {
     const struct ica_estimator *self = context;
-    struct block block = {.n = n};
-    for (size_t i = 0; i < block.n; i++) {
-        block.rows[i] = self->examples.rows[first + i];
-        block.vectors[i] = self->examples.values + (first + i) * self->dim;
-    }
+    const struct block block = block_of(&self->examples, first, n, self->dim);
     write_priors(self, &block, scratch);
 }
 
@@ -341,6 +333,7 @@ static bool fit_regression(struct ica_estimator *self, struct ica_parallel *para
     double *matrix = ica_scratch_array(&self->scratch, n * n, sizeof *matrix);
     double *sum = ica_scratch_array(&self->scratch, self->dim, sizeof *sum);
     float *unit = ica_scratch_array(&self->scratch, self->dim, sizeof *unit);
+    self->weights = ica_scratch_matrix(&self->scratch, self->dim, n);
     self->mean_error = ica_scratch_array(&self->scratch, self->dim, sizeof *self->mean_error);
     const struct ica_block_loop loop = {.n_rows = n,
                                         .block_rows = ICA_ESTIMATE_BLOCK,
@@ -355,6 +348,9 @@ static bool fit_regression(struct ica_estimator *self, struct ica_parallel *para
     factorise(matrix, n);
     substitute(self, matrix, true, sum);
     substitute(self, matrix, false, sum);
+    for (size_t i = 0; i < n * self->dim; i++) {
+        self->weights[i % self->dim][i / self->dim] = self->examples.values[i];
+    }
     return true;
 }
 
@@ -381,7 +377,13 @@ static bool fit(struct ica_estimator *self, const size_t order[], size_t n,
         find_centre(&self->first, order, n, &self->scratch);
         self->references =
             take_sample(self, &self->first, order, self->projection ? n : 0, MAX_REFERENCES);
-        ica_parallel_run(parallel, self->references.n, project_reference, self);
+        const struct ica_block_loop loop = {.n_rows = self->references.n,
+                                            .block_rows = ICA_ESTIMATE_BLOCK,
+                                            .visit = project_references,
+                                            .context = self};
+        if (ica_block_loop_run(&loop, (struct ica_work){.parallel = parallel}, NULL)) {
+            return false;
+        }
         self->examples = take_sample(self, &self->first, seen, n_seen, MAX_EXAMPLES);
     }
     return !self->scratch.failed && (self->examples.n == 0 || fit_regression(self, parallel));

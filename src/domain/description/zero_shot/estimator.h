@@ -8,9 +8,10 @@
 #include "base/parallel.h"
 #include "base/scratch.h"
 #include "domain/features.h"
+#include "domain/vectors/product_kernel.h"
 #include "domain/weight_rows.h"
 
-#define ICA_ESTIMATE_BLOCK 16 /* the most rows per call */
+#define ICA_ESTIMATE_BLOCK ICA_PACK_ROWS /* the most rows per call */
 
 struct ica_estimator;
 

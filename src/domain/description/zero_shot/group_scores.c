@@ -15,6 +15,7 @@
 #include "base/memory.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
+#include "domain/vectors/row_packs.h"
 
 #define MIN_EMBEDDED      5     /* real SigLIP embeddings needed to ignore the estimated ones */
 #define DIFFERENT_COSINE  0.87  /* images count in full up to this mean cosine */
@@ -34,6 +35,7 @@ struct scorer {
     size_t n_images;
     float *background; /* the mean embedding of all images */
     double *logits;    /* per name */
+    struct ica_name_columns columns;
     struct ica_support support;
 };
 
@@ -212,12 +214,12 @@ static void find_agreeing(const struct scorer *self, struct ica_tested_members *
 }
 
 /* `cosines` has one per shallow name. */
-static void score_mean(struct scorer *self, const struct group *group, const double cosines[])
+static void score_mean(struct scorer *self, const struct group *group, const float cosines[])
 {
     const struct ica_name_tree *tree = self->images.tree;
     struct ica_name_scores *whole = &group->members->whole;
     for (size_t i = 0; i < tree->n_shallow; i++) {
-        self->logits[i] = logit_of(self, group, &tree->names[i], cosines[i]);
+        self->logits[i] = logit_of(self, group, &tree->names[i], (double)cosines[i]);
     }
     ica_list_best_names(tree, self->logits, tree->n_shallow, 1, whole);
     ica_support_of_image(&self->support, tree, whole);
@@ -235,7 +237,7 @@ static void score_mean(struct scorer *self, const struct group *group, const dou
     for (size_t i = 0; i < tree->n_names; i++) {
         self->logits[i] += ICA_LOGIT_PER_COSINE * loss;
     }
-    ica_keep_best_breed(tree, self->logits, tree->n_names);
+    ica_keep_best_breed(&self->columns, self->logits);
     ica_list_best_names(tree, self->logits, tree->n_names, 1, whole);
     find_agreeing(self, group->members);
 }
@@ -246,8 +248,7 @@ static void score_means(struct scorer *self, const struct ica_clustering *cluste
 {
     const struct ica_name_tree *tree = self->images.tree;
     float **means = ica_scratch_matrix(scratch, ICA_ESTIMATE_BLOCK, tree->vocabulary->dim);
-    double *cosines =
-        ica_scratch_array(scratch, ICA_ESTIMATE_BLOCK, tree->n_shallow * sizeof *cosines);
+    self->columns = ica_name_columns_new(tree, tree->n_names, scratch);
     self->logits = ica_scratch_array(scratch, tree->n_names, sizeof *self->logits);
     self->support = ica_support_new(tree, scratch);
     self->background = ica_scratch_array(scratch, tree->vocabulary->dim, sizeof *self->background);
@@ -265,13 +266,15 @@ static void score_means(struct scorer *self, const struct ica_clustering *cluste
             block[n] = (struct group){&clustering->clusters[c], &members[c], .mean = means[n]};
             n += take_mean(self, &block[n]);
         }
-        if (n > 0) {
-            ica_compare_with_names(&self->images, 0, tree->n_shallow, (const float *const *)means,
-                                   n, cosines);
-        }
-        for (size_t k = 0; k < n; k++) {
+        struct ica_scratch memory = {0};
+        const float *cosines =
+            ica_products((const float *const *)means, n, self->columns.embeddings, tree->n_shallow,
+                         tree->vocabulary->dim, &memory);
+        for (size_t k = 0; k < n && cosines; k++) {
             score_mean(self, &block[k], cosines + k * tree->n_shallow);
         }
+        scratch->failed |= memory.failed;
+        ica_scratch_clear(&memory);
     }
 }
 
@@ -283,7 +286,6 @@ const struct ica_tested_members *ica_groups_score(const struct ica_scoring *imag
     struct scorer self = {*images, .scores = scores};
     struct ica_tested_members *members =
         ica_scratch_array(scratch, clustering->n_clusters, sizeof *members);
-    self.images.preferred.n = 0;
     for (size_t c = 0; c < clustering->n_clusters && members; c++) {
         members[c] = ica_tested_members(scores, &clustering->clusters[c]);
         for (size_t m = 0; m < members[c].n && images->captures; m++) {

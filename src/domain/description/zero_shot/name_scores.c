@@ -21,9 +21,11 @@
 #include "base/memory.h"
 #include "base/random.h"
 #include "base/top_k.h"
+#include "base/vector_units.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/description/zero_shot/estimator.h"
 #include "domain/vectors/dot.h"
+#include "domain/vectors/row_packs.h"
 
 #define SHARPNESS             0.8 /* below 1, because several names can be true at once */
 #define N_BEST                32  /* the rest of the list is for the classifier's names */
@@ -41,7 +43,6 @@
 #define ESTIMATE_CLASS_WEIGHT 0.2
 #define MIN_CLASS_PROBABILITY 0.05F
 #define N_HASHES              4 /* per name, so that one collision does not make two names equal */
-#define BLOCK_NAMES           4 /* names kept in L1 cache while all images are scored */
 
 /* The log-odds that any name fits an image, from tools/training/fit_search.py. Its best names count
  * against its mean logit, since a blurred image is close to every text and a studio shot to none.
@@ -57,6 +58,9 @@ struct candidate {
 
 struct job {
     const struct ica_scoring *scoring;
+    struct ica_name_columns shallow;
+    struct ica_name_columns everyday; /* estimates cannot tell specific names apart */
+    const float **preferred;
     struct ica_estimator *estimator;
     struct ica_name_scores *out;
     const struct ica_embedding_reader *reader;
@@ -89,13 +93,56 @@ static double penalty(const struct ica_name *name, const struct ica_capture *cap
                             is_estimate && verdict == ICA_UNCONFIRMED ? ICA_CONTRADICTED : verdict);
 }
 
+static void list_if(bool is_member, size_t name, struct ica_name_list *list)
+{
+    list->names[list->n] = (uint16_t)name;
+    list->n += is_member;
+}
+
+struct ica_name_columns ica_name_columns_new(const struct ica_name_tree *tree, size_t n,
+                                             struct ica_scratch *scratch)
+{
+    const float *zeros = ica_scratch_array(scratch, tree->vocabulary->dim, sizeof *zeros);
+    struct ica_name_columns out = {
+        .tree = tree,
+        .n = n,
+        .embeddings = ica_scratch_array(scratch, n, sizeof *out.embeddings),
+        .biases = ica_scratch_array(scratch, n, sizeof *out.biases),
+        .themes = ica_scratch_array(scratch, n, sizeof *out.themes),
+        .penalised.names = ica_scratch_array(scratch, n, sizeof(uint16_t)),
+        .breeds.names = ica_scratch_array(scratch, n, sizeof(uint16_t)),
+        .wild_animals.names = ica_scratch_array(scratch, n, sizeof(uint16_t)),
+        .persons.names = ica_scratch_array(scratch, n, sizeof(uint16_t)),
+        .people_themes.names = ica_scratch_array(scratch, n, sizeof(uint16_t)),
+    };
+    for (size_t i = 0; i < n && !scratch->failed; i++) {
+        const struct ica_name *name = &tree->names[i];
+        out.embeddings[i] = name->embedding ? name->embedding : zeros;
+        out.biases[i] = name->embedding ? name->bias : HUGE_VALF;
+        out.themes[i] = name->theme;
+        list_if(ica_name_penalty(name, ICA_CONTRADICTED) > 0, i, &out.penalised);
+        list_if(name->level == ICA_CONCEPT_BREED, i, &out.breeds);
+        list_if(name->is_animal && !name->is_pet, i, &out.wild_animals);
+        list_if(name->is_person, i, &out.persons);
+        list_if(tree->themes[name->theme].is_people, i, &out.people_themes);
+    }
+    return out;
+}
+
+static void add_to_logits(struct ica_name_list list, double amount, double logits[])
+{
+    for (size_t i = 0; i < list.n; i++) {
+        logits[list.names[i]] += amount;
+    }
+}
+
 static bool has_classes(const struct ica_scoring *scoring)
 {
     size_t n = scoring->features->n_classes;
     return n > 0 && n <= scoring->tree->n_classes;
 }
 
-static void penalise_animals(const struct ica_scoring *scoring, size_t row, double logits[])
+static double animal_penalty(const struct ica_scoring *scoring, size_t row)
 {
     const struct ica_name_tree *tree = scoring->tree;
     size_t n_classes = scoring->features->n_classes;
@@ -105,10 +152,7 @@ static void penalise_animals(const struct ica_scoring *scoring, size_t row, doub
         uint16_t name = tree->class_names[c];
         animal += name != ICA_NO_NAME && tree->names[name].is_animal ? (double)probabilities[c] : 0;
     }
-    double doubt = CONTRADICTED_PENALTY * fmax(0, 1 - animal / ANIMAL_PROBABILITY);
-    for (size_t i = 0; i < tree->n_shallow; i++) {
-        logits[i] -= tree->names[i].is_animal && !tree->names[i].is_pet ? doubt : 0;
-    }
+    return CONTRADICTED_PENALTY * fmax(0, 1 - animal / ANIMAL_PROBABILITY);
 }
 
 static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name_scores *scores,
@@ -119,51 +163,62 @@ static bool is_ruled_out(const struct ica_name_tree *tree, const struct ica_name
 
 /* The other names of the best breed's theme are raised to within BREED_LEAD of
  * it; lowering it instead would turn Chihuahuas into foxes. */
-void ica_keep_best_breed(const struct ica_name_tree *tree, double logits[], size_t n)
+void ica_keep_best_breed(const struct ica_name_columns *columns, double logits[])
 {
     struct candidate breed = {.logit = -HUGE_VAL};
-    for (size_t i = 0; i < n; i++) {
-        if (isfinite(logits[i]) && tree->names[i].level == ICA_CONCEPT_BREED) {
-            breed = logits[i] > breed.logit ? (struct candidate){(uint16_t)i, logits[i]} : breed;
-            logits[i] = -HUGE_VAL;
-        }
+    for (size_t b = 0; b < columns->breeds.n; b++) {
+        uint16_t i = columns->breeds.names[b];
+        breed = logits[i] > breed.logit ? (struct candidate){i, logits[i]} : breed;
+        logits[i] = -HUGE_VAL;
     }
-    uint16_t theme = tree->names[breed.name].theme;
+    uint16_t theme = columns->themes[breed.name];
     double gap = HUGE_VAL;
-    for (size_t i = 0; i < tree->n_everyday; i++) {
-        gap = tree->names[i].theme == theme ? fmin(gap, breed.logit - logits[i]) : gap;
+    for (size_t i = 0; i < columns->tree->n_everyday; i++) {
+        gap = columns->themes[i] == theme ? fmin(gap, breed.logit - logits[i]) : gap;
     }
-    for (size_t i = 0; i < tree->n_everyday && gap > BREED_LEAD; i++) {
-        logits[i] += tree->names[i].theme == theme ? gap - BREED_LEAD : 0;
+    for (size_t i = 0; i < columns->tree->n_everyday && gap > BREED_LEAD; i++) {
+        logits[i] += columns->themes[i] == theme ? gap - BREED_LEAD : 0;
     }
     logits[breed.name] = breed.logit;
+}
+
+/* By insertion, which beats a heap for so short a list. Returns how many there are. */
+static size_t find_best(const struct ica_name_tree *tree, const double logits[], size_t n,
+                        const struct ica_name_scores *scores, struct candidate best[N_BEST])
+{
+    size_t n_best = 0;
+    double bar = -HUGE_VAL;
+
+#pragma GCC unroll 4
+    for (size_t i = 0; i < n; i++) {
+        if (__builtin_expect(logits[i] > bar, false) && !is_ruled_out(tree, scores, (uint16_t)i)) {
+            size_t at = n_best < N_BEST ? n_best++ : N_BEST - 1;
+            for (; at > 0 && best[at - 1].logit < logits[i]; at--) {
+                best[at] = best[at - 1];
+            }
+            best[at] = (struct candidate){(uint16_t)i, logits[i]};
+            bar = n_best < N_BEST ? bar : best[N_BEST - 1].logit;
+        }
+    }
+    return n_best;
 }
 
 void ica_list_best_names(const struct ica_name_tree *tree, const double logits[], size_t n,
                          double weight, struct ica_name_scores *out)
 {
     struct candidate best[N_BEST];
-    struct ica_top_k top = {best, 0, N_BEST, sizeof *best, best_first};
-    double highest = -HUGE_VAL;
-    for (size_t i = 0; i < n; i++) {
-        bool is_better =
-            top.n < N_BEST || logits[i] > best[0].logit; /* the heap's worst is first */
-        if (is_better && isfinite(logits[i]) && !is_ruled_out(tree, out, (uint16_t)i)) {
-            ica_top_k_offer(&top, &(struct candidate){(uint16_t)i, logits[i]});
-            highest = fmax(highest, logits[i]);
-        }
-    }
-    ica_top_k_sort(&top);
+    size_t n_best = find_best(tree, logits, n, out, best);
+    double highest = n_best > 0 ? best[0].logit : -HUGE_VAL;
     double total = 0;
-    for (size_t i = 0; i < top.n; i++) {
+    for (size_t i = 0; i < n_best; i++) {
         total += exp(SHARPNESS * (best[i].logit - highest));
     }
     const struct fit *fit = out->is_estimate ? &estimate_fit : &real_fit;
     double odds = fit->best * (SHARPNESS * highest + log(total)) +
                   fit->mean * (double)out->mean_logit + fit->constant;
     weight /= 1 + exp(-odds);
-    out->n = (uint16_t)top.n;
-    for (size_t i = 0; i < top.n; i++) {
+    out->n = (uint16_t)n_best;
+    for (size_t i = 0; i < n_best; i++) {
         out->names[i] = best[i].name;
         out->shares[i] = (float)(weight * exp(SHARPNESS * (best[i].logit - highest)) / total);
     }
@@ -183,12 +238,11 @@ static void add_classes(const struct ica_name_tree *tree, const float probabilit
 }
 
 static void list_names(const struct ica_scoring *scoring, size_t row, const double logits[],
-                       struct ica_name_scores *out)
+                       size_t n, struct ica_name_scores *out)
 {
     const struct ica_features *features = scoring->features;
     double weight = out->is_estimate ? ESTIMATE_CLASS_WEIGHT : CLASS_WEIGHT;
-    ica_list_best_names(scoring->tree, logits, scoring->tree->n_shallow,
-                        has_classes(scoring) ? 1 - weight : 1, out);
+    ica_list_best_names(scoring->tree, logits, n, has_classes(scoring) ? 1 - weight : 1, out);
     if (has_classes(scoring)) {
         add_classes(scoring->tree, features->probabilities + row * features->n_classes,
                     features->n_classes, weight, out);
@@ -228,29 +282,29 @@ double ica_people_prior(const struct ica_name_tree *tree, const struct ica_name 
  * snowy mountain", and a boy with a snake "pythons". So a trained classifier adds its log-odds to
  * the logits, and decides alone where it is sure. It is not trusted that far with pets, whose play
  * it takes for sport. */
-static void detect_people(const struct ica_scoring *scoring, size_t row, const float *embedding,
-                          double logits[], struct ica_name_scores *out)
+static void detect_people(const struct ica_scoring *scoring, const struct ica_name_columns *columns,
+                          size_t row, const float *embedding, double logits[],
+                          struct ica_name_scores *out)
 {
     const struct ica_name_tree *tree = scoring->tree;
     const struct ica_weight_rows *people = &tree->vocabulary->people;
     double odds = ica_dot(embedding, people->weights, people->dim) + (double)people->biases[0];
-    for (size_t i = 0; i < tree->n_shallow; i++) {
-        logits[i] += ica_people_prior(tree, &tree->names[i], odds);
-    }
+    add_to_logits(odds > 0 ? columns->people_themes : columns->persons, PEOPLE_WEIGHT * odds,
+                  logits);
     out->people_odds = (float)odds;
-    list_names(scoring, row, logits, out);
+    list_names(scoring, row, logits, columns->n, out);
     const struct subjects subjects = weigh_subjects(tree, out);
     out->shows_person =
         subjects.people >= PERSON_SHARE || (odds >= PERSON_ODDS && subjects.pets < PET_SHARE);
     if (out->shows_person) {
-        list_names(scoring, row, logits, out);
+        list_names(scoring, row, logits, columns->n, out);
     }
 }
 
 /* The user's names compete with each other, and with the best of the tree's, whose logit is
  * `rival`. They have no bias, which is their head start. An estimate matches some name of a long
  * list by chance, so it loses that. */
-static void list_preferred(const double cosines[], size_t n, double rival,
+static void list_preferred(const float cosines[], size_t n, double rival,
                            struct ica_name_scores *out)
 {
     struct candidate best[ICA_MAX_PREFERRED];
@@ -258,8 +312,8 @@ static void list_preferred(const double cosines[], size_t n, double rival,
     double total = 1;
     rival += out->is_estimate ? log((double)n + 1) / 3 : 0;
     for (size_t i = 0; i < n; i++) {
-        ica_top_k_offer(
-            &top, &(struct candidate){(uint16_t)i, ICA_LOGIT_PER_COSINE * cosines[i] - rival});
+        ica_top_k_offer(&top, &(struct candidate){
+                                  (uint16_t)i, ICA_LOGIT_PER_COSINE * (double)cosines[i] - rival});
     }
     for (size_t i = 0; i < top.n; i++) {
         total += exp(best[i].logit);
@@ -268,12 +322,6 @@ static void list_preferred(const double cosines[], size_t n, double rival,
         out->preferred[i] =
             (struct ica_preferred_share){best[i].name, (float)(exp(best[i].logit) / total)};
     }
-}
-
-/* Estimates cannot tell specific names apart. */
-static size_t count_names(const struct ica_name_tree *tree, bool is_estimate)
-{
-    return is_estimate ? tree->n_everyday : tree->n_shallow;
 }
 
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row)
@@ -289,10 +337,36 @@ struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scor
     return out;
 }
 
-/* Turn the image's `cosines`, one per name, into logits, and those into its scores. */
-static void score_image(const struct ica_scoring *scoring, size_t row, const float *embedding,
-                        double cosines[], struct ica_name_scores *out)
+/* An image's cosines with the tree's names and with the user's. */
+struct cosines {
+    const float *names;
+    const float *preferred;
+};
+
+EVERY_VECTOR_UNIT
+static void find_logits(const struct ica_name_columns *columns, const float cosines[],
+                        double logits[], struct ica_name_scores *out)
 {
+    for (size_t i = 0; i < columns->n; i++) {
+        logits[i] = ICA_LOGIT_PER_COSINE * (double)(cosines[i] - columns->biases[i]);
+    }
+    double sum = 0;
+    size_t n = 0;
+    for (size_t i = 0; i < columns->tree->n_everyday; i++) {
+        if (isfinite(logits[i])) {
+            sum += logits[i];
+            n++;
+        }
+    }
+    out->mean_logit = (float)(sum / (double)n);
+}
+
+/* `logits` is working memory. */
+static void score_image(const struct job *job, size_t row, const float *embedding,
+                        struct cosines cosines, double logits[])
+{
+    const struct ica_scoring *scoring = job->scoring;
+    struct ica_name_scores *out = &job->out[row];
     const struct ica_name_tree *tree = scoring->tree;
     bool is_blank = ica_features_is_blank(scoring->features, row);
     *out = (struct ica_name_scores){
@@ -302,83 +376,45 @@ static void score_image(const struct ica_scoring *scoring, size_t row, const flo
     if (is_blank || ica_dot(embedding, embedding, tree->vocabulary->dim) == 0) {
         return;
     }
-    double sum = 0;
-    double n_summed = 0;
+    const struct ica_name_columns *columns = out->is_estimate ? &job->everyday : &job->shallow;
+    find_logits(columns, cosines.names, logits, out);
     double highest = -HUGE_VAL;
-    for (size_t i = 0; i < tree->n_shallow; i++) {
-        const struct ica_name *name = &tree->names[i];
-        double logit = ICA_LOGIT_PER_COSINE * (cosines[i] - (double)name->bias);
-        cosines[i] = -HUGE_VAL;
-        if (name->embedding && i < count_names(tree, out->is_estimate)) {
-            cosines[i] = logit - penalty(name, &scoring->captures[row], out->is_estimate);
-            highest = logit > highest ? logit : highest;
-            sum += i < tree->n_everyday ? logit : 0;
-            n_summed += i < tree->n_everyday;
-        }
+    for (size_t i = 0; i < columns->n && scoring->preferred.n > 0; i++) {
+        highest = logits[i] > highest ? logits[i] : highest;
     }
-    list_preferred(cosines + tree->n_shallow, scoring->preferred.n, highest, out);
-    out->mean_logit = (float)(sum / n_summed);
+    list_preferred(cosines.preferred, scoring->preferred.n, highest, out);
+    for (size_t i = 0; i < columns->penalised.n; i++) {
+        uint16_t name = columns->penalised.names[i];
+        logits[name] -= penalty(&tree->names[name], &scoring->captures[row], out->is_estimate);
+    }
     if (out->is_estimate && has_classes(scoring)) {
-        penalise_animals(scoring, row, cosines);
+        add_to_logits(columns->wild_animals, -animal_penalty(scoring, row), logits);
     }
-    ica_keep_best_breed(tree, cosines, tree->n_shallow);
-    list_names(scoring, row, cosines, out);
+    ica_keep_best_breed(columns, logits);
+    list_names(scoring, row, logits, columns->n, out);
     out->clothing = (float)weigh_subjects(tree, out).clothing;
     if ((double)out->clothing < CLOTHING_SHARE) {
-        detect_people(scoring, row, embedding, cosines, out);
-    }
-}
-
-static size_t count_columns(const struct ica_scoring *scoring)
-{
-    return scoring->tree->n_shallow + scoring->preferred.n;
-}
-
-void ica_compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
-                            const float *const images[], size_t n, double cosines[])
-{
-    const struct ica_name_tree *tree = scoring->tree;
-    size_t dim = tree->vocabulary->dim;
-    for (; first < end; first += BLOCK_NAMES) {
-        size_t width = ica_size_min(BLOCK_NAMES, end - first);
-        const float *names[BLOCK_NAMES];
-        double tile[BLOCK_NAMES * ICA_ESTIMATE_BLOCK];
-        for (size_t k = 0; k < width; k++) {
-            const float *embedding =
-                first < tree->n_shallow
-                    ? tree->names[first + k].embedding
-                    : scoring->preferred.embeddings + (first + k - tree->n_shallow) * dim;
-            names[k] = embedding ? embedding : images[0]; /* the product is not used */
-        }
-        ica_dot_block_fast(names, width, images, n, dim, tile);
-        for (size_t i = 0; i < n; i++) {
-            for (size_t k = 0; k < width; k++) {
-                cosines[i * count_columns(scoring) + first + k] = tile[k * n + i];
-            }
-        }
+        detect_people(scoring, columns, row, embedding, logits, out);
     }
 }
 
 static void score_block(const struct job *job, size_t first, size_t n, const float embeddings[],
                         struct ica_scratch *scratch)
 {
-    const struct ica_name_tree *tree = job->scoring->tree;
-    size_t n_columns = count_columns(job->scoring);
-    double *cosines = ica_scratch_array(scratch, n, n_columns * sizeof *cosines);
+    size_t dim = job->scoring->tree->vocabulary->dim;
+    size_t n_preferred = job->scoring->preferred.n;
+    size_t n_names = job->everyday.n;
     const float *images[ICA_ESTIMATE_BLOCK] = {0};
-    bool are_estimates = true;
-    if (!cosines) {
-        return;
-    }
     for (size_t k = 0; k < n; k++) {
-        images[k] = embeddings + k * tree->vocabulary->dim;
-        are_estimates &= !job->scoring->siglip[first + k];
+        images[k] = embeddings + k * dim;
+        n_names = job->scoring->siglip[first + k] ? job->shallow.n : n_names;
     }
-    ica_compare_with_names(job->scoring, 0, count_names(tree, are_estimates), images, n, cosines);
-    ica_compare_with_names(job->scoring, tree->n_shallow, n_columns, images, n, cosines);
-    for (size_t k = 0; k < n; k++) {
-        score_image(job->scoring, first + k, images[k], cosines + k * n_columns,
-                    &job->out[first + k]);
+    double *logits = ica_scratch_array(scratch, n_names, sizeof *logits);
+    const float *names = ica_products(images, n, job->shallow.embeddings, n_names, dim, scratch);
+    const float *preferred = ica_products(images, n, job->preferred, n_preferred, dim, scratch);
+    for (size_t k = 0; k < n && !scratch->failed; k++) {
+        score_image(job, first + k, images[k],
+                    (struct cosines){names + k * n_names, preferred + k * n_preferred}, logits);
     }
 }
 
@@ -404,7 +440,18 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
                                         struct ica_error *err)
 {
     size_t n = scoring->features->n;
-    struct job job = {.scoring = scoring, .out = out, .reader = reader};
+    const struct ica_name_tree *tree = scoring->tree;
+    struct ica_scratch scratch = {0};
+    struct job job = {.scoring = scoring,
+                      .shallow = ica_name_columns_new(tree, tree->n_shallow, &scratch),
+                      .everyday = ica_name_columns_new(tree, tree->n_everyday, &scratch),
+                      .preferred =
+                          ica_scratch_array(&scratch, scoring->preferred.n, sizeof *job.preferred),
+                      .out = out,
+                      .reader = reader};
+    for (size_t i = 0; i < scoring->preferred.n && job.preferred; i++) {
+        job.preferred[i] = scoring->preferred.embeddings + i * tree->vocabulary->dim;
+    }
     const struct ica_block_loop loop = {.n_rows = n,
                                         .block_rows = ICA_ESTIMATE_BLOCK,
                                         .visit = visit_block,
@@ -412,10 +459,13 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
                                         .n_steps = n,
                                         .total_steps = n};
     enum ica_status status =
-        ica_estimator_fit(&job.estimator, scoring->features, scoring->projection, scoring->siglip,
-                          scoring->tree->vocabulary->dim, work.parallel, err);
+        scratch.failed
+            ? ica_error_nomem(err, "the scores of names")
+            : ica_estimator_fit(&job.estimator, scoring->features, scoring->projection,
+                                scoring->siglip, tree->vocabulary->dim, work.parallel, err);
     status = status ? status : ica_block_loop_run(&loop, work, err);
     ica_estimator_free(job.estimator);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

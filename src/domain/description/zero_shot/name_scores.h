@@ -72,17 +72,31 @@ struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scor
 
 /* ---- The steps that a group's mean embedding takes too (group_scores.h) ---- */
 
-/* Fill the columns from `first` to `end`, for `n` embeddings, at most ICA_ESTIMATE_BLOCK. A row of
- * `cosines` has the tree's shallow names, and then the user's. */
-void ica_compare_with_names(const struct ica_scoring *scoring, size_t first, size_t end,
-                            const float *const images[], size_t n, double cosines[]);
+struct ica_name_list {
+    uint16_t *names; /* ascending */
+    size_t n;
+};
+
+/* What scoring needs of a tree's first `n` names, in columns: the names themselves are too large to
+ * be read for every image. */
+struct ica_name_columns {
+    const struct ica_name_tree *tree;
+    size_t n;
+    const float **embeddings; /* zeros for a name without one */
+    float *biases;            /* infinite for such a name */
+    uint16_t *themes;
+    struct ica_name_list penalised, breeds, wild_animals, persons, people_themes;
+};
+
+struct ica_name_columns ica_name_columns_new(const struct ica_name_tree *tree, size_t n,
+                                             struct ica_scratch *scratch);
 
 /* What a name's logit loses by its condition, and gains by the log-odds of people. */
 double ica_name_penalty(const struct ica_name *name, enum ica_confirmation verdict);
 double ica_people_prior(const struct ica_name_tree *tree, const struct ica_name *name, double odds);
 
-/* Of the first `n` names, rule out all breeds but the best. */
-void ica_keep_best_breed(const struct ica_name_tree *tree, double logits[], size_t n);
+/* Rule out all breeds but the best. */
+void ica_keep_best_breed(const struct ica_name_columns *columns, double logits[]);
 
 /* List the best of the first `n` names, with shares that sum to at most `weight`. */
 void ica_list_best_names(const struct ica_name_tree *tree, const double logits[], size_t n,
