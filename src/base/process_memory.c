@@ -9,11 +9,20 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/cgroup.h"
+
 /* ---- The memory available to this process ---- */
 
 uint64_t ica_memory_of_machine(void)
 {
     return (uint64_t)sysconf(_SC_PHYS_PAGES) * (uint64_t)sysconf(_SC_PAGESIZE);
+}
+
+uint64_t ica_memory_limit(void)
+{
+    uint64_t machine = ica_memory_of_machine();
+    uint64_t allowed = ica_cgroup_memory_limit("");
+    return allowed < machine ? allowed : machine;
 }
 
 /* ---- How much memory this process takes ---- */

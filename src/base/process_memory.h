@@ -10,6 +10,9 @@
 /* Physical memory in bytes. */
 uint64_t ica_memory_of_machine(void);
 
+/* The same, or the limit of a container or service if that is lower. */
+uint64_t ica_memory_limit(void);
+
 /* ---- How much memory this process takes ---- */
 
 /* Resident set size in bytes; 0 if unknown. */

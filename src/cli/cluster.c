@@ -123,7 +123,8 @@ static enum ica_status run(struct job *job, const struct ica_output *output, str
     if (!status) {
         ica_run_set_classes(job->run, *job->settings->like ? &job->like.classes : NULL);
         ica_run_expect(job->run, &grouping, ica_feed_count_images(&job->feed));
-        status = ica_feed_run(&job->feed, &job->engine, job->run, err);
+        status = ica_run_reserve(job->run, ica_feed_count_images(&job->feed), err);
+        status = status ? status : ica_feed_run(&job->feed, &job->engine, job->run, err);
     }
     if (!status) { /* dates and positions in sidecars bear on names too */
         job->sidecars.names = job->feed.names;

@@ -84,6 +84,9 @@ static void test_groups_and_errors(void **state)
     struct ica_run *run;
     struct ica_result result = {0};
     assert_int_equal(ica_run_open(&run, &f->engine, &f->options, NULL, &f->err), ICA_OK);
+    assert_int_equal(ica_run_reserve(run, 20000000000, &f->err), ICA_ENOMEM);
+    assert_non_null(strstr(f->err.text, "Grouping 20000000000 images needs about "));
+    assert_int_equal(ica_run_reserve(run, 1, &f->err), ICA_OK); /* too few */
     assert_int_equal(add(run, "r1", "rgb 250 0 0", &f->err), ICA_OK);
     assert_int_equal(add(run, "text", "hello", &f->err), ICA_OK);
     assert_int_equal(add(run, "b1", "rgb 0 0 250", &f->err), ICA_OK);

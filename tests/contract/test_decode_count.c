@@ -7,8 +7,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "adapters/system/folder/walked_folder.h"
+#include "adapters/system/threads/thread_executor.h"
 #include "application/collections/update/collection_update.h"
 #include "application/describing/describers.h"
 #include "application/runs/run_scores.h"
@@ -242,6 +244,62 @@ static void test_describing_embeds_only_a_sample(void **state)
     icai_run_close(run);
 }
 
+#define WORKERS 32
+#define MANY    (1 + 3 * (WORKERS - 1))
+
+/* The first image takes as long as all others together, and those finish only while all workers are
+ * busy. */
+static enum ica_status embed_in_step(struct ica_embedder *self, size_t n,
+                                     const struct ica_pixels images[], float *vectors,
+                                     float *logits, struct ica_error *err)
+{
+    static atomic_size_t n_begun;
+    size_t i = n_begun++;
+    size_t awaited = i == 0 ? MANY : WORKERS + (i - 1) / (WORKERS - 1) * (WORKERS - 1);
+    while (n_begun < awaited) {
+        (void)usleep(1000);
+    }
+    return embed(self, n, images, vectors, logits, err);
+}
+
+static enum ica_status read_photo(struct ica_file_source *self, size_t file,
+                                  struct ica_media_file *out, struct ica_error *err)
+{
+    (void)self;
+    return ica_buffer_printf(&out->content, err, "rgb %zu 0 0", file);
+}
+
+/* It hangs if one worker ever waits for another. */
+static void test_a_separate_pass_keeps_all_workers_busy(void **state)
+{
+    (void)state;
+    const struct ica_embedder_ops *usual = siglip.ops;
+    siglip.ops = &(const struct ica_embedder_ops){.name = "in step", .embed = embed_in_step};
+    struct ica_engine ports = engine->ports;
+    struct ica_file_source files = {.read = read_photo, .max_file_bytes = MAX_TEXT};
+    const struct ica_run_options options = {.max_images = MANY, .files = &files};
+    const struct ica_grouping_options grouping = ica_grouping_options_default();
+    struct ica_run *run = NULL;
+    struct ica_result result = {0};
+    assert_int_equal(ica_thread_executor_open(&ports.executor, WORKERS, NULL), ICA_OK);
+    assert_int_equal(ica_run_open(&run, &ports, &options, NULL, NULL), ICA_OK);
+    for (size_t i = 0; i < MANY; i++) {
+        struct ica_image_features image = {.info = {.format = "jpeg", .width = 640, .height = 480},
+                                           .n_numbers = ports.embedder->model.dim +
+                                                        ports.embedder->model.n_classes};
+        image.numbers = calloc(image.n_numbers, sizeof *image.numbers);
+        image.numbers[i] = 1;
+        (void)snprintf(image.sha256, sizeof image.sha256, "%zu", i);
+        assert_int_equal(ica_run_add_known(run, "a", 1, &image, NULL), ICA_OK);
+    }
+    assert_int_equal(ica_run_finish(run, &grouping, &result, NULL), ICA_OK);
+    assert_int_equal(n_embedded, MANY);
+    ica_result_clear(&result);
+    ica_run_close(run);
+    ica_executor_destroy(ports.executor);
+    siglip.ops = usual;
+}
+
 #define PART "--b\r\nContent-Disposition: form-data; name="
 
 static void upload(const char *last_fields)
@@ -330,6 +388,7 @@ int main(void)
         TEST(test_paths_and_bytes),
         TEST(test_a_long_stream_is_sampled_by_content),
         TEST(test_describing_embeds_only_a_sample),
+        TEST(test_a_separate_pass_keeps_all_workers_busy),
         TEST(test_uploads),
         TEST(test_a_new_and_a_growing_collection),
     };

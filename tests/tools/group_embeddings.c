@@ -18,6 +18,8 @@
 #include "support/memory_decoder.h"
 #include "support/npy.h"
 
+#define BLOCK 96
+
 static struct program program;
 static struct ica_settings settings;
 static struct ica_engine engine;
@@ -79,7 +81,7 @@ static enum ica_status replace_siglip(struct ica_error *err)
     return status ? status : ica_memory_decoder_open(&engine.decoder, err);
 }
 
-static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
+static enum ica_status add_image(struct ica_run *run, size_t file, size_t row, const float logits[],
                                  struct ica_error *err)
 {
     const struct ica_model *model = &engine.embedder->model;
@@ -91,11 +93,29 @@ static enum ica_status add_image(struct ica_run *run, size_t file, size_t row,
     }
     float *classes = image.numbers + model->dim;
     memcpy(image.numbers, row_at(row), model->dim * sizeof *image.numbers);
-    ica_weight_rows_apply(&classifier, image.numbers, classes);
+    memcpy(classes, logits, classifier.n * sizeof *classes);
     ica_everyday_classes_add(&program.everyday, image.numbers, classes, classifier.n);
     ica_probabilities_from_logits(classes, model->n_classes);
     (void)snprintf(image.sha256, sizeof image.sha256, "%zu-%zu", file, row);
     return ica_run_add_known(run, image.sha256, strlen(image.sha256), &image, err);
+}
+
+static enum ica_status add_block(struct ica_run *run, size_t file, size_t first, size_t n,
+                                 struct ica_error *err)
+{
+    struct ica_scratch scratch = {0};
+    const float *rows[BLOCK] = {0};
+    float **logits = ica_scratch_matrix(&scratch, n, classifier.n);
+    for (size_t i = 0; i < n; i++) {
+        rows[i] = row_at(first + i);
+    }
+    ica_weight_rows_apply_block(&classifier, rows, n, logits, &scratch);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the classes") : ICA_OK;
+    for (size_t i = 0; i < n && !status; i++) {
+        status = add_image(run, file, first + i, logits[i], err);
+    }
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 static void print_groups(size_t file, const struct ica_result *result)
@@ -118,12 +138,14 @@ static enum ica_status group_rows(size_t file, size_t n, struct ica_error *err)
     struct ica_run *run = NULL;
     struct ica_result result = {0};
     enum ica_status status = ica_run_open(&run, &engine, &options, NULL, err);
-    for (size_t row = 0; row < n && !status; row++) {
-        status = add_image(run, file, row, err);
+    status = status ? status : ica_run_reserve(run, n, err);
+    for (size_t row = 0; row < n && !status; row += BLOCK) {
+        status = add_block(run, file, row, n - row < BLOCK ? n - row : BLOCK, err);
     }
     status = status ? status : ica_run_finish(run, &settings.grouping, &result, err);
     print_groups(file, &result);
-    ica_log(ICA_LOG_INFO, "timing", "grouped in %.2f s", result.timings.cluster_s);
+    ica_log(ICA_LOG_INFO, "timing", "grouped in %.2f s, named in %.2f s", result.timings.cluster_s,
+            result.timings.describe_s);
     ica_result_clear(&result);
     ica_run_close(run);
     return status;

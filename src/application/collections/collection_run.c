@@ -59,6 +59,7 @@ enum ica_status ica_collection_run_open(struct ica_collection_run *run,
     if (!status) {
         status = ica_run_open(&run->run, config->engine, &options, monitor, err);
     }
+    status = status ? status : ica_run_reserve(run->run, which ? n : snapshot->images->n, err);
     if (!status) {
         status =
             store->ops->features(store, snapshot->collection.id, &config->engine->embedder->model,
@@ -78,13 +79,11 @@ static enum ica_status add_siglip(void *context, int64_t image, const float *vec
                                   struct ica_error *err)
 {
     const struct siglip_scan *scan = context;
-    float **copy = &scan->run->siglip[ica_number_find(scan->numbers, scan->run->n, image)];
-    *copy = ica_array_new(scan->dim, sizeof **copy);
-    if (!*copy) {
-        return ica_error_nomem(err, "the embeddings");
-    }
-    memcpy(*copy, vector, scan->dim * sizeof **copy);
-    scan->run->n_siglip++;
+    struct ica_collection_run *run = scan->run;
+    float *copy = run->stored.numbers + run->n_siglip++ * scan->dim;
+    (void)err;
+    run->siglip[ica_number_find(scan->numbers, run->n, image)] =
+        memcpy(copy, vector, scan->dim * sizeof *copy);
     return ICA_OK;
 }
 
@@ -119,7 +118,8 @@ enum ica_status ica_collection_run_add_siglip(struct ica_collection_run *run,
     struct ica_vector_store *vectors = config->store->vectors;
     int64_t *numbers = ica_array_new(run->n, sizeof *numbers);
     run->siglip = ica_array_new(run->n, sizeof *run->siglip);
-    if (!numbers || !run->siglip) {
+    run->stored = ica_large_array_new(run->n, model->dim);
+    if (!numbers || !run->siglip || !run->stored.numbers) {
         free(numbers);
         return ica_error_nomem(err, "the embeddings");
     }
@@ -173,9 +173,7 @@ void ica_collection_run_close(struct ica_collection_run *run)
 {
     ica_run_close(run->run);
     ica_original_files_close(&run->files);
-    for (size_t row = 0; run->siglip && row < run->n; row++) {
-        free(run->siglip[row]);
-    }
+    ica_large_array_clear(&run->stored);
     free(run->siglip);
     free(run->images);
     free(run->colours);

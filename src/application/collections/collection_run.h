@@ -6,6 +6,7 @@
 #include "application/collections/collection_images.h"
 #include "application/collections/collections.h"
 #include "application/runs/user_vocabulary.h"
+#include "base/large_array.h"
 
 struct ica_collection_run {
     struct ica_run *run;
@@ -18,8 +19,9 @@ struct ica_collection_run {
     const struct ica_collections_config *config;
     struct ica_colour_shares *colours; /* owned, per row */
     size_t colours_capacity;
-    float **siglip;  /* per row, its stored SigLIP embedding or NULL; all owned */
-    size_t n_siglip; /* rows with a SigLIP embedding */
+    struct ica_large_array stored; /* holds the embeddings in `siglip` */
+    float **siglip;                /* per row, its stored SigLIP embedding or NULL; owned array */
+    size_t n_siglip;               /* rows with a SigLIP embedding */
 };
 
 /* Open a run and put all images of the snapshot into it, or only the `n` that `which` names,

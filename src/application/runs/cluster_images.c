@@ -17,6 +17,7 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/path_bytes.h"
+#include "base/process_memory.h"
 #include "base/text.h"
 #include "domain/album_folders.h"
 #include "domain/best_copy.h"
@@ -25,6 +26,8 @@
 
 #define POLL_MS          100 /* how often a waiting run looks at its monitor */
 #define FILES_PER_WORKER 2   /* that wait, unless their bytes are counted instead */
+/* What grouping needs beside the large arrays: docs/scale.md. */
+#define BYTES_PER_IMAGE 7000
 
 struct ica_run {
     struct ica_run_context context;
@@ -48,6 +51,7 @@ struct ica_run {
     size_t n_items;
     size_t capacity;
     size_t n_visited; /* of them; those are freed */
+    struct ica_run_vectors vectors;
     /* Of the file that comes next */
     struct ica_feature_key next_key;   /* "" if nothing is to be remembered */
     struct ica_image_features next_is; /* what is known already; without numbers: nothing */
@@ -102,6 +106,23 @@ enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *e
     atomic_store(&run->context.feeds_siglip, false);
     ica_run_drop_pictures(run);
     return ICA_OK;
+}
+
+enum ica_status ica_run_reserve(struct ica_run *run, size_t n_images, struct ica_error *err)
+{
+    if (n_images > ICA_SMALL_RUN) {
+        ica_memory_return();
+        uint64_t needed = ica_memory_own() + (uint64_t)n_images * BYTES_PER_IMAGE;
+        uint64_t limit = ica_memory_limit();
+        if (needed > limit) {
+            return ica_error_set(
+                err, ICA_ENOMEM,
+                "Grouping %zu images needs about %.0f MB of memory, and the limit is %.0f MB.",
+                n_images, (double)needed / 1e6, (double)limit / 1e6);
+        }
+    }
+    return ica_run_vectors_reserve(&run->vectors, n_images, &run->context.engine.embedder->model,
+                                   err);
 }
 
 void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *options,
@@ -178,6 +199,7 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
                            sizeof(struct ica_run_item *))) {
         return ica_error_nomem(err, "the list of images");
     }
+    ica_run_vectors_take(&run->vectors, run->items, run->n_items);
     char *id = ica_image_ids_add(&run->ids, name, name_size);
     struct ica_run_item *item = id ? ica_run_item_new(&run->context, id, file) : NULL;
     if (!item) {
@@ -568,7 +590,8 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     struct ica_phrases vocabulary = {0};
     enum ica_status status = wait_for_files(run, err);
     if (!status) {
-        status = ica_run_features_collect(features, run->items, run->n_items, result, err);
+        status = ica_run_features_collect(features, &run->vectors, run->items, run->n_items, result,
+                                          err);
     }
     if (!status && run->facts.add) {
         status = run->facts.add(run->facts.context, result, err);
@@ -683,7 +706,8 @@ enum ica_status ica_run_learn(struct ica_run *run, const char *name,
     struct ica_run_features features = {0};
     enum ica_status status = wait_for_files(run, err);
     if (!status) {
-        status = ica_run_features_collect(&features, run->items, run->n_items, result, err);
+        status = ica_run_features_collect(&features, &run->vectors, run->items, run->n_items,
+                                          result, err);
     }
     if (!status) {
         status = ica_own_concept_learn(concept, name, &features.view,
@@ -745,6 +769,7 @@ void ica_run_close(struct ica_run *run)
         ica_run_item_free(run->items[i]);
     }
     free(run->items);
+    ica_large_array_clear(&run->vectors.array);
     forget_next(run, true);
     ica_miniature_file_close(&run->context.miniatures);
     ica_kept_pictures_free(run->context.pictures);

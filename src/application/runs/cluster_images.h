@@ -117,6 +117,11 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
 enum ica_status ica_run_set_embedder(struct ica_run *run, struct ica_embedder *embedder,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
+/* Prepare to group about `n_images`, whose vectors then go straight into a large array; the run
+ * cannot end with ica_run_embed(). If they cannot fit, ICA_ENOMEM says what they need. */
+enum ica_status ica_run_reserve(struct ica_run *run, size_t n_images,
+                                struct ica_error *err) ICA_MUST_CHECK;
+
 /* Say that about `n_images` (ICA_MAX_IMAGES if unknown) will be grouped with `options`. If SigLIP
  * is to see them all, it embeds the files that follow from the same decoding as the run's model. A
  * wrong forecast costs only time. */

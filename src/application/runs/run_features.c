@@ -12,10 +12,54 @@
 #define RETURN_EVERY 512 /* images */
 #define MAX_SHOWN_ID 200 /* bytes of a file's name in a message, so that the reason has room */
 
+static float *probabilities_of(const struct ica_run_vectors *vectors, const struct ica_model *model)
+{
+    return vectors->array.numbers + vectors->capacity * model->dim;
+}
+
+enum ica_status ica_run_vectors_reserve(struct ica_run_vectors *vectors, size_t capacity,
+                                        const struct ica_model *model, struct ica_error *err)
+{
+    if (capacity <= vectors->capacity) {
+        return ICA_OK;
+    }
+    const struct ica_run_vectors grown = {
+        ica_large_array_new(capacity, model->dim + model->n_classes), capacity, vectors->n,
+        vectors->n_items};
+    if (!grown.array.numbers) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    if (grown.n > 0) {
+        memcpy(grown.array.numbers, vectors->array.numbers, grown.n * model->dim * sizeof(float));
+        memcpy(probabilities_of(&grown, model), probabilities_of(vectors, model),
+               grown.n * model->n_classes * sizeof(float));
+    }
+    ica_large_array_clear(&vectors->array);
+    *vectors = grown;
+    return ICA_OK;
+}
+
+void ica_run_vectors_take(struct ica_run_vectors *vectors, struct ica_run_item *items[],
+                          size_t n_items)
+{
+    while (vectors->n < vectors->capacity && vectors->n_items < n_items &&
+           atomic_load(&items[vectors->n_items]->is_done)) {
+        struct ica_run_item *item = items[vectors->n_items++];
+        const struct ica_model *model = &item->context->engine.embedder->model;
+        if (!item->error.status) {
+            size_t row = vectors->n++;
+            memcpy(vectors->array.numbers + row * model->dim, item->features,
+                   model->dim * sizeof(float));
+            memcpy(probabilities_of(vectors, model) + row * model->n_classes,
+                   item->features + model->dim, model->n_classes * sizeof(float));
+            free(item->features);
+            item->features = NULL;
+        }
+    }
+}
+
 void ica_run_features_clear(struct ica_run_features *features)
 {
-    free(features->embeddings);
-    free(features->probabilities);
     free(features->colours);
     free(features->is_blank);
     ica_scratch_clear(&features->memory);
@@ -30,37 +74,28 @@ void ica_run_features_clear(struct ica_run_features *features)
     *features = (struct ica_run_features){0};
 }
 
-static enum ica_status init(struct ica_run_features *features, size_t n,
-                            const struct ica_run_context *context, struct ica_error *err)
+static enum ica_status init(struct ica_run_features *features, struct ica_run_vectors *vectors,
+                            size_t n, const struct ica_run_context *context, struct ica_error *err)
 {
     const struct ica_model *model = &context->engine.embedder->model;
-    size_t n_embeddings;
-    size_t n_probabilities;
-    if (!ica_size_multiply(n, model->dim, &n_embeddings) ||
-        !ica_size_multiply(n, model->n_classes, &n_probabilities)) {
-        return ica_error_nomem(err, "the embeddings");
-    }
-    features->embeddings = ica_array_new(n_embeddings, sizeof(float));
-    features->probabilities =
-        model->n_classes ? ica_array_new(n_probabilities, sizeof(float)) : NULL;
     features->colours = ica_array_new(n, sizeof *features->colours);
     features->is_blank = ica_array_new(n, sizeof *features->is_blank);
     features->siglip = ica_array_new(n, sizeof *features->siglip);
     features->miniatures =
         context->miniature_pixels ? ica_array_new(n, sizeof *features->miniatures) : NULL;
-    if (!features->embeddings || !features->colours || !features->is_blank || !features->siglip ||
+    if (!features->colours || !features->is_blank || !features->siglip ||
         (context->miniature_pixels && !features->miniatures) ||
-        (model->n_classes && !features->probabilities)) {
+        ica_run_vectors_reserve(vectors, n, model, err)) {
         return ica_error_nomem(err, "the embeddings");
     }
     features->view = (struct ica_features){
         .n = n,
         .dim = model->dim,
-        .embeddings = features->embeddings,
+        .embeddings = vectors->array.numbers,
         .n_classes = model->n_classes,
         .n_everyday = model->n_everyday,
         .is_image_text = model->text.input[0] != 0,
-        .probabilities = features->probabilities,
+        .probabilities = model->n_classes ? probabilities_of(vectors, model) : NULL,
         .miniatures = features->miniatures,
         .is_blank = features->is_blank,
     };
@@ -97,13 +132,6 @@ static bool is_thumbnail_wanted(const struct ica_run_item *item)
 static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_features *features,
                           struct ica_result *result)
 {
-    size_t dim = features->view.dim;
-    size_t n_classes = features->view.n_classes;
-    memcpy(features->embeddings + row * dim, item->features, dim * sizeof(float));
-    if (n_classes) {
-        memcpy(features->probabilities + row * n_classes, item->features + dim,
-               n_classes * sizeof(float));
-    }
     features->colours[row] = item->colours;
     features->siglip[row] = item->siglip;
     item->siglip = NULL;
@@ -113,8 +141,6 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
         features->miniatures[row] = item->miniature;
         item->miniature = (struct ica_miniature){0};
     }
-    free(item->features);
-    item->features = NULL;
     if (!is_thumbnail_wanted(item)) {
         ica_buffer_clear(&item->image.thumbnail);
     }
@@ -134,12 +160,13 @@ static void collect_error(struct ica_run_item *item, struct ica_result_error *er
 }
 
 enum ica_status ica_run_features_collect(struct ica_run_features *features,
+                                         struct ica_run_vectors *vectors,
                                          struct ica_run_item *items[], size_t n_items,
                                          struct ica_result *result, struct ica_error *err)
 {
     size_t n = 0;
     for (size_t i = 0; i < n_items; i++) {
-        n += items[i]->features != NULL;
+        n += !items[i]->error.status;
     }
     if (n == 0) {
         return nothing_readable(items, n_items, err);
@@ -149,12 +176,13 @@ enum ica_status ica_run_features_collect(struct ica_run_features *features,
     if (!result->images || !result->errors) {
         return ica_error_nomem(err, "the result");
     }
-    enum ica_status status = init(features, n, items[0]->context, err);
+    enum ica_status status = init(features, vectors, n, items[0]->context, err);
     for (size_t i = 0; i < n_items && !status; i++) {
         if (i % RETURN_EVERY == RETURN_EVERY - 1) { /* or all vectors would be there twice */
             ica_memory_return();
         }
-        if (items[i]->features) {
+        ica_run_vectors_take(vectors, items, i + 1);
+        if (!items[i]->error.status) {
             items[i]->image.source = i;
             collect_image(items[i], result->n_images++, features, result);
         } else {

@@ -4,6 +4,7 @@
 #include "application/runs/run_scores.h"
 
 #include <math.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,23 +12,29 @@
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/stages.h"
-#include "domain/vectors/dot.h"
 
-#define BATCH ICA_SIGLIP_BATCH /* images between two calls of the monitor */
+#define POLL_MS        100                /* the longest time between two calls of the monitor */
+#define DOUBTFUL_SHARE 0.15F              /* an image is doubtful if its best name has less */
+#define DOUBTFUL_RATE  8                  /* how much more often such images are sampled */
+#define GOLDEN_RATIO   0.6180339887498949 /* its multiples spread evenly, modulo 1 */
 
-/* What counts beside SigLIP's embedding. The default model sees textures that SigLIP misses, and
- * the names' scores tell a kind from its colour or setting. Chosen with bench/scoreboard.py. */
-#define DEFAULT_MODEL_WEIGHT 0.63F
-#define NAMES_WEIGHT         0.52F
-#define DOUBTFUL_SHARE       0.15F              /* an image is doubtful if its best name has less */
-#define DOUBTFUL_RATE        8                  /* how much more often such images are sampled */
-#define GOLDEN_RATIO         0.6180339887498949 /* its multiples spread evenly, modulo 1 */
-
-struct batch {
+/* SigLIP's pass over some rows. Each is a task of its own, so no worker waits for another. */
+struct pass {
     struct ica_run_scores *scores;
-    const size_t *rows;
-    struct ica_error failures[BATCH];
-    bool was_computed[BATCH];
+    struct pass_task *tasks;
+    size_t n_queued;
+    size_t n_kept; /* tasks whose embeddings the store has got */
+    atomic_size_t n_computed;
+    atomic_size_t n_cached;
+    atomic_bool has_stopped; /* the thread that sets it writes the scores' `failure` */
+    double first_s;          /* when the first embedding was computed, and so the model loaded */
+};
+
+struct pass_task {
+    struct ica_task task;
+    struct pass *pass;
+    size_t row;
+    atomic_bool is_done;
 };
 
 size_t ica_run_scores_budget(const struct ica_engine *engine, struct ica_grouping_options options)
@@ -127,17 +134,14 @@ enum ica_status ica_run_scores_init(struct ica_run_scores *self, const struct ic
 }
 
 /* An image that can no longer be read gets no embedding, which is not a failure. */
-static void embed_one(void *context, size_t i)
+static enum ica_status embed_row(struct ica_run_scores *self, size_t row, bool *was_computed,
+                                 struct ica_error *err)
 {
-    struct batch *batch = context;
-    struct ica_run_scores *self = batch->scores;
     struct ica_second_embedder *siglip = self->engine->siglip;
-    struct ica_error *err = &batch->failures[i];
     const struct ica_model *model = ica_second_embedder_model(siglip);
-    size_t row = batch->rows[i];
     if (self->computed[row]) {
         self->siglip[row] = self->computed[row];
-        return;
+        return ICA_OK;
     }
     const struct ica_cached_image image = {self->rows.images[row].sha256, self->pictures->is_exact,
                                            &self->rows.images[row].info, self->engine->features};
@@ -147,59 +151,118 @@ static void embed_one(void *context, size_t i)
         struct ica_pixels pixels = {0};
         const struct ica_picture_size size = {.crop = model->crop, .is_for_siglip = true};
         status = ica_pictures_get(self->pictures, row, &size, &pixels, err);
-        batch->was_computed[i] = !status;
+        *was_computed = !status;
         status =
             status ? status : ica_second_embedder_embed(siglip, image, &pixels, embedding, err);
         ica_pixels_clear(&pixels);
     }
-    err->status = batch->was_computed[i] || ica_pictures_must_stop(status) ? status : ICA_OK;
     if (status) {
         free(embedding);
     } else {
         self->siglip[row] = self->computed[row] = embedding;
     }
+    return *was_computed || ica_pictures_must_stop(status) ? status : ICA_OK;
 }
 
-static void embed_batch(struct batch *batch, size_t n)
+static void run_task(void *argument)
 {
-    struct ica_run_scores *self = batch->scores;
-    double start_s = ica_clock_now_s(self->engine->clock);
-    ica_parallel_run(self->work.parallel, n, embed_one, batch);
-    double each_s = (ica_clock_now_s(self->engine->clock) - start_s) / (double)n;
-    if (!memchr(batch->was_computed, false, n) &&
-        (self->fastest_s == 0 || each_s < self->fastest_s)) {
-        self->fastest_s = each_s;
+    struct pass_task *task = argument;
+    struct pass *pass = task->pass;
+    struct ica_error error = {0};
+    bool was_computed = false;
+    if (!atomic_load(&pass->has_stopped) &&
+        embed_row(pass->scores, task->row, &was_computed, &error) &&
+        !atomic_exchange(&pass->has_stopped, true)) {
+        pass->scores->failure = error;
     }
-    size_t files[BATCH];
-    float *embeddings[BATCH];
-    size_t n_new = 0;
-    for (size_t i = 0; i < n; i++) {
-        files[n_new] = self->rows.images[batch->rows[i]].source;
-        embeddings[n_new] = self->computed[batch->rows[i]];
-        n_new += embeddings[n_new] != NULL;
+    if (!was_computed) {
+        atomic_fetch_add(&pass->n_cached, 1);
+    } else if (atomic_fetch_add(&pass->n_computed, 1) == 0) {
+        pass->first_s = ica_clock_now_s(pass->scores->engine->clock);
     }
-    if (self->store.keep && n_new > 0) {
-        self->store.keep(self->store.context, files, embeddings, n_new);
+    atomic_store(&task->is_done, true);
+}
+
+/* Give the store the embeddings of finished tasks, while there are at least `least` of them. */
+static void keep_finished(struct pass *pass, size_t least)
+{
+    const struct ica_run_scores *self = pass->scores;
+    while (self->store.keep) {
+        const struct pass_task *tasks = pass->tasks + pass->n_kept;
+        size_t most = ica_size_min(ICA_SIGLIP_BATCH, pass->n_queued - pass->n_kept);
+        size_t files[ICA_SIGLIP_BATCH];
+        float *embeddings[ICA_SIGLIP_BATCH];
+        size_t n = 0;
+        size_t n_new = 0;
+        for (; n < most && atomic_load(&tasks[n].is_done); n++) {
+            files[n_new] = self->rows.images[tasks[n].row].source;
+            embeddings[n_new] = self->computed[tasks[n].row];
+            n_new += embeddings[n_new] != NULL;
+        }
+        if (n < least) {
+            return;
+        }
+        if (n_new > 0) {
+            self->store.keep(self->store.context, files, embeddings, n_new);
+        }
+        pass->n_kept += n;
     }
+}
+
+/* Returns when the tasks are done or one has failed; false if the monitor cancels. */
+static bool feed_workers(struct pass *pass, struct ica_task_queue *queue, size_t n)
+{
+    const struct ica_engine *engine = pass->scores->engine;
+    const char *stage = engine->has_siglip_stage ? ICA_STAGE_SIGLIP : ICA_STAGE_CLUSTERING;
+    for (bool is_done = false; !is_done && !atomic_load(&pass->has_stopped);) {
+        /* Cached images are left out, or a resumed run would seem almost done. */
+        if (!ica_monitor_step(pass->scores->work.monitor, stage, atomic_load(&pass->n_computed),
+                              n - atomic_load(&pass->n_cached))) {
+            atomic_store(&pass->has_stopped, true);
+            return false;
+        }
+        if (pass->n_queued < n) {
+            pass->n_queued += ica_executor_submit(engine->executor, queue,
+                                                  &pass->tasks[pass->n_queued].task, POLL_MS);
+        } else {
+            is_done = ica_executor_wait(engine->executor, queue, POLL_MS);
+        }
+        keep_finished(pass, ICA_SIGLIP_BATCH);
+    }
+    return true;
 }
 
 enum ica_status ica_run_scores_embed(struct ica_run_scores *self, const size_t rows[], size_t n,
                                      struct ica_error *err)
 {
-    const char *stage = self->engine->has_siglip_stage ? ICA_STAGE_SIGLIP : ICA_STAGE_CLUSTERING;
-    size_t n_cached = 0; /* they would make a resumed run seem almost done */
-    for (size_t done = 0; done < n && self->can_embed; done += BATCH) {
-        struct batch batch = {.scores = self, .rows = rows + done};
-        if (!ica_monitor_step(self->work.monitor, stage, done - n_cached, n - n_cached)) {
-            return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
-        }
-        embed_batch(&batch, ica_size_min(BATCH, n - done));
-        self->is_stale = true;
-        for (size_t i = 0; i < BATCH && self->can_embed; i++) {
-            n_cached += !batch.was_computed[i];
-            self->failure = batch.failures[i];
-            self->can_embed = !self->failure.status;
-        }
+    if (n == 0 || !self->can_embed) {
+        return ICA_OK;
+    }
+    struct ica_executor *executor = self->engine->executor;
+    struct ica_task_queue *queue = NULL;
+    struct pass pass = {.scores = self,
+                        .tasks = ica_scratch_array(&self->scratch, n, sizeof *pass.tasks)};
+    if (!pass.tasks ||
+        ica_executor_queue_open(executor, 2 * executor->parallel.n_workers, &queue, err)) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    for (size_t i = 0; i < n; i++) {
+        pass.tasks[i] =
+            (struct pass_task){.task = {.run = run_task, .argument = &pass.tasks[i], .cost = 1},
+                               .pass = &pass,
+                               .row = rows[i]};
+    }
+    bool is_cancelled = !feed_workers(&pass, queue, n);
+    ica_executor_queue_close(executor, queue);
+    if (pass.n_computed > executor->parallel.n_workers) {
+        self->image_s = (ica_clock_now_s(self->engine->clock) - pass.first_s) /
+                        (double)(pass.n_computed - executor->parallel.n_workers);
+    }
+    keep_finished(&pass, 1);
+    self->is_stale = true;
+    self->can_embed = !self->failure.status;
+    if (is_cancelled) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
     return ica_pictures_must_stop(self->failure.status)
                ? ica_error_set(err, self->failure.status, "%s", self->failure.text)
@@ -303,7 +366,7 @@ struct ica_siglip_coverage ica_run_scores_coverage(const struct ica_run_scores *
 {
     size_t n_seen = self->is_siglip_model ? 0 : ica_run_scores_count_seen(self);
     return (struct ica_siglip_coverage){
-        .n_seen = n_seen, .rest_s = self->fastest_s * (double)(self->features->n - n_seen)};
+        .n_seen = n_seen, .rest_s = self->image_s * (double)(self->features->n - n_seen)};
 }
 
 struct ica_scoring ica_run_scores_images(const struct ica_run_scores *self)
@@ -368,73 +431,9 @@ enum ica_status ica_run_scores_embed_doubtful(struct ica_run_scores *self, struc
     return status ? status : embed_by_priority(self, order, n, priorities, err);
 }
 
-struct joining {
-    const struct ica_run_scores *scores;
-    const struct ica_weight_rows *metric;
-    float *out;
-};
-
-/* Write a row's SigLIP embedding in the learnt metric, its scores, and the default model's. */
-static void join_row(const struct ica_run_scores *self, const struct ica_weight_rows *metric,
-                     size_t row, const float *siglip, float out[])
-{
-    size_t dim = self->joined.dim - metric->n - ICA_NAME_VECTOR_DIM;
-    float *own = out + metric->n + ICA_NAME_VECTOR_DIM;
-    ica_weight_rows_apply(metric, siglip, out);
-    (void)ica_unit_length(out, metric->n, out);
-    ica_name_scores_hash(&self->scores[row], NAMES_WEIGHT, out + metric->n);
-    (void)ica_unit_length(self->features->embeddings + row * dim, dim, own);
-    for (size_t k = 0; k < dim; k++) {
-        own[k] *= DEFAULT_MODEL_WEIGHT;
-    }
-}
-
-static void join_block(void *context, size_t first, size_t n, const float estimates[],
-                       struct ica_scratch *scratch)
-{
-    (void)scratch;
-    const struct joining *joining = context;
-    const struct ica_run_scores *self = joining->scores;
-    for (size_t row = first; row < first + n; row++) {
-        const float *estimate = estimates + (row - first) * joining->metric->dim;
-        join_row(self, joining->metric, row, self->siglip[row] ? self->siglip[row] : estimate,
-                 joining->out + row * self->joined.dim);
-    }
-}
-
-enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
-                                             const struct ica_features **out, struct ica_error *err)
-{
-    const struct ica_features *own = *out = self->features;
-    size_t n_seen = ica_run_scores_count_seen(self);
-    const struct ica_weight_rows *metric =
-        self->is_default_model && n_seen > 0
-            ? ica_second_embedder_model(self->engine->siglip)->metric
-            : self->engine->embedder->model.metric;
-    if (!metric) {
-        return ICA_OK;
-    }
-    size_t dim = metric->n + ICA_NAME_VECTOR_DIM + (self->is_default_model ? own->dim : 0);
-    float *joined = ica_scratch_array(&self->scratch, own->n, dim * sizeof *joined);
-    if (self->scratch.failed) {
-        return ica_error_nomem(err, "the embeddings");
-    }
-    self->joined = (struct ica_features){.n = own->n,
-                                         .dim = dim,
-                                         .embeddings = joined,
-                                         .is_mapped = true,
-                                         .is_blank = own->is_blank,
-                                         .for_duplicates = own};
-    *out = &self->joined;
-    const struct ica_scoring scoring = ica_run_scores_images(self);
-    const struct ica_embedding_reader reader = {join_block,
-                                                &(struct joining){self, metric, joined}};
-    return ica_name_scores_compute(&scoring, &reader, self->work, ica_run_scores_take_stale(self),
-                                   err);
-}
-
 void ica_run_scores_clear(struct ica_run_scores *self)
 {
     ica_scratch_clear(&self->scratch);
+    ica_large_array_clear(&self->joined_rows);
     *self = (struct ica_run_scores){0};
 }

@@ -21,6 +21,7 @@ struct ica_run_scores {
     const struct ica_features *features;
     const struct ica_colour_shares *colours;
     struct ica_features joined;
+    struct ica_large_array joined_rows;
     struct ica_pictures *pictures;
     const struct ica_kept_pictures *kept;
     size_t first_streamed; /* from this file on, only the kept pictures are available */
@@ -32,8 +33,8 @@ struct ica_run_scores {
      * only once its row is chosen, like a cached one. */
     float **computed;
     struct ica_siglip_store store;
-    double fastest_s; /* SigLIP's time per image in its fastest uncached batch, or 0 */
-    bool is_stale;    /* embeddings were added since the scores were computed */
+    double image_s; /* the time between two of SigLIP's uncached embeddings, or 0 */
+    bool is_stale;  /* embeddings were added since the scores were computed */
 };
 
 /* How many images SigLIP may see, if it can share the decoding with the engine's model; else 0. */
@@ -89,7 +90,7 @@ enum ica_status ica_run_scores_update(struct ica_run_scores *self,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
 /* The features to group by: the run's own, joined with SigLIP's if it has embedded any images. They
- * live as long as `self`. */
+ * live as long as `self`; call it once. */
 enum ica_status ica_run_scores_best_features(struct ica_run_scores *self,
                                              const struct ica_features **out,
                                              struct ica_error *err) ICA_MUST_CHECK;

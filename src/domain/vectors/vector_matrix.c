@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/large_array.h"
 #include "base/memory.h"
 #include "domain/vectors/dot.h"
 
@@ -17,7 +18,7 @@ struct ica_vector_block {
     atomic_size_t n_users;
     size_t n_used; /* rows in use by a matrix, which must not be overwritten */
     size_t capacity;
-    float *values;
+    struct ica_large_array values;
 };
 
 static struct ica_vector_block *block_new(size_t n, size_t dim)
@@ -27,8 +28,8 @@ static struct ica_vector_block *block_new(size_t n, size_t dim)
         return NULL;
     }
     block->capacity = n + n / 4 + MIN_SPARE_ROWS;
-    block->values = ica_array_new(block->capacity, dim * sizeof *block->values);
-    if (!block->values) {
+    block->values = ica_large_array_new(block->capacity, dim);
+    if (!block->values.numbers) {
         free(block);
         return NULL;
     }
@@ -81,7 +82,7 @@ enum ica_status ica_vector_matrix_make(struct ica_vector_matrix **out,
     matrix->block = only_appends(source, older) ? older->block : block_new(source->n, source->dim);
     if (matrix->block) {
         atomic_fetch_add(&matrix->block->n_users, 1);
-        matrix->rows = matrix->block->values;
+        matrix->rows = matrix->block->values.numbers;
     }
     if (!matrix->keys || !matrix->block) {
         ica_vector_matrix_release(matrix);
@@ -133,7 +134,7 @@ void ica_vector_matrix_release(struct ica_vector_matrix *matrix)
         return;
     }
     if (matrix->block && atomic_fetch_sub(&matrix->block->n_users, 1) == 1) {
-        free(matrix->block->values);
+        ica_large_array_clear(&matrix->block->values);
         free(matrix->block);
     }
     free(matrix->keys);

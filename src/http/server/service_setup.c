@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 
-#include "base/cgroup.h"
 #include "base/log.h"
 #include "base/process_memory.h"
 #include "http/access/address_rates.h"
@@ -76,7 +75,7 @@ static uint64_t minimum(uint64_t one, uint64_t other)
 
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
-    const uint64_t memory = minimum(ica_memory_of_machine(), ica_cgroup_memory_limit(""));
+    const uint64_t memory = ica_memory_limit();
     service->max_json_bytes = (size_t)minimum(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);
