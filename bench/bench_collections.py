@@ -148,7 +148,7 @@ def fill_store(folder: str, collection: str, n: int, n_decisions: int) -> int:
     places = array.array("q", (part for i in range(1, n + 2) for part in (i, i // GROUP, i % GROUP)))
     database.execute("UPDATE groupings SET places = ?, is_due = 0", (places.tobytes(),))
     database.execute("UPDATE collections SET next_image = ?, next_group = ?, n_images = ?, revision = revision + 1,"
-                     " images_revision = revision + 1 WHERE id = ?", (n + 2, n // GROUP + 1, n + 1, collection))
+                     " images_revision = revision + 1 WHERE id = ?", (n + 2, (n + 1) // GROUP + 1, n + 1, collection))
     database.execute("UPDATE collection_models SET revision = revision + 1")
     centres = [(random.uniform(-0.9, 0.9), random.uniform(-0.9, 0.9)) for _ in range(n // GROUP + 2)]
     points = (struct.pack("qdd", i, *(random.gauss(at, 0.005) for at in centres[i // GROUP])) for i in range(1, n + 2))

@@ -8,7 +8,7 @@ BIN is as for scoreboard.py. An image's class is the name of its folder, and eac
 of its own. The peers get SigLIP's embeddings, and then both models', joined as in the program.
 Seconds are for grouping alone. Memory is that of the process, in which the program also names its
 groups. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
-each a blend of two images of one class.
+each a blend of three images of one class.
 needs: evoc, and what scoreboard.py needs
 """
 from __future__ import annotations
@@ -32,8 +32,9 @@ from scoreboard import SIGLIP_DIM, Matrix
 from sklearn import cluster, metrics, preprocessing
 
 METRIC = photo_sets.ROOT / "data/concepts/siglip-base-patch16-224.metric.tsv"
-DEFAULT_MODEL_WEIGHT = 0.63  # as in run_scores.c
+DEFAULT_MODEL_WEIGHT = 0.63  # as in joined_features.c
 SCALES = (10_000, 100_000)
+BLENDED = 3
 WARM_UP_ROWS = 2000
 
 
@@ -101,16 +102,34 @@ def compare(programs: pathlib.Path, file: pathlib.Path, classes: Matrix) -> None
             print_row(f"{peer}, {which}", classes, run_peer(peer, file, which, n))
 
 
-def time_blends(programs: pathlib.Path, rows: Matrix, classes: Matrix) -> None:
+def embed(programs: pathlib.Path, folders: list[pathlib.Path]) -> dict[pathlib.Path, Matrix]:
+    """For each folder, the file of its embeddings and their classes."""
+    sets = {}
+    for folder in folders:
+        photos = list(map(pathlib.Path, measure.find_images([folder])))
+        file = scoreboard.embed_once(programs, folder, photos, f"whole-{folder.name}")
+        sets[file] = np.array([f"{folder.name}/{photo.parent.name}" for photo in photos])
+    return sets
+
+
+def blend(sets: dict[pathlib.Path, Matrix], n: int) -> tuple[Matrix, Matrix]:
+    """`n` embeddings and their classes. The weights are random, since identical rows would save time."""
     rng = np.random.default_rng(0)
+    rows, classes = np.concatenate([np.load(file) for file in sets]), np.concatenate(list(sets.values()))
     members = {kind: np.flatnonzero(classes == kind) for kind in set(classes)}
+    kinds = rng.choice(classes, n)
+    weights = rng.dirichlet([2] * BLENDED, n).astype(np.float32)
+    return np.array([row @ rows[rng.choice(members[kind], BLENDED)] for row, kind in zip(weights, kinds, strict=True)]), kinds
+
+
+def time_blends(programs: pathlib.Path, sets: dict[pathlib.Path, Matrix]) -> None:
     for n in SCALES:
-        firsts = rng.integers(len(rows), size=n)
         with tempfile.TemporaryDirectory() as folder:
             file = pathlib.Path(folder, "blends.npy")
-            np.save(file, (rows[firsts] + rows[[rng.choice(members[kind]) for kind in classes[firsts]]]) / 2)
-            print_row(f"{n:,}", classes[firsts], run_program(programs, file, "--effort", "best", "--themes", "off"))
-            print_row("EVoC, joined", classes[firsts], run_peer("EVoC", file, "joined", 0))
+            rows, classes = blend(sets, n)
+            np.save(file, rows)
+            print_row(f"{n:,}", classes, run_program(programs, file, "--effort", "best", "--themes", "off"))
+            print_row("EVoC, joined", classes, run_peer("EVoC", file, "joined", 0))
 
 
 def main() -> None:
@@ -119,14 +138,10 @@ def main() -> None:
     parser.add_argument("folders", nargs="+", type=pathlib.Path, metavar="FOLDER")
     parser.add_argument("--scale", action="store_true")
     args = parser.parse_args()
-    sets = {}
-    for folder in args.folders:
-        photos = list(map(pathlib.Path, measure.find_images([folder])))
-        file = scoreboard.embed_once(args.bin, folder, photos, f"whole-{folder.name}")
-        sets[file] = np.array([f"{folder.name}/{photo.parent.name}" for photo in photos])
+    sets = embed(args.bin, args.folders)
     print(f"{measure.machine()}\n\n| | groups | accuracy | NMI | ARI | seconds | MB |")
     if args.scale:
-        time_blends(args.bin, np.concatenate([np.load(file) for file in sets]), np.concatenate(list(sets.values())))
+        time_blends(args.bin, sets)
     else:
         for file, classes in sets.items():
             compare(args.bin, file, classes)
