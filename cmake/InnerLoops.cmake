@@ -15,7 +15,8 @@ set(inner_loops
   domain/quality/measurements.c
   domain/vectors/dot.c
   domain/vectors/unit_length.c)
-set_source_files_properties(${inner_loops} domain/description/zero_shot/name_scores.c
+set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c
+  domain/description/zero_shot/estimator.c domain/description/zero_shot/name_scores.c domain/themes/broad_groups.c
   PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
 if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from these files' many callers.

@@ -31,6 +31,8 @@ struct part {
     size_t vector;  /* the row of the builder's vectors that holds `sum` */
     float *sum;     /* centred vectors */
     double squares; /* their squared lengths */
+    double square;  /* the squared length of `sum` */
+    double shift;   /* what centring took from a mean cosine, for one of the two sides */
     double size;
     double weight; /* links */
     double inner_weight;
@@ -44,6 +46,7 @@ struct builder {
     size_t dim;
     float *vectors; /* backs the parts' sums */
     float *centre;
+    double centre_square;
     struct part *parts;
     double *tally; /* per leaf; all zero between uses */
     size_t *stack;
@@ -264,17 +267,17 @@ static void link_leaves(const struct builder *self, const struct ica_neighbour_l
 
 /* ---- The tree ---- */
 
-/* What centring took from a mean cosine, for one of the two sides. */
-static double centre_term(const struct builder *self, const struct part *part)
+/* The sum of the squared distances from the part's images to their mean. */
+static double scatter(const struct part *part)
 {
-    return ica_dot(part->sum, self->centre, self->dim) / part->size +
-           ica_dot(self->centre, self->centre, self->dim) / 2;
+    return part->squares - part->square / part->size;
 }
 
-/* The sum of the squared distances from the part's images to their mean. */
-static double scatter(const struct builder *self, const struct part *part)
+static void measure(const struct builder *self, struct part *part)
 {
-    return part->squares - ica_dot(part->sum, part->sum, self->dim) / part->size;
+    part->square = ica_dot(part->sum, part->sum, self->dim);
+    part->shift =
+        ica_dot(part->sum, self->centre, self->dim) / part->size + self->centre_square / 2;
 }
 
 static void add_part(struct part *to, const struct part *part, size_t dim)
@@ -296,9 +299,8 @@ static void add_branch(const struct builder *self, struct part *part, double joi
     *branch =
         (struct ica_branch){.size = part->size, .cost = cost, .joining_cosine = joining_cosine};
     if (part->size > 1) {
-        double products =
-            (ica_dot(part->sum, part->sum, self->dim) - part->squares) / (part->size - 1);
-        branch->cosine = products / part->size + 2 * centre_term(self, part);
+        double products = (part->square - part->squares) / (part->size - 1);
+        branch->cosine = products / part->size + 2 * part->shift;
         branch->centred_cosine = products > 0 ? products / part->squares : 0;
         branch->isolation = part->weight > 0 ? part->inner_weight / part->weight : 1;
     }
@@ -348,12 +350,12 @@ static void join_parts(const struct builder *self, size_t first, size_t second)
     last->next = a->next;
     a->next = second;
     tree->branches[a->branch].parent = tree->branches[b->branch].parent = tree->n_branches;
-    double cosine = ica_dot(a->sum, b->sum, self->dim) / (a->size * b->size) +
-                    centre_term(self, a) + centre_term(self, b);
-    double before = scatter(self, a) + scatter(self, b);
+    double cosine = ica_dot(a->sum, b->sum, self->dim) / (a->size * b->size) + a->shift + b->shift;
+    double before = scatter(a) + scatter(b);
     double below = fmax(tree->branches[a->branch].cost, tree->branches[b->branch].cost);
     add_part(a, b, self->dim);
-    add_branch(self, a, cosine, fmax(scatter(self, a) - before, below * (1 + DBL_EPSILON)));
+    measure(self, a);
+    add_branch(self, a, cosine, fmax(scatter(a) - before, below * (1 + DBL_EPSILON)));
 }
 
 /* Follow nearest parts until the chain meets itself, and join those two. Only a tie makes it meet
@@ -383,6 +385,7 @@ static void grow(const struct builder *self)
         struct part *part = &self->parts[leaf];
         part->first = leaf;
         part->next = NONE;
+        measure(self, part);
         add_branch(self, part, 1, 0);
     }
     for (size_t leaf = 0; leaf < self->tree->n_leaves; leaf++) {
@@ -403,20 +406,21 @@ enum ica_status ica_kind_tree_build(const struct ica_features *features, struct 
         .links = ica_scratch_array(memory, 2 * n, N_NEIGHBOURS * sizeof *out->links),
         .branches = ica_scratch_array(memory, 2 * n, sizeof *out->branches)};
     size_t dim = features->dim + features->n_everyday;
-    const struct builder self = {.tree = out,
-                                 .dim = dim,
-                                 .vectors = ica_scratch_array(memory, n, dim * sizeof(float)),
-                                 .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
-                                 .parts = ica_scratch_array(memory, n, sizeof *self.parts),
-                                 .tally = ica_scratch_array(memory, n, sizeof *self.tally),
-                                 .stack = ica_scratch_array(memory, n, sizeof *self.stack),
-                                 .numbers = ica_scratch_array(memory, n, sizeof *self.numbers)};
+    struct builder self = {.tree = out,
+                           .dim = dim,
+                           .vectors = ica_scratch_array(memory, n, dim * sizeof(float)),
+                           .centre = ica_scratch_array(memory, dim, sizeof *self.centre),
+                           .parts = ica_scratch_array(memory, n, sizeof *self.parts),
+                           .tally = ica_scratch_array(memory, n, sizeof *self.tally),
+                           .stack = ica_scratch_array(memory, n, sizeof *self.stack),
+                           .numbers = ica_scratch_array(memory, n, sizeof *self.numbers)};
     double *lengths = ica_scratch_array(memory, n, sizeof *lengths);
     if (memory->failed) {
         return ica_error_nomem(err, "the clustering");
     }
     struct ica_neighbour_lists lists = {0};
     make_leaves(&self, features, rows);
+    self.centre_square = ica_dot(self.centre, self.centre, dim);
     enum ica_status status = find_neighbours(&self, work, &lists, err);
     if (!status && merge_copies(&self, &lists, n)) {
         status = find_neighbours(&self, work, &lists, err);
