@@ -51,7 +51,8 @@ def join(cgroup: pathlib.Path, *folders: str) -> None:
 
 def regroup(client: Client, path: str) -> None:
     collection, etag = client.ask("GET", path)
-    job = client.ask("PATCH", f"{path}/groupings/{collection['groupings'][0]['id']}", json.dumps({"settings": {}}).encode(),
+    change = {"settings": {"duplicate_threshold": "0"}}  # An import finds duplicates once, and most blends are some.
+    job = client.ask("PATCH", f"{path}/groupings/{collection['groupings'][0]['id']}", json.dumps(change).encode(),
                      If_Match=etag, Content_Type="application/json")[0]["job"]
     start_s, stage, peak = time.monotonic(), None, 0
     while job["state"] in ("waiting", "running"):

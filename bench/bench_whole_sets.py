@@ -6,8 +6,8 @@ usage: bench_whole_sets.py BIN FOLDER ... [--scale]
 
 BIN is as for scoreboard.py. An image's class is the name of its folder, and each FOLDER needs a name
 of its own. The peers get SigLIP's embeddings, and then both models', joined as in the program.
-Seconds are for grouping alone. Memory is that of the process, in which the program also names its
-groups. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
+Seconds are for grouping, and for the program also naming. Memory is that of the whole
+process. An ungrouped image counts as a group. --scale instead times 10,000 and 100,000 embeddings,
 each a blend of three images of one class.
 needs: evoc, and what scoreboard.py needs
 """
@@ -81,7 +81,7 @@ def run_program(programs: pathlib.Path, file: pathlib.Path, *options: str) -> Re
     run = measure.run([programs / "group_embeddings", "cluster", "--log-level", "info", *options, file])
     labels = {int(row): number for number, line in enumerate(run.stdout.splitlines()) for row in line.split("\t")[3:]}
     return Result(np.array([labels[row] for row in range(len(labels))]),
-                  float(re.findall(r"grouped in (\S+) s", run.stderr)[0]), run.peak_bytes)
+                  sum(map(float, re.findall(r"(?:grouped|named) in (\S+) s", run.stderr))), run.peak_bytes)
 
 
 def print_row(name: str, classes: Matrix, result: Result) -> None:
