@@ -608,8 +608,8 @@ void ica_jobs_halt(struct ica_jobs *jobs)
     if (!jobs) {
         return;
     }
-    atomic_store(&jobs->is_stopping,
-                 true); /* all at once, or one would take what another hands back */
+    /* All runners stop at once, or one would take what another hands back. */
+    atomic_store(&jobs->is_stopping, true);
     for (size_t i = 0; i < N_RUNNERS; i++) {
         ica_scheduler_halt(jobs->runners[i].scheduler);
     }

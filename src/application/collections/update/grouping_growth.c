@@ -21,7 +21,7 @@
  * shirts on average. */
 struct part {
     bool is_used;
-    uint16_t breadth; /* of its label if that is as broad as "animals", else 0 */
+    uint16_t breadth; /* 0 unless its label is as broad as "animals" */
     int64_t group;    /* the group that contains it now */
 };
 
