@@ -15,7 +15,7 @@ struct ica_cached_image {
     const char *sha256;
     bool is_exact; /* decoded with `--pixels exact` */
     const struct ica_image_info *info;
-    struct ica_feature_cache *cache; /* that of the run's engine, which may be NULL */
+    struct ica_feature_cache *cache; /* NULL if the run has no disk cache */
 };
 
 struct ica_feature_key ica_cached_image_key(const struct ica_embedder *embedder,
