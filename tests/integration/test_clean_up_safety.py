@@ -171,7 +171,7 @@ class Safety(CollectionTest):
         database.executescript("DROP TABLE word_index; ALTER TABLE embedding_passes DROP COLUMN is_selective;"
                                "ALTER TABLE collections DROP COLUMN has_videos; ALTER TABLE grants DROP COLUMN is_view_only")
         database.executescript("ALTER TABLE groupings DROP COLUMN drafts; ALTER TABLE groupings DROP COLUMN answers_stamp;"
-                               "ALTER TABLE decisions DROP COLUMN group_ids")
+                               "ALTER TABLE decisions DROP COLUMN group_ids; DROP TABLE job_attempts")
         for newer in ("label", "is_broad"):
             database.execute(f"ALTER TABLE group_texts DROP COLUMN {newer}")
         database.executescript("ALTER TABLE decisions RENAME COLUMN scope TO is_by_event; PRAGMA user_version = 11")

@@ -735,9 +735,13 @@ static void test_cancellation(void **state)
     (void)state;
     struct test_random random = {17};
     struct images images;
-    random_images(&images, 200, 6, 0.4, 0, &random);
+    random_images(&images, 400, 6, 0.4, 0, &random);
     for (size_t number = 0; number < test_rounds(15); number++) {
         struct ica_clustering_options options = options_number(number);
+        /* The other strategies look only once in a few hundred rows. */
+        bool looks_often = options.strategy == ICA_STRATEGY_AGGLOMERATIVE ||
+                           options.strategy == ICA_STRATEGY_KMEANS;
+        images.features.n = looks_often ? 200 : 400;
         size_t n_looks = count_looks(&images, &options);
         assert_in_range(n_looks, 3, 1000);
         for (size_t steps = 0; steps < n_looks; steps++) {
