@@ -29,7 +29,7 @@ from bench_http import BOUNDARY, Server, form_data
 from scoreboard import Matrix
 
 
-def write_embeddings(folder: str, rows: Matrix) -> None:
+def write_embeddings(folder: str, rows: Matrix, is_first: bool) -> None:
     with contextlib.closing(sqlite3.connect(f"{folder}/collections.db")) as database, database:
         database.executemany("UPDATE vectors SET vector = ? WHERE image = ?",
                              ((row[:-SIGLIP_DIM].tobytes(), image) for image, row in enumerate(rows, 1)))
@@ -38,6 +38,8 @@ def write_embeddings(folder: str, rows: Matrix) -> None:
         database.executemany("INSERT INTO vectors (image, model, n_numbers, vector) VALUES (?, ?, ?, ?)",
                              ((image, model, SIGLIP_DIM, rows[image - 1, -SIGLIP_DIM:].tobytes()) for image, model in queued))
         database.execute("UPDATE groupings SET is_due = 1")  # or a review would come first
+        if is_first:
+            database.execute("DELETE FROM maps")
 
 
 def join(cgroup: pathlib.Path, *folders: str) -> None:
@@ -49,9 +51,9 @@ def join(cgroup: pathlib.Path, *folders: str) -> None:
     (cgroup / "cgroup.procs").write_text(str(os.getpid()))
 
 
-def regroup(client: Client, path: str) -> None:
+def regroup(client: Client, path: str, is_first: bool) -> None:
     collection, etag = client.ask("GET", path)
-    change = {"settings": {"duplicate_threshold": "0"}}  # An import finds duplicates once, and most blends are some.
+    change = {"settings": {"duplicate_threshold": "0.02" if is_first else "0"}}  # By default most blends are duplicates.
     job = client.ask("PATCH", f"{path}/groupings/{collection['groupings'][0]['id']}", json.dumps(change).encode(),
                      If_Match=etag, Content_Type="application/json")[0]["job"]
     start_s, stage, peak = time.monotonic(), None, 0
@@ -72,6 +74,7 @@ def main() -> None:
     parser.add_argument("--models-dir", required=True)
     parser.add_argument("--images", type=int, default=100_000)
     parser.add_argument("--cgroup", type=pathlib.Path)
+    parser.add_argument("--first", action="store_true", help="also find duplicates and draw the map, as an import does once")
     args = parser.parse_args()
     program, photos = str(args.bin / "image-cluster-ai"), measure.find_images(args.folders)[:8]
     print(measure.machine())
@@ -82,14 +85,14 @@ def main() -> None:
         bench_collections.fill_store(folder, collection, args.images - 1, 0)
         with Server(program, folder, *flags, "--no-jobs") as server:
             Client(server).ask("GET", path + "/search?text=dog")  # queues the images for SigLIP
-        write_embeddings(folder, bench_whole_sets.blend(bench_whole_sets.embed(args.bin, args.folders), args.images)[0])
+        write_embeddings(folder, bench_whole_sets.blend(bench_whole_sets.embed(args.bin, args.folders), args.images)[0], args.first)
         if args.cgroup:
             join(args.cgroup, folder, args.models_dir)
         with Server(program, folder, *flags) as server:
             client = Client(server)
             client.ask("POST", "/v1/cluster", form_data(photos), Content_Type=f"multipart/form-data; boundary={BOUNDARY}")
             client.ask("GET", path + "/search?text=dog")
-            regroup(client, path)
+            regroup(client, path, args.first)
 
 
 if __name__ == "__main__":

@@ -12,14 +12,15 @@
 #include "base/memory.h"
 #include "base/process_memory.h"
 
-#define SMALL_BYTES ((size_t)16 << 20) /* not worth looking up the limit */
-#define HEAP_PARTS  16                 /* the largest array on the heap is this part of the limit */
+#define SMALL_BYTES ((size_t)16 << 20)  /* not worth looking up the limit */
+#define LARGE_BYTES ((size_t)128 << 20) /* large whatever the limit, which other programs share */
+#define HEAP_PARTS  16 /* between the two, an array is large above this part of the limit */
 
 struct ica_large_array ica_large_array_new(size_t n_rows, size_t dim)
 {
     size_t bytes = 0;
     bool is_large = ica_size_multiply(n_rows, dim * sizeof(float), &bytes) && bytes > SMALL_BYTES &&
-                    bytes > ica_memory_limit() / HEAP_PARTS;
+                    (bytes > LARGE_BYTES || bytes > ica_memory_limit() / HEAP_PARTS);
     return is_large
                ? ica_large_array_map(bytes)
                : (struct ica_large_array){.numbers = ica_array_new(n_rows, dim * sizeof(float))};

@@ -25,6 +25,7 @@ static void test_only_a_large_array_is_a_file(void **state)
     (void)state;
     assert_false(is_mapped(ica_large_array_new(N, 1)));
     assert_true(is_mapped(ica_large_array_map(N * sizeof(float))));
+    assert_true(is_mapped(ica_large_array_new(N, 40)));
     assert_null(ica_large_array_new(SIZE_MAX, 2).numbers);
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/large_array.h"
 #include "base/memory.h"
 #include "domain/map/map.h"
 
@@ -14,7 +15,7 @@ struct mapping {
     const struct ica_vector_table *table;
     struct ica_map_place *places; /* owned, per image of the snapshot; image 0 = none */
     const float *rows;            /* the table's, or `copy` */
-    float *copy;                  /* owned; NULL if the table has the rows in this order */
+    struct ica_large_array copy;  /* empty if the table has the rows in this order */
     size_t *images;               /* owned, per row: index in the snapshot */
     struct ica_point *points;     /* owned, per row */
     size_t n_known;
@@ -38,8 +39,8 @@ static void add_rows(struct mapping *mapping, bool known, size_t *n)
     for (size_t i = 0; i < table->n; i++) {
         const struct ica_map_place *place = &mapping->places[table->images[i]];
         if ((place->image != 0) == known) {
-            if (mapping->copy) {
-                memcpy(mapping->copy + *n * table->dim, table->rows + i * table->dim,
+            if (mapping->copy.numbers) {
+                memcpy(mapping->copy.numbers + *n * table->dim, table->rows + i * table->dim,
                        table->dim * sizeof *table->rows);
             }
             mapping->images[*n] = table->images[i];
@@ -116,7 +117,8 @@ static enum ica_status add_missing_positions(struct mapping *mapping,
     const struct ica_vector_table *table = mapping->table;
     mapping->rows = table->rows;
     if (!is_in_order(mapping)) {
-        mapping->rows = mapping->copy = ica_array_new(table->n * table->dim, sizeof *mapping->copy);
+        mapping->copy = ica_large_array_new(table->n, table->dim);
+        mapping->rows = mapping->copy.numbers;
     }
     mapping->images = ica_array_new(table->n, sizeof *mapping->images);
     mapping->points = ica_array_new(table->n, sizeof *mapping->points);
@@ -153,7 +155,7 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
         status = status ? status : add_missing_positions(&mapping, collections, monitor, err);
     }
     free(mapping.places);
-    free(mapping.copy);
+    ica_large_array_clear(&mapping.copy);
     free(mapping.images);
     free(mapping.points);
     ica_vector_table_release(table);
