@@ -19,7 +19,7 @@ import { Server } from "./support/server.mjs";
 const OUT = process.env.ICA_TEST_SCREENSHOTS
   ?? fileURLToPath(new URL("../../docs/images", import.meta.url));
 const PHOTOS = process.env.ICA_TEST_PHOTOS ? photosOf(process.env.ICA_TEST_PHOTOS) : samples();
-const DESK = { width: 1440, viewport: { width: 1320, height: 720 } }; // two rows of covers
+const DESK = { width: 1440, viewport: { width: 960, height: 540 } }; // one column of rows
 const SEARCH = { width: 1440, viewport: { width: 1200, height: 500 } };
 const PHONE = { width: 360, viewport: { width: 390, height: 780 }, colorScheme: "dark" };
 const QUERY = "snowboarder in the air";
@@ -62,9 +62,8 @@ async function inLibrary(options, story) {
   return pictures;
 }
 
-/** Wait until SigLIP has seen every photo, and decline to regroup. */
-async function covers(client, page) {
-  await client.button("kept.regroupNo").click({ timeout: PATIENCE_MS });
+async function rows(client, page) {
+  await client.tool("wall.rows").click();
   return [await shoot(page)];
 }
 
@@ -76,7 +75,7 @@ async function textSearch(client, page) {
 }
 
 async function tour(client, page) {
-  const pictures = [...await covers(client, page), ...await textSearch(client, page)];
+  const pictures = [await shoot(page), ...await textSearch(client, page)];
   await client.openView("themes.title");
   await client.cards.first().click();
   pictures.push(await shoot(page));
@@ -102,7 +101,7 @@ async function search(name) {
 }
 
 try {
-  await compose("web-results.png", await inLibrary(DESK, covers), { scale: 0.75, colour: "#fff" });
+  await compose("sorted.jpg", await inLibrary(DESK, rows), { scale: 1, colour: "#fff" });
   await compose("web-search.png", await inLibrary(SEARCH, textSearch), { scale: 0.75, colour: "#fff" });
   await compose("web-phone.png", await inLibrary(PHONE, tour), { scale: 0.6, colour: "#fff" });
   await search("search.png");
