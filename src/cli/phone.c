@@ -5,12 +5,12 @@
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <net/if.h>
+#include <qrencode.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "cli/console.h"
-#include "cli/qr_code.h"
 
 #define MARGIN 4 /* the QR code's quiet zone, in modules */
 
@@ -42,20 +42,21 @@ static void find_address(char out[INET_ADDRSTRLEN])
     freeifaddrs(list);
 }
 
-static bool is_light(const struct ica_qr_code *code, size_t row, size_t column)
+static bool is_light(const QRcode *code, int row, int column)
 {
-    return row < MARGIN || column < MARGIN || row >= code->side + MARGIN ||
-           column >= code->side + MARGIN || !code->dark[row - MARGIN][column - MARGIN];
+    return row < MARGIN || column < MARGIN || row >= code->width + MARGIN ||
+           column >= code->width + MARGIN ||
+           !(code->data[(row - MARGIN) * code->width + column - MARGIN] & 1);
 }
 
 /* Two rows of modules to a line, light ones in white on black whatever the terminal's colours. */
-static void print_code(const struct ica_qr_code *code)
+static void print_code(const QRcode *code)
 {
     /* bit 1: upper half; bit 0: lower half */
     static const char *const blocks[] = {" ", "\u2584", "\u2580", "\u2588"};
-    for (size_t row = 0; row < code->side + 2 * MARGIN; row += 2) {
+    for (int row = 0; row < code->width + 2 * MARGIN; row += 2) {
         (void)printf("\033[97;40m");
-        for (size_t column = 0; column < code->side + 2 * MARGIN; column++) {
+        for (int column = 0; column < code->width + 2 * MARGIN; column++) {
             (void)printf("%s",
                          blocks[2 * is_light(code, row, column) + is_light(code, row + 1, column)]);
         }
@@ -66,8 +67,7 @@ static void print_code(const struct ica_qr_code *code)
 void ica_phone_print_way(const char *scheme, const char *listen, uint16_t port)
 {
     char address[INET_ADDRSTRLEN] = "";
-    char url[ICA_MAX_QR_BYTES + 1];
-    struct ica_qr_code code;
+    char url[sizeof "https://:65535" + INET_ADDRSTRLEN];
     if (strcmp(listen, "0.0.0.0") == 0 || strcmp(listen, "::") == 0) {
         find_address(address);
     } else if (strncmp(listen, "127.", 4) != 0 &&
@@ -79,7 +79,10 @@ void ica_phone_print_way(const char *scheme, const char *listen, uint16_t port)
     }
     (void)snprintf(url, sizeof url, "%s://%s:%u", scheme, address, port);
     (void)printf("On a phone %s\n", url);
-    if (ica_console_of(stdout).colours && ica_qr_code_make(url, &code)) {
-        print_code(&code);
+    QRcode *code =
+        ica_console_of(stdout).colours ? QRcode_encodeString8bit(url, 0, QR_ECLEVEL_L) : NULL;
+    if (code) {
+        print_code(code);
+        QRcode_free(code);
     }
 }

@@ -13,7 +13,7 @@
 #include "base/file_io.h"
 #include "support/cmocka_all.h"
 
-#define SLOW "{\"Regex\": \"a*a*a*a*a*a*a*a*b\"}"
+#define SLOW "{\"Regex\": \"a*a*a*a*a*a*a*a*[bc]\"}"
 
 static const struct ica_text_tower plain = {0};
 
@@ -150,6 +150,20 @@ static void test_slow_patterns_end(void **state)
     ica_tokenizer_destroy(tokenizer);
 }
 
+static void test_patterns_may_have_groups(void **state)
+{
+    (void)state;
+    struct ica_tokenizer *tokenizer;
+    struct ica_error err;
+    assert_int_equal(open_with("pre_tokenizer",
+                               "{\"type\": \"Split\", \"behavior\": \"Removed\", "
+                               "\"pattern\": {\"Regex\": \"(?i:x|y)(ab)+\"}}",
+                               &tokenizer, &err),
+                     ICA_OK);
+    expect_ids(tokenizer, "bXababayab", "1 0");
+    ica_tokenizer_destroy(tokenizer);
+}
+
 static void test_files_are_refused(void **state)
 {
     (void)state;
@@ -196,8 +210,8 @@ static void test_files_are_refused(void **state)
         {"normalizer", REPLACE("1"), ICA_EINVALID, "pattern"},
         {"normalizer", REPLACE("{\"String\": \"\"}"), ICA_EINVALID, "pattern"},
         {"normalizer", REPLACE("{\"Regex\": \"a*\"}"), ICA_EUNAVAILABLE, "a*"},
-        {"normalizer", REPLACE("{\"Regex\": \"(a|b)\"}"), ICA_EUNAVAILABLE, "(a|b)"},
-        {"normalizer", REPLACE("{\"Regex\": \"a+?\"}"), ICA_EUNAVAILABLE, "a+?"},
+        {"normalizer", REPLACE("{\"Regex\": \"[a[b]]\"}"), ICA_EUNAVAILABLE, "[a[b]]"},
+        {"normalizer", REPLACE("{\"Regex\": \"a{1,2}+\"}"), ICA_EUNAVAILABLE, "a{1,2}+"},
         {"normalizer", REPLACE("{\"Regex\": \"[a\"}"), ICA_EUNAVAILABLE, "[a"},
         {"normalizer", REPLACE("{\"Regex\": \"a{9,2}\"}"), ICA_EUNAVAILABLE, "a{9,2}"},
         {"normalizer", REPLACE("{\"Regex\": \"a|\"}"), ICA_EUNAVAILABLE, "a|"},
@@ -276,6 +290,7 @@ int main(void)
         cmocka_unit_test(test_limit_of_the_file),
         cmocka_unit_test(test_digits),
         cmocka_unit_test(test_slow_patterns_end),
+        cmocka_unit_test(test_patterns_may_have_groups),
         cmocka_unit_test(test_files_are_refused),
         cmocka_unit_test(test_deep_files_are_refused),
         cmocka_unit_test(test_what_is_no_file),

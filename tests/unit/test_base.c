@@ -168,7 +168,8 @@ static void test_base64_is_read_and_written(void **state)
     static const char *const pairs[][2] = {
         {"", ""}, {"f", "Zg=="}, {"fo", "Zm8="}, {"foo", "Zm9v"}, {"\xfb\xff\xfe?", "+//+Pw=="},
     };
-    static const char *const wrong[] = {"Zg", "Zg=", "Z===", "====", "Zg==Zg==", "Z_8=", "Zm9v\n"};
+    static const char *const wrong[] = {
+        "Zg", "Zg=", "Z===", "====", "Zg==Zg==", "Z_8=", "Zm9v\n", "Zm9v    ", "A==="};
     struct ica_buffer out;
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
         ica_buffer_init(&out, 16);

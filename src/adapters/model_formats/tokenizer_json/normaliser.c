@@ -162,8 +162,8 @@ struct ica_normaliser_step {
     enum ica_normal_form form;
     bool strips_left;
     bool strips_right;
-    char *content; /* owned; what is put instead, or before */
-    struct ica_pattern pattern;
+    char *content;       /* owned; what is put instead, or before */
+    pcre2_code *pattern; /* owned */
     struct charsmap map;
 };
 
@@ -225,10 +225,25 @@ static enum ica_status apply_prepend(const struct ica_normaliser_step *step, str
     return status ? status : ica_buffer_append(out, text, size, err);
 }
 
+struct replacement {
+    const char *content;
+    struct ica_buffer *out;
+};
+
+static enum ica_status replace_part(void *context, const char *part, size_t size, bool is_match,
+                                    struct ica_error *err)
+{
+    const struct replacement *replacement = context;
+    return is_match ? ica_buffer_append_text(replacement->out, replacement->content, err)
+                    : ica_buffer_append(replacement->out, part, size, err);
+}
+
 static enum ica_status apply_replace(const struct ica_normaliser_step *step, struct ica_buffer *out,
                                      const char *text, size_t size, struct ica_error *err)
 {
-    return ica_pattern_replace(&step->pattern, step->content, out, text, size, err);
+    struct replacement replacement = {step->content, out};
+    struct ica_pattern_visitor visitor = {.visit = replace_part, .context = &replacement};
+    return ica_pattern_split(step->pattern, text, size, &visitor, err);
 }
 
 static enum ica_status apply_charsmap(const struct ica_normaliser_step *step,
@@ -353,6 +368,7 @@ void ica_normaliser_clear(struct ica_normaliser *normaliser)
 {
     for (size_t i = 0; i < normaliser->n_steps; i++) {
         free(normaliser->steps[i].content);
+        pcre2_code_free(normaliser->steps[i].pattern);
         charsmap_clear(&normaliser->steps[i].map);
     }
     free(normaliser->steps);

@@ -1,79 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The patterns of a tokenizer.json. */
+/* The patterns of a tokenizer.json, matched by PCRE2. Thread-safe once compiled. */
 #ifndef ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PATTERN_H
 #define ICA_ADAPTERS_MODEL_FORMATS_TOKENIZER_JSON_PATTERN_H
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
+
+#define PCRE2_CODE_UNIT_WIDTH 8
+#include <pcre2.h>
 
 #include "adapters/model_formats/tokenizer_json/token_members.h"
-#include "base/buffer.h"
 #include "base/error.h"
 
-/* ---- Matching (pattern.c) ---- */
+#define ICA_PATTERN_STEPS ((size_t)1 << 25) /* items tried and bytes passed, per text */
 
-/* The subset of regular expressions that tokenizer files use: alternatives (|) of sequences of
- * single-character items. An item is a literal, \r \n \t, \s \S, \p{L} \p{N}, an escaped symbol, or
- * a class of these and of ranges [...] [^...], with an optional quantifier (+ * ? {m,n}); or a
- * negative lookahead (?!x). The first matching alternative wins, and quantifiers are greedy.
- * Thread-safe once read. */
-
-#define ICA_MAX_PATTERN_ITEMS  128
-#define ICA_MAX_PATTERN_RANGES 128
-#define ICA_PATTERN_STEPS      ((size_t)1 << 25) /* characters tried per text */
-
-struct ica_pattern_range {
-    uint32_t first;
-    uint32_t last;
-};
-
-/* A character class, repeated `min` to `max` times. */
-struct ica_pattern_item {
-    size_t min;
-    size_t max;
-    size_t first_range; /* index into the pattern's `ranges` */
-    size_t n_ranges;
-    unsigned kinds;    /* character categories that match besides the ranges */
-    bool is_negated;   /* [^...] */
-    bool is_lookahead; /* negative lookahead, which consumes nothing */
-    bool is_last;      /* ends its alternative */
-};
-
-struct ica_pattern {
-    size_t n_items;
-    size_t n_ranges;
-    struct ica_pattern_item items[ICA_MAX_PATTERN_ITEMS];
-    struct ica_pattern_range ranges[ICA_MAX_PATTERN_RANGES];
-};
-
-/* Parse `size` bytes of UTF-8. False if the expression is unsupported, too long or matches an empty
+/* Compile `size` bytes of UTF-8, which a 0 follows. The caller frees `*out` with pcre2_code_free(),
+ * also after a failure. ICA_EUNAVAILABLE if the pattern is invalid, unsupported or matches an empty
  * text. */
-bool ica_pattern_read(struct ica_pattern *pattern, const char *text, size_t size);
+enum ica_status ica_pattern_compile(pcre2_code **out, const struct ica_json_document *reader,
+                                    const char *text, size_t size, bool is_literal) ICA_MUST_CHECK;
 
-/* Make a pattern that matches `text` literally. False if it is empty or too long. */
-bool ica_pattern_read_literal(struct ica_pattern *pattern, const char *text, size_t size);
-
-/* Find the first match in [from, size). False if there is none. `*steps_left`, ICA_PATTERN_STEPS at
- * first, counts down; with 0 left, nothing matches any more. */
-bool ica_pattern_find(const struct ica_pattern *pattern, const char *text, size_t size, size_t from,
-                      size_t *start, size_t *end, size_t *steps_left);
-
-/* ---- Reading and replacing (replacing.c) ----------------------------------------------------- */
-
-/* Read {"String": ...} or {"Regex": ...} in the member "pattern" of `step`. ICA_EINVALID,
- * ICA_EUNAVAILABLE. */
-enum ica_status ica_pattern_read_member(struct ica_pattern *pattern,
-                                        const struct ica_json_document *reader,
+/* The same for {"String": ...} or {"Regex": ...} in the member "pattern" of `step`; ICA_EINVALID
+ * for anything else. */
+enum ica_status ica_pattern_read_member(pcre2_code **out, const struct ica_json_document *reader,
                                         const json_t *step) ICA_MUST_CHECK;
 
-/* Append the text with `content` instead of each match. ICA_ETOOLARGE (also when the pattern takes
- * too long), ICA_ENOMEM. */
-enum ica_status ica_pattern_replace(const struct ica_pattern *pattern, const char *content,
-                                    struct ica_buffer *out, const char *text, size_t size,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+struct ica_pattern_visitor {
+    /* Gets the matches and the parts around them, which may be empty, in order. */
+    enum ica_status (*visit)(void *context, const char *part, size_t size, bool is_match,
+                             struct ica_error *err);
+    void *context;
+    size_t n_steps; /* taken so far, in all calls with this visitor */
+};
 
-/* ICA_ETOOLARGE if no steps are left. */
-enum ica_status ica_pattern_check_steps(size_t steps_left, struct ica_error *err) ICA_MUST_CHECK;
+/* Cut a text at each match. Fails like the visitor, with ICA_ETOOLARGE beyond ICA_PATTERN_STEPS,
+ * ICA_EINVALID (not UTF-8) or ICA_ENOMEM. */
+enum ica_status ica_pattern_split(const pcre2_code *pattern, const char *text, size_t size,
+                                  struct ica_pattern_visitor *visitor,
+                                  struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

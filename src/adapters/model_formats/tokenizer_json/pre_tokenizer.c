@@ -23,7 +23,7 @@ struct ica_pre_tokenizer_step {
     enum ica_split_behaviour behaviour;
     enum prepending prepending;        /* of `replacement`, to pieces that do not begin with it */
     char replacement[MAX_REPLACEMENT]; /* of spaces */
-    struct ica_pattern pattern;
+    pcre2_code *pattern;               /* owned */
 };
 
 /* While one step is done. */
@@ -33,24 +33,27 @@ struct work {
     struct ica_split_part *parts; /* owned */
     size_t n_parts;
     size_t capacity;
-    size_t pattern_steps_left;
+    struct ica_pattern_visitor visitor;
     struct ica_error *err;
 };
 
 /* ---- Steps ------------------------------------------------------------------------------------
  */
 
-static enum ica_status add_part(struct work *work, size_t start, size_t end, bool is_match)
+static enum ica_status add_part(void *context, const char *part, size_t size, bool is_match,
+                                struct ica_error *err)
 {
-    if (start == end) {
+    struct work *work = context;
+    size_t start = (size_t)(part - ica_buffer_text(&work->out.text));
+    if (size == 0) {
         return ICA_OK;
     }
     if (!ica_array_reserve((void **)&work->parts, &work->capacity, work->n_parts + 1,
                            work->out.text.max_bytes, sizeof *work->parts)) {
-        return ica_error_nomem(work->err, "the pieces of a text");
+        return ica_error_nomem(err, "the pieces of a text");
     }
     work->parts[work->n_parts++] = (struct ica_split_part){
-        .piece = {start, end}, .is_match = is_match != work->step->is_inverted};
+        .piece = {start, start + size}, .is_match = is_match != work->step->is_inverted};
     return ICA_OK;
 }
 
@@ -58,19 +61,9 @@ static enum ica_status add_part(struct work *work, size_t start, size_t end, boo
 static enum ica_status cut(struct work *work, size_t start, size_t end)
 {
     const char *text = ica_buffer_text(&work->out.text);
-    enum ica_status status = ICA_OK;
-    size_t found;
-    size_t found_end;
-    size_t at = start;
     work->n_parts = 0;
-    while (!status && ica_pattern_find(&work->step->pattern, text, end, at, &found, &found_end,
-                                       &work->pattern_steps_left)) {
-        status = add_part(work, at, found, false);
-        status = status ? status : add_part(work, found, found_end, true);
-        at = found_end;
-    }
-    status = status ? status : ica_pattern_check_steps(work->pattern_steps_left, work->err);
-    status = status ? status : add_part(work, at, end, false);
+    enum ica_status status = ica_pattern_split(work->step->pattern, text + start, end - start,
+                                               &work->visitor, work->err);
     return status ? status
                   : ica_pieces_add_parts(&work->out, work->step->behaviour, work->parts,
                                          work->n_parts, work->err);
@@ -192,7 +185,7 @@ enum ica_status ica_pre_tokenizer_apply(const struct ica_pre_tokenizer *pre_toke
                                         const char *text, size_t size, bool is_first,
                                         struct ica_pieces *pieces, struct ica_error *err)
 {
-    struct work work = {.pattern_steps_left = ICA_PATTERN_STEPS, .err = err};
+    struct work work = {.visitor = {.visit = add_part, .context = &work}, .err = err};
     ica_pieces_init(&work.out, pieces->text.max_bytes);
     ica_pieces_empty(pieces);
     enum ica_status status = ica_buffer_append(&pieces->text, text, size, err);
@@ -251,8 +244,8 @@ static enum ica_status read_byte_level(struct ica_pre_tokenizer_step *step,
     step->behaviour = ICA_SPLIT_ISOLATED;
     step->prepending = prepends ? PREPEND_ALWAYS : PREPEND_NEVER;
     step->replacement[0] = ' ';
-    (void)ica_pattern_read(&step->pattern, WORDS, strlen(WORDS));
-    return status;
+    return status ? status
+                  : ica_pattern_compile(&step->pattern, reader, WORDS, strlen(WORDS), false);
 }
 
 /* Files of before 2024 have "add_prefix_space", later ones "prepend_scheme". */
@@ -290,10 +283,10 @@ static enum ica_status read_metaspace(struct ica_pre_tokenizer_step *step,
         return ica_member_wrong(reader, "replacement", "one character");
     }
     memcpy(step->replacement, replacement, size + 1);
-    (void)ica_pattern_read_literal(&step->pattern, replacement, size);
     step->is_space = true;
     step->behaviour = ICA_SPLIT_MERGED_WITH_NEXT;
     enum ica_status status = ica_token_flag(reader, node, "split", true, &step->is_cut);
+    status = status ? status : ica_pattern_compile(&step->pattern, reader, replacement, size, true);
     return status ? status : read_prepending(step, reader, node);
 }
 
@@ -301,11 +294,10 @@ static enum ica_status read_whitespace_split(struct ica_pre_tokenizer_step *step
                                              const struct ica_json_document *reader,
                                              const json_t *node)
 {
-    (void)reader;
     (void)node;
-    step->is_cut = ica_pattern_read(&step->pattern, "\\s", 2);
+    step->is_cut = true;
     step->behaviour = ICA_SPLIT_REMOVED;
-    return ICA_OK;
+    return ica_pattern_compile(&step->pattern, reader, "\\s", 2, false);
 }
 
 static enum ica_status read_digits(struct ica_pre_tokenizer_step *step,
@@ -315,9 +307,10 @@ static enum ica_status read_digits(struct ica_pre_tokenizer_step *step,
     bool is_individual = false;
     enum ica_status status =
         ica_token_flag(reader, node, "individual_digits", false, &is_individual);
-    step->is_cut = ica_pattern_read(&step->pattern, digit, strlen(digit));
+    step->is_cut = true;
     step->behaviour = is_individual ? ICA_SPLIT_ISOLATED : ICA_SPLIT_CONTIGUOUS;
-    return status;
+    return status ? status
+                  : ica_pattern_compile(&step->pattern, reader, digit, strlen(digit), false);
 }
 
 static enum ica_status read_step(const struct ica_json_document *reader, const json_t *node,
@@ -360,6 +353,9 @@ enum ica_status ica_pre_tokenizer_read(struct ica_pre_tokenizer *pre_tokenizer,
 
 void ica_pre_tokenizer_clear(struct ica_pre_tokenizer *pre_tokenizer)
 {
+    for (size_t i = 0; i < pre_tokenizer->n_steps; i++) {
+        pcre2_code_free(pre_tokenizer->steps[i].pattern);
+    }
     free(pre_tokenizer->steps);
     *pre_tokenizer = (struct ica_pre_tokenizer){0};
 }

@@ -47,25 +47,10 @@ enum ica_status ica_unicode_append(struct ica_buffer *out, uint32_t character,
     return ica_buffer_append(out, bytes, (size_t)n, err);
 }
 
-static bool is_between(uint32_t character, int first, int last)
-{
-    int category = (int)utf8proc_category((utf8proc_int32_t)character);
-    return category >= first && category <= last;
-}
-
-bool ica_unicode_is_letter(uint32_t character)
-{
-    return is_between(character, UTF8PROC_CATEGORY_LU, UTF8PROC_CATEGORY_LO);
-}
-
 bool ica_unicode_is_mark(uint32_t character)
 {
-    return is_between(character, UTF8PROC_CATEGORY_MN, UTF8PROC_CATEGORY_ME);
-}
-
-bool ica_unicode_is_number(uint32_t character)
-{
-    return is_between(character, UTF8PROC_CATEGORY_ND, UTF8PROC_CATEGORY_NO);
+    utf8proc_category_t category = utf8proc_category((utf8proc_int32_t)character);
+    return category >= UTF8PROC_CATEGORY_MN && category <= UTF8PROC_CATEGORY_ME;
 }
 
 bool ica_unicode_is_space(uint32_t character)

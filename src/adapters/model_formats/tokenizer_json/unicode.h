@@ -21,10 +21,8 @@ size_t ica_unicode_last(const char *text, size_t end);
 enum ica_status ica_unicode_append(struct ica_buffer *out, uint32_t character,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-bool ica_unicode_is_letter(uint32_t character); /* L */
-bool ica_unicode_is_mark(uint32_t character);   /* M */
-bool ica_unicode_is_number(uint32_t character); /* N */
-bool ica_unicode_is_space(uint32_t character);  /* White_Space */
+bool ica_unicode_is_mark(uint32_t character);  /* M */
+bool ica_unicode_is_space(uint32_t character); /* White_Space */
 
 /* Whether no extended grapheme cluster (UAX 29) ends between the two; `*state` is 0 at the text's
  * beginning and carried from pair to pair. */
