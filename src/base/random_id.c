@@ -10,7 +10,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/file_io.h"
 #include "base/sha256.h"
 
 static enum ica_status random_hex(char *text, size_t n_bytes, struct ica_error *err)
@@ -23,10 +22,11 @@ static enum ica_status random_hex(char *text, size_t n_bytes, struct ica_error *
         got = getrandom(bytes, n_bytes, 0);
     } while (got < 0 && errno == EINTR);
     if (got != (ssize_t)n_bytes) {
-        (void)ica_error_set_errno(err, errno);
-        return ica_error_prefix(
+        char reason[128];
+        return ica_error_set(
             err, ICA_EIO,
-            "Keys and ids need random numbers, but the system call getrandom failed: ");
+            "Keys and ids need random numbers, but the system call getrandom failed: %s.",
+            strerror_r(errno, reason, sizeof reason));
     }
     for (size_t i = 0; i < n_bytes; i++) {
         (void)snprintf(text + 2 * i, 3, "%02x", bytes[i]);

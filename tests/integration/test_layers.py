@@ -64,7 +64,7 @@ class Layers(unittest.TestCase):
             self.assert_no_cycle(include_graph(folder))
 
     def test_calls_have_no_cycle(self):
-        for layer in ("http", "cli"):
+        for layer in ("base", "http", "cli"):
             self.assert_no_cycle(link_graph(layer))
 
     def test_domain_calls_nothing_impure(self):
