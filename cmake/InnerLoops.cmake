@@ -13,6 +13,7 @@ set(inner_loops
   domain/quality/focus.c
   domain/quality/luma_plane.c
   domain/quality/measurements.c
+  domain/vectors/cholesky.c
   domain/vectors/dot.c
   domain/vectors/unit_length.c)
 set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c

@@ -10,6 +10,7 @@
 
 #include "base/memory.h"
 #include "domain/clustering/cancellation.h"
+#include "domain/vectors/cholesky.h"
 #include "domain/vectors/dot.h"
 
 #define CHUNK   512 /* rows that are added to the scatter matrix at a time */
@@ -98,19 +99,17 @@ static void add_chunk(struct fit *fit, size_t first, struct ica_parallel *parall
     ica_parallel_run(parallel, (ridge->dim + BATCH - 1) / BATCH, add_band, fit);
 }
 
-static void factorise(struct ica_ridge *ridge, const double *scatter)
+static void factorise(struct ica_ridge *ridge, double *scatter, double *band)
 {
     size_t dim = ridge->dim;
     double penalty = (double)FLT_EPSILON; /* all rows may be the same */
     for (size_t k = 0; k < dim; k++) {
         penalty += ridge->penalty * scatter[k * dim + k] / (double)ridge->n;
     }
+    (void)ica_cholesky(scatter, dim, penalty, band);
     for (size_t i = 0; i < dim; i++) {
-        float *line = ridge->factor + i * dim;
         for (size_t k = 0; k <= i; k++) {
-            const float *above = ridge->factor + k * dim;
-            double rest = scatter[i * dim + k] - ica_dot(line, above, k);
-            line[k] = (float)(k < i ? rest / (double)above[k] : sqrt(fmax(rest, 0) + penalty));
+            ridge->factor[i * dim + k] = (float)scatter[i * dim + k];
         }
     }
 }
@@ -140,6 +139,7 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
         .scatter = ica_scratch_array(memory, dim, dim * sizeof *fit.scatter),
         .sums = ica_scratch_array(memory, ridge->n_classes, dim * sizeof *fit.sums),
     };
+    double *band = ica_scratch_array(memory, dim, ICA_CHOLESKY_BAND * sizeof *band);
     ridge->mean = ica_scratch_array(memory, dim, sizeof *ridge->mean);
     ridge->factor = ica_scratch_array(memory, dim, dim * sizeof *ridge->factor);
     ridge->sums = ica_scratch_matrix(memory, ridge->n_classes, dim);
@@ -158,7 +158,7 @@ enum ica_status ica_ridge_fit(struct ica_ridge *ridge, struct ica_work work,
         }
         add_chunk(&fit, first, work.parallel);
     }
-    factorise(ridge, fit.scatter);
+    factorise(ridge, fit.scatter, band);
     ica_parallel_run(work.parallel, (ridge->n_classes + BATCH - 1) / BATCH, whiten_sums, &fit);
     return ICA_OK;
 }

@@ -14,6 +14,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "domain/vectors/cholesky.h"
+
 #define N_UNKNOWNS  6
 #define FIRST_STEPS 5
 #define STEPS       2
@@ -124,19 +126,11 @@ INLINE bool map_pixel(const struct ica_miniature_level *a, const struct ica_mini
  * is no solution. */
 static bool solve(double m[N_UNKNOWNS][N_UNKNOWNS], double v[N_UNKNOWNS])
 {
+    double band[N_UNKNOWNS * ICA_CHOLESKY_BAND];
+    if (!ica_cholesky((double *)m, N_UNKNOWNS, 0, band)) {
+        return false;
+    }
     for (int i = 0; i < N_UNKNOWNS; i++) {
-        for (int j = 0; j <= i; j++) {
-            for (int k = 0; k < j; k++) {
-                m[i][j] -= m[i][k] * m[j][k];
-            }
-            if (i > j) {
-                m[i][j] /= m[j][j];
-            }
-        }
-        if (!(m[i][i] > 0)) {
-            return false;
-        }
-        m[i][i] = sqrt(m[i][i]);
         for (int k = 0; k < i; k++) {
             v[i] -= m[i][k] * v[k];
         }

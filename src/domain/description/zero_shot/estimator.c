@@ -24,6 +24,7 @@
 #include "base/top_k.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/canonical_order.h"
+#include "domain/vectors/cholesky.h"
 #include "domain/vectors/dot.h"
 #include "domain/vectors/row_packs.h"
 
@@ -294,17 +295,14 @@ static void find_errors(struct ica_estimator *self, float unit[])
 }
 
 /* Replace the lower triangle of the n x n cosines with the Cholesky factor of the kernel matrix. */
-static void factorise(double matrix[], size_t n)
+static void factorise(double matrix[], size_t n, double band[])
 {
     for (size_t i = 0; i < n; i++) {
         for (size_t j = 0; j <= i; j++) {
-            double rest = i == j ? 1 + RIDGE : kernel(matrix[i * n + j]);
-            for (size_t k = 0; k < j; k++) {
-                rest -= matrix[i * n + k] * matrix[j * n + k];
-            }
-            matrix[i * n + j] = i == j ? sqrt(rest) : rest / matrix[j * n + j];
+            matrix[i * n + j] = i == j ? 1 + RIDGE : kernel(matrix[i * n + j]);
         }
     }
+    (void)ica_cholesky(matrix, n, 0, band); /* the ridge makes it positive definite */
 }
 
 /* Forward or backward substitution, in place on the examples' values. `sum` is working memory. */
@@ -331,6 +329,7 @@ static bool fit_regression(struct ica_estimator *self, struct ica_parallel *para
 {
     size_t n = self->examples.n;
     double *matrix = ica_scratch_array(&self->scratch, n * n, sizeof *matrix);
+    double *band = ica_scratch_array(&self->scratch, n, ICA_CHOLESKY_BAND * sizeof *band);
     double *sum = ica_scratch_array(&self->scratch, self->dim, sizeof *sum);
     float *unit = ica_scratch_array(&self->scratch, self->dim, sizeof *unit);
     self->weights = ica_scratch_matrix(&self->scratch, self->dim, n);
@@ -345,7 +344,7 @@ static bool fit_regression(struct ica_estimator *self, struct ica_parallel *para
     }
     find_errors(self, unit);
     ica_dot_block_fast(self->examples.keys, n, self->examples.keys, n, self->first.dim, matrix);
-    factorise(matrix, n);
+    factorise(matrix, n, band);
     substitute(self, matrix, true, sum);
     substitute(self, matrix, false, sum);
     for (size_t i = 0; i < n * self->dim; i++) {
