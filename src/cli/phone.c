@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "cli/console.h"
+#include "cli/wsl.h"
 
 #define MARGIN 4 /* the QR code's quiet zone, in modules */
 
@@ -75,6 +76,10 @@ void ica_phone_print_way(const char *scheme, const char *listen, uint16_t port)
         (void)snprintf(address, sizeof address, "%s", listen);
     }
     if (!*address) {
+        return;
+    }
+    if (ica_wsl_is_behind_nat()) {
+        (void)printf("A phone cannot reach WSL2 unless .wslconfig has networkingMode=mirrored.\n");
         return;
     }
     (void)snprintf(url, sizeof url, "%s://%s:%u", scheme, address, port);

@@ -6,8 +6,8 @@
 #include <stdint.h>
 
 /* Print the page's LAN URL, on a terminal also as a QR code. Prints nothing if the server listens
- * on loopback only or no interface is up. `scheme` is "http" or "https"; `listen` is a local or
- * wildcard address. */
+ * on loopback only or no interface is up, and advice if WSL2 hides the address. `scheme` is "http"
+ * or "https"; `listen` is a local or wildcard address. */
 void ica_phone_print_way(const char *scheme, const char *listen, uint16_t port);
 
 #endif

@@ -13,16 +13,19 @@
 #include "application/runs/user_vocabulary.h"
 #include "base/file_io.h"
 #include "base/text_file.h"
+#include "base/word_list.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
 #include "cli/output_file.h"
 #include "cli/store_location.h"
+#include "cli/wsl.h"
 #include "domain/dataset/class_list.h"
 #include "ports/describer.h"
 
 #define MAX_VOCABULARY_FILE ((size_t)16 << 20) /* a table may have many other columns */
 #define MAX_CONFIG_BYTES    (64 * 1024)
 #define MAX_ORIGIN          200
+#define PATH_ARGUMENTS      "DIR FILE FILE.html NAMES PATH PLACE" /* these may be paths */
 
 /* Where a setting comes from, the stronger the higher. */
 enum source { SOURCE_NONE, SOURCE_DEFAULT, SOURCE_FILE, SOURCE_ENVIRONMENT, SOURCE_FLAG };
@@ -42,7 +45,9 @@ static enum ica_status take(struct reading *reading, const struct ica_option *op
     if (store) {
         *known = (uint8_t)source;
     }
-    return ica_option_set(option, value, origin, store, reading->settings, err);
+    bool takes_path = option->argument && ica_word_is_listed(option->argument, PATH_ARGUMENTS);
+    const char *path = takes_path ? ica_wsl_path(value, &reading->settings->wsl_paths) : NULL;
+    return ica_option_set(option, path ? path : value, origin, store, reading->settings, err);
 }
 
 /* What follows the dashes of one argument. */
@@ -173,7 +178,8 @@ static enum ica_status read_arguments(struct reading *reading, int argc, char *a
                 return status;
             }
         } else if (argv[i] != command) {
-            argv[1 + settings->n_paths++] = argv[i];
+            char *path = ica_wsl_path(argv[i], &settings->wsl_paths);
+            argv[1 + settings->n_paths++] = path ? path : argv[i];
         }
     }
     return ICA_OK;
@@ -420,6 +426,9 @@ enum ica_status ica_settings_read(struct ica_settings *settings, int argc, char 
     if (!status) {
         status = read_defaults(&reading, err);
     }
+    if (!status && settings->wsl_paths.failed) {
+        status = ica_error_nomem(err, "a path");
+    }
     /* Outputs are checked while the lists are still paths. */
     status = status ? status : check_output(settings, "gallery", &settings->gallery, "html", err);
     status =
@@ -446,5 +455,6 @@ void ica_settings_clear(struct ica_settings *settings)
 {
     ica_buffer_clear(&settings->config_text);
     ica_buffer_clear(&settings->vocabulary);
+    ica_scratch_clear(&settings->wsl_paths);
     *settings = (struct ica_settings){0};
 }

@@ -12,6 +12,7 @@
 #include "base/buffer.h"
 #include "base/error.h"
 #include "base/path_pattern.h"
+#include "base/scratch.h"
 
 /* The embedding model, unless the user or the model store chooses another. */
 #define ICA_DEFAULT_MODEL "efficientnet-lite2"
@@ -213,6 +214,7 @@ struct ica_settings {
 
     struct ica_buffer config_text; /* owned; the content of the config file */
     struct ica_buffer vocabulary;  /* owned; the names in the file of --vocabulary */
+    struct ica_scratch wsl_paths;  /* owned; the Linux forms of Windows paths */
 };
 
 /* Read the arguments, the environment and the config file into the all-zero `*settings`. The

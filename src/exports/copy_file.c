@@ -68,21 +68,39 @@ static enum ica_status write_temporary(int from, const struct stat *st, int fold
     return status;
 }
 
-/* Rename the temporary file. If the file system lacks RENAME_NOREPLACE, check first that the name
- * is free. */
-static enum ica_status rename_temporary(int folder, const char *name, struct ica_error *err)
+/* Rename a file unless `to` exists. Returns 0 or an errno value.
+ *
+ * NFS and the Windows drives of WSL2 lack RENAME_NOREPLACE. There the name is first claimed by a
+ * call that fails if it is taken: as a hard link, or else as an empty file, which is then replaced.
+ */
+static int rename_exclusively(int folder, const char *from, const char *to)
 {
-    if (renameat2(folder, TEMPORARY, folder, name, RENAME_NOREPLACE) == 0) {
-        return ICA_OK;
+    if (renameat2(folder, from, folder, to, RENAME_NOREPLACE) == 0) {
+        return 0;
     }
-    struct stat st;
-    bool is_possible = errno != EINVAL && errno != ENOSYS && errno != EOPNOTSUPP;
+    if (errno != EINVAL && errno != ENOSYS && errno != EOPNOTSUPP) {
+        return errno;
+    }
+    bool is_linked = linkat(folder, from, folder, to, 0) == 0;
+    if (!is_linked) {
+        int claim = errno == ENOENT
+                        ? -1
+                        : openat(folder, to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+        if (claim < 0) {
+            return errno;
+        }
+        (void)close(claim);
+    }
+    if ((is_linked ? unlinkat(folder, from, 0) : renameat(folder, from, folder, to)) == 0) {
+        return 0;
+    }
     int failure = errno;
-    if (!is_possible) {
-        bool is_free = fstatat(folder, name, &st, AT_SYMLINK_NOFOLLOW) && errno == ENOENT;
-        failure = !is_free ? EEXIST : renameat(folder, TEMPORARY, folder, name) ? errno : 0;
+    struct stat st;
+    /* A file server may report failure for what it has done; `to` is then the only copy. */
+    if (fstatat(folder, from, &st, AT_SYMLINK_NOFOLLOW) == 0) {
+        (void)unlinkat(folder, to, 0);
     }
-    return failure ? ica_error_set_errno(err, failure) : ICA_OK;
+    return failure;
 }
 
 static enum ica_status copy(const char *path, int folder, const char *name,
@@ -96,7 +114,8 @@ static enum ica_status copy(const char *path, int folder, const char *name,
     ica_copy_clean(folder);
     enum ica_status status = write_temporary(from, &st, folder, monitor, err);
     if (!status) {
-        status = rename_temporary(folder, name, err);
+        int failure = rename_exclusively(folder, TEMPORARY, name);
+        status = failure ? ica_error_set_errno(err, failure) : ICA_OK;
     }
     if (status) {
         ica_copy_clean(folder);
@@ -233,17 +252,16 @@ enum ica_status ica_move_file(const char *from, const char *to, const struct ica
     }
     ica_file_make_folders(folder);
     enum ica_status status = ICA_OK;
-    if (renameat2(AT_FDCWD, from, AT_FDCWD, to, RENAME_NOREPLACE)) {
-        if (errno == EEXIST) {
-            status = ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
-        } else if (errno == EXDEV || errno == EINVAL || errno == ENOSYS) {
-            if (slash) {
-                *slash = 0;
-            }
-            status = move_across(from, slash ? folder : ".", slash ? slash + 1 : to, monitor, err);
-        } else {
-            status = ica_error_set_errno(err, errno);
+    int failure = rename_exclusively(AT_FDCWD, from, to);
+    if (failure == EEXIST) {
+        status = ica_error_set(err, ICA_EINVALID, "%.300s already exists.", to);
+    } else if (failure == EXDEV) {
+        if (slash) {
+            *slash = 0;
         }
+        status = move_across(from, slash ? folder : ".", slash ? slash + 1 : to, monitor, err);
+    } else if (failure) {
+        status = ica_error_set_errno(err, failure);
     }
     free(folder);
     return status;
