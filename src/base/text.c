@@ -12,12 +12,7 @@
 
 char *ica_text_copy(const char *text)
 {
-    size_t size = strlen(text) + 1;
-    char *copy = malloc(size);
-    if (copy) {
-        memcpy(copy, text, size);
-    }
-    return copy;
+    return strdup(text);
 }
 
 /* By the table in section 4 of RFC 3629. */

@@ -5,6 +5,7 @@
 
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/word_list.h"
 #include "capi/capi.h"
 #include "cli/option.h"
 
@@ -19,23 +20,13 @@
 #define N_LAST  2
 
 /* Options that runs accept in addition to the grouping options. */
-static const char *const run_options[] = {"recursive",     "exclude",         "max-images",
-                                          "max-file-size", "pixels",          "videos",
-                                          "like",          "save-classifier", NULL};
-static const char *const engine_and_run_options[] = {"model", NULL};
-static const char *const of_engines_and_vectors[] = {"threads", NULL};
+static const char run_options[] =
+    "recursive exclude max-images max-file-size pixels videos like save-classifier";
+static const char engine_and_run_options[] = "model";
+static const char of_engines_and_vectors[] = "threads";
 /* Options that only make sense on the command line. */
-static const char *const of_nobody[] = {"format",   "gallery", "copy-to",  "link-to",     "quiet",
-                                        "config",   "version", "help",     "collections", "blobs",
-                                        "grouping", "server",  "key-file", NULL};
-
-static bool contains(const char *const names[], const char *name)
-{
-    while (*names && strcmp(*names, name) != 0) {
-        names++;
-    }
-    return *names != NULL;
-}
+static const char of_nobody[] = "format gallery copy-to link-to quiet config version help "
+                                "collections blobs grouping server key-file";
 
 static bool is_grouping_option(const struct ica_option *option)
 {
@@ -44,16 +35,18 @@ static bool is_grouping_option(const struct ica_option *option)
 
 static bool applies_to(enum ica_capi_reader reader, const struct ica_option *option)
 {
-    bool is_run_option = is_grouping_option(option) || contains(run_options, option->name);
+    bool is_run_option =
+        is_grouping_option(option) || ica_word_is_listed(option->name, run_options);
     switch (reader) {
     case ICA_CAPI_EMBEDDING:
     case ICA_CAPI_CLUSTERING:
-        return is_run_option || contains(engine_and_run_options, option->name);
+        return is_run_option || ica_word_is_listed(option->name, engine_and_run_options);
     case ICA_CAPI_VECTORS:
-        return is_grouping_option(option) || contains(of_engines_and_vectors, option->name);
+        return is_grouping_option(option) ||
+               ica_word_is_listed(option->name, of_engines_and_vectors);
     case ICA_CAPI_ENGINE:
     default:
-        return !is_run_option && !contains(of_nobody, option->name);
+        return !is_run_option && !ica_word_is_listed(option->name, of_nobody);
     }
 }
 

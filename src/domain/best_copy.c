@@ -350,8 +350,7 @@ static enum ica_merit compare(const struct ica_result_image *a, const struct ica
 
 static const char *name_of(const char *path)
 {
-    const char *slash = path ? strrchr(path, '/') : NULL;
-    return slash ? slash + 1 : path ? path : "";
+    return path ? ica_path_name(path) : "";
 }
 
 /* "IMG (1).jpg", "IMG - Copy.jpg", "Copy of IMG.jpg" */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 #include "base/memory.h"
 #include "base/sha256.h"
 #include "support/json/json_building.h"

@@ -15,7 +15,9 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
+#include "base/word_list.h"
 #include "domain/image/format.h"
 #include "domain/image/photo_name.h"
 #include "domain/image/takeout_name.h"
@@ -24,15 +26,9 @@
 
 bool ica_suffix_is_of_sidecar(const char *suffix)
 {
-    static const char *const known[] = {".xmp", ".aae",  ".json",   ".pp3", ".dop", ".on1",
-                                        ".acr", ".arp",  ".thm",    ".wav", ".cos", ".dr4",
-                                        ".vrd", ".nksc", ".rrdata", ".moi"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(known); i++) {
-        if (strcasecmp(suffix, known[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return ica_word_is_listed(
+        suffix,
+        ".xmp .aae .json .pp3 .dop .on1 .acr .arp .thm .wav .cos .dr4 .vrd .nksc .rrdata .moi");
 }
 
 bool ica_companion_is_video(const char *path)
@@ -80,11 +76,6 @@ static enum ica_status add_folder(struct ica_companions *companions, const char 
     return status;
 }
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* Scan each distinct folder once, spelt as in `paths`. */
 static enum ica_status add_folders(struct ica_companions *companions, const char *const paths[],
                                    size_t n, struct ica_error *err)
@@ -96,7 +87,7 @@ static enum ica_status add_folders(struct ica_companions *companions, const char
         status = folders[i] ? ICA_OK : ica_error_nomem(err, "the list of folders");
     }
     if (!status && n > 0) {
-        qsort(folders, n, sizeof *folders, by_text);
+        qsort(folders, n, sizeof *folders, ica_compare_texts);
     }
     for (size_t i = 0; i < n && !status; i++) {
         if (i == 0 || strcmp(folders[i], folders[i - 1]) != 0) {
@@ -133,15 +124,7 @@ static void drop_repeated(struct ica_companions *companions)
 static size_t find_first(const struct ica_companions *companions, const char *prefix)
 {
     size_t first = 0;
-    size_t end = companions->n;
-    while (first < end) {
-        size_t middle = first + (end - first) / 2;
-        if (strcmp(companions->items[middle].path, prefix) < 0) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, companions->n, k, strcmp(companions->items[k].path, prefix) < 0);
     return first;
 }
 

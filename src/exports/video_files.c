@@ -11,6 +11,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/scratch.h"
 #include "domain/events/calendar.h"
 #include "domain/image/format.h"
@@ -160,14 +161,7 @@ enum ica_status ica_video_files_match(struct ica_video_files *videos,
 size_t ica_video_files_first(const struct ica_video_files *videos, size_t event)
 {
     size_t first = 0;
-    for (size_t end = videos->n; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (videos->items[middle].event < event) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, videos->n, k, videos->items[k].event < event);
     return first;
 }
 

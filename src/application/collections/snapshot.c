@@ -8,6 +8,7 @@
 
 #include "application/collections/lookups.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 
 /* ---- Images ---- */
@@ -449,15 +450,7 @@ enum ica_status ica_vector_table_load(struct ica_vector_table **out,
 const float *ica_vector_table_find(const struct ica_vector_table *table, size_t image)
 {
     size_t low = 0;
-    size_t high = table->n;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (table->images[middle] < image) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    ICA_LOWER_BOUND(low, table->n, k, table->images[k] < image);
     return low < table->n && table->images[low] == image ? table->rows + low * table->dim : NULL;
 }
 

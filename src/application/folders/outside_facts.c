@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/sha256.h"
 #include "base/text.h"
 #include "domain/image/format.h"
@@ -60,14 +61,7 @@ static const void *find(const void *files, const char *path, size_t exact)
 {
     const struct ica_fact_files *index = files;
     size_t first = 0;
-    for (size_t last = index->n; first < last;) {
-        size_t middle = first + (last - first) / 2;
-        if (strcasecmp(index->items[middle]->path, path) < 0) {
-            first = middle + 1;
-        } else {
-            last = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, index->n, k, strcasecmp(index->items[k]->path, path) < 0);
     for (; first < index->n && strcasecmp(index->items[first]->path, path) == 0; first++) {
         if (strncmp(index->items[first]->path, path, exact) == 0) {
             return index->items[first];

@@ -3,9 +3,8 @@
 #include "application/search/index_steps.h"
 
 #include <stdint.h>
-#include <string.h>
 
-#include "base/memory.h"
+#include "base/word_list.h"
 #include "domain/image/format.h"
 #include "domain/image/multi_crop.h"
 
@@ -32,13 +31,7 @@ int ica_reading_of_failures(void)
 /* Whether this format decodes as in older releases. In the others, some images now differ. */
 static bool is_read_as_before(const char *format)
 {
-    static const char *const formats[] = {"jpeg", "heic", "avif"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(formats); i++) {
-        if (strcmp(format, formats[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return ica_word_is_listed(format, "jpeg heic avif");
 }
 
 /* Replace `out` by what the first `max_bytes` bytes of the file give, or all of it if that is 0. */

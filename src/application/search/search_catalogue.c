@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/fnv.h"
 #include "base/memory.h"
 #include "domain/image/photo_notes.h"
 #include "domain/search/folded_text.h"
@@ -21,21 +22,11 @@ void ica_search_catalogue_init(struct ica_search_catalogue *self)
     (void)pthread_mutex_init(&self->mutex, NULL);
 }
 
-/* FNV-1a */
-static size_t hash(const char *text, size_t size)
-{
-    uint32_t value = 2166136261U;
-    for (size_t i = 0; i < size; i++) {
-        value = (value ^ (unsigned char)text[i]) * 16777619U;
-    }
-    return value;
-}
-
 /* The slot that has the label, or the free one for it. */
 static uint32_t *find_slot(const struct ica_search_catalogue *self, const char *text, size_t size)
 {
     const char *texts = ica_buffer_text(&self->texts);
-    for (size_t at = hash(text, size);; at++) {
+    for (size_t at = ica_fnv(text, size);; at++) {
         uint32_t *slot = &self->slots[at & (self->n_slots - 1)];
         const char *known = *slot ? texts + self->starts[*slot - 1] : NULL;
         if (!known || (strncmp(known, text, size) == 0 && known[size] == 0)) {

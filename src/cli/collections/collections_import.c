@@ -7,6 +7,7 @@
 #include "application/collections/grouping_import.h"
 #include "application/collections/snapshot.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/percent_encoding.h"
 #include "base/text.h"
 #include "base/text_file.h"
@@ -137,12 +138,7 @@ static struct named_images find_end(const struct image_names *names, const char 
     const struct image_name wanted = {.text = end, .length = strlen(end)};
     struct named_images found = {0};
     size_t low = 0;
-    for (size_t high = names->n; low < high;) {
-        size_t middle = low + (high - low) / 2;
-        bool is_before = compare_names(&names->items[middle], &wanted) < 0;
-        low = is_before ? middle + 1 : low;
-        high = is_before ? high : middle;
-    }
+    ICA_LOWER_BOUND(low, names->n, k, compare_names(&names->items[k], &wanted) < 0);
     const struct image_name *first = &names->items[low];
     for (const struct image_name *name = first;
          name < names->items + names->n && found.n < MAX_NAMED_IMAGES; name++) {

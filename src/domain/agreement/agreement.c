@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/clustering/index_sort.h"
 
 struct columns {
@@ -14,16 +15,11 @@ struct columns {
     const int64_t *second; /* breaks ties; may be NULL */
 };
 
-static int compare(int64_t a, int64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 static int compare_images(const void *context, size_t a, size_t b)
 {
     const struct columns *columns = context;
-    int result = compare(columns->first[a], columns->first[b]);
-    return result || !columns->second ? result : compare(columns->second[a], columns->second[b]);
+    int result = ICA_ORDER(columns->first[a], columns->first[b]);
+    return result || !columns->second ? result : ICA_ORDER(columns->second[a], columns->second[b]);
 }
 
 static double pairs(size_t n)

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "base/text.h"
+#include "base/word_list.h"
 
 #define MAX_WORDS 64
 #define BLANKS    " .,!?\"()"
@@ -43,15 +44,9 @@ static bool contains(const struct words *words, struct word word)
 /* Words that say nothing of what is seen. */
 static bool is_empty_word(struct word word)
 {
-    static const char *const empty[] = {"a",  "an",  "the",  "of",   "in",    "on",   "at",
-                                        "to", "and", "with", "by",   "is",    "are",  "there",
-                                        "it", "its", "that", "this", "these", "from", "for"};
-    for (size_t i = 0; i < sizeof empty / sizeof *empty; i++) {
-        if (same(word, (struct word){.start = empty[i], .length = strlen(empty[i])})) {
-            return true;
-        }
-    }
-    return false;
+    return ica_word_list_has(
+        "a an the of in on at to and with by is are there it its that this these from for",
+        word.start, word.length);
 }
 
 static struct words find_words(const char *caption)

@@ -47,17 +47,6 @@ static struct part without_thoughts(struct part part)
     return after_last(part, THOUGHT_BEGIN) ? (struct part){part.bytes, 0} : part;
 }
 
-/* Length of the valid UTF-8 character that `part` begins with; 0 if it is none. */
-static size_t character_size(struct part part)
-{
-    for (size_t size = 1; size <= 4 && size <= part.size; size++) {
-        if (ica_text_is_utf8(part.bytes, size)) {
-            return size;
-        }
-    }
-    return 0;
-}
-
 static uint32_t code_point(const char *bytes, size_t size)
 {
     const unsigned char *b = (const unsigned char *)bytes;
@@ -104,7 +93,7 @@ static struct line cut_line(struct part *rest)
     bool blank = false;
     while (rest->size > 0) {
         const char *bytes = rest->bytes;
-        size_t size = character_size(*rest);
+        size_t size = ica_text_utf8_length(rest->bytes, rest->size);
         size_t step = size ? size : 1;
         rest->bytes += step;
         rest->size -= step;

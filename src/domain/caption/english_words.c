@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/word_list.h"
 
 static const char *const lists[] = {
     [ICA_WORDS_ARTICLE] = "a an one",
@@ -43,20 +44,6 @@ static const char *const lists[] = {
     [ICA_WORDS_CHILD] = "baby babies boy boys child children girl girls kid kids",
 };
 
-/* `list` has words separated by single spaces. */
-static bool is_listed(const char *word, const char *list)
-{
-    size_t length = strlen(word);
-    while (*list) {
-        size_t n = strcspn(list, " ");
-        if (n == length && strncasecmp(list, word, n) == 0) {
-            return true;
-        }
-        list += n + (list[n] != 0);
-    }
-    return false;
-}
-
 static bool ends_with(const char *word, const char *suffix)
 {
     size_t length = strlen(word);
@@ -66,7 +53,7 @@ static bool ends_with(const char *word, const char *suffix)
 
 bool ica_word_is(const char *word, enum ica_word_list list)
 {
-    return is_listed(word, lists[list]);
+    return ica_word_is_listed(word, lists[list]);
 }
 
 bool ica_word_is_participle(const char *word, const char *next)
@@ -76,7 +63,8 @@ bool ica_word_is_participle(const char *word, const char *next)
         "frosting icing king lightning morning painting pudding railing ring "
         "setting spring string swing thing wedding wing";
     static const char compounds[] = "board boat chair lot machine pan pool rink room table wall";
-    return ends_with(word, "ing") && !is_listed(word, nouns) && !is_listed(next, compounds);
+    return ends_with(word, "ing") && !ica_word_is_listed(word, nouns) &&
+           !ica_word_is_listed(next, compounds);
 }
 
 /* How many letters the plural drops from the end of `noun`, and what it adds. */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/collection/settings_text.h"
 #include "domain/themes/contents.h"
 
@@ -81,26 +82,21 @@ enum ica_status ica_grants_put(struct ica_grants *grants, const struct ica_grant
 
 /* ---- Collections ---- */
 
-static int compare(int64_t a, int64_t b)
-{
-    return (a > b) - (a < b);
-}
-
 int ica_number_compare(const void *a, const void *b)
 {
-    return compare(*(const int64_t *)a, *(const int64_t *)b);
+    return ICA_ORDER(*(const int64_t *)a, *(const int64_t *)b);
 }
 
 int ica_assignment_compare(const void *a, const void *b)
 {
-    return compare(((const struct ica_assignment *)a)->image,
-                   ((const struct ica_assignment *)b)->image);
+    return ICA_ORDER(((const struct ica_assignment *)a)->image,
+                     ((const struct ica_assignment *)b)->image);
 }
 
 int ica_group_text_compare(const void *a, const void *b)
 {
-    return compare(((const struct ica_group_text *)a)->group,
-                   ((const struct ica_group_text *)b)->group);
+    return ICA_ORDER(((const struct ica_group_text *)a)->group,
+                     ((const struct ica_group_text *)b)->group);
 }
 
 size_t ica_number_find(const int64_t numbers[], size_t n, int64_t wanted)

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "domain/file_names/file_names.h"
 
@@ -328,11 +329,6 @@ char *ica_sample_folder(const struct ica_sample *sample, const char *label)
 #define MAX_EXTENSION_BYTES 12
 #define MAX_STEM_BYTES      216 /* leaves room for a number and an extension */
 
-static int compare_names(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 enum ica_status ica_classes_find(struct ica_classes *out, const struct ica_dataset *dataset,
                                  enum ica_class_source source, struct ica_error *err)
 {
@@ -351,7 +347,7 @@ enum ica_status ica_classes_find(struct ica_classes *out, const struct ica_datas
             names[n++] = sample->label;
         }
     }
-    qsort(names, n, sizeof *names, compare_names);
+    qsort(names, n, sizeof *names, ica_compare_texts);
     for (size_t i = 0; i < n; i++) {
         if (strcmp(names[i], out->n ? names[out->n - 1] : "") != 0) {
             names[out->n++] = names[i];
@@ -362,7 +358,7 @@ enum ica_status ica_classes_find(struct ica_classes *out, const struct ica_datas
 
 int64_t ica_class_number(const struct ica_classes *classes, const char *name)
 {
-    const char **found = bsearch(&name, classes->names, classes->n, sizeof name, compare_names);
+    const char **found = bsearch(&name, classes->names, classes->n, sizeof name, ica_compare_texts);
     return found ? found - classes->names : -1;
 }
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/fnv.h"
 #include "base/memory.h"
 #include "domain/events/albums.h"
 #include "domain/events/calendar.h"
@@ -12,14 +13,9 @@
 
 #define SECONDS_PER_DEGREE 240
 
-/* FNV-1a. */
 uint64_t ica_capture_hash(const char *name)
 {
-    uint64_t hash = UINT64_C(14695981039346656037);
-    for (const char *at = name; *at; at++) {
-        hash = (hash ^ (unsigned char)*at) * UINT64_C(1099511628211);
-    }
-    return *name ? hash : 0;
+    return *name ? ica_fnv(name, strlen(name)) : 0;
 }
 
 /* Messengers strip the EXIF data, so the date comes from the name or a sidecar. Phones do write a

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/events/calendar.h"
 
 #define MAX_GAP_S       (6 * ICA_HOUR_S)
@@ -77,14 +78,7 @@ enum ica_status ica_video_matcher_init(struct ica_video_matcher *matcher,
 static size_t first_not_before(const struct ica_video_matcher *matcher, int64_t clock_s)
 {
     size_t first = 0;
-    for (size_t end = matcher->n; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (matcher->photos[middle].clock_s < clock_s) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, matcher->n, k, matcher->photos[k].clock_s < clock_s);
     return first;
 }
 

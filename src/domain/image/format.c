@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "base/memory.h"
+#include "base/word_list.h"
 
 /* Formats whose libraries are optional at build time. */
 #ifdef ICA_WITH_JXL
@@ -142,20 +143,6 @@ void ica_format_count(struct ica_format_counts *counts, const struct ica_format 
     }
 }
 
-/* Whether `suffix` is one of the words in `list`. */
-static bool has_suffix(const char *list, const char *suffix)
-{
-    size_t length = strlen(suffix);
-    while (*list) {
-        size_t word = strcspn(list, " ");
-        if (word == length && strncasecmp(list, suffix, length) == 0) {
-            return true;
-        }
-        list += word + strspn(list + word, " ");
-    }
-    return false;
-}
-
 const struct ica_format *ica_format_find(const char *name)
 {
     const struct ica_format *format = ica_formats;
@@ -169,7 +156,7 @@ const struct ica_format *ica_format_by_suffix(const char *path)
 {
     const char *dot = strrchr(path, '.');
     for (const struct ica_format *format = ica_formats; dot && format->name; format++) {
-        if (has_suffix(format->suffixes, dot + 1)) {
+        if (ica_word_is_listed(dot + 1, format->suffixes)) {
             return format;
         }
     }
@@ -192,7 +179,7 @@ bool ica_is_ambiguous_video_name(const char *path)
 {
     /* These also name tracker music, Go and Fortran modules, TypeScript and spreadsheets. */
     const char *dot = strrchr(path, '.');
-    return dot && has_suffix("mod tod mts dv dif", dot + 1);
+    return dot && ica_word_is_listed(dot + 1, "mod tod mts dv dif");
 }
 
 static const struct ica_format *by_content(const uint8_t *head, size_t size)

@@ -7,26 +7,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/fnv.h"
 #include "base/memory.h"
 #include "base/text.h"
 
 #define FIRST_CAPACITY 64 /* a power of two */
 
-/* FNV-1a, 64 bit. */
-static uint64_t hash_text(const char *text)
-{
-    uint64_t hash = UINT64_C(0xcbf29ce484222325);
-    for (; *text; text++) {
-        hash = (hash ^ (unsigned char)*text) * UINT64_C(0x100000001b3);
-    }
-    return hash;
-}
-
 /* The slot that holds `text`, or the free one where it belongs. */
 static struct ica_image_id_slot *find_slot(struct ica_image_id_slot slots[], size_t capacity,
                                            const char *text)
 {
-    size_t slot = (size_t)hash_text(text) & (capacity - 1);
+    size_t slot = (size_t)ica_fnv(text, strlen(text)) & (capacity - 1);
     while (slots[slot].id && strcmp(slots[slot].id, text) != 0) {
         slot = (slot + 1) & (capacity - 1);
     }

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "base/byte_order.h"
 #include "domain/image/local_time.h"
 #include "domain/video/camcorder_date.h"
 
@@ -31,15 +32,6 @@ struct range {
     uint64_t end;
 };
 
-static uint64_t big_endian(const uint8_t *bytes, size_t size)
-{
-    uint64_t value = 0;
-    for (size_t i = 0; i < size; i++) {
-        value = value << 8 | bytes[i];
-    }
-    return value;
-}
-
 static bool read_bytes(const struct reader *reader, struct range *range, void *out, size_t size)
 {
     if (range->end - range->at < size ||
@@ -59,11 +51,11 @@ static bool next_box(struct reader *reader, struct range *parent, uint8_t type[4
         return false;
     }
     memcpy(type, header + 4, 4);
-    uint64_t size = big_endian(header, 4);
+    uint64_t size = ica_big_endian(header, 4);
     if (size == 0) { /* to the end of the file */
         size = parent->end - start;
     } else if (size == 1 && read_bytes(reader, parent, header, sizeof header)) {
-        size = big_endian(header, 8);
+        size = ica_big_endian(header, 8);
     }
     if (size < parent->at - start || size > parent->end - start) {
         return false;
@@ -96,15 +88,15 @@ static void read_movie_header(struct reader *reader, struct range movie,
         return;
     }
     size_t time_size = bytes[0] == 1 ? 8 : 4;
-    uint64_t time_s = big_endian(bytes + 4, time_size);
-    uint64_t ticks_per_s = big_endian(bytes + 4 + 2 * time_size, 4);
+    uint64_t time_s = ica_big_endian(bytes + 4, time_size);
+    uint64_t ticks_per_s = ica_big_endian(bytes + 4 + 2 * time_size, 4);
     struct ica_image_info clock = {0};
     ica_photo_set_moment(&clock, ICA_DATE_DIGITIZED, (int64_t)(time_s & INT64_MAX) - EPOCH_1904_S);
     ica_camcorder_take_clock(&facts->info, &clock);
     /* The header of a fragmented file counts only the first fragment. */
     if (ticks_per_s > 0 && !find_box(reader, movie, "mvex", &header)) {
         facts->duration_s =
-            (double)big_endian(bytes + 8 + 2 * time_size, time_size) / (double)ticks_per_s;
+            (double)ica_big_endian(bytes + 8 + 2 * time_size, time_size) / (double)ticks_per_s;
     }
 }
 
@@ -157,7 +149,7 @@ static void read_items(struct reader *reader, struct range parent, struct ica_mp
     /* MP4 starts the box with a version and flags of 0; QuickTime does not. */
     struct range rest = meta;
     uint8_t bytes[4];
-    if (read_bytes(reader, &rest, bytes, 4) && big_endian(bytes, 4) == 0) {
+    if (read_bytes(reader, &rest, bytes, 4) && ica_big_endian(bytes, 4) == 0) {
         meta = rest;
     }
     char text[TEXT_SIZE];

@@ -9,6 +9,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/word_list.h"
 #include "domain/image/image.h"
 #include "domain/image/photo_date.h"
 #include "domain/image/photo_name.h"
@@ -16,10 +17,8 @@
 #define EARTH_KM 6371 /* radius */
 
 /* Words that begin a company suffix: "NIKON CORPORATION", "CASIO COMPUTER CO.,LTD." */
-static const char *const legal_words[] = {
-    "AG",       "Camera", "Co",      "Company", "Computer", "Corp", "Corporation", "Electronics",
-    "Electric", "GmbH",   "Imaging", "Inc",     "Limited",  "Ltd",  "Optical",     "Techwin",
-};
+static const char legal_words[] = "AG Camera Co Company Computer Corp Corporation Electronics "
+                                  "Electric GmbH Imaging Inc Limited Ltd Optical Techwin";
 
 /* Control characters count as blanks, also those of Latin-1. */
 static bool is_blank(unsigned char c, bool is_latin)
@@ -52,16 +51,6 @@ void ica_photo_text(const char *bytes, size_t n_bytes, char *out, size_t size)
     out[used] = '\0';
 }
 
-static bool is_legal_word(const char *word, size_t length)
-{
-    for (size_t i = 0; i < ICA_ARRAY_LEN(legal_words); i++) {
-        if (strlen(legal_words[i]) == length && strncasecmp(word, legal_words[i], length) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_letter(char c)
 {
     return (c | ' ') >= 'a' && (c | ' ') <= 'z';
@@ -83,7 +72,7 @@ static void shorten_make(char *make, const char *model)
     char *end = make;
     for (char *word = make; *word; word = end + strspn(end, " ,.")) {
         size_t length = strcspn(word, " ,.");
-        if (word != make && is_legal_word(word, length)) {
+        if (word != make && ica_word_list_has(legal_words, word, length)) {
             *end = '\0';
             return;
         }

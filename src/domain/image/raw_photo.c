@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/byte_order.h"
 #include "domain/image/tiff_block.h"
 
 /* ---- JPEG dimensions ------------------------------------------------------------------------- */
@@ -22,11 +23,6 @@
 
 #define MARKER_BYTES 2
 #define SIZE_END     7 /* bytes of a frame segment's length, precision, height and width */
-
-static uint32_t read_be16(const uint8_t *bytes)
-{
-    return (uint32_t)bytes[0] << 8 | bytes[1];
-}
 
 static bool is_frame(uint8_t marker)
 {
@@ -47,10 +43,10 @@ bool ica_jpeg_size(const uint8_t *bytes, size_t size, uint32_t *width, uint32_t 
             continue;
         }
         const uint8_t *segment = bytes + at + MARKER_BYTES;
-        size_t length = read_be16(segment);
+        size_t length = ica_big_endian(segment, 2);
         if (is_frame(marker)) {
-            *height = read_be16(segment + 3);
-            *width = read_be16(segment + 5);
+            *height = (uint32_t)ica_big_endian(segment + 3, 2);
+            *width = (uint32_t)ica_big_endian(segment + 5, 2);
             return marker <= LAST_LOSSY_FRAME && *width && *height;
         }
         if (marker == START_OF_SCAN || length < 2 || length > size - at - MARKER_BYTES) {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 
 static float year_of(const char *date)
@@ -50,14 +51,7 @@ enum ica_status ica_faces_add(struct ica_faces *faces, struct ica_face face,
 size_t ica_faces_from(const struct ica_faces *faces, int64_t id)
 {
     size_t first = 0;
-    for (size_t end = faces->n; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (faces->items[middle].id < id) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, faces->n, k, faces->items[k].id < id);
     return first;
 }
 

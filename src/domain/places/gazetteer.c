@@ -8,6 +8,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "base/order.h"
 #include "domain/places/place_tables.h"
 #include "domain/search/folded_text.h"
 
@@ -44,16 +45,9 @@ static uint32_t area_on_map(double latitude, double longitude)
 {
     size_t row = step_of(latitude, 180, ICA_PIXELS_PER_DEGREE);
     size_t column = step_of(longitude, 360, ICA_PIXELS_PER_DEGREE);
-    size_t run = ica_border_rows[row];
-    for (size_t end = ica_border_rows[row + 1]; run + 1 < end;) {
-        size_t middle = run + (end - run) / 2;
-        if (ica_border_runs[middle].first_column <= column) {
-            run = middle;
-        } else {
-            end = middle;
-        }
-    }
-    return ica_border_runs[run].area;
+    size_t next = ica_border_rows[row] + 1;
+    ICA_LOWER_BOUND(next, ica_border_rows[row + 1], k, ica_border_runs[k].first_column <= column);
+    return ica_border_runs[next - 1].area;
 }
 
 /* The map is coarse, so it counts only if it has the town itself in the right region. */
@@ -96,14 +90,7 @@ static void scan_band(struct search *search, size_t band, double west, double ea
 {
     size_t first = ica_town_bands[band];
     size_t end = ica_town_bands[band + 1];
-    for (size_t after = end; first < after;) {
-        size_t middle = first + (after - first) / 2;
-        if (ica_town_rows[middle].longitude < west) {
-            first = middle + 1;
-        } else {
-            after = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, end, k, ica_town_rows[k].longitude < west);
     for (size_t i = first; i < end && ica_town_rows[i].longitude <= east; i++) {
         consider(search, &ica_town_rows[i]);
     }
@@ -321,14 +308,7 @@ size_t ica_gazetteer_find(const char *name, enum ica_language language, struct i
     ica_text_fold(name, key, sizeof key);
     size_t n_entries = ica_name_index_bytes / sizeof *ica_name_index;
     size_t first = 0;
-    for (size_t end = n_entries; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (compare_entry(ica_name_index[middle], key) < 0) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, n_entries, k, compare_entry(ica_name_index[k], key) < 0);
     size_t n = 0;
     while (n < max && first + n < n_entries && compare_entry(ica_name_index[first + n], key) == 0) {
         out[n] = place_numbered(ica_name_index[first + n] >> 8, language);

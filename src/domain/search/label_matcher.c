@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/search/folded_text.h"
 
 struct ica_spelling {
@@ -85,14 +86,7 @@ enum ica_status ica_label_matcher_init(struct ica_label_matcher *out,
 static uint32_t find_at(const struct ica_label_matcher *matcher, const char *text, size_t size)
 {
     size_t first = 0;
-    for (size_t end = matcher->n; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (strncmp(matcher->spellings[middle].phrase, text, size) < 0) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, matcher->n, k, strncmp(matcher->spellings[k].phrase, text, size) < 0);
     uint32_t found = 0;
     for (; first < matcher->n && strncmp(matcher->spellings[first].phrase, text, size) == 0;
          first++) {

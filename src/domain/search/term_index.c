@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/scratch.h"
 #include "base/text.h"
 #include "domain/search/folded_text.h"
@@ -103,14 +104,7 @@ const struct ica_term *ica_term_index_find(const struct ica_term_index *index, c
                                            enum ica_language language, size_t *n)
 {
     size_t first = 0;
-    for (size_t end = index->n_terms; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (compare_key(&index->terms[middle], phrase, language) < 0) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, index->n_terms, k, compare_key(&index->terms[k], phrase, language) < 0);
     *n = 0;
     while (first + *n < index->n_terms &&
            compare_key(&index->terms[first + *n], phrase, language) == 0) {

@@ -9,6 +9,7 @@
 
 #include "base/large_array.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/vectors/dot.h"
 
 #define MIN_SPARE_ROWS 256
@@ -104,15 +105,7 @@ enum ica_status ica_vector_matrix_make(struct ica_vector_matrix **out,
 size_t ica_vector_matrix_find(const struct ica_vector_matrix *matrix, int64_t image)
 {
     size_t low = 0;
-    size_t high = matrix->n;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (matrix->keys[middle].image < image) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    ICA_LOWER_BOUND(low, matrix->n, k, matrix->keys[k].image < image);
     return low < matrix->n && matrix->keys[low].image == image ? low : SIZE_MAX;
 }
 

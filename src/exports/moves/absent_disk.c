@@ -15,6 +15,7 @@
 #include "application/collections/derived/derived_result.h"
 #include "application/ingest/folder_diff.h"
 #include "base/file_io.h"
+#include "base/order.h"
 #include "base/scratch.h"
 #include "support/files/folders.h"
 
@@ -129,11 +130,6 @@ struct census {
     enum presence *presences; /* per image */
 };
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static bool exists(const char *root, const char *path)
 {
     char whole[2 * PATH_MAX];
@@ -155,7 +151,7 @@ static enum ica_status take_census(struct census *census, const struct ica_decis
     for (size_t i = 0; i < images->n; i++) {
         const struct ica_collection_image *image = &images->items[i];
         bool is_ignored = marks[i].is_aside || image->problem ||
-                          bsearch(&image->path, moved, n_moved, sizeof *moved, by_text);
+                          bsearch(&image->path, moved, n_moved, sizeof *moved, ica_compare_texts);
         census->presences[i] = is_ignored                          ? IGNORED
                                : exists(census->root, image->path) ? PRESENT
                                : image->is_gone                    ? GONE
@@ -191,7 +187,7 @@ enum ica_status ica_disk_check_origins(const struct ica_photo_moves *moves, cons
     const struct ica_snapshot *snapshot = moves->snapshot;
     struct census census = {.root = snapshot->collection.folder};
     struct ica_scratch memory = {0};
-    qsort(paths, n, sizeof *paths, by_text);
+    qsort(paths, n, sizeof *paths, ica_compare_texts);
     enum ica_status status =
         ica_snapshot_images_load(&census.images, ica_collections_config(moves->collections)->store,
                                  snapshot->collection.id, NULL, true, err);

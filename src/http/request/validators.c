@@ -7,6 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/fnv.h"
+
 #define MAX_ETAG_AGE 10000 /* revisions */
 
 static void format_etag(uint64_t revision, char out[ICA_HTTP_ETAG_SIZE])
@@ -106,13 +108,7 @@ bool ica_http_check_if_match(struct ica_http_request *request, uint64_t revision
     return true;
 }
 
-/* FNV-1a, 64 bit */
 uint64_t ica_http_content_revision(const void *bytes, size_t size)
 {
-    const unsigned char *from = bytes;
-    uint64_t hash = UINT64_C(0xcbf29ce484222325);
-    for (size_t i = 0; i < size; i++) {
-        hash = (hash ^ from[i]) * UINT64_C(0x100000001b3);
-    }
-    return hash;
+    return ica_fnv(bytes, size);
 }

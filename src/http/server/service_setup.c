@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/log.h"
+#include "base/memory.h"
 #include "base/process_memory.h"
 #include "http/access/address_rates.h"
 #include "http/access/keyring.h"
@@ -68,15 +69,10 @@ static enum ica_status open_access(struct ica_http_service *service, struct ica_
                                                 service->config.address_rate, clock, err);
 }
 
-static uint64_t minimum(uint64_t one, uint64_t other)
-{
-    return one < other ? one : other;
-}
-
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
     const uint64_t memory = ica_memory_limit();
-    service->max_json_bytes = (size_t)minimum(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
+    service->max_json_bytes = ica_size_min(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);
     if (!status) {
@@ -105,8 +101,7 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
     }
     if (!status) {
         status = ica_http_memory_budget_open(
-            &service->budget, (size_t)minimum(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES),
-            err);
+            &service->budget, ica_size_min(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
     }
     return status ? status : open_access(service, err);
 }

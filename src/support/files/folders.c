@@ -9,6 +9,7 @@
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "domain/stages.h"
 
@@ -47,11 +48,6 @@ static enum ica_status append(struct ica_folder_entries *entries, const char *na
     return ICA_OK;
 }
 
-static int by_bytes(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* scandir() does the same, but cannot be interrupted, and a folder on a network drive may have a
  * million entries. */
 enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, const char *path,
@@ -77,7 +73,7 @@ enum ica_status ica_folder_entries_read(struct ica_folder_entries *entries, cons
     }
     (void)closedir(folder);
     if (!status && entries->n > 0) {
-        qsort(entries->names, entries->n, sizeof *entries->names, by_bytes);
+        qsort(entries->names, entries->n, sizeof *entries->names, ica_compare_texts);
     }
     return status;
 }

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/byte_order.h"
 #include "base/memory.h"
 
 #define FILE_HEADER_BYTES 14
@@ -127,15 +128,6 @@ struct bmp {
 
 static const char ends_early[] = "The BMP file is truncated.";
 
-static uint32_t read_le(const uint8_t *bytes, size_t count)
-{
-    uint32_t value = 0;
-    for (size_t i = 0; i < count; i++) {
-        value |= (uint32_t)bytes[i] << (8 * i);
-    }
-    return value;
-}
-
 static bool is_header_size(uint32_t size)
 {
     return size == CORE_HEADER_BYTES || size == INFO_HEADER_BYTES || size == 52 ||
@@ -145,7 +137,7 @@ static bool is_header_size(uint32_t size)
 static bool sniff(const uint8_t *bytes, size_t size)
 {
     return size >= FILE_HEADER_BYTES + 4 && bytes[0] == 'B' && bytes[1] == 'M' &&
-           is_header_size(read_le(bytes + FILE_HEADER_BYTES, 4));
+           is_header_size(ica_little_endian(bytes + FILE_HEADER_BYTES, 4));
 }
 
 static struct field field_of(uint32_t mask)
@@ -184,8 +176,8 @@ static bool parse_fields(const uint8_t *bytes, size_t size, uint32_t header_byte
         return false;
     }
     const uint8_t *masks = bytes + MASKS_OFFSET;
-    set_fields(bmp, read_le(masks, 4), read_le(masks + 4, 4), read_le(masks + 8, 4),
-               has_alpha ? read_le(masks + 12, 4) : 0);
+    set_fields(bmp, ica_little_endian(masks, 4), ica_little_endian(masks + 4, 4),
+               ica_little_endian(masks + 8, 4), has_alpha ? ica_little_endian(masks + 12, 4) : 0);
     return true;
 }
 
@@ -233,24 +225,24 @@ static enum ica_status parse_header(const uint8_t *bytes, size_t size, struct bm
     if (size < FILE_HEADER_BYTES + CORE_HEADER_BYTES) {
         return ica_error_set(err, ICA_ECORRUPT, "%s", ends_early);
     }
-    uint32_t header_bytes = read_le(bytes + FILE_HEADER_BYTES, 4);
+    uint32_t header_bytes = ica_little_endian(bytes + FILE_HEADER_BYTES, 4);
     if (header_bytes > size - FILE_HEADER_BYTES) {
         return ica_error_set(err, ICA_ECORRUPT, "%s", ends_early);
     }
     const uint8_t *header = bytes + FILE_HEADER_BYTES;
     uint32_t colours = 0;
     if (header_bytes == CORE_HEADER_BYTES) {
-        bmp->width = read_le(header + 4, 2);
-        bmp->height = read_le(header + 6, 2);
-        bmp->bits = read_le(header + 10, 2);
+        bmp->width = ica_little_endian(header + 4, 2);
+        bmp->height = ica_little_endian(header + 6, 2);
+        bmp->bits = ica_little_endian(header + 10, 2);
     } else if (header_bytes >= INFO_HEADER_BYTES) {
-        int64_t height = (int32_t)read_le(header + 8, 4);
-        bmp->width = read_le(header + 4, 4);
+        int64_t height = (int32_t)ica_little_endian(header + 8, 4);
+        bmp->width = ica_little_endian(header + 4, 4);
         bmp->height = (uint32_t)(height < 0 ? -height : height);
         bmp->top_down = height < 0;
-        bmp->bits = read_le(header + 14, 2);
-        bmp->compression = read_le(header + 16, 4);
-        colours = read_le(header + 32, 4);
+        bmp->bits = ica_little_endian(header + 14, 2);
+        bmp->compression = ica_little_endian(header + 16, 4);
+        colours = ica_little_endian(header + 32, 4);
     }
     if (bmp->width == 0 || bmp->width > INT32_MAX || bmp->height == 0) {
         return ica_error_set(err, ICA_ECORRUPT, "The BMP file has invalid dimensions.");
@@ -276,7 +268,7 @@ static enum ica_status parse(const uint8_t *bytes, size_t size, struct bmp *bmp,
     if (status) {
         return status;
     }
-    uint32_t offset = read_le(bytes + 10, 4);
+    uint32_t offset = ica_little_endian(bytes + 10, 4);
     bmp->stride = (size_t)(((uint64_t)bmp->width * bmp->bits + 31) / 32 * 4);
     size_t rows = offset > size ? 0 : (size - offset) / bmp->stride;
     bmp->rows = is_run_length_coded(bmp) || rows > bmp->height ? bmp->height : (uint32_t)rows;
@@ -335,7 +327,7 @@ static bool has_alpha(const struct bmp *bmp)
     for (uint32_t y = 0; alpha->max && y < bmp->rows; y++) {
         const uint8_t *from = bmp->pixels + y * bmp->stride;
         for (uint32_t x = 0; x < bmp->width; x++, from += pixel_bytes) {
-            if (read_le(from, pixel_bytes) >> alpha->shift & alpha->max) {
+            if (ica_little_endian(from, pixel_bytes) >> alpha->shift & alpha->max) {
                 return true;
             }
         }
@@ -348,7 +340,7 @@ static void convert_fields(const struct bmp *bmp, size_t channels, const uint8_t
 {
     size_t pixel_bytes = bmp->bits / 8;
     for (uint32_t x = 0; x < bmp->width; x++, from += pixel_bytes, to += channels) {
-        uint32_t pixel = read_le(from, pixel_bytes);
+        uint32_t pixel = ica_little_endian(from, pixel_bytes);
         for (size_t i = 0; i < channels; i++) {
             const struct field *field = &bmp->fields[i];
             uint64_t value = pixel >> field->shift & field->max;

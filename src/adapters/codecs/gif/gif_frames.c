@@ -2,6 +2,7 @@
 /* Parses a GIF: its canvas, its frames one after the other, and their LZW data. */
 #include "adapters/codecs/gif/gif_frames.h"
 
+#include "base/byte_order.h"
 #include "base/memory.h"
 
 /* ---- Blocks (GIF89a specification, sections 17 to 27) ---------------------------------------- */
@@ -23,11 +24,6 @@ static const struct {
     uint32_t step;
 } passes[] = {{0, 8}, {4, 8}, {2, 4}, {1, 2}};
 
-static uint32_t read_le16(const uint8_t *bytes)
-{
-    return bytes[0] | (uint32_t)bytes[1] << 8;
-}
-
 /* Step over the palette at gif->at that `flags` announce; false if the file ends in it. */
 static bool read_palette(struct ica_gif *gif, unsigned flags, struct ica_gif_palette *palette)
 {
@@ -48,8 +44,8 @@ bool ica_gif_open(struct ica_gif *gif, const uint8_t *bytes, size_t size)
     if (size < HEADER_BYTES) {
         return false;
     }
-    gif->width = read_le16(bytes + 6);
-    gif->height = read_le16(bytes + 8);
+    gif->width = ica_little_endian(bytes + 6, 2);
+    gif->height = ica_little_endian(bytes + 8, 2);
     return read_palette(gif, bytes[10], &gif->palette);
 }
 
@@ -82,10 +78,10 @@ static enum ica_gif_step read_frame(struct ica_gif *gif, struct ica_gif_frame *f
     if (gif->size - gif->at < FRAME_BYTES) {
         return ICA_GIF_CUT;
     }
-    frame->left = read_le16(block + 1);
-    frame->top = read_le16(block + 3);
-    frame->width = read_le16(block + 5);
-    frame->height = read_le16(block + 7);
+    frame->left = ica_little_endian(block + 1, 2);
+    frame->top = ica_little_endian(block + 3, 2);
+    frame->width = ica_little_endian(block + 5, 2);
+    frame->height = ica_little_endian(block + 7, 2);
     frame->interlaced = block[9] & INTERLACED;
     frame->palette = gif->palette;
     gif->at += FRAME_BYTES;

@@ -8,7 +8,7 @@
 
 #include <libheif/heif_items.h>
 
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 #include "domain/image/embedded_preview.h"
 
 #define MAX_THUMBNAILS 8

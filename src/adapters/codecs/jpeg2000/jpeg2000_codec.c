@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 #include "base/error.h"
 #include "base/log.h"
 #include "base/memory.h"

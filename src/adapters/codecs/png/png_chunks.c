@@ -7,6 +7,8 @@
 #include <string.h>
 #include <zlib.h>
 
+#include "base/byte_order.h"
+
 /* ---- Chunks ---- */
 
 /* Each chunk gets a rank from PNG's ordering rules; in a valid file, ranks never decrease. */
@@ -31,20 +33,15 @@ struct chunk {
     bool cut;
 };
 
-static uint32_t read_be32(const uint8_t *bytes)
-{
-    return (uint32_t)bytes[0] << 24 | (uint32_t)bytes[1] << 16 | (uint32_t)bytes[2] << 8 | bytes[3];
-}
-
 const uint8_t *ica_png_find_chunk(const uint8_t *bytes, size_t size, const char name[4],
                                   const uint8_t *previous, uint32_t *length)
 {
-    size_t offset =
-        previous ? (size_t)(previous - bytes) + read_be32(previous - HEADER_BYTES) + CHECKSUM_BYTES
-                 : ICA_PNG_SIGNATURE_BYTES;
+    size_t offset = previous ? (size_t)(previous - bytes) +
+                                   ica_big_endian(previous - HEADER_BYTES, 4) + CHECKSUM_BYTES
+                             : ICA_PNG_SIGNATURE_BYTES;
     while (size - offset >= ICA_PNG_CHUNK_OVERHEAD) {
         const uint8_t *data = bytes + offset + HEADER_BYTES;
-        *length = read_be32(bytes + offset);
+        *length = (uint32_t)ica_big_endian(bytes + offset, 4);
         if (*length > size - offset - ICA_PNG_CHUNK_OVERHEAD) {
             return NULL;
         }
@@ -91,7 +88,7 @@ static bool next(const uint8_t *bytes, size_t size, struct chunk *chunk)
         return false;
     }
     size_t left = size - begin - HEADER_BYTES;
-    size_t length = read_be32(bytes + begin);
+    size_t length = ica_big_endian(bytes + begin, 4);
     chunk->bytes = bytes + begin;
     chunk->cut = length + CHECKSUM_BYTES > left;
     chunk->length = length < left ? length : left;

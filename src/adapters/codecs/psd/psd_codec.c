@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "adapters/codecs/psd/psd_file.h"
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 #include "base/memory.h"
 #include "domain/image/exif.h"
 

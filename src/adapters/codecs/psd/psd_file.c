@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 
 #define HEADER_BYTES   26
 #define VERSION_OFFSET 4

@@ -9,6 +9,7 @@
 #include "adapters/model_formats/tokenizer_json/unicode.h"
 #include "base/base64.h"
 #include "base/buffer.h"
+#include "base/byte_order.h"
 #include "base/memory.h"
 #include "base/text.h"
 
@@ -30,15 +31,9 @@ struct charsmap {
 
 #define MAX_CLUSTER_BYTES 5 /* a longer grapheme cluster is looked up character by character */
 
-static uint32_t number_at(const uint8_t *bytes)
-{
-    return (uint32_t)bytes[0] | (uint32_t)bytes[1] << 8 | (uint32_t)bytes[2] << 16 |
-           (uint32_t)bytes[3] << 24;
-}
-
 static bool split(struct charsmap *map, const struct ica_buffer *file)
 {
-    size_t trie_size = number_at(file->data);
+    size_t trie_size = ica_little_endian(file->data, 4);
     if (trie_size < 4 || trie_size % 4 != 0 || trie_size > file->size - 4) {
         return false;
     }
@@ -67,7 +62,7 @@ static enum ica_status charsmap_read(struct charsmap *map, const char *base64, s
     }
     if (!status) {
         for (size_t i = 0; i < map->n_units; i++) {
-            map->units[i] = number_at(file.data + 4 + 4 * i);
+            map->units[i] = ica_little_endian(file.data + 4 + 4 * i, 4);
         }
         memcpy(map->texts, file.data + 4 + 4 * map->n_units, map->texts_size);
     }

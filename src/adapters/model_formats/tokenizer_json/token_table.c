@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/fnv.h"
 #include "base/memory.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
@@ -21,10 +22,7 @@ void ica_token_table_clear(struct ica_token_table *table)
 /* FNV-1a with a last mix, since the low bits choose the slot. */
 static size_t hash(const char *text, size_t size)
 {
-    uint64_t value = 0xCBF29CE484222325U;
-    for (size_t i = 0; i < size; i++) {
-        value = (value ^ (unsigned char)text[i]) * 0x100000001B3U;
-    }
+    uint64_t value = ica_fnv(text, size);
     value ^= value >> 32;
     value *= 0x9E3779B97F4A7C15U;
     return (size_t)(value >> 29);

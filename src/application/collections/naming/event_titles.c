@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "domain/events/albums.h"
 #include "domain/events/title.h"
@@ -103,14 +104,7 @@ enum ica_status ica_event_titles_load(struct ica_event_titles **out,
 static size_t count_below(const struct ica_event_titles *titles, int64_t group)
 {
     size_t low = 0;
-    for (size_t high = titles->n; low < high;) {
-        size_t middle = low + (high - low) / 2;
-        if (titles->groups[middle] < group) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    ICA_LOWER_BOUND(low, titles->n, k, titles->groups[k] < group);
     return low;
 }
 

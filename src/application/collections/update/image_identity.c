@@ -10,6 +10,7 @@
 #include "application/collections/update/image_claims.h"
 #include "application/media/media_file.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/stages.h"
 
 struct task_state {
@@ -141,14 +142,8 @@ static int by_content(const void *a, const void *b)
 static size_t lower_bound(const struct matching *matching, uint64_t size, const char *sha256)
 {
     size_t first = 0;
-    for (size_t end = matching->n_by_content; first < end;) {
-        size_t middle = first + (end - first) / 2;
-        if (compare_content(matching->by_content[middle], size, sha256) < 0) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
+    ICA_LOWER_BOUND(first, matching->n_by_content, k,
+                    compare_content(matching->by_content[k], size, sha256) < 0);
     return first;
 }
 

@@ -22,6 +22,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/scratch.h"
 #include "domain/clustering/block_loop.h"
 #include "domain/clustering/cancellation.h"
@@ -114,17 +115,9 @@ static void search_others(void *context, size_t task)
 /* Where `group` is among those that remain. */
 static size_t place_of(const struct agglomeration *a, size_t group)
 {
-    size_t low = 0;
-    size_t high = a->n_groups;
-    while (low + 1 < high) {
-        size_t middle = low + (high - low) / 2;
-        if (a->groups[middle] <= group) {
-            low = middle;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    size_t after = 1;
+    ICA_LOWER_BOUND(after, a->n_groups, k, a->groups[k] <= group);
+    return after - 1;
 }
 
 /* Learn the nearest of `tip`, and of the next groups whose nearest is not known. */

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/memory.h"
+#include "base/word_list.h"
 
 #define MIN_SUPPORT 0.01F
 #define BLANKS      " .,;!?\"()"
@@ -32,19 +32,10 @@ static struct piece next_word(const char *at)
 /* Whether the word begins another part of the caption. */
 static bool is_connective(struct piece word)
 {
-    static const char *const connectives[] = {
-        "against", "and",    "are",      "around",  "at",      "behind",  "beside",
-        "by",      "eating", "for",      "from",    "hanging", "holding", "in",
-        "inside",  "is",     "lying",    "near",    "next",    "on",      "or",
-        "over",    "riding", "running",  "sitting", "that",    "to",      "under",
-        "walking", "while",  "standing", "wearing", "with"};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(connectives); i++) {
-        if (strlen(connectives[i]) == word.length &&
-            strncasecmp(connectives[i], word.start, word.length) == 0) {
-            return true;
-        }
-    }
-    return false;
+    return ica_word_list_has("against and are around at behind beside by eating for from hanging "
+                             "holding in inside is lying near next on or over riding running "
+                             "sitting that to under walking while standing wearing with",
+                             word.start, word.length);
 }
 
 static bool begins_with(const char *text, const char *name)

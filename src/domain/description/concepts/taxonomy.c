@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/description/concepts/concept_graph.h"
 
@@ -203,15 +204,7 @@ bool ica_concept_covers(const struct ica_concept *outer, const struct ica_concep
         return false;
     }
     for (size_t i = 0; i < inner->n_classes; i++) {
-        size_t end = outer->n_classes;
-        while (at < end) {
-            size_t middle = (at + end) / 2;
-            if (outer->classes[middle] < inner->classes[i]) {
-                at = middle + 1;
-            } else {
-                end = middle;
-            }
-        }
+        ICA_LOWER_BOUND(at, outer->n_classes, k, outer->classes[k] < inner->classes[i]);
         if (at == outer->n_classes || outer->classes[at] != inner->classes[i]) {
             return false;
         }

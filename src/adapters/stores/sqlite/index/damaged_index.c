@@ -11,7 +11,7 @@
 
 #include "adapters/stores/sqlite/connection.h"
 #include "adapters/stores/sqlite/index/index_schema.h"
-#include "base/big_endian.h"
+#include "base/byte_order.h"
 #include "base/log.h"
 #include "domain/image/format.h"
 #include "ports/image_index.h"
