@@ -4,12 +4,13 @@
 
 #include <string.h>
 
+#include "base/text.h"
+
 #ifdef ICA_WITH_POSTGRES
 #include "adapters/stores/postgres/inspection.h"
 #include "adapters/stores/postgres/pool.h"
 #include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/postgres/stores.h"
-#include "base/text.h"
 #endif
 
 bool ica_is_database_url(const char *location)
