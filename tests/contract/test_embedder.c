@@ -17,6 +17,24 @@
 #define N_IMAGES  5
 #define N_CALLERS 6
 
+static struct ica_inference *engine;
+static struct ica_model_catalogue *catalogue;
+
+static int open_engine(void **state)
+{
+    (void)state;
+    return ica_openvino_inference_open(&engine, NULL) ||
+           ica_manifest_catalogue_open(&catalogue, ICA_MODELS_DIR, NULL, ICA_WEIGHTS_DIR, NULL);
+}
+
+static int close_engine(void **state)
+{
+    (void)state;
+    ica_manifest_catalogue_close(catalogue);
+    ica_inference_destroy(engine);
+    return 0;
+}
+
 static int open_memory(void **state)
 {
     return ica_memory_embedder_open((struct ica_embedder **)state, 32, NULL) != ICA_OK;
@@ -34,22 +52,14 @@ static enum ica_status open_network(struct ica_embedder **out, const struct ica_
         .n_streams = 2,
         .n_threads = 2,
     };
-    struct ica_inference *engine;
-    assert_int_equal(ica_openvino_inference_open(&engine, NULL), ICA_OK);
-    enum ica_status status = ica_network_embedder_open(out, engine, model, &config, err);
-    ica_inference_destroy(engine);
-    return status;
+    return ica_network_embedder_open(out, engine, model, &config, err);
 }
 
 /* The first installed model that has such a form; without one, the tests of it are skipped. */
 static struct ica_embedder *open_installed(bool in_8_bits)
 {
-    struct ica_model_catalogue *catalogue;
     struct ica_embedder *embedder = NULL;
     struct ica_error err = {0};
-    assert_int_equal(
-        ica_manifest_catalogue_open(&catalogue, ICA_MODELS_DIR, NULL, ICA_WEIGHTS_DIR, &err),
-        ICA_OK);
     for (size_t i = 0; i < catalogue->n_entries && !embedder; i++) {
         const struct ica_catalogue_entry *entry = &catalogue->entries[i];
         if (entry->installed && (!in_8_bits || entry->int8_graph_path) &&
@@ -58,7 +68,6 @@ static struct ica_embedder *open_installed(bool in_8_bits)
             fail_msg("%s", err.text);
         }
     }
-    ica_manifest_catalogue_close(catalogue);
     return embedder;
 }
 
@@ -253,6 +262,50 @@ static void test_damaged_graph_is_an_error(void **state)
     assert_int_equal(unlink(path), 0);
 }
 
+#define GOOD_GRAPH     ICA_TEST_DATA "/graphs/clip-vision.onnx"
+#define INFINITE_GRAPH ICA_TEST_DATA "/graphs/infinite.onnx"
+#define TINY_DIM       8
+
+static const struct ica_model tiny_model = {
+    .name = "tiny",
+    .crop = {.size = 32},
+    .input = {.name = "pixel_values",
+              .layout = ICA_LAYOUT_NCHW,
+              .is_float = true,
+              .scale = {1, 1, 1}},
+    .dim = TINY_DIM,
+    .embedding_output = "image_embeds",
+};
+
+static void test_overflow_is_repeated_in_float32(void **state)
+{
+    (void)state;
+    const char *const int8_graphs[] = {NULL, INFINITE_GRAPH};
+    float vectors[2][N_IMAGES * TINY_DIM];
+    struct ica_pixels images[N_IMAGES];
+    draw(images, tiny_model.crop.size);
+    for (size_t i = 0; i < 2; i++) {
+        struct ica_embedder *embedder;
+        assert_int_equal(open_network(&embedder, &tiny_model, GOOD_GRAPH, int8_graphs[i], NULL),
+                         ICA_OK);
+        assert_int_equal(ica_embedder_embed(embedder, N_IMAGES, images, vectors[i], NULL, NULL),
+                         ICA_OK);
+        ica_embedder_destroy(embedder);
+    }
+    assert_memory_equal(vectors[0], vectors[1], sizeof vectors[0]);
+    clear(images);
+}
+
+static void test_overflow_in_float32_is_an_error(void **state)
+{
+    (void)state;
+    struct ica_embedder *embedder;
+    struct ica_error err = {0};
+    assert_int_equal(open_network(&embedder, &tiny_model, INFINITE_GRAPH, INFINITE_GRAPH, &err),
+                     ICA_EMODEL);
+    assert_non_null(strstr(err.text, "NaN or infinity"));
+}
+
 #define SUITE(setup)                                                                               \
     cmocka_unit_test_setup_teardown(test_rows_are_finite_and_differ, setup, destroy),              \
         cmocka_unit_test_setup_teardown(test_row_depends_on_its_image_alone, setup, destroy),      \
@@ -265,8 +318,10 @@ int main(void)
         SUITE(open_memory),
         SUITE(open_openvino),
         SUITE(open_int8),
+        cmocka_unit_test(test_overflow_is_repeated_in_float32),
+        cmocka_unit_test(test_overflow_in_float32_is_an_error),
         cmocka_unit_test(test_missing_weights_are_named),
         cmocka_unit_test(test_damaged_graph_is_an_error),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests(tests, open_engine, close_engine);
 }

@@ -2,17 +2,17 @@
 /* Every image is a run of its own: see adapters/inference/openvino/openvino_inference.c. */
 #include "application/models/network_embedder.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/finite_network.h"
 #include "base/memory.h"
 #include "domain/model.h"
 #include "domain/model_fingerprint.h"
 
 struct network_embedder {
     struct ica_embedder base;
-    struct ica_network *network;
+    struct ica_finite_network network;
     size_t n_tokens; /* vectors of the embedding output, which pooling makes one of */
 };
 
@@ -98,7 +98,7 @@ static enum ica_status embed_one(struct network_embedder *embedder, const struct
 {
     const struct ica_model *model = &embedder->base.model;
     const struct ica_tensor input = make_input(model, image, scratch);
-    bool is_pooled = model->pooling != ICA_POOLING_NONE;
+    bool is_pooled = scratch->tokens != NULL;
     struct ica_tensor outputs[2] = {
         {
             .name = model->embedding_output,
@@ -116,7 +116,7 @@ static enum ica_status embed_one(struct network_embedder *embedder, const struct
         },
     };
     enum ica_status status =
-        ica_network_run(embedder->network, 1, &input, logits ? 2 : 1, outputs, err);
+        ica_finite_network_run(&embedder->network, 1, &input, logits ? 2 : 1, outputs, err);
     if (!status && is_pooled) {
         pool(model, scratch->tokens, embedder->n_tokens, vector);
     }
@@ -144,7 +144,7 @@ static enum ica_status embed(struct ica_embedder *self, size_t n, const struct i
 static void destroy(struct ica_embedder *self)
 {
     struct network_embedder *embedder = (struct network_embedder *)self;
-    ica_network_destroy(embedder->network);
+    ica_finite_network_close(&embedder->network);
     free(embedder);
 }
 
@@ -170,8 +170,8 @@ static enum ica_status count_tokens(struct network_embedder *embedder,
         return status;
     }
     const struct ica_tensor input = make_input(model, picture, &scratch);
-    status = ica_network_measure(embedder->network, 1, &input, model->embedding_output, &rank,
-                                 sides, err);
+    status = ica_network_measure(embedder->network.preferred, 1, &input, model->embedding_output,
+                                 &rank, sides, err);
     scratch_clear(&scratch);
     if (!status && (rank != 3 || sides[0] != 1 || sides[1] == 0 || sides[2] != model->dim)) {
         status = ica_error_set(
@@ -186,12 +186,6 @@ static enum ica_status count_tokens(struct network_embedder *embedder,
 static enum ica_status check_row(const struct ica_model *model, const float *row,
                                  struct ica_error *err)
 {
-    for (size_t i = 0; i < model->dim + model->n_classes; i++) {
-        if (!isfinite(row[i])) {
-            return ica_error_set(err, ICA_EMODEL,
-                                 "The model returned NaN or infinity for an image.");
-        }
-    }
     return !model->has_proof || ica_proof_holds(model->proof, row, model->dim)
                ? ICA_OK
                : ica_error_set(err, ICA_EMODEL,
@@ -234,7 +228,7 @@ enum ica_status ica_network_embedder_open(struct ica_embedder **out, struct ica_
     }
     embedder->base.ops = &network_ops;
     embedder->base.model = *model;
-    enum ica_status status = ica_inference_open(engine, config, &embedder->network, err);
+    enum ica_status status = ica_finite_network_open(&embedder->network, engine, config, err);
     if (!status) {
         status = self_test(embedder, err);
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The embedder ports on an inference engine. */
+/* The embedder ports on an inference engine. Their embeddings are always finite, and they borrow
+ * `engine` and what `config` points to (finite_network.h). */
 #ifndef ICA_APPLICATION_MODELS_NETWORK_EMBEDDER_H
 #define ICA_APPLICATION_MODELS_NETWORK_EMBEDDER_H
 
@@ -12,7 +13,7 @@
  * outputs are the vector and the class logits. */
 
 /* Open the graph that `config` names for `model` (copied), and embed one grey image, which checks
- * inputs and outputs against the manifest and warms up the engine. `engine` is needed only here.
+ * inputs and outputs against the manifest and warms up the engine.
  * Fails with ICA_ENOTFOUND, ICA_EINVALID (no such device), ICA_EMODEL (the message says what
  * differs), ICA_ENOMEM. */
 enum ica_status ica_network_embedder_open(struct ica_embedder **out, struct ica_inference *engine,
@@ -24,7 +25,7 @@ enum ica_status ica_network_embedder_open(struct ica_embedder **out, struct ica_
  * A text embedder of any model with a text tower: a tokenizer, then a network. */
 
 /* Open the graph that `config` names as the text tower of `model` (copied), and embed one word as a
- * test. Takes ownership of `tokenizer`, even on failure; `engine` is needed only here. Fails with
+ * test. Takes ownership of `tokenizer`, even on failure. Fails with
  * ICA_ENOTFOUND, ICA_EINVALID (the model has no text tower, or no such device), ICA_EMODEL,
  * ICA_ENOMEM. */
 enum ica_status ica_network_text_embedder_open(struct ica_text_embedder **out,

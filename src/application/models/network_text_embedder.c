@@ -2,16 +2,16 @@
 /* Every text is a run of its own with the whole context, as the towers were trained. */
 #include "application/models/network_embedder.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/models/finite_network.h"
 #include "base/memory.h"
 
 struct network_text_embedder {
     struct ica_text_embedder base;
     struct ica_tokenizer *tokenizer;
-    struct ica_network *network;
+    struct ica_finite_network network;
 };
 
 /* Token ids with the padding after them, and which of them are tokens. */
@@ -81,7 +81,8 @@ static enum ica_status embed_one(struct network_text_embedder *embedder, const c
         .shape = {1, model->dim},
         .data = vector,
     };
-    return ica_network_run(embedder->network, *model->text.mask ? 2 : 1, inputs, 1, &output, err);
+    return ica_finite_network_run(&embedder->network, *model->text.mask ? 2 : 1, inputs, 1, &output,
+                                  err);
 }
 
 static enum ica_status embed(struct ica_text_embedder *self, size_t n, const char *const texts[],
@@ -98,7 +99,7 @@ static enum ica_status embed(struct ica_text_embedder *self, size_t n, const cha
 static void destroy(struct ica_text_embedder *self)
 {
     struct network_text_embedder *embedder = (struct network_text_embedder *)self;
-    ica_network_destroy(embedder->network);
+    ica_finite_network_close(&embedder->network);
     ica_tokenizer_destroy(embedder->tokenizer);
     free(embedder);
 }
@@ -111,11 +112,6 @@ static enum ica_status self_test(struct network_text_embedder *embedder, struct 
     float *vector = ica_array_new(dim, sizeof *vector);
     enum ica_status status =
         vector ? embed_one(embedder, "photo", vector, err) : ica_error_nomem(err, "the model");
-    for (size_t i = 0; i < dim && !status; i++) {
-        if (!isfinite(vector[i])) {
-            status = ica_error_set(err, ICA_EMODEL, "The text encoder returned NaN or infinity.");
-        }
-    }
     free(vector);
     return status;
 }
@@ -143,7 +139,7 @@ ica_network_text_embedder_open(struct ica_text_embedder **out, struct ica_infere
     embedder->tokenizer = tokenizer;
     enum ica_status status = check(model, err);
     if (!status) {
-        status = ica_inference_open(engine, config, &embedder->network, err);
+        status = ica_finite_network_open(&embedder->network, engine, config, err);
     }
     if (!status) {
         status = self_test(embedder, err);

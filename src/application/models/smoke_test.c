@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/models/install_model.h"
 
-#include <math.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,12 +15,6 @@
 static enum ica_status check_rows(const float *rows, size_t dim, const char *what,
                                   struct ica_error *err)
 {
-    for (size_t i = 0; i < 2 * dim; i++) {
-        if (!isfinite(rows[i])) {
-            return ica_error_set(err, ICA_EMODEL, "The graph returned NaN or infinity for %s.",
-                                 what);
-        }
-    }
     if (memcmp(rows, rows + dim, dim * sizeof *rows) == 0) {
         return ica_error_set(err, ICA_EMODEL,
                              "The graph returned the same embedding for two different %s: it is "

@@ -114,6 +114,12 @@ static struct ica_network_config choose_form(const struct ica_network_config *co
         chosen.precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
         chosen.graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
     }
+#ifdef __aarch64__
+    /* OpenVINO would choose float16, which can overflow and is untested with SigLIP. */
+    if (chosen.precision == ICA_PRECISION_AUTO) {
+        chosen.precision = ICA_PRECISION_F32;
+    }
+#endif
     return chosen;
 }
 
