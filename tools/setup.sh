@@ -11,12 +11,13 @@
 # Versions and SHA-256 are pinned (tools/setup/*.txt, models/*.json). What is there
 # already is left alone, in some hundredths of a second and without a network; after an interruption
 # start again. Everything fetched goes to deps/. OpenVINO_DIR names an installed OpenVINO to use
-# instead; ICA_SKIP_PACKAGES=1 leaves the system packages to you.
+# instead; ICA_SKIP_PACKAGES=1 leaves the system packages to you. A cross-build sets ICA_MACHINE and
+# ICA_DEPS_DIR (deploy/proof/arm64.py).
 set -euo pipefail
 # shellcheck source=tools/common.sh disable=SC2154
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
-deps=$root/deps
+deps=${ICA_DEPS_DIR:-$root/deps}
 python=/usr/bin/python3
 default_model=efficientnet-lite2
 needed_mib=500
@@ -200,7 +201,7 @@ openvino() {
     if [[ -n ${OpenVINO_DIR:-} ]] || cat "$pin" "$unpack" | cmp -s - "$stamp"; then
         return
     fi
-    machine=$(uname -m)
+    machine=${ICA_MACHINE:-$(uname -m)}
     case $machine in
         x86_64) platform=manylinux_2_28_x86_64 ;;
         aarch64) platform=manylinux_2_35_aarch64 ;;

@@ -10,7 +10,7 @@ import subprocess
 import server as support
 
 REFERENCES = pathlib.Path(__file__).resolve().parents[1] / "data" / "checkpoints"
-EMBED_TEXTS = pathlib.Path(support.PROGRAM).with_name("embed_texts")
+EMBED_TEXTS = pathlib.Path(support.PROGRAM).parent / "embed_texts"
 
 
 def reference(name):

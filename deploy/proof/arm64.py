@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Cross-builds the whole program for arm64, with every library, and uses it under qemu-user.
+
+qemu-user has no seccomp and starts no other arm64 program, so the helpers are linked but not run."""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from unittest import mock
+
+from proof import roots
+from proof.report import ROOT, Report, request
+
+sys.path.append(str(ROOT / "tests/integration"))
+import parity
+import server
+import tiny_checkpoint
+
+FOLDER = ROOT / "build/arm64"
+SYSROOT = FOLDER / "sysroot"
+BUILD = FOLDER / "program"
+# This processor has float16, as Apple's do.
+PROGRAM = ("qemu-aarch64", "-L", str(SYSROOT), "-cpu", "neoverse-n1", str(BUILD / "bin/image-cluster-ai"))
+FORMATS = ("avif", "gif", "heic", "jp2", "jpg", "png", "ppm", "psd", "tiff", "webp")
+GROUPS = [["clock-1.jpg", "clock-2.jpg"], ["mug-1.jpg", "mug-2.jpg"]]
+
+
+def unpack_libraries() -> None:
+    """Fill the sysroot from apt's sources, without changing the machine's own packages or lists."""
+    state = FOLDER / "apt"
+    for name in ("lists/partial", "archives/partial", "unpacked"):
+        (state / name).mkdir(parents=True, exist_ok=True)
+    (state / "status").touch()
+    settings = {"Dir::State": state, "Dir::State::status": state / "status", "Dir::Cache": state,
+                "APT::Architecture": "arm64", "APT::Architectures": "arm64", "APT::Sandbox::User": "root"}
+    (state / "apt.conf").write_text("#clear APT::Update;\n#clear Acquire::IndexTargets::deb::DEP-11;\n"
+                                    + "".join(f'{name} "{value}";\n' for name, value in settings.items()))
+    packages = re.findall(r"^build +([^\s|]+-dev)\b", (ROOT / "tools/setup/packages.txt").read_text(), re.MULTILINE)
+    apt = ("apt-get", "-c", state / "apt.conf")
+    roots.call(*apt, "update")
+    roots.call(*apt, "install", "--yes", "--download-only", "--no-install-recommends", *packages)
+    for package in sorted((state / "archives").glob("*.deb")):
+        if not (state / "unpacked" / package.name).exists():
+            roots.call("dpkg-deb", "--extract", package, SYSROOT)
+            (state / "unpacked" / package.name).touch()
+    if not (SYSROOT / "lib").exists():
+        (SYSROOT / "lib").symlink_to("usr/lib")
+    for link in list(SYSROOT.rglob("*.so*")):  # an absolute link would lead out of the sysroot
+        if link.is_symlink() and (target := link.readlink()).is_absolute():
+            link.unlink()
+            link.symlink_to(os.path.relpath(SYSROOT / target.relative_to("/"), link.parent))
+
+
+def build(report: Report) -> None:
+    report.say("libraries, OpenVINO and libheif")
+    unpack_libraries()
+    environment = {**os.environ, "CMAKE_TOOLCHAIN_FILE": str(ROOT / "cmake/Arm64.cmake"),
+                   "PKG_CONFIG_SYSROOT_DIR": str(SYSROOT),
+                   "PKG_CONFIG_LIBDIR": f"{SYSROOT}/usr/lib/aarch64-linux-gnu/pkgconfig:{SYSROOT}/usr/share/pkgconfig",
+                   "ICA_DEPS_DIR": str(FOLDER / "deps"), "ICA_MACHINE": "aarch64", "ICA_SKIP_PACKAGES": "1"}
+    roots.call(ROOT / "tools/setup.sh", "run", env=environment)
+    report.say("the program")
+    roots.call("cmake", "-S", ROOT, "-B", BUILD, "-G", "Ninja", "-DBUILD_TESTING=OFF", "-DICA_WERROR=ON",
+               f"-DICA_DEPS_DIR={FOLDER / 'deps'}", env=environment)
+    roots.call("cmake", "--build", BUILD, "--", "-k", "0", "--quiet", env=environment)
+
+
+def run(*arguments: str | pathlib.Path) -> str:
+    done = subprocess.run([*PROGRAM, *arguments], capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise RuntimeError(f"`{arguments[0]}` ended with {done.returncode} under qemu:\n{done.stderr}")
+    return done.stdout
+
+
+def groups_in(answer: str | bytes) -> list[list[str]]:
+    return sorted(sorted(map(os.path.basename, group["image_ids"])) for group in json.loads(answer)["clusters"])
+
+
+def prove_siglip(report: Report, home: pathlib.Path) -> None:
+    """The tests' SigLIP has the published model's operations; that one would take a quarter of an hour."""
+    run("models", "add", tiny_checkpoint.write("siglip", home / "tiny"))
+    recorded = parity.reference("tiny")["siglip"]["images"]
+    embed = ("embed", "--model", "tiny", "--pixels", "exact", *(ROOT / "samples" / name for name in recorded))
+    rows = run(*embed)
+    lowest = min(parity.cosine(vector, json.loads(row)["embedding"])
+                 for vector, row in zip(recorded.values(), rows.splitlines(), strict=True))
+    report.check("a tiny SigLIP gives the embeddings of transformers", lowest > 0.9999, f"cosine {lowest:.7f}")
+    report.check("the default precision is float32", rows == run(*embed, "--precision", "f32"))
+
+
+def prove_server(report: Report) -> None:
+    command = [*PROGRAM, "serve", "--listen", "127.0.0.1", "--port", "0", "--web-port", "0", "--sandbox", "off",
+               *server.ONNX_MODEL]
+    files = [(f"colour.{suffix}", server.test_image(f"colour.{suffix}")) for suffix in FORMATS]
+    body, content_type = server.form(files)
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            port = re.search(r":(\d+)$", process.stdout.readline() if process.stdout else "")
+            if not port:
+                raise RuntimeError("the server did not start under qemu")
+            status, answer = request(int(port[1]), "POST", "/cluster-images", body, {"Content-Type": content_type})
+        finally:
+            process.terminate()
+    read = sum(map(len, groups_in(answer))) if status == 200 else 0
+    report.check("the server groups posted images", read == len(files), f"status {status}, {read} formats")
+    report.check("SIGTERM stops it cleanly", process.returncode == 0)
+
+
+def prove_cluster(report: Report) -> None:
+    answer = run("cluster", "--format", "json", *(ROOT / "samples" / name for group in GROUPS for name in group))
+    report.check("the default model groups photos by kind", groups_in(answer) == GROUPS,
+                 ", ".join(group["description"] for group in json.loads(answer)["clusters"]))
+
+
+def prove_arm64(report: Report) -> None:
+    if not all(map(shutil.which, ("aarch64-linux-gnu-g++", "qemu-aarch64", "cmake", "ninja"))):
+        raise roots.CannotProve("arm64 needs the packages g++-aarch64-linux-gnu and qemu-user, and tools/setup.sh")
+    build(report)
+    helpers = {path.name for path in (BUILD / "libexec/image-cluster-ai").iterdir()}
+    report.check("the program, the library and the helpers build without warnings",
+                 helpers >= {"decode-jxl", "develop-raw", "draw-svg"}, " ".join(sorted(helpers)))
+    # The user's models and cached embeddings would change the results.
+    with (tempfile.TemporaryDirectory() as home,
+          mock.patch.dict(os.environ, PATH=os.environ["PATH"], HOME=home, ICA_THREADS="1", clear=True)):
+        prove_siglip(report, pathlib.Path(home))
+        prove_server(report)
+        prove_cluster(report)
