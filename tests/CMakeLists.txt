@@ -209,7 +209,7 @@ endif()
 
 # What is new; style/older-files.txt names what is left alone.
 if(NOT ICA_SANITIZE)
-  foreach(language python javascript c shell)
+  foreach(language python javascript c shell workflows)
     add_test(NAME style/${language}
       COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/style/lint.py ${language} ${CMAKE_BINARY_DIR})
     set_tests_properties(style/${language} PROPERTIES TIMEOUT 900 LABELS "style;extended")

@@ -8,6 +8,7 @@ import tempfile
 
 from proof import roots
 from proof.commands import CHECKOUT, DEBIAN, ENVIRONMENT, copy_checkout
+from proof.packages import only
 from proof.report import ROOT, Report, groups_of
 
 COMMIT = "git init -q . && git add . && git -c user.name=proof -c user.email=proof@localhost commit -qm all && git rev-parse HEAD"
@@ -73,10 +74,11 @@ def prove_repository(report: Report, store: roots.Store, out: pathlib.Path) -> N
             shutil.copytree(root.path / "wheels", out, dirs_exist_ok=True)
 
 
-def prove_wheel(report: Report, store: roots.Store) -> None:
+def prove_wheel(report: Report, store: roots.Store, built: pathlib.Path) -> None:
     with tempfile.TemporaryDirectory(dir=store.folder) as upper, tempfile.TemporaryDirectory(dir=store.folder) as out:
         os.chmod(upper, 0o755)
         prove_repository(report, store, pathlib.Path(out))
+        shutil.copy(only(pathlib.Path(out), "image_cluster_ai-*.whl"), built)
         sizes = {path.name: path.stat().st_size / 1e6 for path in pathlib.Path(out).iterdir()}
         report.check(f"the wheels have less than {MAX_MB} MB", sum(sizes.values()) < MAX_MB,
                      ", ".join(f"{name} {size:.0f} MB" for name, size in sizes.items()))

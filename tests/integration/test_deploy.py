@@ -1,17 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """The files of the deployment agree with the program, with one another and with what their readers
 accept. That they work is what deploy/prove.py shows, which takes minutes."""
+import json
 import os
 import pathlib
 import re
 import shutil
 import subprocess
 import sys
+import tarfile
 import tempfile
 import unittest
 
 import pinned_tools
-from server import PROGRAM, SANITIZED, Server
+from server import PROGRAM, SANITIZED, SMALL_MODEL, Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / "deploy"
@@ -20,7 +22,8 @@ DATA = "/var/lib/image-cluster-ai"
 MAX_EXPOSURE = "20"  # tenths
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.fspath(DEPLOY))
-from proof import compose, dockerfile, image  # noqa: E402
+import release  # noqa: E402
+from proof import artifacts, compose, dockerfile, image  # noqa: E402
 
 
 def run(*command, **options):
@@ -86,6 +89,18 @@ class DockerTest(unittest.TestCase):
     def test_the_version_is_the_programs(self):
         version = self.stage.last("LABEL").pairs()["org.opencontainers.image.version"]
         self.assertEqual(run(PROGRAM, "version").stdout.split()[-1], version)
+
+    def test_the_released_image_has_the_settings_and_a_checksum(self):
+        with tempfile.TemporaryDirectory() as built, tempfile.TemporaryDirectory() as out:
+            name = artifacts.save_image(DEPLOY / "debian", self.stage, pathlib.Path(built)).name
+            artifacts.keep(pathlib.Path(built), pathlib.Path(out))
+            self.assertEqual(run("sha256sum", "--check", f"{name}.sha256", cwd=out).returncode, 0)
+            with tarfile.open(f"{out}/{name}") as archive:
+                (manifest,) = json.load(archive.extractfile("manifest.json"))
+                config = json.load(archive.extractfile(manifest["Config"]))["config"]
+        self.assertEqual(manifest["RepoTags"], [f"{self.service['image']}:{release.current_version()}"])
+        self.assertEqual(config["User"], "10001:10001")
+        self.assertEqual(config["Healthcheck"]["StartPeriod"], 10_000_000_000)
 
     def test_a_real_yaml_reader_reads_the_same(self):
         tools = os.path.join(pinned_tools.DEPS, "test-tools")
@@ -162,6 +177,80 @@ class PackageTest(unittest.TestCase):
                          for path in pathlib.Path(folder).rglob("*") if path.is_file()}
         self.assertIn("usr/lib/systemd/system/image-cluster-ai.service", installed)
         self.assertIn("etc/image-cluster-ai/image-cluster-ai.conf", installed)
+
+
+class OptionalLibrariesTest(unittest.TestCase):
+    def succeed(self, *command, **options):
+        done = subprocess.run(command, check=False, capture_output=True, text=True, **options)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        return done.stdout
+
+    def build_without(self, modules, build):
+        """Only the sources that ask for a library are compiled. Linked first, they replace their
+        copies in the layers of the build under test."""
+        finder = build / "pkg-config"
+        hidden = "|".join(f"*{module}*" for module in modules)
+        finder.write_text(f'#!/bin/sh\ncase "$*" in {hidden}) exit 1; esac\nexec pkg-config "$@"\n')
+        finder.chmod(0o755)
+        self.succeed("cmake", "--preset", "debug", "-B", build, "-DBUILD_TESTING=OFF",
+                     f"-DPKG_CONFIG_EXECUTABLE={finder}", cwd=ROOT)
+        objects = []
+        for entry in json.loads((build / "compile_commands.json").read_text()):
+            source = pathlib.Path(entry["file"])
+            if source.exists() and b"ICA_WITH_" in source.read_bytes():
+                objects.append(f"{len(objects)}.o")
+                self.succeed(re.sub(r" -o \S+", f" -o {objects[-1]}", entry["command"]), shell=True, cwd=build)
+        link = self.succeed("ninja", "-t", "commands", "-s", "bin/image-cluster-ai", cwd=build)
+        for name in set(re.findall(r" (\w\S*\.[ao])(?= )", link)):
+            (build / name).symlink_to(pathlib.Path(PROGRAM).parents[1] / name)
+        self.succeed(link.replace(" -o ", f" {' '.join(objects)} -o "), shell=True, cwd=build)
+        return build / "bin/image-cluster-ai"
+
+    def test_the_program_builds_and_runs_without_them(self):
+        modules = re.findall(r"ica_optional_pkg\([a-z]\w* ([\w.-]+)", (ROOT / "cmake/Dependencies.cmake").read_text())
+        with tempfile.TemporaryDirectory() as folder:
+            program = self.build_without(modules, pathlib.Path(folder))
+            done = run(program, "collections", "list", "--collections", f"postgres:///photos?host={folder}")
+            self.assertIn("This build has no PostgreSQL support", done.stderr)
+            images = [ROOT / f"tests/data/images/colour.{suffix}" for suffix in ("jpg", "png", "jxl", "svg")]
+            result = json.loads(run(program, "cluster", *SMALL_MODEL, "--format", "json", *images).stdout)
+            self.assertEqual((len(result["images"]), len(result["errors"])), (2, 2))
+
+
+class ReleaseTest(unittest.TestCase):
+    """deploy/release.py, in a repository that has only the files that it changes."""
+
+    def setUp(self):
+        self.root = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        for name in (*release.PREFIXES, "deploy/release.py"):
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, self.root / name)
+        (self.root / "CHANGELOG.md").write_text("# Changelog\n\n## Unreleased\n\n### New\n\n## 0.1.0 (then)\n\nOld\n")
+        (self.root / "test.sh").symlink_to(shutil.which("false"))
+        self.shell("git init && git config user.name test && git config user.email test@localhost"
+                   " && git add . && git commit -m all").check_returncode()
+
+    def shell(self, command):
+        return run(command, shell=True, cwd=self.root, env={"PATH": os.environ["PATH"]})
+
+    def test_one_command_sets_the_version_and_tags_it(self):
+        self.assertEqual(self.shell("deploy/release.py 100.0.1 --skip-checks").stderr, "")
+        self.assertEqual(self.shell("git describe --dirty").stdout, "v100.0.1\n")
+        self.assertCountEqual(self.shell("git grep -lF 100.0.1").stdout.split(), [*release.PREFIXES, "CHANGELOG.md"])
+        self.assertEqual(self.shell("deploy/release.py --notes 100.0.1").stdout, "### New\n")
+        self.assertIn("## Unreleased", self.shell("deploy/release.py 100.0.2").stderr)
+
+    def test_a_refused_release_changes_nothing(self):
+        for command, reason in (("deploy/release.py 100.0.1", "`./test.sh all` ended with status 1"),
+                                ("deploy/release.py 100.1", "three numbers"),
+                                (f"deploy/release.py {release.current_version()}", "higher than"),
+                                ("deploy/release.py --notes 0.1.0", "not release 0.1.0"),
+                                ("touch new && deploy/release.py 100.0.1", "your changes")):
+            done = self.shell(command)
+            self.assertEqual(done.returncode, 1, command)
+            self.assertIn(reason, done.stderr)
+            self.assertEqual(self.shell("git tag && git diff").stdout, "")
 
 
 def missing():

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The usual linters on every file that older-files.txt does not name.
 
-usage: lint.py python|javascript|c|shell [BUILD]
+usage: lint.py python|javascript|c|shell|workflows [BUILD]
 
 BUILD is a build folder, which says how C files are compiled.
 
@@ -39,6 +39,8 @@ def skip(reason: str) -> NoReturn:
 
 
 def language_of(path: pathlib.Path) -> str | None:
+    if path.parent == ROOT / ".github/workflows":
+        return "workflows"
     if path.suffix:
         return LANGUAGES.get(path.suffix)
     with open(path, "rb") as file:
@@ -137,8 +139,16 @@ def check_shell(files: list[str]) -> bool:
     return passes(shellcheck, "--external-sources", "--source-path=SCRIPTDIR", *files)
 
 
+def check_workflows(files: list[str]) -> bool:
+    actionlint = ROOT / "deps/deploy-tools/bin/actionlint"
+    if not actionlint.exists():
+        skip("there is no actionlint (tools/setup.sh test all, with micromamba)")
+    return passes(actionlint, *files)
+
+
 def main() -> None:
-    checks = {"python": check_python, "javascript": check_javascript, "c": check_c, "shell": check_shell}
+    checks = {"python": check_python, "javascript": check_javascript, "c": check_c, "shell": check_shell,
+              "workflows": check_workflows}
     if len(sys.argv) not in (2, 3) or sys.argv[1] not in checks:
         sys.exit(__doc__)
     files = list(new_files(sys.argv[1]))
