@@ -61,6 +61,22 @@ class Faces(unittest.TestCase):
         sandboxed = self.find(*photos, "--threads", "1", "--sandbox", "on")
         self.assertCountEqual(sandboxed.stdout.splitlines(), found.stdout.splitlines())
 
+    def test_a_face_is_found_at_every_turn_and_size(self):
+        face_models.install(self.store)
+        photos = []
+        for width in 50, 80, 140:
+            for n_turns in range(4):
+                photos.append(self.folder / f"{width}-{n_turns}.jpg")
+                graph = f"[0]scale=1200:900[ground];[1]crop=520:600:178:0,scale={3 * width}:-1[face];[ground][face]overlay=600:100"
+                subprocess.check_call(["ffmpeg", "-nostdin", "-v", "error", "-i", Path(SAMPLES, "candle-2.jpg"), "-i", PAIR,
+                                       "-lavfi", graph + ",transpose=cclock" * n_turns, "-q:v", "2", photos[-1]])
+        found = self.find(*photos).stdout
+        expected = faces_of((DATA / "reference.txt").read_text(), PAIR.name)[0]
+        for i, photo in enumerate(photos):
+            with self.subTest(photo.name):
+                [face] = faces_of(found, str(i))
+                self.assertGreater(sum(a * b for a, b in zip(face[5:], expected[5:], strict=True)), 0.7)
+
     def test_pull_verify_and_remove(self):
         with face_models.mirror() as flags:
             self.assertIn("Installed faces", self.call("models", "pull", "faces", *flags).stdout)

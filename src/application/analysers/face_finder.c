@@ -16,24 +16,25 @@
 #include "domain/vectors/dot.h"
 
 #define MIN_SCORE       0.8F /* a third of the detections scoring 0.5 to 0.8 are not faces */
+#define LIKELY_SCORE    0.6F /* enough for another look */
 #define MIN_FACE_PIXELS 32   /* smaller faces are not recognised reliably */
 
 /* The detector is unsure of close-ups. A weak detection that covers this much of the image's width
  * or height earns a second look at a smaller scale. */
-#define MIN_HINT_SCORE 0.3F
+#define CLOSE_UP_SCORE 0.3F
 #define CLOSE_UP_SHARE 0.4F
 
-/* Sideways faces score lower, and get wrong landmarks. A sheet shows the best detections in rows,
- * and their four turns in columns, at an eighth of the cost of a look. */
-#define CUT_OUT_SIDE 64
-#define N_CUT_OUTS   3
-#define SHEET_WIDTH  ((size_t)4 * CUT_OUT_SIDE)
-#define SHEET_HEIGHT ((size_t)N_CUT_OUTS * CUT_OUT_SIDE)
+/* Sideways faces get wrong landmarks, and small ones score next to nothing. A sheet shows the best
+ * detections in rows, and their four turns in columns, at an eighth of the cost of a look. */
+#define MIN_HINT_SCORE 0.01F
+#define CUT_OUT_SIDE   64
+#define N_CUT_OUTS     3
+#define SHEET_WIDTH    ((size_t)4 * CUT_OUT_SIDE)
+#define SHEET_HEIGHT   ((size_t)N_CUT_OUTS * CUT_OUT_SIDE)
 
 /* A likely face narrower than this, in the detector's pixels, suggests a crowd. The image is then
  * decoded larger, and seen in four parts that overlap by more than such a face. */
 #define SMALL_FACE_PIXELS 16
-#define SMALL_FACE_SCORE  0.6F
 #define CROWD_SIDE        (2 * ICA_DETECTOR_SIDE - 64)
 #define CROWD_IMAGE_SIDE  (2 * ICA_FACE_IMAGE_SIDE)
 
@@ -147,7 +148,8 @@ static enum ica_status detect(struct search *search, struct ica_error *err)
     uint32_t side = (uint32_t)ica_size_min(longer_side(search->pixels), ICA_DETECTOR_SIDE);
     search->n_faces = 0;
     enum ica_status status = look(search, side, err);
-    for (size_t i = 0; i < search->n_faces && !status; i++) {
+    for (size_t i = 0; i < search->n_faces && search->faces[i].score >= CLOSE_UP_SCORE && !status;
+         i++) {
         const struct ica_detection *face = &search->faces[i];
         if (face->score < MIN_SCORE && fmaxf(face->box.width, face->box.height) >= CLOSE_UP_SHARE) {
             return look(search, (side + 2) / 3, err);
@@ -180,7 +182,7 @@ static enum ica_status draw_sheet(const struct search *search, struct ica_pixels
     return status;
 }
 
-/* The quarter turns after which a cut-out is most surely a face; 0 if none is sure. */
+/* The quarter turns after which a cut-out is most surely a face; 0 if none is likely. */
 static enum ica_status find_turn(struct search *search, unsigned *n_turns, struct ica_error *err)
 {
     struct ica_pixels sheet = {search->sheet, SHEET_WIDTH, SHEET_HEIGHT, ICA_PIXELS_RGB};
@@ -191,8 +193,8 @@ static enum ica_status find_turn(struct search *search, unsigned *n_turns, struc
     status =
         status ? status
                : run_detector(search, (struct ica_detector_view){.picture = &sheet}, true, &n, err);
-    bool is_sure = ica_detections_suppress(found, n, 1) > 0 && found->score >= MIN_SCORE;
-    const struct ica_box box = ica_box_clamp(is_sure ? found->box : (struct ica_box){0});
+    bool is_likely = ica_detections_suppress(found, n, 1) > 0 && found->score >= LIKELY_SCORE;
+    const struct ica_box box = ica_box_clamp(is_likely ? found->box : (struct ica_box){0});
     *n_turns = (unsigned)(4 * (box.x + box.width / 2)) % 4;
     return status;
 }
@@ -232,7 +234,7 @@ static enum ica_status set_upright(struct search *search, struct ica_error *err)
 static bool has_small_face(const struct search *search)
 {
     float width = (float)search->pixels->width / (float)longer_side(search->pixels);
-    for (size_t i = 0; i < search->n_faces && search->faces[i].score >= SMALL_FACE_SCORE; i++) {
+    for (size_t i = 0; i < search->n_faces && search->faces[i].score >= LIKELY_SCORE; i++) {
         if (search->faces[i].box.width * width * ICA_DETECTOR_SIDE < SMALL_FACE_PIXELS) {
             return true;
         }
