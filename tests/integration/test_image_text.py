@@ -125,14 +125,15 @@ class ImageText(CollectionTest):
 
     @local_store_only
     def test_turned_pages_are_read(self):
-        turns = {"right": "transpose=clock", "left": "transpose=cclock", "over": "hflip,vflip"}
+        pages = {"whole": "null", "small": "scale=iw*0.7:-1,pad=600:800:40:60:white",
+                 "one-line": "crop=iw:46:0:128,scale=iw*1.5:-1,pad=900:600:40:60:white"}
+        graphs = {f"{name}-{n}": graph + ",transpose=cclock" * n for name, graph in pages.items() for n in (1, 2, 3)}
         self.write((f"{name}.png", subprocess.check_output(["ffmpeg", "-nostdin", "-v", "error", "-i", TEXTS / "receipt.png", "-vf", graph,
-                                                            "-c:v", "png", "-f", "image2pipe", "-"])) for name, graph in turns.items())
+                                                            "-c:v", "png", "-f", "image2pipe", "-"])) for name, graph in graphs.items())
         self.start(*support.SMALL_MODEL, "--default-text", "all")
         self.open()
         self.wait()
-        for name in turns:
-            self.assertIn("No refunds after opening", self.lines(name), name)
+        self.assertEqual([name for name in graphs if "No refunds after opening" not in self.lines(name)], [])
 
     def test_all_reads_what_auto_has_skipped(self):
         """Without tags, which the small model does not give, only its format and name speak for an image."""

@@ -28,10 +28,13 @@
 #define UPRIGHT_SHARE   0.25  /* upright receipts have 0.7, turned ones 0.1 at most */
 #define PAGE_SHARE      0.075 /* turned receipts have 0.09 to 0.26, most photos under 0.06 */
 #define MIN_PAGE_BYTES  10
+#define CHANCE_BYTES    5 /* even a few turned words may yield a sure one */
 
 /* Paper fills this much of a page with a narrow range of levels. One photo in six has as much. */
 #define PAPER_SHARE  0.6
 #define PAPER_LEVELS 48
+/* A short note has too few scraps to judge by, but more paper than all but one photo in 75. */
+#define NOTE_PAPER_SHARE 0.85
 
 struct tesseract {
     struct ica_analyser base;
@@ -238,11 +241,10 @@ static enum ica_status read_turn(const struct tesseract *self, const struct ica_
 
 static bool is_upright(const struct reading *reading)
 {
-    return reading->n_sure > 0 &&
-           (double)reading->n_sure >= UPRIGHT_SHARE * (double)reading->n_bytes;
+    return (double)reading->n_sure >= UPRIGHT_SHARE * (double)reading->n_bytes + CHANCE_BYTES;
 }
 
-static bool has_paper(const struct ica_pixels *pixels)
+static bool has_paper(const struct ica_pixels *pixels, double share)
 {
     size_t counts[UINT8_MAX + 1] = {0};
     size_t n = pixels->height * ica_pixels_row_bytes(pixels);
@@ -253,7 +255,7 @@ static bool has_paper(const struct ica_pixels *pixels)
     for (size_t level = 0; level <= UINT8_MAX; level++) {
         in_range += counts[level];
         in_range -= level >= PAPER_LEVELS ? counts[level - PAPER_LEVELS] : 0;
-        if ((double)in_range >= PAPER_SHARE * (double)n) {
+        if ((double)in_range >= share * (double)n) {
             return true;
         }
     }
@@ -270,13 +272,15 @@ static enum ica_status analyse(struct ica_analyser *base, const struct ica_analy
     struct reading best = {0};
     enum ica_status status = read_turn(self, input->pixels, 0, &best, err);
     const unsigned *turns = orders[best.n_bytes >= SURE_WORD_BYTES * best.n_words];
-    bool is_page = best.n_likely >= MIN_PAGE_BYTES &&
-                   (double)best.n_likely >= PAGE_SHARE * (double)best.n_bytes &&
-                   has_paper(input->pixels);
+    bool has_scraps = best.n_likely >= MIN_PAGE_BYTES &&
+                      (double)best.n_likely >= PAGE_SHARE * (double)best.n_bytes;
+    bool is_page =
+        best.n_words > 0 && has_paper(input->pixels, has_scraps ? PAPER_SHARE : NOTE_PAPER_SHARE);
     for (size_t i = 0; i < 3 && !status && is_page && !is_upright(&best); i++) {
         struct reading next = {0};
         status = read_turn(self, input->pixels, turns[i], &next, err);
-        bool is_better = next.n_sure > 2 * best.n_sure && next.n_likely > best.n_likely;
+        bool is_better =
+            (is_upright(&next) || next.n_sure > 2 * best.n_sure) && next.n_likely > best.n_likely;
         free(is_better ? best.text : next.text);
         best = is_better ? next : best;
     }
