@@ -39,8 +39,8 @@ set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_serve
 # These compare long computations with reference results. Shorter tests run the same threads.
 set(ICA_ONLY_COMPARES "/test_(growth_reference|parity)\\.c$")
 
-# The debug preset runs every functional test, so only the sanitizers give way to a deadline. Their scripts
-# are skipped first, which leaves the time to the fuzzers and the far shorter C tests.
+# The debug preset runs every functional test, so only the analyser and the sanitizers give way to a deadline.
+# Scripts are skipped first, which leaves the time to the fuzzers and the far shorter C tests.
 if(ICA_SANITIZE)
   set(if_time_for_c ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 5)
   set(if_time_for_script ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 25)
@@ -216,7 +216,8 @@ if(NOT ICA_SANITIZE)
   endforeach()
   # CONFIGURATIONS hides this test from every test preset but `analyze`.
   add_test(NAME analyze/c CONFIGURATIONS Analyze
-    COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/style/analyze.py --build ${CMAKE_BINARY_DIR})
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/runner/if_time_left.sh 4
+            ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/style/analyze.py --build ${CMAKE_BINARY_DIR})
   set_tests_properties(analyze/c PROPERTIES TIMEOUT 1800 LABELS analyze)
 endif()
 
@@ -289,7 +290,8 @@ endif()
 if(NOT ICA_SANITIZE)
   set(two_servers collection_files collection_walk)
   set(remote_store collections collection_files collection_walk
-    albums dates image_text jobs people review) # their SQL is in no contract
+    albums dates image_text jobs people review # their SQL is in no contract
+    sharing privacy clean_up) # they guard private files
   foreach(variant two_servers remote_store)
     string(TOUPPER ICA_TEST_${variant}=1 setting)
     foreach(name IN LISTS ${variant})
@@ -369,7 +371,7 @@ set_tests_properties(${tests} PROPERTIES SKIP_RETURN_CODE 77)
 # ctest starts the tests of the highest COST first. Long ones come before short ones, so that no core is idle
 # at the end. A test that takes two of ctest's slots comes first of all: once shorter tests run, slots
 # become free one at a time, and it would wait until they are all done.
-set(slow_tests integration/collection_rules
+set(slow_tests integration/collection_rules integration/privacy integration/remote_store/privacy
   integration/openapi_generated integration/v1 integration/cli integration/search integration/library
   integration/people integration/text_search integration/videos integration/workers integration/collection_faults
   browser/actions browser/collection-views browser/collections browser/same-search browser/saving browser/themes

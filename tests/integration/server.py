@@ -34,7 +34,7 @@ ANSWER_TIMEOUT_S = 86400 if DEBUGGED else 600 if SANITIZED else 180
 
 def no_new_threads(test):
     """Marks a test or class that the thread sanitizer need not repeat: others in its script run the same threads."""
-    return None if os.environ.get("ICA_TEST_SANITIZE") == "thread" else test
+    return unittest.skipIf(os.environ.get("ICA_TEST_SANITIZE") == "thread", "it starts no new threads")(test)
 
 
 def state_of(process):

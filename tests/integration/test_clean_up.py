@@ -176,7 +176,7 @@ class CleanUp(CollectionTest):
         for section in ("bursts", "duplicates", "bad_shots"):
             self.command("clean-up", "photos", "--accept", section)
         self.assertEqual(self.exported(), {BURST[0], COPY, BLACK, OTHER})
-        self.assertIn(self.server.decide(self.path, kind="favourite").status, (400, 422))
+        self.assertEqual(self.server.decide(self.path, kind="favourite").status, 400)
 
     def test_identical_favourites_both_stay(self):
         plain = "IMG_1002 (2).jpg"
@@ -333,9 +333,9 @@ class CleanUp(CollectionTest):
 
     def test_invalid_requests_are_refused(self):
         self.start()
-        for members in ({"images": [1, 2], "instead": [1]}, {"images": [1, 2], "instead": [2, 1]},
-                        {"images": [1], "instead": [2]}, {"images": [1, 1]}, {}):
-            self.assertIn(self.server.decide(self.path, kind="cull", **members).status, (400, 422), members)
+        wrong = ({"images": [1, 2], "instead": [1]}, {"images": [1, 2], "instead": [2, 1]},
+                 {"images": [1], "instead": [2]}, {"images": [1, 1]}, {})
+        self.assertEqual([self.server.decide(self.path, kind="cull", **members).status for members in wrong], [422, 400, 400, 400, 400])
         self.assertEqual(self.server.get(self.path + "/decisions")["decisions"], [])
         for flags in (("--move-to", self.photos / "aside"), ("--move-to", self.aside, "--move-back", self.aside), ("--rest",),
                       ("--accept", "bursts,"), ("--accept", "all", "--move-to", self.aside)):

@@ -231,7 +231,7 @@ class Corrections(DatesTest):
             path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             scan = [number for number, name in server.names(path).items() if name == "scan.jpg"]
             for kind, text in ("date", "+1h"), ("date", "1979-13"), ("place", "Xyzzy"), ("place", "91, 0"):
-                self.assertIn(server.decide(path, kind=kind, text=text, images=scan).status, (400, 422), text)
+                self.assertEqual(server.decide(path, kind=kind, text=text, images=scan).status, 400, text)
             for kind, text in ("date", "1978"), ("place", "Lagos, Portugal"):
                 server.wait()
                 self.assertEqual(server.decide(path, kind=kind, text=text, images=scan).status, 200)

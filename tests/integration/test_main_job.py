@@ -79,13 +79,15 @@ class MainJob(unittest.TestCase):
 
     def test_the_parts_of_a_long_theme_are_coarser_groups(self):
         groups = [group for group in cluster(GROCERIES, "--clusters", "150") if ": " in group.theme]
+        n_straddling = 0
         for count in "4", "12":
             for coarse in cluster(GROCERIES, "--clusters", count):
                 inside = {group.theme for group in groups if group.rows <= coarse.rows}
                 outside = {group.theme for group in groups if not group.rows <= coarse.rows}
                 for theme in inside & outside:  # then the coarser group lies within this part
                     self.assertEqual([theme], [t for t in inside if t.startswith(theme.split(":")[0])])
-        self.assertTrue(groups)
+                    n_straddling += 1
+        self.assertGreater(n_straddling, 0)
 
     def test_names_say_the_kind(self):
         n_named = sum(kind.split()[-1] in group.name for group in cluster(ALL) for kind in group.kinds)

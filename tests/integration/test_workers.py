@@ -96,7 +96,6 @@ class Workers(CollectionTest):
         with Worker(self.store):
             self.assert_complete(collection, MANY)
 
-    @support.no_new_threads
     def test_a_stalled_worker_writes_nothing(self):
         collection = self.add_folder(MANY)
         with Worker(self.store, *SHORT_LEASE) as stalled:
