@@ -13,7 +13,7 @@ import subprocess
 from proof import roots
 from proof.report import ROOT, Report
 
-RELEASE = "4cc947db"  # 0.4.0
+RELEASE = "d44f8987"  # 0.5.0
 BUILD = ROOT / "build/debug"
 DIFFERENCES = pathlib.Path(__file__).with_name("differences.tsv")
 # What programs see of the HTTP API, the command line and Python.
