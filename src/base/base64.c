@@ -6,7 +6,7 @@
 #include <nettle/base64.h>
 #include <stdbool.h>
 
-#define GROUPS_PER_BLOCK 256 /* of 4 characters in, 3 bytes out */
+#define GROUPS_PER_BLOCK 256 /* a group is 4 characters, which decode to 3 bytes */
 
 enum ica_status ica_base64_append(struct ica_buffer *out, const uint8_t *bytes, size_t size,
                                   struct ica_error *err)

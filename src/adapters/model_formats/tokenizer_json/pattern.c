@@ -96,7 +96,7 @@ struct progress {
     size_t position;
 };
 
-/* PCRE2's own limit starts anew with each match, so it does not bound the time for a whole text. */
+/* PCRE2's match limit is reset for each match, so it does not bound the time for a whole text. */
 static int count_steps(pcre2_callout_block *block, void *context)
 {
     struct progress *progress = context;
