@@ -7,6 +7,12 @@
 enum ica_status ica_member_wrong(const struct ica_json_document *document, const char *member,
                                  const char *wanted)
 {
+    if (document->status && *document->status) {
+        return *document->status;
+    }
+    if (document->status) {
+        *document->status = ICA_EINVALID;
+    }
     return ica_error_set(document->err, ICA_EINVALID, "%.200s%s\"%s\" must be %s.",
                          document->path ? document->path : "", document->path ? ": " : "", member,
                          wanted);
@@ -148,4 +154,28 @@ const char *ica_member_string(const json_t *object, const char *member)
 {
     const char *text = json_string_value(json_object_get(object, member));
     return text ? text : "";
+}
+
+void ica_member_require(const struct ica_json_document *document, bool holds, const char *member,
+                        const char *wanted)
+{
+    if (!holds) {
+        ica_member_wrong(document, member, wanted);
+    }
+}
+
+uint64_t ica_member_get_size(const struct ica_json_document *document, const json_t *object,
+                             const char *member, uint64_t min, uint64_t max)
+{
+    uint64_t value = 0;
+    ica_member_size(document, object, member, min, max, &value);
+    return value;
+}
+
+int ica_member_get_word(const struct ica_json_document *document, const json_t *object,
+                        const char *member, const struct ica_choice *choices, int fallback)
+{
+    int value = fallback;
+    ica_member_word(document, object, member, choices, fallback == ICA_MEMBER_NEEDED, &value);
+    return value;
 }

@@ -90,7 +90,7 @@ static bool is_given(const struct ica_checkpoint *checkpoint, const json_t *sect
 
 static struct ica_json_document config_document(const struct ica_checkpoint *checkpoint)
 {
-    return (struct ica_json_document){ICA_CHECKPOINT_CONFIG, checkpoint->config, checkpoint->err};
+    return (struct ica_json_document){.path = ICA_CHECKPOINT_CONFIG, .err = checkpoint->err};
 }
 
 int64_t ica_config_integer(struct ica_checkpoint *checkpoint, const json_t *section,

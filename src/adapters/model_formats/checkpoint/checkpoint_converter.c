@@ -119,8 +119,8 @@ static enum ica_status read_file(const char *folder, const char *name, const cha
 {
     json_t *root = NULL;
     enum ica_status status = ica_checkpoint_read_json(folder, name, &root, err);
-    const struct ica_json_document config = {name, section ? json_object_get(root, section) : root,
-                                             err};
+    const struct ica_json_document config = {
+        .path = name, .root = section ? json_object_get(root, section) : root, .err = err};
     if (!status) {
         status = json_is_object(config.root) ? read_settings(&config, model) : ICA_ENOTFOUND;
     }

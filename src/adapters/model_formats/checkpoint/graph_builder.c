@@ -32,8 +32,7 @@ enum { SHAPE_DIM = 1, DIM_VALUE = 1 };
 
 static struct ica_buffer new_message(void)
 {
-    struct ica_buffer message = {.max_bytes = MAX_GRAPH_BYTES};
-    return message;
+    return (struct ica_buffer){.max_bytes = MAX_GRAPH_BYTES};
 }
 
 static void put_bytes(struct ica_graph_builder *graph, struct ica_buffer *out, unsigned field,

@@ -32,22 +32,19 @@ enum ica_status ica_manifest_write(const struct ica_model *model,
 
 /* ---- Image preprocessing (manifest_pixels.c) ------------------------------------------------- */
 
-/* Both fail with ICA_EINVALID. */
-enum ica_status ica_manifest_read_crop(const struct ica_json_document *manifest,
-                                       struct ica_crop *crop) ICA_MUST_CHECK;
-enum ica_status ica_manifest_read_input(const struct ica_json_document *manifest,
-                                        struct ica_model_input *input) ICA_MUST_CHECK;
+/* Like all parts of the reader, these leave a failure in the status of `manifest`. */
+void ica_manifest_read_crop(const struct ica_json_document *manifest, struct ica_crop *crop);
+void ica_manifest_read_input(const struct ica_json_document *manifest,
+                             struct ica_model_input *input);
 
 /* ---- Captioning models: the member "captioner" (manifest_captioner.c) ------------------------ */
 
 /* The legacy manifest of earlier versions of tools/export_blip.py. */
 #define ICA_OLDER_CAPTIONER_MANIFEST "blip.json"
 
-/* Read the member, if it is there, into `model->caption` and the roles of the package's files.
- * ICA_EINVALID. */
-enum ica_status ica_manifest_read_captioner(const struct ica_json_document *manifest,
-                                            struct ica_model *model,
-                                            struct ica_model_package *package) ICA_MUST_CHECK;
+/* Read the member, if it is there, into `model->caption` and the roles of the package's files. */
+void ica_manifest_read_captioner(const struct ica_json_document *manifest, struct ica_model *model,
+                                 struct ica_model_package *package);
 
 /* Add "captioner" to `root`. Returns non-zero if out of memory. */
 int ica_manifest_put_captioner(json_t *root, const struct ica_model *model,
@@ -69,8 +66,5 @@ extern const struct ica_choice ica_manifest_filters[];        /* enum ica_resize
 extern const struct ica_choice ica_manifest_roundings[];      /* enum ica_side_rounding */
 extern const struct ica_choice ica_manifest_normalisations[]; /* is_float */
 extern const struct ica_choice ica_manifest_poolings[];       /* enum ica_pooling */
-
-/* The first word that stands for `value`. */
-const char *ica_manifest_word(const struct ica_choice *choices, int value);
 
 #endif

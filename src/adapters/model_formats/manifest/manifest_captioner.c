@@ -8,132 +8,71 @@
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
-static enum ica_status read_token(const struct ica_json_document *manifest, const json_t *object,
-                                  const char *member, size_t n_tokens, uint32_t *out)
+static void read_shape(const struct ica_json_document *manifest, const json_t *object,
+                       struct ica_caption_decoder *caption)
 {
-    uint64_t token = 0;
-    enum ica_status status = ica_member_size(manifest, object, member, 0, n_tokens - 1, &token);
-    *out = (uint32_t)token;
-    return status;
+    caption->n_patches =
+        ica_member_get_size(manifest, object, "patches", 1, ICA_MAX_CAPTION_PATCHES);
+    caption->n_layers = ica_member_get_size(manifest, object, "layers", 1, ICA_MAX_CAPTION_LAYERS);
+    caption->n_heads = ica_member_get_size(manifest, object, "heads", 1, ICA_MAX_CAPTION_HEADS);
+    caption->head_size =
+        ica_member_get_size(manifest, object, "head_size", 1, ICA_MAX_CAPTION_HEAD_SIZE);
+    caption->n_tokens = ica_member_get_size(manifest, object, "vocabulary_size", 2 * ICA_MAX_BEAMS,
+                                            ICA_MAX_CAPTION_VOCABULARY);
+    caption->max_length =
+        ica_member_get_size(manifest, object, "max_length", 2, ICA_MAX_CAPTION_TOKENS);
 }
 
-static enum ica_status read_special(const struct ica_json_document *manifest, const json_t *object,
-                                    struct ica_caption_decoder *caption)
+static void read_tokens(const struct ica_json_document *manifest, const json_t *object,
+                        struct ica_caption_decoder *caption)
 {
-    uint64_t tokens[ICA_MAX_SPECIAL_TOKENS];
-    enum ica_status status =
-        ica_member_sizes(manifest, object, "special_tokens", 0, caption->n_tokens - 1,
-                         ICA_MAX_SPECIAL_TOKENS, tokens, &caption->n_special);
-    for (size_t i = 0; i < caption->n_special; i++) {
-        caption->special[i] = (uint32_t)tokens[i];
-    }
-    return status;
-}
-
-/* Only a decoder that takes the image as tokens of its prompt has these. */
-static enum ica_status read_image_tokens(const struct ica_json_document *manifest,
-                                         const json_t *object, struct ica_caption_decoder *caption)
-{
-    uint64_t width = 0;
-    if (!json_object_get(object, "width")) {
-        return ICA_OK;
-    }
-    enum ica_status status = ica_member_size(manifest, object, "width", 1, ICA_MAX_DIM, &width);
-    caption->width = (size_t)width;
-    return status ? status
-                  : read_token(manifest, object, "image_token", caption->n_tokens,
-                               &caption->image_token);
-}
-
-static enum ica_status read_numbers(const struct ica_json_document *manifest, const json_t *object,
-                                    struct ica_caption_decoder *caption)
-{
-    const struct {
-        const char *member;
-        uint64_t min;
-        uint64_t max;
-        size_t *out;
-    } numbers[] = {
-        {"patches", 1, ICA_MAX_CAPTION_PATCHES, &caption->n_patches},
-        {"layers", 1, ICA_MAX_CAPTION_LAYERS, &caption->n_layers},
-        {"heads", 1, ICA_MAX_CAPTION_HEADS, &caption->n_heads},
-        {"head_size", 1, ICA_MAX_CAPTION_HEAD_SIZE, &caption->head_size},
-        {"vocabulary_size", 2 * ICA_MAX_BEAMS, ICA_MAX_CAPTION_VOCABULARY, &caption->n_tokens},
-        {"max_length", 2, ICA_MAX_CAPTION_TOKENS, &caption->max_length},
-    };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(numbers) && !status; i++) {
-        uint64_t number = 0;
-        status = ica_member_size(manifest, object, numbers[i].member, numbers[i].min,
-                                 numbers[i].max, &number);
-        *numbers[i].out = (size_t)number;
-    }
-    if (!status) {
-        status = read_token(manifest, object, "begin_token", caption->n_tokens, &caption->begin);
-    }
-    if (!status) {
-        status = read_token(manifest, object, "end_token", caption->n_tokens, &caption->end);
-    }
+    uint64_t last = caption->n_tokens - 1;
+    caption->begin = (uint32_t)ica_member_get_size(manifest, object, "begin_token", 0, last);
+    caption->end = (uint32_t)ica_member_get_size(manifest, object, "end_token", 0, last);
     caption->has_first = json_object_get(object, "first_token") != NULL;
-    if (!status && caption->has_first) {
-        status = read_token(manifest, object, "first_token", caption->n_tokens, &caption->first);
+    if (caption->has_first) {
+        caption->first = (uint32_t)ica_member_get_size(manifest, object, "first_token", 0, last);
     }
-    if (!status && json_object_get(object, "no_repeat")) {
-        uint64_t number = 0;
-        status = ica_member_size(manifest, object, "no_repeat", 0, ICA_MAX_CAPTION_TOKENS, &number);
-        caption->no_repeat = (size_t)number;
+    if (json_object_get(object, "no_repeat")) {
+        caption->no_repeat =
+            ica_member_get_size(manifest, object, "no_repeat", 0, ICA_MAX_CAPTION_TOKENS);
     }
-    if (!status) {
-        status = read_image_tokens(manifest, object, caption);
+    /* Only a decoder that takes the image as tokens of its prompt has these. */
+    if (json_object_get(object, "width")) {
+        caption->width = ica_member_get_size(manifest, object, "width", 1, ICA_MAX_DIM);
+        caption->image_token =
+            (uint32_t)ica_member_get_size(manifest, object, "image_token", 0, last);
     }
-    return status ? status : read_special(manifest, object, caption);
+    uint64_t special[ICA_MAX_SPECIAL_TOKENS];
+    ica_member_sizes(manifest, object, "special_tokens", 0, last, ICA_MAX_SPECIAL_TOKENS, special,
+                     &caption->n_special);
+    for (size_t i = 0; i < caption->n_special; i++) {
+        caption->special[i] = (uint32_t)special[i];
+    }
 }
 
-static enum ica_status read_graphs(const struct ica_json_document *manifest, const json_t *object,
-                                   struct ica_model_package *package)
-{
-    struct ica_question_graphs *question = &package->question;
-    enum ica_status status =
-        ica_member_text(manifest, object, "graph", package->text_graph, sizeof package->text_graph);
-    if (!status) {
-        status = ica_member_optional(manifest, object, "int8_graph", package->int8_text_graph,
-                                     sizeof package->int8_text_graph);
-    }
-    if (!status) {
-        status = ica_member_optional(manifest, object, "embedding", question->embedding,
-                                     sizeof question->embedding);
-    }
-    if (!status) {
-        status = ica_member_optional(manifest, object, "encoder", question->encoder,
-                                     sizeof question->encoder);
-    }
-    return status ? status
-                  : ica_member_optional(manifest, object, "memory", question->memory,
-                                        sizeof question->memory);
-}
-
-enum ica_status ica_manifest_read_captioner(const struct ica_json_document *manifest,
-                                            struct ica_model *model,
-                                            struct ica_model_package *package)
+void ica_manifest_read_captioner(const struct ica_json_document *manifest, struct ica_model *model,
+                                 struct ica_model_package *package)
 {
     const json_t *object = json_object_get(manifest->root, "captioner");
     struct ica_caption_decoder *caption = &model->caption;
+    struct ica_question_graphs *question = &package->question;
     if (!object) {
-        return ICA_OK;
+        return;
     }
-    if (!json_is_object(object)) {
-        return ica_member_wrong(manifest, "captioner", "an object");
-    }
-    enum ica_status status = ica_member_text(manifest, object, "architecture",
-                                             caption->architecture, sizeof caption->architecture);
-    if (!status) {
-        status = read_graphs(manifest, object, package);
-    }
-    if (!status) {
-        status = ica_member_text(manifest, object, "vocabulary", package->tokenizer,
-                                 sizeof package->tokenizer);
-    }
-    return status ? status : read_numbers(manifest, object, caption);
+    ica_member_require(manifest, json_is_object(object), "captioner", "an object");
+    ica_member_text(manifest, object, "architecture", caption->architecture,
+                    sizeof caption->architecture);
+    ica_member_text(manifest, object, "graph", package->text_graph, sizeof package->text_graph);
+    ica_member_optional(manifest, object, "int8_graph", package->int8_text_graph,
+                        sizeof package->int8_text_graph);
+    ica_member_optional(manifest, object, "embedding", question->embedding,
+                        sizeof question->embedding);
+    ica_member_optional(manifest, object, "encoder", question->encoder, sizeof question->encoder);
+    ica_member_optional(manifest, object, "memory", question->memory, sizeof question->memory);
+    ica_member_text(manifest, object, "vocabulary", package->tokenizer, sizeof package->tokenizer);
+    read_shape(manifest, object, caption);
+    read_tokens(manifest, object, caption);
 }
 
 /* ---- Writing --------------------------------------------------------------------------------- */

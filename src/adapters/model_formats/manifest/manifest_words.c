@@ -23,11 +23,3 @@ const struct ica_choice ica_manifest_roundings[] = {
 const struct ica_choice ica_manifest_normalisations[] = {{"graph", 0}, {"program", 1}, {0}};
 const struct ica_choice ica_manifest_poolings[] = {
     {"none", ICA_POOLING_NONE}, {"first", ICA_POOLING_FIRST}, {"mean", ICA_POOLING_MEAN}, {0}};
-
-const char *ica_manifest_word(const struct ica_choice *choices, int value)
-{
-    while (choices->name && choices->value != value) {
-        choices++;
-    }
-    return choices->name ? choices->name : "";
-}

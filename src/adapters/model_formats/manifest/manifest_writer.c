@@ -16,7 +16,8 @@ static int put_text(json_t *object, const char *member, const char *text)
 
 static int put_word(json_t *root, const char *member, const struct ica_choice *choices, int value)
 {
-    return json_object_set_new(root, member, json_string(ica_manifest_word(choices, value)));
+    const char *word = ica_choice_name(choices, value);
+    return json_object_set_new(root, member, json_string(word ? word : ""));
 }
 
 static int put_number(json_t *object, const char *member, uint64_t number)
@@ -83,14 +84,8 @@ static int put_pixels(json_t *root, const struct ica_model *model)
             json_pack("[i,i,i]", crop->padding[0], crop->padding[1], crop->padding[2]));
     }
     if (input->is_float) {
-        const float *mean = input->mean;
-        const float *scale = input->scale;
-        failed |= json_object_set_new(
-                      root, "mean",
-                      json_pack("[f,f,f]", (double)mean[0], (double)mean[1], (double)mean[2])) |
-                  json_object_set_new(
-                      root, "scale",
-                      json_pack("[f,f,f]", (double)scale[0], (double)scale[1], (double)scale[2]));
+        failed |= json_object_set_new(root, "mean", ica_json_floats(input->mean, 3)) |
+                  json_object_set_new(root, "scale", ica_json_floats(input->scale, 3));
     }
     return failed;
 }

@@ -85,49 +85,33 @@ static void make_private(const char *path)
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
-static enum ica_status read_key(const struct ica_json_document *document, const json_t *object,
-                                struct ica_access_key *key)
+static struct ica_access_key read_key(const struct ica_json_document *document,
+                                      const json_t *object)
 {
-    int rights = ICA_RIGHTS_NONE;
-    uint64_t created = 0;
-    enum ica_status status = ica_member_text(document, object, "id", key->id, sizeof key->id);
-    if (!status) {
-        status = ica_member_text(document, object, "name", key->name, sizeof key->name);
-    }
-    if (!status) {
-        status = ica_member_text(document, object, "sha256", key->sha256, sizeof key->sha256);
-    }
-    if (!status) {
-        status = ica_member_word(document, object, "rights", ica_rights_names, true, &rights);
-    }
-    if (!status) {
-        status =
-            ica_member_size(document, object, "max_requests", 0, INT64_MAX, &key->max_requests);
-    }
-    if (!status) {
-        status = ica_member_size(document, object, "max_images", 0, INT64_MAX, &key->max_images);
-    }
-    if (!status) {
-        status = ica_member_size(document, object, "created", 0, INT64_MAX, &created);
-    }
-    key->rights = (enum ica_rights)rights;
-    key->created_s = (int64_t)created;
-    return status;
+    struct ica_access_key key = {0};
+    ica_member_text(document, object, "id", key.id, sizeof key.id);
+    ica_member_text(document, object, "name", key.name, sizeof key.name);
+    ica_member_text(document, object, "sha256", key.sha256, sizeof key.sha256);
+    key.rights = (enum ica_rights)ica_member_get_word(document, object, "rights", ica_rights_names,
+                                                      ICA_MEMBER_NEEDED);
+    key.max_requests = ica_member_get_size(document, object, "max_requests", 0, INT64_MAX);
+    key.max_images = ica_member_get_size(document, object, "max_images", 0, INT64_MAX);
+    key.created_s = (int64_t)ica_member_get_size(document, object, "created", 0, INT64_MAX);
+    return key;
 }
 
-static enum ica_status read_keys(const struct ica_json_document *document,
-                                 struct ica_access_keys *out)
+static enum ica_status read_keys(const char *path, json_t *root, struct ica_access_keys *out,
+                                 struct ica_error *err)
 {
-    const json_t *list = json_object_get(document->root, "keys");
-    enum ica_status status = ica_member_format(document, FORMAT);
-    if (!status && !json_is_array(list)) {
-        status = ica_member_wrong(document, "keys", "a list");
-    }
+    enum ica_status status = ICA_OK;
+    const struct ica_json_document document = {path, root, err, &status};
+    const json_t *list = json_object_get(root, "keys");
+    status = ica_member_format(&document, FORMAT);
+    ica_member_require(&document, json_is_array(list), "keys", "a list");
     for (size_t i = 0; i < json_array_size(list) && !status; i++) {
-        struct ica_access_key key = {0};
-        status = read_key(document, json_array_get(list, i), &key);
+        const struct ica_access_key key = read_key(&document, json_array_get(list, i));
         if (!status && !ica_access_keys_add(out, &key)) {
-            status = ica_error_nomem(document->err, "the API keys");
+            status = ica_error_nomem(err, "the API keys");
         }
     }
     return status;
@@ -146,8 +130,7 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
                                        : ica_error_prefix(err, status, "%.200s: ", file->path);
     }
     json_t *root = json_loadb(ica_buffer_text(&text), text.size, JSON_REJECT_DUPLICATES, &fault);
-    const struct ica_json_document document = {.path = file->path, .root = root, .err = err};
-    status = root ? read_keys(&document, out)
+    status = root ? read_keys(file->path, root, out, err)
                   : ica_error_set(err, ICA_EINVALID, "%.200s, line %d: %.100s.", file->path,
                                   fault.line, fault.text);
     json_decref(root);
