@@ -26,11 +26,10 @@ struct page {
     struct ica_contents contents;
 };
 
-/* "1 image", "12 images" */
-static void count(struct page *page, size_t value, const char *one, const char *several)
+/* What follows the noun in "1 image" and "12 images". */
+static const char *plural(size_t n)
 {
-    ica_page_number(&page->base, value);
-    ica_page_html(&page->base, value == 1 ? one : several);
+    return n == 1 ? "" : "s";
 }
 
 static void image(struct page *page, size_t i)
@@ -44,36 +43,31 @@ static void flags(struct page *page, size_t i)
 {
     const struct ica_quality *quality = &page->result->images[i].quality;
     if (ica_quality_flags(quality)) {
-        ica_page_html(&page->base, "<br><b>");
+        ica_page_write(&page->base, "<br><b>");
         struct ica_writer *out = page->base.out;
         ICA_WRITE_WITH(out, ica_quality_append_flags(out->buffer, quality, out->err));
-        ica_page_html(&page->base, "</b>");
+        ica_page_write(&page->base, "</b>");
     }
 }
 
 /* An image with its description, if any, name, place and flags below, in a grid of all images. */
 static void captioned(struct page *page, size_t i, const char *description)
 {
-    ica_page_html(&page->base, "<figure><div class=\"frame\">");
+    ica_page_write(&page->base, "<figure><div class=\"frame\">");
     image(page, i);
-    ica_page_html(&page->base, "</div><figcaption>");
+    ica_page_write(&page->base, "</div><figcaption>");
     if (*description) {
-        ica_page_html(&page->base, "<strong>");
-        ica_page_text(&page->base, description);
-        ica_page_html(&page->base, "</strong>");
+        ica_page_write(&page->base, "<strong>%s</strong>", description);
     }
-    ica_page_html(&page->base, "<bdi>");
-    ica_page_text(&page->base, ica_page_base_name(page->result->images[i].id));
-    ica_page_html(&page->base, "</bdi>");
+    ica_page_write(&page->base, "<bdi>%s</bdi>", ica_page_base_name(page->result->images[i].id));
     struct ica_location location;
     if (ica_photo_locate(&page->result->images[i].info.facts, page->result->language, &location)) {
         char place[ICA_LOCATION_TEXT_SIZE];
         ica_location_text(&location, place);
-        ica_page_html(&page->base, "<br>");
-        ica_page_text(&page->base, place);
+        ica_page_write(&page->base, "<br>%s", place);
     }
     flags(page, i);
-    ica_page_html(&page->base, "</figcaption></figure>\n");
+    ica_page_write(&page->base, "</figcaption></figure>\n");
 }
 
 static bool is_flagged(const struct page *page, size_t i)
@@ -91,15 +85,13 @@ static size_t cover(struct page *page, const size_t images[], size_t n_images)
         n++;
     }
     n = n ? n : most;
-    ica_page_html(&page->base, "<div class=\"cover n");
-    ica_page_number(&page->base, n);
-    ica_page_html(&page->base, "\">");
+    ica_page_write(&page->base, "<div class=\"cover n%zu\">", n);
     for (size_t m = 0; m < n; m++) {
-        ica_page_html(&page->base, "<figure>");
+        ica_page_write(&page->base, "<figure>");
         image(page, images[m]);
-        ica_page_html(&page->base, "</figure>\n");
+        ica_page_write(&page->base, "</figure>\n");
     }
-    ica_page_html(&page->base, "</div>");
+    ica_page_write(&page->base, "</div>");
     return n;
 }
 
@@ -108,47 +100,43 @@ static void group_name(struct page *page, size_t c)
 {
     const char *description = page->result->descriptions[c].text;
     if (*description) {
-        ica_page_text(&page->base, description);
+        ica_page_write(&page->base, "%s", description);
         return;
     }
-    ica_page_html(&page->base, "Group ");
-    ica_page_number(&page->base, ica_result_group_number(page->result, c));
+    ica_page_write(&page->base, "Group %zu", ica_result_group_number(page->result, c));
 }
 
 static void evidence(struct page *page, const struct ica_description *description)
 {
     for (size_t i = 0; i < description->n_evidence && i < EVIDENCE_SHOWN; i++) {
-        ica_page_html(&page->base, i ? ", " : " \xC2\xB7 ");
-        ica_page_text(&page->base, description->evidence[i].concept);
-        ica_page_html(&page->base, "\xC2\xA0");
-        ica_page_number(&page->base, (size_t)(description->evidence[i].weight * 100 + 0.5));
-        ica_page_html(&page->base, "%");
+        ica_page_write(&page->base, i ? ", " : " \xC2\xB7 ");
+        ica_page_write(&page->base, "%s\xC2\xA0%zu", description->evidence[i].concept,
+                       (size_t)(description->evidence[i].weight * 100 + 0.5));
+        ica_write_text(page->base.out, "%");
     }
 }
 
 static void group(struct page *page, size_t c, bool is_open)
 {
     const struct ica_cluster *cluster = &page->result->clustering.clusters[c];
-    ica_page_html(&page->base, "<section id=\"g");
-    ica_page_number(&page->base, c);
-    ica_page_html(&page->base, "\"><div>");
+    ica_page_write(&page->base, "<section id=\"g%zu\"><div>", c);
     size_t n_shown = cover(page, cluster->members, cluster->n_members);
-    ica_page_html(&page->base, "<div class=\"title\"><h2>");
+    ica_page_write(&page->base, "<div class=\"title\"><h2>");
     group_name(page, c);
-    ica_page_html(&page->base, "</h2><p>");
-    count(page, cluster->n_members, " image", " images");
+    ica_page_write(&page->base, "</h2><p>%zu image%s", cluster->n_members,
+                   plural(cluster->n_members));
     evidence(page, &page->result->descriptions[c]);
-    ica_page_html(&page->base, "</p></div></div>\n");
+    ica_page_write(&page->base, "</p></div></div>\n");
     if (cluster->n_members > n_shown) {
-        ica_page_html(&page->base, is_open ? "<details open><summary>" : "<details><summary>");
-        count(page, cluster->n_members - n_shown, " more", " more");
-        ica_page_html(&page->base, "</summary><div class=\"all\">\n");
+        ica_page_write(&page->base, is_open ? "<details open><summary>" : "<details><summary>");
+        ica_page_write(&page->base, "%zu more</summary><div class=\"all\">\n",
+                       cluster->n_members - n_shown);
         for (size_t m = n_shown; m < cluster->n_members && !page->base.out->status; m++) {
             captioned(page, cluster->members[m], "");
         }
-        ica_page_html(&page->base, "</div></details>");
+        ica_page_write(&page->base, "</div></details>");
     }
-    ica_page_html(&page->base, "</section>\n");
+    ica_page_write(&page->base, "</section>\n");
 }
 
 /* How many images of the ungrouped cluster `c` are shown under theme `t`: all or none. */
@@ -179,14 +167,15 @@ static void unclustered(struct page *page, size_t t)
     }
     bool is_other =
         t == page->contents.n_themes || ica_theme_is_other(page->contents.themes[t].name);
-    ica_page_html(&page->base, "<section class=\"wide\"");
-    ica_page_html(&page->base, is_other
-                                   ? " id=\"none\"><div class=\"title\"><h2>Other photos</h2><p>"
-                                   : "><div class=\"title\"><h2>Single photos</h2><p>");
-    count(page, n_alone, " image", " images");
-    ica_page_html(&page->base, strcmp(clustering->strategy, "person") == 0 ? " without these people"
-                                                                           : " unlike the others");
-    ica_page_html(&page->base, "</p></div><div class=\"all\">\n");
+    ica_page_write(&page->base, "<section class=\"wide\"");
+    ica_page_write(&page->base, is_other
+                                    ? " id=\"none\"><div class=\"title\"><h2>Other photos</h2><p>"
+                                    : "><div class=\"title\"><h2>Single photos</h2><p>");
+    ica_page_write(&page->base, "%zu image%s", n_alone, plural(n_alone));
+    ica_page_write(&page->base, strcmp(clustering->strategy, "person") == 0
+                                    ? " without these people"
+                                    : " unlike the others");
+    ica_page_write(&page->base, "</p></div><div class=\"all\">\n");
     for (size_t c = page->n_groups; c < clustering->n_clusters; c++) {
         size_t n = count_under(page, t, c);
         for (size_t m = 0; m < n && !page->base.out->status; m++) {
@@ -194,7 +183,7 @@ static void unclustered(struct page *page, size_t t)
                       n == 1 ? page->result->descriptions[c].text : "");
         }
     }
-    ica_page_html(&page->base, "</div></section>\n");
+    ica_page_write(&page->base, "</div></section>\n");
 }
 
 /* The most typical image of each of its first groups, or several of each if it has few. */
@@ -218,51 +207,48 @@ static void theme_title(struct page *page, size_t t)
 {
     const struct ica_listed_theme *theme = &page->contents.themes[t];
     size_t n_groups = theme->n_clusters;
-    ica_page_html(&page->base, "<h2>");
-    ica_page_text(&page->base, theme->name);
-    ica_page_html(&page->base, "</h2><p>");
-    count(page, theme->n_images + count_unclustered(page, t), " image", " images");
+    size_t n_images = theme->n_images + count_unclustered(page, t);
+    ica_page_write(&page->base, "<h2>%s</h2><p>%zu image%s", theme->name, n_images,
+                   plural(n_images));
     if (n_groups > 1) {
-        ica_page_html(&page->base, " in ");
-        count(page, n_groups, " group", " groups");
+        ica_page_write(&page->base, " in %zu group%s", n_groups, plural(n_groups));
     }
-    ica_page_html(&page->base, "</p>");
+    ica_page_write(&page->base, "</p>");
 }
 
 static void theme_card(struct page *page, size_t t)
 {
     const struct ica_listed_theme *theme = &page->contents.themes[t];
     size_t n_groups = theme->n_clusters;
-    ica_page_html(&page->base, "<section class=\"theme-card\"><a href=\"#t");
-    ica_page_number(&page->base, t);
-    ica_page_html(&page->base, "\">");
+    ica_page_write(&page->base, "<section class=\"theme-card\"><a href=\"#t%zu\">", t);
     theme_cover(page, theme);
-    ica_page_html(&page->base, "<div class=\"title\">");
+    ica_page_write(&page->base, "<div class=\"title\">");
     theme_title(page, t);
     if (n_groups > 1) {
         for (size_t i = 0; i < n_groups && i < GROUPS_ON_CARD; i++) {
-            ica_page_html(&page->base, i ? ", " : "<p>");
+            ica_page_write(&page->base, i ? ", " : "<p>");
             group_name(page, theme->clusters[i]);
         }
-        ica_page_html(&page->base, n_groups > GROUPS_ON_CARD ? ",&nbsp;&hellip;</p>" : "</p>");
+        ica_page_write(&page->base, n_groups > GROUPS_ON_CARD ? ",&nbsp;&hellip;</p>" : "</p>");
     }
-    ica_page_html(&page->base, "</div></a></section>\n");
+    ica_page_write(&page->base, "</div></a></section>\n");
 }
 
 static void theme_view(struct page *page, size_t t)
 {
     const struct ica_listed_theme *theme = &page->contents.themes[t];
     size_t n_groups = theme->n_clusters;
-    ica_page_html(&page->base, "<div class=\"theme-view\" id=\"t");
-    ica_page_number(&page->base, t);
-    ica_page_html(&page->base, "\"><div class=\"theme-head\"><a href=\"#\">&larr; All themes</a>");
+    ica_page_write(&page->base,
+                   "<div class=\"theme-view\" id=\"t%zu\"><div class=\"theme-head\">"
+                   "<a href=\"#\">&larr; All themes</a>",
+                   t);
     theme_title(page, t);
-    ica_page_html(&page->base, "</div>\n");
+    ica_page_write(&page->base, "</div>\n");
     for (size_t i = 0; i < n_groups && !page->base.out->status; i++) {
         group(page, theme->clusters[i], n_groups == 1);
     }
     unclustered(page, t);
-    ica_page_html(&page->base, "</div>\n");
+    ica_page_write(&page->base, "</div>\n");
 }
 
 static void wall(struct page *page)
@@ -287,14 +273,12 @@ static void videos(struct page *page, const struct ica_buffer *paths)
         return;
     }
     const char *text = (const char *)paths->data;
-    ica_page_html(&page->base, "<section class=\"wide\" id=\"videos\"><div class=\"title\">"
-                               "<h2>Videos</h2></div><ul>\n");
+    ica_page_write(&page->base, "<section class=\"wide\" id=\"videos\"><div class=\"title\">"
+                                "<h2>Videos</h2></div><ul>\n");
     for (size_t at = 0; at < paths->size; at += strlen(text + at) + 1) {
-        ica_page_html(&page->base, "<li><bdi>");
-        ica_page_text(&page->base, text + at);
-        ica_page_html(&page->base, "</bdi></li>\n");
+        ica_page_write(&page->base, "<li><bdi>%s</bdi></li>\n", text + at);
     }
-    ica_page_html(&page->base, "</ul></section>\n");
+    ica_page_write(&page->base, "</ul></section>\n");
 }
 
 static void errors(struct page *page)
@@ -303,17 +287,15 @@ static void errors(struct page *page)
     if (result->n_errors == 0) {
         return;
     }
-    ica_page_html(&page->base, "<section class=\"wide\"><div class=\"title\"><h2>");
-    count(page, result->n_errors, " file", " files");
-    ica_page_html(&page->base, " could not be read</h2></div><ul>\n");
+    ica_page_write(&page->base,
+                   "<section class=\"wide\"><div class=\"title\"><h2>%zu file%s could not be "
+                   "read</h2></div><ul>\n",
+                   result->n_errors, plural(result->n_errors));
     for (size_t e = 0; e < result->n_errors && !page->base.out->status; e++) {
-        ica_page_html(&page->base, "<li><bdi>");
-        ica_page_text(&page->base, result->errors[e].id);
-        ica_page_html(&page->base, "</bdi>: ");
-        ica_page_text(&page->base, result->errors[e].reason);
-        ica_page_html(&page->base, "</li>\n");
+        ica_page_write(&page->base, "<li><bdi>%s</bdi>: %s</li>\n", result->errors[e].id,
+                       result->errors[e].reason);
     }
-    ica_page_html(&page->base, "</ul></section>\n");
+    ica_page_write(&page->base, "</ul></section>\n");
 }
 
 /* "30 images in 5 groups" */
@@ -323,12 +305,10 @@ static void begin(struct page *page, size_t n_images)
     char themes[48] = "";
     char title[128];
     if (n_themes > 0) {
-        (void)snprintf(themes, sizeof themes, "%zu theme%s and ", n_themes,
-                       n_themes == 1 ? "" : "s");
+        (void)snprintf(themes, sizeof themes, "%zu theme%s and ", n_themes, plural(n_themes));
     }
-    (void)snprintf(title, sizeof title, "%zu image%s in %s%zu group%s", n_images,
-                   n_images == 1 ? "" : "s", themes, page->n_groups,
-                   page->n_groups == 1 ? "" : "s");
+    (void)snprintf(title, sizeof title, "%zu image%s in %s%zu group%s", n_images, plural(n_images),
+                   themes, page->n_groups, plural(page->n_groups));
     ica_page_begin(&page->base, ICA_LANGUAGE_EN, title);
 }
 
@@ -337,43 +317,33 @@ static void navigation(struct page *page)
     if (page->contents.n_themes > 0 || page->n_groups < 2 || page->n_groups > MAX_NAV_ENTRIES) {
         return;
     }
-    ica_page_html(&page->base, "<nav>\n");
+    ica_page_write(&page->base, "<nav>\n");
     for (size_t c = 0; c < page->n_groups; c++) {
-        ica_page_html(&page->base, "<a href=\"#g");
-        ica_page_number(&page->base, c);
-        ica_page_html(&page->base, "\">");
+        ica_page_write(&page->base, "<a href=\"#g%zu\">", c);
         group_name(page, c);
-        ica_page_html(&page->base, " <b>");
-        ica_page_number(&page->base, page->result->clustering.clusters[c].n_members);
-        ica_page_html(&page->base, "</b></a>\n");
+        ica_page_write(&page->base, " <b>%zu</b></a>\n",
+                       page->result->clustering.clusters[c].n_members);
     }
-    ica_page_html(&page->base, "</nav>\n");
+    ica_page_write(&page->base, "</nav>\n");
 }
 
 static void top(struct page *page)
 {
-    ica_page_html(&page->base, "<p");
+    ica_page_write(&page->base, "<p");
     if (page->result->language != ICA_LANGUAGE_EN) { /* as the page is */
-        ica_page_html(&page->base, " lang=\"");
-        ica_page_html(&page->base, ica_language_code(page->result->language));
-        ica_page_html(&page->base, "\"");
+        ica_page_write(&page->base, " lang=\"%s\"", ica_language_code(page->result->language));
     }
-    ica_page_html(&page->base, ">");
-    ica_page_text(&page->base, page->result->reason);
-    ica_page_html(&page->base, "</p>\n");
+    ica_page_write(&page->base, ">%s</p>\n", page->result->reason);
     navigation(page);
-    ica_page_html(&page->base, "</header>\n<main>\n");
+    ica_page_write(&page->base, "</header>\n<main>\n");
 }
 
 static void bottom(struct page *page)
 {
     const struct ica_result *result = page->result;
     ica_page_foot(&page->base, &result->model);
-    ica_page_html(&page->base, ", strategy ");
-    ica_page_text(&page->base, result->clustering.strategy);
-    ica_page_html(&page->base, ", descriptions: ");
-    ica_page_text(&page->base, result->describer);
-    ica_page_html(&page->base, "</p></footer>\n");
+    ica_page_write(&page->base, ", strategy %s, descriptions: %s</p></footer>\n",
+                   result->clustering.strategy, result->describer);
     ica_page_end(&page->base);
 }
 

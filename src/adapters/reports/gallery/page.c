@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "adapters/reports/gallery/page.h"
 
+#include <assert.h>
+#include <stdarg.h>
 #include <string.h>
 
 #include "base/base64.h"
@@ -31,12 +33,7 @@ static const char *entity(char c)
     }
 }
 
-void ica_page_html(struct ica_page *page, const char *markup)
-{
-    ica_write_text(page->out, markup);
-}
-
-void ica_page_text(struct ica_page *page, const char *from_outside)
+static void write_escaped(struct ica_page *page, const char *from_outside)
 {
     for (const char *text = from_outside; *text;) {
         size_t length = strcspn(text, SPECIAL);
@@ -48,9 +45,23 @@ void ica_page_text(struct ica_page *page, const char *from_outside)
     }
 }
 
-void ica_page_number(struct ica_page *page, size_t value)
+void ica_page_write(struct ica_page *page, const char *markup, ...)
 {
-    ica_write(page->out, "%zu", value);
+    va_list args;
+    va_start(args, markup);
+    for (const char *slot = strchr(markup, '%'); slot; slot = strchr(markup, '%')) {
+        ica_write_bytes(page->out, markup, (size_t)(slot - markup));
+        if (slot[1] == 's') {
+            write_escaped(page, va_arg(args, const char *));
+            markup = slot + strlen("%s");
+        } else {
+            assert(slot[1] == 'z');
+            ica_write(page->out, "%zu", va_arg(args, size_t));
+            markup = slot + strlen("%zu");
+        }
+    }
+    ica_write_text(page->out, markup);
+    va_end(args);
 }
 
 /* Write the template up to its next slot, or to its end. */
@@ -66,21 +77,17 @@ void ica_page_begin(struct ica_page *page, enum ica_language language, const cha
 {
     page->rest = ica_page_template;
     advance(page);
-    ica_page_html(page, ica_language_code(language));
+    ica_write_text(page->out, ica_language_code(language));
     advance(page);
-    ica_page_text(page, title);
+    write_escaped(page, title);
     advance(page);
-    ica_page_html(page, "<header><h1>");
-    ica_page_text(page, title);
-    ica_page_html(page, "</h1>");
+    ica_page_write(page, "<header><h1>%s</h1>", title);
 }
 
 void ica_page_foot(struct ica_page *page, const struct ica_model *model)
 {
-    ica_page_html(page, "</main>\n<footer><p>Image Cluster AI, model ");
-    ica_page_text(page, model->name);
-    ica_page_html(page, "@");
-    ica_page_text(page, model->version);
+    ica_page_write(page, "</main>\n<footer><p>Image Cluster AI, model %s@%s", model->name,
+                   model->version);
 }
 
 void ica_page_end(struct ica_page *page)
@@ -106,11 +113,8 @@ void ica_page_image(struct ica_page *page, const char *id, const struct ica_buff
     if (!jpeg || jpeg->size == 0) {
         return;
     }
-    ica_page_html(page, "<img loading=\"lazy\" decoding=\"async\" alt=\"");
-    ica_page_text(page, ica_page_base_name(id));
-    ica_page_html(page, "\" title=\"");
-    ica_page_text(page, id);
-    ica_page_html(page, "\" src=\"");
+    ica_page_write(page, "<img loading=\"lazy\" decoding=\"async\" alt=\"%s\" title=\"%s\" src=\"",
+                   ica_page_base_name(id), id);
     ica_page_jpeg(page, jpeg);
-    ica_page_html(page, "\">");
+    ica_page_write(page, "\">");
 }

@@ -17,13 +17,10 @@ struct ica_page {
     const char *rest; /* the part of the template that is still to be written */
 };
 
-/* Append markup unescaped. */
-void ica_page_html(struct ica_page *page, const char *markup);
-
-/* Append untrusted text, escaped for both elements and attributes. */
-void ica_page_text(struct ica_page *page, const char *from_outside);
-
-void ica_page_number(struct ica_page *page, size_t value);
+/* Append markup in which %zu stands for a number, and %s for untrusted text, which is escaped for
+ * both elements and attributes. There are no other conversions. */
+void ica_page_write(struct ica_page *page, const char *markup, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Write everything up to the end of the heading, inside <header>. The content security policy
  * allows only the viewer's script, and the pictures and clips in or beside the page. */

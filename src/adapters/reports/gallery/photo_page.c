@@ -7,23 +7,18 @@
 
 static void figure(struct ica_page *page, const struct ica_shown_photo *photo)
 {
-    ica_page_html(page, "<figure style=\"--r:");
-    ica_page_number(page, photo->width);
-    ica_page_html(page, "/");
-    ica_page_number(page, photo->height);
-    ica_page_html(page, "\">");
+    ica_page_write(page, "<figure style=\"--r:%zu/%zu\">", (size_t)photo->width,
+                   (size_t)photo->height);
     if (*photo->clip) {
-        ica_page_html(page, "<a href=\"");
-        ica_page_text(page, photo->clip);
-        ica_page_html(page, "\">");
+        ica_page_write(page, "<a href=\"%s\">", photo->clip);
     }
-    ica_page_html(page, "<img loading=\"lazy\" alt=\"\" src=\"");
+    ica_page_write(page, "<img loading=\"lazy\" alt=\"\" src=\"");
     if (*photo->file) {
-        ica_page_text(page, photo->file);
+        ica_page_write(page, "%s", photo->file);
     } else {
         ica_page_jpeg(page, photo->jpeg);
     }
-    ica_page_html(page, *photo->clip ? "\"></a></figure>\n" : "\"></figure>\n");
+    ica_page_write(page, *photo->clip ? "\"></a></figure>\n" : "\"></figure>\n");
 }
 
 enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct ica_buffer *out,
@@ -31,21 +26,19 @@ enum ica_status ica_photo_page_write(const struct ica_photo_page *photos, struct
 {
     struct ica_page page = {.out = ICA_WRITER(out, err)};
     ica_page_begin(&page, photos->language, photos->title);
-    ica_page_html(&page, "</header>\n<main class=\"photos\">\n");
+    ica_page_write(&page, "</header>\n<main class=\"photos\">\n");
     for (size_t i = 0; i < photos->n; i++) {
         const struct ica_shown_photo *photo = &photos->items[i];
         if (i == 0 || photo->heading != photo[-1].heading) {
-            ica_page_html(&page, i == 0 ? "" : "</div>\n");
+            ica_page_write(&page, i == 0 ? "" : "</div>\n");
             if (*photo->heading) {
-                ica_page_html(&page, "<h2>");
-                ica_page_text(&page, photo->heading);
-                ica_page_html(&page, "</h2>\n");
+                ica_page_write(&page, "<h2>%s</h2>\n", photo->heading);
             }
-            ica_page_html(&page, "<div class=\"rows\">\n");
+            ica_page_write(&page, "<div class=\"rows\">\n");
         }
         figure(&page, photo);
     }
-    ica_page_html(&page, photos->n > 0 ? "</div>\n</main>\n" : "</main>\n");
+    ica_page_write(&page, photos->n > 0 ? "</div>\n</main>\n" : "</main>\n");
     ica_page_end(&page);
     return page.out->status;
 }
