@@ -84,8 +84,9 @@ static void add_group(json_t **json, const struct ica_result *result, size_t c)
     }
 }
 
-json_t *ica_json_theme(const struct ica_listed_theme *theme)
+json_t *ica_json_theme(const struct ica_json_source *source, size_t t)
 {
+    const struct ica_listed_theme *theme = &source->contents.themes[t];
     json_t *clusters = json_array();
     for (size_t i = 0; i < theme->n_clusters; i++) {
         ica_json_add(&clusters, json_integer((json_int_t)theme->clusters[i]));
@@ -93,13 +94,14 @@ json_t *ica_json_theme(const struct ica_listed_theme *theme)
     return json_pack("{s:s, s:o}", "description", theme->name, "clusters", clusters);
 }
 
-json_t *ica_json_cluster(const struct ica_result *result, const struct ica_capture captures[],
-                         size_t c, bool name_is_text)
+json_t *ica_json_cluster(const struct ica_json_source *source, size_t c)
 {
+    const struct ica_result *result = source->result;
     const struct ica_cluster *cluster = &result->clustering.clusters[c];
     const struct ica_description *description = &result->descriptions[c];
-    json_t *name = name_is_text && description->text[0] ? json_string(description->text)
-                                                        : json_integer((json_int_t)c);
+    json_t *name = source->options->name_is_text && description->text[0]
+                       ? json_string(description->text)
+                       : json_integer((json_int_t)c);
     const char *note = description->note[0] ? description->note : NULL;
     json_t *json = json_pack(
         "{s:o, s:o, s:s, s:s?, s:s?, s:I, s:s, s:o, s:o, s:b, s:o, s:b, s:o}",                   //
@@ -122,7 +124,7 @@ json_t *ica_json_cluster(const struct ica_result *result, const struct ica_captu
     }
     add_group(&json, result, c);
     if (ica_clustering_has_events(&result->clustering)) {
-        add_dates(&json, captures, cluster);
+        add_dates(&json, source->captures, cluster);
     }
     return json;
 }
@@ -181,9 +183,9 @@ static json_t *with_facts(json_t *json, const struct ica_result_image *image,
     return json;
 }
 
-json_t *ica_json_image(const struct ica_result *result, const struct ica_capture captures[],
-                       size_t i, bool thumbnail)
+json_t *ica_json_image(const struct ica_json_source *source, size_t i)
 {
+    const struct ica_result *result = source->result;
     const struct ica_result_image *image = &result->images[i];
     const struct ica_membership *membership = &result->clustering.memberships[i];
     json_t *json =
@@ -210,9 +212,9 @@ json_t *ica_json_image(const struct ica_result *result, const struct ica_capture
     if (precision) {
         ica_json_set(&json, "date_precision", json_string(precision));
     }
-    if (captures[i].has_date && !ica_capture_is_dated(&own)) {
+    if (source->captures[i].has_date && !ica_capture_is_dated(&own)) {
         char date[ICA_TAKEN_AT_SIZE];
-        ica_capture_write_date(&captures[i], date);
+        ica_capture_write_date(&source->captures[i], date);
         ica_json_set(&json, "inferred_date", json_string(date));
     }
     if (image->info.duration_ms) {
@@ -224,20 +226,21 @@ json_t *ica_json_image(const struct ica_result *result, const struct ica_capture
     if (image->info.incomplete) {
         ica_json_set(&json, "note", json_string(ICA_INCOMPLETE_NOTE));
     }
-    if (thumbnail && image->thumbnail.size) {
+    if (source->options->thumbnails && image->thumbnail.size) {
         ica_json_set(&json, "thumbnail", data_url(&image->thumbnail));
     }
     return json;
 }
 
-json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s)
+json_t *ica_json_duplicate_set(const struct ica_json_source *source, size_t s)
 {
-    const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
-    return ids_of(result, set->members, set->n_members);
+    const struct ica_duplicate_set *set = &source->result->clustering.near_duplicates.sets[s];
+    return ids_of(source->result, set->members, set->n_members);
 }
 
-json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
+json_t *ica_json_best_copy(const struct ica_json_source *source, size_t s)
 {
+    const struct ica_result *result = source->result;
     const struct ica_duplicate_set *set = &result->clustering.near_duplicates.sets[s];
     struct ica_copy_fate *fates = ica_array_new(set->n_members, sizeof *fates);
     size_t *also = ica_array_new(set->n_members, sizeof *also);
@@ -263,9 +266,9 @@ json_t *ica_json_best_copy(const struct ica_result *result, size_t s)
     return json;
 }
 
-json_t *ica_json_error(const struct ica_result *result, size_t e)
+json_t *ica_json_error(const struct ica_json_source *source, size_t e)
 {
-    const struct ica_result_error *error = &result->errors[e];
+    const struct ica_result_error *error = &source->result->errors[e];
     return json_pack("{s:s, s:s*, s:s, s:s}",         //
                      "file", error->id,               //
                      "path_bytes", error->path_bytes, //
@@ -273,30 +276,32 @@ json_t *ica_json_error(const struct ica_result *result, size_t e)
                      "code", ica_status_text(error->status));
 }
 
-json_t *ica_json_skipped(const struct ica_result *result, size_t i)
+json_t *ica_json_skipped(const struct ica_json_source *source, size_t i)
 {
-    const struct ica_result_skipped *skipped = &result->skipped[i];
+    const struct ica_result_skipped *skipped = &source->result->skipped[i];
     return json_pack("{s:s, s:s*, s:s}", "file", skipped->id, "path_bytes", skipped->path_bytes,
                      "format", skipped->format->name);
 }
 
-json_t *ica_json_unused_option(const struct ica_unused_option *unused)
+json_t *ica_json_unused_option(const struct ica_json_source *source, size_t i)
 {
+    const struct ica_unused_option *unused = &source->result->unused[i];
     char name[ICA_MAX_OPTION_NAME];
     ica_option_field_name(unused->option, name);
     return json_pack("{s:s, s:o}", "option", name, "message",
                      json_sprintf("%s %s", name, unused->reason));
 }
 
-json_t *ica_json_merge(const struct ica_result *result, size_t m)
+json_t *ica_json_merge(const struct ica_json_source *source, size_t m)
 {
-    const struct ica_merge *merge = &result->clustering.hierarchy.merges[m];
+    const struct ica_merge *merge = &source->result->clustering.hierarchy.merges[m];
     return json_pack("[I, I, o, I]", (json_int_t)merge->left, (json_int_t)merge->right,
                      ica_json_real(merge->height), (json_int_t)merge->size);
 }
 
-json_t *ica_json_node(const struct ica_result *result, size_t i)
+json_t *ica_json_node(const struct ica_json_source *source, size_t i)
 {
+    const struct ica_result *result = source->result;
     const struct ica_hierarchy_node *node = &result->clustering.hierarchy.nodes[i];
     return json_pack("{s:I, s:s, s:s}",                             //
                      "node", (json_int_t)node->node,                //

@@ -11,38 +11,44 @@
 #include "domain/events/capture.h"
 #include "domain/result.h"
 #include "domain/themes/contents.h"
+#include "ports/report.h"
 
-/* {"name", "image_ids", "description", ...} of cluster `c`. The `captures` are those of
- * ica_result_captures(). */
-json_t *ica_json_cluster(const struct ica_result *result, const struct ica_capture captures[],
-                         size_t c, bool name_is_text);
+/* A result with what is derived from it for a report. */
+struct ica_json_source {
+    const struct ica_result *result;
+    const struct ica_report_options *options;
+    struct ica_contents contents;
+    const struct ica_capture *captures; /* of ica_result_captures() */
+};
 
-/* {"description", "clusters": [number, ...]} */
-json_t *ica_json_theme(const struct ica_listed_theme *theme);
+/* {"name", "image_ids", "description", ...} of cluster `c`. */
+json_t *ica_json_cluster(const struct ica_json_source *source, size_t c);
+
+/* {"description", "clusters": [number, ...]} of theme `t`. */
+json_t *ica_json_theme(const struct ica_json_source *source, size_t t);
 
 /* {"id", "cluster", "probability", ...} of image `i`; with its thumbnail if that is wanted and
  * there is one. */
-json_t *ica_json_image(const struct ica_result *result, const struct ica_capture captures[],
-                       size_t i, bool thumbnail);
+json_t *ica_json_image(const struct ica_json_source *source, size_t i);
 
 /* [id, ...] of set `s` of the near-duplicates. */
-json_t *ica_json_duplicate_set(const struct ica_result *result, size_t s);
+json_t *ica_json_duplicate_set(const struct ica_json_source *source, size_t s);
 
 /* {"id", "because": [...]} of the best image of set `s`. */
-json_t *ica_json_best_copy(const struct ica_result *result, size_t s);
+json_t *ica_json_best_copy(const struct ica_json_source *source, size_t s);
 
 /* {"file", "reason", "code"} of error `e`. */
-json_t *ica_json_error(const struct ica_result *result, size_t e);
-json_t *ica_json_skipped(const struct ica_result *result, size_t i);
+json_t *ica_json_error(const struct ica_json_source *source, size_t e);
+json_t *ica_json_skipped(const struct ica_json_source *source, size_t i);
 
 /* {"option", "message"} */
-json_t *ica_json_unused_option(const struct ica_unused_option *unused);
+json_t *ica_json_unused_option(const struct ica_json_source *source, size_t i);
 
 /* [left, right, height, size] of merge `m` of the hierarchy. */
-json_t *ica_json_merge(const struct ica_result *result, size_t m);
+json_t *ica_json_merge(const struct ica_json_source *source, size_t m);
 
 /* {"node", "medoid", "description"} of node `i` of the hierarchy. */
-json_t *ica_json_node(const struct ica_result *result, size_t i);
+json_t *ica_json_node(const struct ica_json_source *source, size_t i);
 
 json_t *ica_json_timings(const struct ica_timings *timings);
 
