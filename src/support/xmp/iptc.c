@@ -113,16 +113,18 @@ static struct span find_in_psd(struct span file)
 /* ---- Writing XMP ---- */
 
 /* The declared encoding is unreliable, so text that is not UTF-8 is read as Windows-1252. */
-static enum ica_status append_item(struct ica_buffer *out, const char *attributes,
-                                   struct span value, struct ica_error *err)
+static void write_item(struct ica_writer *out, const char *attributes, struct span value)
 {
     size_t size = strnlen((const char *)value.at, value.size);
     char *text = ica_text_copy_legacy((const char *)value.at, size);
-    enum ica_status status = text ? ica_buffer_printf(out, err, "\n     <rdf:li%s>", attributes)
-                                  : ica_error_nomem(err, "IPTC");
-    status = status ? status : ica_xml_append_text(out, text, err);
+    if (!text) {
+        ICA_WRITE_WITH(out, ica_error_nomem(out->err, "IPTC"));
+        return;
+    }
+    ica_write(out, "\n     <rdf:li%s>", attributes);
+    ica_write_xml_text(out, text);
+    ica_write_text(out, "</rdf:li>");
     free(text);
-    return status ? status : ica_buffer_append_text(out, "</rdf:li>", err);
 }
 
 struct property {
@@ -152,51 +154,45 @@ static bool next_dataset(struct span *rest, size_t *key, struct span *value, boo
     return true;
 }
 
-static enum ica_status append_property(struct ica_buffer *out, const struct property *property,
-                                       struct span rest, struct ica_error *err)
+static void write_property(struct ica_writer *out, const struct property *property,
+                           struct span rest)
 {
     bool is_single = strcmp(property->kind, "Alt") == 0;
     bool is_truncated = false;
     size_t n = 0;
     size_t key = 0;
     struct span value;
-    enum ica_status status = ICA_OK;
-    while (!status && next_dataset(&rest, &key, &value, &is_truncated)) {
+    while (!out->status && next_dataset(&rest, &key, &value, &is_truncated)) {
         if (key != (APPLICATION_RECORD << 8 | property->dataset) || !value.size ||
             (is_single && n)) {
             continue;
         }
         if (n++ == 0) {
-            status =
-                ica_buffer_printf(out, err, "<%s>\n    <rdf:%s>", property->name, property->kind);
+            ica_write(out, "<%s>\n    <rdf:%s>", property->name, property->kind);
         }
-        status = status ? status
-                        : append_item(out, is_single ? " xml:lang=\"x-default\"" : "", value, err);
+        write_item(out, is_single ? " xml:lang=\"x-default\"" : "", value);
     }
-    if (!status && is_truncated) {
-        return ica_error_set(err, ICA_ECORRUPT, "The IPTC data is damaged.");
+    if (is_truncated) {
+        ICA_WRITE_WITH(out, ica_error_set(out->err, ICA_ECORRUPT, "The IPTC data is damaged."));
     }
-    return status || n == 0 ? status
-                            : ica_buffer_printf(out, err, "\n    </rdf:%s>\n   </%s>",
-                                                property->kind, property->name);
+    if (n > 0) {
+        ica_write(out, "\n    </rdf:%s>\n   </%s>", property->kind, property->name);
+    }
 }
 
-static enum ica_status append_packet(struct ica_buffer *out, struct span datasets,
-                                     struct ica_error *err)
+static enum ica_status write_packet(struct ica_writer *out, struct span datasets)
 {
     static const struct property properties[] = {
         {5, "dc:title", "Alt"},    {25, "dc:subject", "Bag"},      {80, "dc:creator", "Seq"},
         {116, "dc:rights", "Alt"}, {120, "dc:description", "Alt"},
     };
-    enum ica_status status =
-        ica_buffer_append_text(out,
-                               "<rdf:RDF " ICA_XMLNS_RDF
-                               "><rdf:Description xmlns:dc=\"http://purl.org/dc/elements/1.1/\">",
-                               err);
-    for (size_t i = 0; i < ICA_ARRAY_LEN(properties) && !status; i++) {
-        status = append_property(out, &properties[i], datasets, err);
+    ica_write_text(out, "<rdf:RDF " ICA_XMLNS_RDF
+                        "><rdf:Description xmlns:dc=\"http://purl.org/dc/elements/1.1/\">");
+    for (size_t i = 0; i < ICA_ARRAY_LEN(properties); i++) {
+        write_property(out, &properties[i], datasets);
     }
-    return status ? status : ica_buffer_append_text(out, "</rdf:Description></rdf:RDF>", err);
+    ica_write_text(out, "</rdf:Description></rdf:RDF>");
+    return out->status;
 }
 
 enum ica_status ica_iptc_to_xmp(const uint8_t *bytes, size_t size, struct ica_buffer *packet,
@@ -215,7 +211,7 @@ enum ica_status ica_iptc_to_xmp(const uint8_t *bytes, size_t size, struct ica_bu
                            : begins_with(file, "8BPS", 4) ? find_in_psd(file)
                                                           : find_in_tiff(file);
     if (!status && datasets.size) {
-        status = append_packet(packet, datasets, err);
+        status = write_packet(ICA_WRITER(packet, err), datasets);
     }
     ica_buffer_clear(&resources);
     return status;

@@ -15,35 +15,33 @@ static size_t forbidden_length(const char *text)
 }
 
 /* `numeric` has the characters to write as references. */
-static enum ica_status append(struct ica_buffer *out, const char *text, const char *numeric,
-                              struct ica_error *err)
+static void write_escaped(struct ica_writer *out, const char *text, const char *numeric)
 {
-    enum ica_status status = ICA_OK;
-    while (*text && !status) {
+    while (*text && !out->status) {
         size_t skipped = forbidden_length(text);
         const char *entity = *text == '&'   ? "&amp;"
                              : *text == '<' ? "&lt;"
                              : *text == '>' ? "&gt;"
                                             : NULL;
-        if (!skipped) {
-            status = entity                   ? ica_buffer_append_text(out, entity, err)
-                     : strchr(numeric, *text) ? ica_buffer_printf(out, err, "&#%d;", *text)
-                                              : ica_buffer_append(out, text, 1, err);
+        if (entity) {
+            ica_write_text(out, entity);
+        } else if (strchr(numeric, *text)) {
+            ica_write(out, "&#%d;", *text);
+        } else if (!skipped) {
+            ica_write_bytes(out, text, 1);
         }
         text += skipped ? skipped : 1;
     }
-    return status;
 }
 
-enum ica_status ica_xml_append_text(struct ica_buffer *out, const char *text, struct ica_error *err)
+void ica_write_xml_text(struct ica_writer *out, const char *text)
 {
-    return append(out, text, "\r", err);
+    write_escaped(out, text, "\r");
 }
 
-enum ica_status ica_xml_append_value(struct ica_buffer *out, const char *text,
-                                     struct ica_error *err)
+void ica_write_xml_value(struct ica_writer *out, const char *text)
 {
-    enum ica_status status = ica_buffer_append_text(out, "=\"", err);
-    status = status ? status : append(out, text, "\"\t\n\r", err);
-    return status ? status : ica_buffer_append_text(out, "\"", err);
+    ica_write_text(out, "=\"");
+    write_escaped(out, text, "\"\t\n\r");
+    ica_write_text(out, "\"");
 }

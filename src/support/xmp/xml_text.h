@@ -5,8 +5,8 @@
 
 #include <expat.h>
 
-#include "base/buffer.h"
 #include "base/error.h"
+#include "base/writer.h"
 
 /* Expat 2.9 deprecates the only functions for positions that older versions have. */
 #if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
@@ -17,11 +17,9 @@
 #define ICA_XMLNS_RDF "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\""
 
 /* Append UTF-8 as the content of an element. Characters that XML cannot hold are left out. */
-enum ica_status ica_xml_append_text(struct ica_buffer *out, const char *text,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+void ica_write_xml_text(struct ica_writer *out, const char *text);
 
 /* Append UTF-8 as an attribute's value: ="text". */
-enum ica_status ica_xml_append_value(struct ica_buffer *out, const char *text,
-                                     struct ica_error *err) ICA_MUST_CHECK;
+void ica_write_xml_value(struct ica_writer *out, const char *text);
 
 #endif

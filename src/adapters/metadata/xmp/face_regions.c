@@ -85,36 +85,28 @@ enum ica_status ica_face_regions_remove(struct ica_buffer *packet, struct ica_er
 
 /* ---- New items ---- */
 
-static enum ica_status append_item(struct ica_buffer *out, const char *text, struct ica_error *err)
+static void write_item(struct ica_writer *out, const char *text)
 {
-    enum ica_status status = ica_buffer_append_text(out, "\n     <rdf:li " ICA_XMLNS_RDF ">", err);
-    status = status ? status : ica_xml_append_text(out, text, err);
-    return status ? status : ica_buffer_append_text(out, "</rdf:li>", err);
+    ica_write_text(out, "\n     <rdf:li " ICA_XMLNS_RDF ">");
+    ica_write_xml_text(out, text);
+    ica_write_text(out, "</rdf:li>");
 }
 
-static enum ica_status append_region(struct ica_buffer *out, const struct ica_xmp_person *person,
-                                     struct ica_error *err)
+static void write_region(struct ica_writer *out, const struct ica_xmp_person *person)
 {
-    enum ica_status status =
-        ica_buffer_append_text(out,
-                               "\n     <rdf:li " ICA_XMLNS_RDF " rdf:parseType=\"Resource\""
-                               "\n       " XMLNS_MWG ">"
-                               "\n      <mwg-rs:Area xmlns:stArea=\"" ICA_XMP_AREA "\"\n       ",
-                               err);
-    for (size_t i = 0; i < 4 && !status; i++) {
+    ica_write_text(out, "\n     <rdf:li " ICA_XMLNS_RDF " rdf:parseType=\"Resource\""
+                        "\n       " XMLNS_MWG ">"
+                        "\n      <mwg-rs:Area xmlns:stArea=\"" ICA_XMP_AREA "\"\n       ");
+    for (size_t i = 0; i < 4; i++) {
         long units = lroundf(person->area[i] * AREA_UNITS); /* %f depends on the locale */
-        status = ica_buffer_printf(out, err, " stArea:%c=\"%ld.%04ld\"", "xywh"[i],
-                                   units / AREA_UNITS, units % AREA_UNITS);
+        ica_write(out, " stArea:%c=\"%ld.%04ld\"", "xywh"[i], units / AREA_UNITS,
+                  units % AREA_UNITS);
     }
-    if (!status) {
-        status = ica_buffer_append_text(out,
-                                        " stArea:unit=\"normalized\"/>"
-                                        "\n      <mwg-rs:Type>Face</mwg-rs:Type>"
-                                        "\n      <mwg-rs:Name>",
-                                        err);
-    }
-    status = status ? status : ica_xml_append_text(out, person->name, err);
-    return status ? status : ica_buffer_append_text(out, "</mwg-rs:Name>\n     </rdf:li>", err);
+    ica_write_text(out, " stArea:unit=\"normalized\"/>"
+                        "\n      <mwg-rs:Type>Face</mwg-rs:Type>"
+                        "\n      <mwg-rs:Name>");
+    ica_write_xml_text(out, person->name);
+    ica_write_text(out, "</mwg-rs:Name>\n     </rdf:li>");
 }
 
 /* Whether the user's items make this one needless. */
@@ -147,11 +139,16 @@ static enum ica_status add_person(struct additions *additions, const struct ica_
         ica_text_set_has(&additions->keys, key, strlen(key))) {
         return ICA_OK;
     }
-    struct ica_buffer *out = &additions->items[person->list];
-    enum ica_status status = person->list == ICA_PEOPLE_MWG ? append_region(out, person, err)
-                                                            : append_item(out, person->name, err);
-    status = status ? status : ica_text_set_add(&additions->keys, key, strlen(key), err);
-    return status ? status : append_item(&additions->items[ICA_PEOPLE_ADDED], key, err);
+    struct ica_writer *out = ICA_WRITER(&additions->items[person->list], err);
+    if (person->list == ICA_PEOPLE_MWG) {
+        write_region(out, person);
+    } else {
+        write_item(out, person->name);
+    }
+    ICA_WRITE_WITH(out, ica_text_set_add(&additions->keys, key, strlen(key), err));
+    out->buffer = &additions->items[ICA_PEOPLE_ADDED];
+    write_item(out, key);
+    return out->status;
 }
 
 /* MWG places a region by its centre, in the image as it is stored. */
@@ -173,32 +170,27 @@ static enum ica_status add_face(struct additions *additions, const struct ica_xm
 
 /* ---- Lists ---- */
 
-static enum ica_status append_description(struct ica_buffer *out,
-                                          const struct ica_xmp_properties *properties,
-                                          const struct ica_image_info *info, size_t list,
-                                          const struct ica_buffer *items, struct ica_error *err)
+static enum ica_status write_description(struct ica_writer *out,
+                                         const struct ica_xmp_properties *properties,
+                                         const struct ica_image_info *info, size_t list,
+                                         const struct ica_buffer *items)
 {
     bool is_regions = list == ICA_PEOPLE_MWG;
-    enum ica_status status = ica_buffer_append_text(out, "\n ", err);
-    status = status ? status : ica_xmp_begin_description(properties, out, err);
-    if (!status) {
-        status = ica_buffer_printf(out, err, ">\n   <%s %s>\n    ", elements[list].name,
-                                   elements[list].attributes);
+    ica_write_text(out, "\n ");
+    ica_xmp_begin_description(properties, out);
+    ica_write(out, ">\n   <%s %s>\n    ", elements[list].name, elements[list].attributes);
+    if (is_regions) {
+        ica_write(out,
+                  "<mwg-rs:AppliedToDimensions"
+                  " xmlns:stDim=\"http://ns.adobe.com/xap/1.0/sType/Dimensions#\""
+                  "\n      stDim:w=\"%u\" stDim:h=\"%u\" stDim:unit=\"pixel\"/>"
+                  "\n    <mwg-rs:RegionList>",
+                  info->width, info->height);
     }
-    if (!status && is_regions) {
-        status = ica_buffer_printf(out, err,
-                                   "<mwg-rs:AppliedToDimensions"
-                                   " xmlns:stDim=\"http://ns.adobe.com/xap/1.0/sType/Dimensions#\""
-                                   "\n      stDim:w=\"%u\" stDim:h=\"%u\" stDim:unit=\"pixel\"/>"
-                                   "\n    <mwg-rs:RegionList>",
-                                   info->width, info->height);
-    }
-    if (!status) {
-        status = ica_buffer_printf(
-            out, err, "<rdf:Bag>%s\n    </rdf:Bag>%s\n   </%s>\n  </rdf:Description>",
-            ica_buffer_text(items), is_regions ? "</mwg-rs:RegionList>" : "", elements[list].name);
-    }
-    return status;
+    ica_write(out, "<rdf:Bag>%s\n    </rdf:Bag>%s\n   </%s>\n  </rdf:Description>",
+              ica_buffer_text(items), is_regions ? "</mwg-rs:RegionList>" : "",
+              elements[list].name);
+    return out->status;
 }
 
 static enum ica_status extend_list(struct ica_buffer *packet,
@@ -220,7 +212,7 @@ static enum ica_status extend_list(struct ica_buffer *packet,
                                    elements[list].name);
     }
     struct ica_buffer description = {.max_bytes = ICA_MAX_XMP_BYTES};
-    status = append_description(&description, properties, info, list, items, err);
+    status = write_description(ICA_WRITER(&description, err), properties, info, list, items);
     status = status ? status : insert(packet, people.packet.insert_at, &description, err);
     if (!status && old.range.end) { /* an empty list */
         cut(packet, old.range);
@@ -235,8 +227,7 @@ enum ica_status ica_face_regions_write(struct ica_buffer *packet,
                                        struct ica_error *err)
 {
     struct ica_xmp_people people = {0};
-    struct additions additions;
-    ica_text_set_init(&additions.keys);
+    struct additions additions = {0};
     for (size_t list = 0; list < ICA_N_PEOPLE_LISTS; list++) {
         ica_buffer_init(&additions.items[list], ICA_MAX_XMP_BYTES);
     }

@@ -85,9 +85,8 @@ enum ica_status ica_keywords_keep(const struct ica_text_set from[ICA_N_KEYWORD_L
 {
     const struct ica_text_set *added = &from[ICA_LIST_ADDED];
     const char *item = NULL;
-    struct ica_text_set gone;
+    struct ica_text_set gone = {0};
     enum ica_status status = ICA_OK;
-    ica_text_set_init(&gone);
     while (!status && (item = ica_text_set_next(&from[ICA_LIST_SLASHES], item))) {
         struct path path = swap_separators(item);
         status = keep_path(path.text, added, top, &to[ICA_LIST_BARS], &gone, err);

@@ -30,11 +30,10 @@ struct walk {
     } scope[MAX_NAMESPACES];
     size_t n_scope;
     int depth;
-    size_t description_at; /* offset of the open description in `copied` */
-    bool has_copies;       /* a property was copied into the open description */
-    size_t property_at;    /* offset of the open property in the packet; 0 if it is not copied */
-    enum ica_status status;
-    struct ica_error *err;
+    size_t description_at;  /* offset of the open description in `copied` */
+    bool has_copies;        /* a property was copied into the open description */
+    size_t property_at;     /* offset of the open property in the packet; 0 if it is not copied */
+    struct ica_writer *out; /* into `properties->copied` */
 };
 
 /* ---- Names ---- */
@@ -98,10 +97,10 @@ static bool select_property(struct walk *walk, const char *name)
         return ica_text_set_has(walk->unwanted, name, key_length(name));
     }
     size_t n_before = walk->names->n;
-    if (walk->status || (walk->is_copying && is_excluded(walk, name))) {
+    if (walk->out->status || (walk->is_copying && is_excluded(walk, name))) {
         return false;
     }
-    walk->status = ica_text_set_add(walk->names, name, key_length(name), walk->err);
+    walk->out->status = ica_text_set_add(walk->names, name, key_length(name), walk->out->err);
     bool is_copied = walk->is_copying && walk->names->n > n_before;
     walk->has_copies |= is_copied;
     return is_copied;
@@ -109,36 +108,17 @@ static bool select_property(struct walk *walk, const char *name)
 
 /* ---- Writing ---- */
 
-enum ica_status ica_xmp_begin_description(const struct ica_xmp_properties *properties,
-                                          struct ica_buffer *out, struct ica_error *err)
+void ica_xmp_begin_description(const struct ica_xmp_properties *properties, struct ica_writer *out)
 {
-    enum ica_status status =
-        ica_buffer_append_text(out, " <rdf:Description " ICA_XMLNS_RDF " rdf:about", err);
-    return status ? status : ica_xml_append_value(out, ica_buffer_text(&properties->about), err);
+    ica_write_text(out, " <rdf:Description " ICA_XMLNS_RDF " rdf:about");
+    ica_write_xml_value(out, ica_buffer_text(&properties->about));
 }
 
-static void put(struct walk *walk, const void *bytes, size_t size)
+static void put_attribute(struct ica_writer *out, const char *prefix, const char *name,
+                          size_t length, const char *value)
 {
-    if (!walk->status && walk->is_copying) {
-        walk->status = ica_buffer_append(&walk->properties->copied, bytes, size, walk->err);
-    }
-}
-
-static void put_text(struct walk *walk, const char *text)
-{
-    put(walk, text, strlen(text));
-}
-
-static void put_attribute(struct walk *walk, const char *prefix, const char *name, size_t length,
-                          const char *value)
-{
-    put_text(walk, "\n    ");
-    put_text(walk, prefix);
-    put_text(walk, length ? ":" : "");
-    put(walk, name, length);
-    if (!walk->status && walk->is_copying) {
-        walk->status = ica_xml_append_value(&walk->properties->copied, value, walk->err);
-    }
+    ica_write(out, "\n    %s%s%.*s", prefix, length ? ":" : "", (int)length, name);
+    ica_write_xml_value(out, value);
 }
 
 static void put_namespaces(struct walk *walk)
@@ -150,7 +130,7 @@ static void put_namespaces(struct walk *walk)
             is_hidden |= strcmp(walk->scope[later].prefix, prefix) == 0;
         }
         if (!is_hidden) {
-            put_attribute(walk, "xmlns", prefix, strlen(prefix), walk->scope[i].space);
+            put_attribute(walk->out, "xmlns", prefix, strlen(prefix), walk->scope[i].space);
         }
     }
 }
@@ -181,28 +161,32 @@ static void begin_description(struct walk *walk, const char **attributes)
     struct ica_xmp_properties *properties = walk->properties;
     walk->description_at = properties->copied.size;
     walk->has_copies = false;
-    if (!walk->status && walk->is_copying) {
-        walk->status = ica_xmp_begin_description(properties, &properties->copied, walk->err);
+    if (walk->is_copying) {
+        ica_xmp_begin_description(properties, walk->out);
+        put_namespaces(walk);
     }
-    put_namespaces(walk);
     for (; *attributes; attributes += 2) {
         const char *name = attributes[0];
         size_t length = key_length(name);
         bool is_about = is_key(name, RDF " about") || is_key(name, "about");
         if (is_about && walk->names == &properties->names && !walk->is_copying &&
-            properties->about.size == 0 && !walk->status) {
-            walk->status = ica_buffer_append_text(&properties->about, attributes[1], walk->err);
+            properties->about.size == 0 && !walk->out->status) {
+            walk->out->status =
+                ica_buffer_append_text(&properties->about, attributes[1], walk->out->err);
         }
         if (name[length] && strncmp(name, RDF, strlen(RDF)) != 0 && select_property(walk, name)) {
             const char *local = strchr(name, SEPARATOR) + 1;
             if (walk->unwanted) {
                 erase_attribute(walk, name + length + 1, local, (size_t)(name + length - local));
+            } else {
+                put_attribute(walk->out, name + length + 1, local, (size_t)(name + length - local),
+                              attributes[1]);
             }
-            put_attribute(walk, name + length + 1, local, (size_t)(name + length - local),
-                          attributes[1]);
         }
     }
-    put_text(walk, ">");
+    if (walk->is_copying) {
+        ica_write_text(walk->out, ">");
+    }
 }
 
 static void on_start(void *context, const char *name, const char **attributes)
@@ -228,11 +212,12 @@ static void on_end(void *context, const char *name)
                      (size_t)XML_GetCurrentByteCount(walk->parser);
         if (walk->unwanted) {
             memset(walk->erasable + walk->property_at, ' ', end - walk->property_at);
+        } else {
+            ica_write_text(walk->out, "\n   ");
+            ica_write_bytes(walk->out, walk->xml.data + walk->property_at, end - walk->property_at);
         }
-        put_text(walk, "\n   ");
-        put(walk, walk->xml.data + walk->property_at, end - walk->property_at);
     } else if (walk->depth == DESCRIPTION && walk->has_copies) {
-        put_text(walk, "\n  </rdf:Description>\n ");
+        ica_write_text(walk->out, "\n  </rdf:Description>\n ");
     } else if (walk->depth == DESCRIPTION) {
         copied->size = walk->description_at;
     }
@@ -244,19 +229,19 @@ static void on_namespace(void *context, const char *prefix, const char *space)
     struct walk *walk = context;
     prefix = prefix ? prefix : "";
     space = space ? space : "";
-    if (walk->status) {
+    if (walk->out->status) {
         return;
     }
     if (walk->n_scope == MAX_NAMESPACES ||
         (strcmp(prefix, "rdf") == 0 && strcmp(space, RDF) != 0)) {
-        walk->status =
-            ica_error_set(walk->err, ICA_EUNAVAILABLE, "The XMP data uses unsupported namespaces.");
+        walk->out->status = ica_error_set(walk->out->err, ICA_EUNAVAILABLE,
+                                          "The XMP data uses unsupported namespaces.");
         return;
     }
     walk->scope[walk->n_scope].prefix = strdup(prefix);
     walk->scope[walk->n_scope++].space = strdup(space);
     if (!walk->scope[walk->n_scope - 1].prefix || !walk->scope[walk->n_scope - 1].space) {
-        walk->status = ica_error_nomem(walk->err, "XMP");
+        walk->out->status = ica_error_nomem(walk->out->err, "XMP");
     }
 }
 
@@ -276,7 +261,7 @@ static enum ica_status run(struct walk *walk, struct ica_xmp_bytes packet)
     walk->depth = OUTSIDE;
     walk->parser = XML_ParserCreateNS(NULL, SEPARATOR);
     if (!walk->parser) {
-        return ica_error_nomem(walk->err, "XMP");
+        return ica_error_nomem(walk->out->err, "XMP");
     }
     XML_SetUserData(walk->parser, walk);
     XML_SetReturnNSTriplet(walk->parser, XML_TRUE);
@@ -288,14 +273,17 @@ static enum ica_status run(struct walk *walk, struct ica_xmp_bytes packet)
     while (walk->n_scope > 0) {
         on_namespace_end(walk, NULL);
     }
-    return walk->status || is_parsed ? walk->status : ica_error_nomem(walk->err, "XMP");
+    return walk->out->status || is_parsed ? walk->out->status
+                                          : ica_error_nomem(walk->out->err, "XMP");
 }
 
 enum ica_status ica_xmp_properties_init(struct ica_xmp_properties *properties,
                                         struct ica_xmp_bytes target, struct ica_error *err)
 {
-    struct walk walk = {.properties = properties, .names = &properties->names, .err = err};
-    ica_text_set_init(&properties->names);
+    struct walk walk = {.properties = properties,
+                        .names = &properties->names,
+                        .out = ICA_WRITER(&properties->copied, err)};
+    properties->names = (struct ica_text_set){0};
     ica_buffer_init(&properties->about, ICA_MAX_XMP_TEXT_BYTES);
     ica_buffer_init(&properties->copied, ICA_MAX_XMP_BYTES);
     return run(&walk, target);
@@ -306,9 +294,9 @@ enum ica_status ica_xmp_properties_init(struct ica_xmp_properties *properties,
 enum ica_status ica_xmp_properties_copy(struct ica_xmp_properties *properties,
                                         struct ica_xmp_bytes source, struct ica_error *err)
 {
-    struct ica_text_set names;
-    ica_text_set_init(&names);
-    struct walk walk = {.properties = properties, .names = &names, .err = err};
+    struct ica_text_set names = {0};
+    struct walk walk = {
+        .properties = properties, .names = &names, .out = ICA_WRITER(&properties->copied, err)};
     enum ica_status status = run(&walk, source);
     walk.skips_dates = has_any(&properties->names, is_date) || !has_any(&names, is_taken_date);
     walk.names = &properties->names;
@@ -329,7 +317,7 @@ enum ica_status ica_xmp_properties_erase(struct ica_xmp_bytes packet,
     struct walk walk = {.properties = &unused,
                         .unwanted = keys,
                         .erasable = out->data + (ica_xmp_trim(packet).data - packet.data),
-                        .err = err};
+                        .out = ICA_WRITER(&unused.copied, err)};
     return run(&walk, packet);
 }
 

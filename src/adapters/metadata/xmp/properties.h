@@ -4,6 +4,7 @@
 #define ICA_ADAPTERS_METADATA_XMP_PROPERTIES_H
 
 #include "adapters/metadata/xmp/text_set.h"
+#include "base/writer.h"
 #include "support/xmp/xmp_visit.h"
 
 struct ica_xmp_properties {
@@ -30,9 +31,7 @@ enum ica_status ica_xmp_properties_erase(struct ica_xmp_bytes packet,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
 /* Append the start tag of a description of the target, without its ">". */
-enum ica_status ica_xmp_begin_description(const struct ica_xmp_properties *properties,
-                                          struct ica_buffer *out,
-                                          struct ica_error *err) ICA_MUST_CHECK;
+void ica_xmp_begin_description(const struct ica_xmp_properties *properties, struct ica_writer *out);
 
 void ica_xmp_properties_clear(struct ica_xmp_properties *properties);
 

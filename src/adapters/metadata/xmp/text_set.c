@@ -4,12 +4,6 @@
 
 #include <string.h>
 
-void ica_text_set_init(struct ica_text_set *set)
-{
-    set->n = 0;
-    ica_buffer_init(&set->bytes, ICA_MAX_TEXT_SET_BYTES);
-}
-
 void ica_text_set_clear(struct ica_text_set *set)
 {
     set->n = 0;
@@ -41,6 +35,7 @@ enum ica_status ica_text_set_add(struct ica_text_set *set, const char *text, siz
         return ICA_OK;
     }
     size_t before = set->bytes.size;
+    set->bytes.max_bytes = ICA_MAX_TEXT_SET_BYTES;
     enum ica_status status = ica_buffer_append(&set->bytes, text, size, err);
     if (!status && (status = ica_buffer_append(&set->bytes, "", 1, err))) {
         set->bytes.size = before;

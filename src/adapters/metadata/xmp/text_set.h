@@ -11,12 +11,12 @@
 
 #define ICA_MAX_TEXT_SET_BYTES 65536
 
+/* Begins as {0}. */
 struct ica_text_set {
     struct ica_buffer bytes; /* each text ends with a 0 */
     size_t n;
 };
 
-void ica_text_set_init(struct ica_text_set *set);
 void ica_text_set_clear(struct ica_text_set *set);
 
 /* Add a text unless it is empty or there already. ICA_ETOOLARGE, ICA_ENOMEM. */

@@ -52,21 +52,18 @@ static enum ica_status add_place_names(struct ica_xmp_properties *properties,
             return ICA_OK;
         }
     }
-    struct ica_buffer *out = &properties->copied;
-    enum ica_status status = ica_xmp_begin_description(properties, out, err);
-    if (!status) {
-        status = ica_buffer_append_text(out,
-                                        "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
-                                        "\n    xmlns:Iptc4xmpCore=\"" IPTC_CORE "\"",
-                                        err);
-    }
-    for (size_t i = 0; i < n_rows && !status; i++) {
+    struct ica_writer *out = ICA_WRITER(&properties->copied, err);
+    ica_xmp_begin_description(properties, out);
+    ica_write_text(out, "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
+                        "\n    xmlns:Iptc4xmpCore=\"" IPTC_CORE "\"");
+    for (size_t i = 0; i < n_rows; i++) {
         if (*rows[i].value) {
-            status = ica_buffer_printf(out, err, "\n    %s", rows[i].name);
-            status = status ? status : ica_xml_append_value(out, rows[i].value, err);
+            ica_write(out, "\n    %s", rows[i].name);
+            ica_write_xml_value(out, rows[i].value);
         }
     }
-    return status ? status : ica_buffer_append_text(out, "/>\n ", err);
+    ica_write_text(out, "/>\n ");
+    return out->status;
 }
 
 /* ---- Corrected dates and positions ----------------------------------------------------------- */
@@ -102,36 +99,34 @@ static enum ica_status add_keys(struct ica_text_set *set, const char *const keys
 }
 
 /* immich ignores a date without a time, so only DateCreated says how much of it is known. */
-static enum ica_status add_date(struct ica_xmp_properties *properties,
-                                const struct ica_image_info *info, struct ica_error *err)
+static void write_date(struct ica_writer *out, const struct ica_xmp_properties *properties,
+                       const struct ica_image_info *info)
 {
     char date[ICA_TAKEN_AT_SIZE];
     ica_image_date(info, date);
     int n_known = ica_date_length(ica_date_precision(info->taken_at));
     const char *offset = info->facts.utc_offset;
-    enum ica_status status = ica_xmp_begin_description(properties, &properties->copied, err);
-    return status ? status
-                  : ica_buffer_printf(&properties->copied, err,
-                                      "\n    xmlns:exif=\"" EXIF "\""
-                                      "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
-                                      "\n    exif:DateTimeOriginal=\"%s%s\""
-                                      "\n    photoshop:DateCreated=\"%.*s%s\"/>\n ",
-                                      date, offset, n_known, date, offset);
+    ica_xmp_begin_description(properties, out);
+    ica_write(out,
+              "\n    xmlns:exif=\"" EXIF "\""
+              "\n    xmlns:photoshop=\"" PHOTOSHOP "\""
+              "\n    exif:DateTimeOriginal=\"%s%s\""
+              "\n    photoshop:DateCreated=\"%.*s%s\"/>\n ",
+              date, offset, n_known, date, offset);
 }
 
-static enum ica_status add_position(struct ica_xmp_properties *properties,
-                                    const struct ica_photo_facts *at, struct ica_error *err)
+static void write_position(struct ica_writer *out, const struct ica_xmp_properties *properties,
+                           const struct ica_photo_facts *at)
 {
     double north = fabs(at->latitude);
     double east = fabs(at->longitude);
-    enum ica_status status = ica_xmp_begin_description(properties, &properties->copied, err);
-    return status ? status
-                  : ica_buffer_printf(&properties->copied, err,
-                                      "\n    xmlns:exif=\"" EXIF "\""
-                                      "\n    exif:GPSLatitude=\"%d,%.6f%c\""
-                                      "\n    exif:GPSLongitude=\"%d,%.6f%c\"/>\n ",
-                                      (int)north, 60 * fmod(north, 1), at->latitude < 0 ? 'S' : 'N',
-                                      (int)east, 60 * fmod(east, 1), at->longitude < 0 ? 'W' : 'E');
+    ica_xmp_begin_description(properties, out);
+    ica_write(out,
+              "\n    xmlns:exif=\"" EXIF "\""
+              "\n    exif:GPSLatitude=\"%d,%.6f%c\""
+              "\n    exif:GPSLongitude=\"%d,%.6f%c\"/>\n ",
+              (int)north, 60 * fmod(north, 1), at->latitude < 0 ? 'S' : 'N', (int)east,
+              60 * fmod(east, 1), at->longitude < 0 ? 'W' : 'E');
 }
 
 /* Copy the whole `packet` to the empty `out`, and erase what `corrected` replaces. The new values
@@ -150,23 +145,25 @@ static enum ica_status write_corrections(struct ica_xmp_properties *properties,
     char *notes = NULL;
     ica_xmp_read(packet.data, packet.size, &recorded, &notes);
     free(notes);
-    struct ica_text_set replaced;
-    ica_text_set_init(&replaced);
-    enum ica_status status = ICA_OK;
+    struct ica_text_set replaced = {0};
+    struct ica_writer *copied = ICA_WRITER(&properties->copied, err);
     if (*corrected->taken_at && (recorded.facts.date_kind != ICA_DATE_TAKEN ||
                                  strcmp(recorded.taken_at, corrected->taken_at) != 0)) {
-        status = add_keys(&replaced, date_keys, err);
-        status = status ? status : add_keys(&properties->names, date_keys, err);
-        status = status ? status : add_date(properties, corrected, err);
+        ICA_WRITE_WITH(copied, add_keys(&replaced, date_keys, err));
+        ICA_WRITE_WITH(copied, add_keys(&properties->names, date_keys, err));
+        write_date(copied, properties, corrected);
     }
     if (at->has_place &&
         ica_photo_distance_km(&recorded.facts, at->latitude, at->longitude) > SAME_PLACE_KM) {
-        status = status ? status : add_keys(&replaced, place_keys, err);
-        status = status ? status : add_keys(&properties->names, place_keys, err);
-        status = status ? status : add_position(properties, at, err);
-        status = status || !location ? status : add_place_names(properties, location, true, err);
+        ICA_WRITE_WITH(copied, add_keys(&replaced, place_keys, err));
+        ICA_WRITE_WITH(copied, add_keys(&properties->names, place_keys, err));
+        write_position(copied, properties, at);
+        if (location) {
+            ICA_WRITE_WITH(copied, add_place_names(properties, location, true, err));
+        }
     }
-    status = status ? status : ica_xmp_properties_erase(packet, &replaced, out, err);
+    enum ica_status status =
+        copied->status ? copied->status : ica_xmp_properties_erase(packet, &replaced, out, err);
     ica_text_set_clear(&replaced);
     return status;
 }
@@ -299,16 +296,6 @@ static enum ica_status open_sidecar(struct sidecar *sidecar, const char *top, st
     return status ? status : ica_xmp_properties_init(&sidecar->properties, packet, err);
 }
 
-static struct sidecar new_sidecar(const uint8_t *bytes, size_t size)
-{
-    struct sidecar sidecar = {.bytes = bytes, .size = size};
-    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
-        ica_text_set_init(&sidecar.before[i]);
-        ica_text_set_init(&sidecar.after[i]);
-    }
-    return sidecar;
-}
-
 static void clear_sidecar(struct sidecar *sidecar)
 {
     for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
@@ -321,7 +308,7 @@ static void clear_sidecar(struct sidecar *sidecar)
 static enum ica_status add_source(struct sidecar *sidecar, const struct ica_buffer *packet,
                                   const char *top, struct ica_error *err)
 {
-    struct sidecar source = new_sidecar(packet->data, packet->size);
+    struct sidecar source = {.bytes = packet->data, .size = packet->size};
     enum ica_status status = read_lists(&source, top, sidecar->after, err);
     clear_sidecar(&source);
     return status
@@ -331,25 +318,22 @@ static enum ica_status add_source(struct sidecar *sidecar, const struct ica_buff
 }
 
 /* The element of a list, or nothing if that is empty. */
-static enum ica_status append_list(const struct sidecar *sidecar, size_t list,
-                                   struct ica_buffer *out, struct ica_error *err)
+static void write_list(struct ica_writer *out, const struct sidecar *sidecar, size_t list)
 {
     const char *name = ica_xmp_name(properties[list]);
     const char *kind = list == ICA_LIST_SLASHES ? "Seq" : "Bag";
     const char *item = NULL;
     if (sidecar->after[list].n == 0) {
-        return ICA_OK;
+        return;
     }
-    enum ica_status status = ica_buffer_printf(
-        out, err, "<%s xmlns:%.*s=\"%s\"\n    " ICA_XMLNS_RDF ">\n    <rdf:%s>\n", name,
-        (int)strcspn(name, ":"), name, ica_xmp_namespace(properties[list]), kind);
-    while (!status && (item = ica_text_set_next(&sidecar->after[list], item))) {
-        if (!(status = ica_buffer_append_text(out, "     <rdf:li>", err)) &&
-            !(status = ica_xml_append_text(out, item, err))) {
-            status = ica_buffer_append_text(out, "</rdf:li>\n", err);
-        }
+    ica_write(out, "<%s xmlns:%.*s=\"%s\"\n    " ICA_XMLNS_RDF ">\n    <rdf:%s>\n", name,
+              (int)strcspn(name, ":"), name, ica_xmp_namespace(properties[list]), kind);
+    while ((item = ica_text_set_next(&sidecar->after[list], item))) {
+        ica_write_text(out, "     <rdf:li>");
+        ica_write_xml_text(out, item);
+        ica_write_text(out, "</rdf:li>\n");
     }
-    return status ? status : ica_buffer_printf(out, err, "    </rdf:%s>\n   </%s>", kind, name);
+    ica_write(out, "    </rdf:%s>\n   </%s>", kind, name);
 }
 
 /* The list whose element comes first after `at` and has changed; ICA_N_KEYWORD_LISTS if none does.
@@ -369,55 +353,40 @@ static size_t next_changed(const struct sidecar *sidecar, size_t at)
 }
 
 /* A description with the lists that are new, if there are any. */
-static enum ica_status append_new_lists(const struct sidecar *sidecar, struct ica_buffer *out,
-                                        struct ica_error *err)
+static void write_new_lists(struct ica_writer *out, const struct sidecar *sidecar)
 {
-    enum ica_status status = ICA_OK;
     bool is_open = false;
-    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS && !status; i++) {
+    for (size_t i = 0; i < ICA_N_KEYWORD_LISTS; i++) {
         if (sidecar->elements[i].end || sidecar->after[i].n == 0) {
             continue;
         }
         if (!is_open) {
-            status = ica_xmp_begin_description(&sidecar->properties, out, err);
-            status = status ? status : ica_buffer_append_text(out, ">", err);
+            ica_xmp_begin_description(&sidecar->properties, out);
+            ica_write_text(out, ">");
             is_open = true;
         }
-        if (!status && !(status = ica_buffer_append_text(out, "\n   ", err))) {
-            status = append_list(sidecar, i, out, err);
-        }
+        ica_write_text(out, "\n   ");
+        write_list(out, sidecar, i);
     }
-    return is_open && !status ? ica_buffer_append_text(out, "\n  </rdf:Description>\n ", err)
-                              : status;
+    if (is_open) {
+        ica_write_text(out, "\n  </rdf:Description>\n ");
+    }
 }
 
-static enum ica_status assemble(const struct sidecar *sidecar, struct ica_buffer *out,
-                                struct ica_error *err)
+static enum ica_status assemble(struct ica_writer *out, const struct sidecar *sidecar)
 {
     size_t at = 0;
     size_t list;
-    enum ica_status status = ICA_OK;
-    while (!status && (list = next_changed(sidecar, at)) < ICA_N_KEYWORD_LISTS) {
-        status =
-            ica_buffer_append(out, sidecar->bytes + at, sidecar->elements[list].begin - at, err);
-        if (!status) {
-            status = append_list(sidecar, list, out, err);
-        }
+    while ((list = next_changed(sidecar, at)) < ICA_N_KEYWORD_LISTS) {
+        ica_write_bytes(out, sidecar->bytes + at, sidecar->elements[list].begin - at);
+        write_list(out, sidecar, list);
         at = sidecar->elements[list].end;
     }
-    if (!status) {
-        status = ica_buffer_append(out, sidecar->bytes + at, sidecar->insert_at - at, err);
-    }
-    if (!status && sidecar->properties.copied.size > 0) {
-        status = ica_buffer_append(out, sidecar->properties.copied.data,
-                                   sidecar->properties.copied.size, err);
-    }
-    if (!status) {
-        status = append_new_lists(sidecar, out, err);
-    }
-    return status ? status
-                  : ica_buffer_append(out, sidecar->bytes + sidecar->insert_at,
-                                      sidecar->size - sidecar->insert_at, err);
+    ica_write_bytes(out, sidecar->bytes + at, sidecar->insert_at - at);
+    ica_write_bytes(out, sidecar->properties.copied.data, sidecar->properties.copied.size);
+    write_new_lists(out, sidecar);
+    ica_write_bytes(out, sidecar->bytes + sidecar->insert_at, sidecar->size - sidecar->insert_at);
+    return out->status;
 }
 
 /* Write the initial content of a new sidecar. */
@@ -439,8 +408,8 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
         status = ica_buffer_append(&made, bytes, size, err);
         status = status ? status : ica_face_regions_remove(&made, err);
     }
-    struct sidecar sidecar =
-        made.size ? new_sidecar(made.data, made.size) : new_sidecar(bytes, size);
+    struct sidecar sidecar = {.bytes = made.size ? made.data : bytes,
+                              .size = made.size ? made.size : size};
     status = status ? status : open_sidecar(&sidecar, change->top, err);
     struct ica_buffer erased = {.max_bytes = ICA_MAX_XMP_BYTES};
     if (!status && change->corrected) {
@@ -457,7 +426,7 @@ static enum ica_status write(const char *image, const uint8_t *bytes, size_t siz
         status = add_place_names(&sidecar.properties, change->location, false, err);
     }
     status = status ? status : ica_keywords_add(change, sidecar.after, err);
-    status = status ? status : assemble(&sidecar, out, err);
+    status = status ? status : assemble(ICA_WRITER(out, err), &sidecar);
     if (!status && change->faces) {
         status = ica_face_regions_write(out, &sidecar.properties, change, err);
     }
