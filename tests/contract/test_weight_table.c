@@ -21,12 +21,12 @@ static void test_the_shipped_rows_are_the_classes(void **state)
     (void)state;
     struct ica_weight_rows rows = {0};
     struct ica_table classes;
-    bool more = true;
+    enum ica_status status = ICA_OK;
     size_t n = 0;
     assert_int_equal(ica_weight_table_read(&rows, CONCEPTS, "efficientnet-lite2.weights.tsv", NULL),
                      ICA_OK);
     assert_int_equal(ica_table_open(&classes, CONCEPTS, "everyday-classes.tsv", NULL), ICA_OK);
-    while (ica_table_next(&classes, &more, NULL) == ICA_OK && more) {
+    while (ica_table_next(&classes, &status, NULL)) {
         assert_true(n < rows.n);
         assert_string_equal(classes.fields[0], rows.names[n]);
         assert_int_equal(strtol(classes.fields[1], NULL, 10), 1000 + n);

@@ -28,13 +28,9 @@ static enum ica_status add_table(struct ica_phrases *phrases, const char *data_d
                                  const char *file, struct ica_error *err)
 {
     struct ica_table table;
-    bool more = true;
     enum ica_status status = ica_table_open(&table, data_dir, file, err);
-    while (!status && more) {
-        status = ica_table_next(&table, &more, err);
-        if (!status && more) {
-            status = add_row(&table, phrases, err);
-        }
+    while (ica_table_next(&table, &status, err)) {
+        status = add_row(&table, phrases, err);
     }
     ica_table_clear(&table);
     return status;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "adapters/describers/concepts/table.h"
+#include "base/choice.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/search/term_index.h"
@@ -32,13 +33,11 @@ static enum ica_status parse_wordnet_row(const struct ica_table *table, void *ro
 static enum ica_status parse_name_row(const struct ica_table *table, void *row,
                                       struct ica_error *err)
 {
-    static const struct {
-        const char *word;
-        enum ica_concept_level level;
-    } levels[] = {
-        {"breed", ICA_CONCEPT_BREED},   {"fine", ICA_CONCEPT_FINE},   {"basic", ICA_CONCEPT_BASIC},
-        {"broad", ICA_CONCEPT_BROAD},   {"vague", ICA_CONCEPT_VAGUE}, {"trait", ICA_CONCEPT_TRAIT},
-        {"hidden", ICA_CONCEPT_HIDDEN},
+    static const struct ica_choice levels[] = {
+        {"breed", ICA_CONCEPT_BREED},   {"fine", ICA_CONCEPT_FINE},
+        {"basic", ICA_CONCEPT_BASIC},   {"broad", ICA_CONCEPT_BROAD},
+        {"vague", ICA_CONCEPT_VAGUE},   {"trait", ICA_CONCEPT_TRAIT},
+        {"hidden", ICA_CONCEPT_HIDDEN}, {0},
     };
     char *level = table->fields[ICA_NAME_LEVEL];
     char *flag = strchr(level, ' ');
@@ -55,14 +54,11 @@ static enum ica_status parse_name_row(const struct ica_table *table, void *row,
         .material = flag && strcmp(flag, "material") == 0,
     };
     name->colour = name->material || (flag && strcmp(flag, "colour") == 0);
-    for (size_t i = 0; i < sizeof levels / sizeof *levels; i++) {
-        if (strcmp(level, levels[i].word) == 0) {
-            name->level = levels[i].level;
-        }
-    }
-    if (name->level == ICA_CONCEPT_UNSET || (flag && !name->colour)) {
+    int value = 0;
+    if (!ica_choice_find(levels, level, &value) || (flag && !name->colour)) {
         return ica_table_wrong(table, "unknown level", err);
     }
+    name->level = (enum ica_concept_level)value;
     return ICA_OK;
 }
 

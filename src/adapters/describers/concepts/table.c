@@ -63,20 +63,14 @@ static bool cut_fields(struct ica_table *table, char *line)
 {
     static char nothing[] = "";
     for (size_t i = 0; i < ICA_TABLE_COLUMNS; i++) {
-        table->fields[i] = line ? line : nothing;
-        char *tab = line ? strchr(line, '\t') : NULL;
-        if (tab) {
-            *tab = '\0';
-        }
-        line = tab ? tab + 1 : NULL;
+        table->fields[i] = line ? strsep(&line, "\t") : nothing;
     }
     return !line;
 }
 
-enum ica_status ica_table_next(struct ica_table *table, bool *more, struct ica_error *err)
+bool ica_table_next(struct ica_table *table, enum ica_status *status, struct ica_error *err)
 {
-    *more = false;
-    while (table->rest && !*more) {
+    while (table->rest && !*status) {
         char *line = table->rest;
         size_t n_left = table->text.size - (size_t)(line - (char *)table->text.data);
         char *end = memchr(line, '\n', n_left);
@@ -88,13 +82,13 @@ enum ica_status ica_table_next(struct ica_table *table, bool *more, struct ica_e
         if (*line == '\0' || *line == '#') {
             continue;
         }
-        if (!cut_fields(table, line)) {
-            return ica_error_set(err, ICA_EMODEL, "%s, line %zu: more than %d columns.",
-                                 table->path, table->line_number, ICA_TABLE_COLUMNS);
+        if (cut_fields(table, line)) {
+            return true;
         }
-        *more = true;
+        *status = ica_error_set(err, ICA_EMODEL, "%s, line %zu: more than %d columns.", table->path,
+                                table->line_number, ICA_TABLE_COLUMNS);
     }
-    return ICA_OK;
+    return false;
 }
 
 enum ica_status ica_table_wrong(const struct ica_table *table, const char *what,
@@ -110,9 +104,8 @@ enum ica_status ica_table_parse(struct ica_table *table,
                                 size_t row_bytes, void **rows, size_t *n, struct ica_error *err)
 {
     size_t capacity = *n;
-    bool more = true;
-    enum ica_status status = ica_table_next(table, &more, err);
-    while (!status && more) {
+    enum ica_status status = ICA_OK;
+    while (ica_table_next(table, &status, err)) {
         if (*n == ICA_MAX_TABLE_ROWS) {
             return ica_table_wrong(table, "too many rows", err);
         }
@@ -120,9 +113,6 @@ enum ica_status ica_table_parse(struct ica_table *table,
             return ica_error_nomem(err, "the tables");
         }
         status = parse(table, (char *)*rows + (*n)++ * row_bytes, err);
-        if (!status) {
-            status = ica_table_next(table, &more, err);
-        }
     }
     return status;
 }

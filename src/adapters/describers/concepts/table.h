@@ -32,9 +32,9 @@ bool ica_table_exists(const char *data_dir, const char *file);
 
 void ica_table_clear(struct ica_table *table);
 
-/* Go to the next line; `*more` is false at the end. ICA_EMODEL (too many columns). */
-enum ica_status ica_table_next(struct ica_table *table, bool *more,
-                               struct ica_error *err) ICA_MUST_CHECK;
+/* Go to the next line, unless `*status` is a failure already. False at the end and on failure;
+ * `*status` gets ICA_EMODEL if the line has too many columns. */
+bool ica_table_next(struct ica_table *table, enum ica_status *status, struct ica_error *err);
 
 /* ICA_EMODEL with a message that names the file and the line and says `what` is wrong there. */
 enum ica_status ica_table_wrong(const struct ica_table *table, const char *what,

@@ -122,11 +122,9 @@ static enum ica_status read_words(struct reader *reader, struct ica_error *err)
 static enum ica_status read_table(struct reader *reader, const char *data_dir, const char *file,
                                   read_row *read, struct ica_error *err)
 {
-    bool more = true;
     enum ica_status status = ica_table_open(&reader->table, data_dir, file, err);
-    while (!status && more) {
-        status = ica_table_next(&reader->table, &more, err);
-        status = status || !more ? status : read(reader, err);
+    while (ica_table_next(&reader->table, &status, err)) {
+        status = read(reader, err);
     }
     ica_table_clear(&reader->table);
     return status;

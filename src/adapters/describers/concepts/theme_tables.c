@@ -40,12 +40,10 @@ typedef enum ica_status read_row_fn(struct reader *reader, struct ica_error *err
 static enum ica_status read_rows(struct reader *reader, const char *data_dir, const char *file,
                                  read_row_fn *read_row, struct ica_error *err)
 {
-    bool more = true;
     ica_table_clear(&reader->table);
     enum ica_status status = ica_table_open(&reader->table, data_dir, file, err);
-    while (!status && more) {
-        status = ica_table_next(&reader->table, &more, err);
-        status = status || !more ? status : read_row(reader, err);
+    while (ica_table_next(&reader->table, &status, err)) {
+        status = read_row(reader, err);
     }
     return status;
 }

@@ -93,38 +93,27 @@ static enum ica_status append_rows(const char *data_dir, const char *file,
     return status;
 }
 
-static enum ica_status read_bias(struct ica_table *table, struct ica_vocabulary_entry *entry,
-                                 struct ica_error *err)
-{
-    bool more = false;
-    double bias = 0;
-    enum ica_status status = ica_table_next(table, &more, err);
-    if (!status && (!more || strcmp(table->fields[0], entry->english) != 0 ||
-                    !ica_text_parse_double(table->fields[1], -1, 1, &bias))) {
-        status = ica_table_wrong(table, "expected the bias of the next vocabulary entry", err);
-    }
-    entry->bias = (float)bias;
-    return status;
-}
-
 /* The first row is "model", its name and the SHA-256 of its weights; then one row per entry. */
 static enum ica_status read_biases(struct ica_vocabulary *vocabulary, const char *data_dir,
                                    struct row *rows, struct ica_error *err)
 {
     struct ica_table table;
-    bool more = false;
     enum ica_status status = ica_table_open(&table, data_dir, "vocabulary-biases.tsv", err);
-    if (!status) {
-        status = ica_table_next(&table, &more, err);
-    }
-    if (!status && (!more || strlen(table.fields[2]) != ICA_SHA256_HEX_SIZE - 1)) {
+    if (ica_table_next(&table, &status, err) &&
+        strlen(table.fields[2]) == ICA_SHA256_HEX_SIZE - 1) {
+        memcpy(vocabulary->weights_sha256, table.fields[2], ICA_SHA256_HEX_SIZE);
+    } else if (!status) {
         status = ica_table_wrong(&table, "the model is missing", err);
     }
-    if (!status) {
-        memcpy(vocabulary->weights_sha256, table.fields[2], ICA_SHA256_HEX_SIZE);
-    }
     for (size_t i = 0; i < vocabulary->n && !status; i++) {
-        status = read_bias(&table, &rows[i].entry, err);
+        double bias = 0;
+        bool is_read = ica_table_next(&table, &status, err) &&
+                       strcmp(table.fields[0], rows[i].entry.english) == 0 &&
+                       ica_text_parse_double(table.fields[1], -1, 1, &bias);
+        if (!status && !is_read) {
+            status = ica_table_wrong(&table, "expected the bias of the next vocabulary entry", err);
+        }
+        rows[i].entry.bias = (float)bias;
     }
     ica_table_clear(&table);
     return status;

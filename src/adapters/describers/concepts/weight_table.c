@@ -25,8 +25,8 @@ static enum ica_status read_model(struct ica_weight_rows *rows, struct ica_table
                                   struct ica_error *err)
 {
     uint64_t dim = 0;
-    bool more = false;
-    enum ica_status status = ica_table_next(table, &more, err);
+    enum ica_status status = ICA_OK;
+    bool more = ica_table_next(table, &status, err);
     if (status) {
         return status;
     }

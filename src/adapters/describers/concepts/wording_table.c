@@ -47,12 +47,6 @@ static enum ica_status copy(const struct ica_table *table, const char *from, cha
     return ICA_OK;
 }
 
-static enum ica_status read_word(const struct ica_table *table, char word[ICA_MAX_WORD],
-                                 struct ica_error *err)
-{
-    return copy(table, table->fields[2], word, ICA_MAX_WORD, err);
-}
-
 /* A form that is left out is like the first. */
 static enum ica_status read_forms(const struct ica_table *table, struct ica_forms *forms,
                                   struct ica_error *err)
@@ -89,7 +83,7 @@ static enum ica_status fill_place(const struct ica_table *table, const struct pl
                                   struct ica_wording *wording, struct ica_error *err)
 {
     void *to = (char *)wording + place->offset;
-    return place->type == ROW_WORD    ? read_word(table, to, err)
+    return place->type == ROW_WORD    ? copy(table, table->fields[2], to, ICA_MAX_WORD, err)
            : place->type == ROW_FORMS ? read_forms(table, to, err)
                                       : read_noun(table, to, err);
 }
@@ -177,16 +171,9 @@ enum ica_status ica_wording_table_read(struct ica_wording *wording,
 {
     struct ica_table table;
     bool filled[N_PLACES] = {false};
-    bool more = false;
     enum ica_status status = ica_table_open(&table, data_dir, file, err);
-    if (!status) {
-        status = ica_table_next(&table, &more, err);
-    }
-    while (!status && more) {
+    while (ica_table_next(&table, &status, err)) {
         status = read_row(&table, wording, translations, filled, err);
-        if (!status) {
-            status = ica_table_next(&table, &more, err);
-        }
     }
     ica_table_clear(&table);
     if (!*wording->unnamed) { /* as in the data of version 0.4.0 */
