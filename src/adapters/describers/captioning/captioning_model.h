@@ -11,11 +11,11 @@ struct ica_captioning_model;
 struct ica_captioning_ops {
     const char *architecture; /* its name in manifests and options */
     bool takes_floats;        /* input is normalised as the manifest says; otherwise raw pixels */
+    size_t size;              /* of its struct, which begins with struct ica_captioning_model */
 
-    /* Load the model's long-lived state, which borrows `config`. Fails with ICA_ENOTFOUND,
-     * ICA_EMODEL, ICA_EINVALID (a damaged vocabulary) or ICA_ENOMEM. */
-    enum ica_status (*open)(struct ica_captioning_model **out,
-                            const struct ica_captioner_config *config, struct ica_error *err);
+    /* Load the long-lived state into `self`, of which only the base is set. It is closed after a
+     * failure too: ICA_ENOTFOUND, ICA_EMODEL, ICA_EINVALID (a damaged vocabulary) or ICA_ENOMEM. */
+    enum ica_status (*open)(struct ica_captioning_model *self, struct ica_error *err);
 
     /* Encode `n` pictures, reporting progress after each, and set up decoding with `n_beams` beams
      * per picture. `*out` borrows `monitor` and is valid until the next call or `close`. Fails with
@@ -32,13 +32,13 @@ struct ica_captioning_ops {
     enum ica_status (*read)(struct ica_captioning_model *self, const struct ica_token_row *tokens,
                             char text[ICA_MAX_CAPTION], struct ica_error *err);
 
-    /* Releases everything, `self` included. */
+    /* Release what `self` owns. */
     void (*close)(struct ica_captioning_model *self);
 };
 
 struct ica_captioning_model {
-    const struct ica_captioning_ops *ops;
-    const struct ica_caption_decoder *shape; /* lengths and tokens to generate captions with */
+    const struct ica_captioner_config *config;
+    struct ica_caption_decoder shape; /* the manifest's, unless the architecture changes it */
 };
 
 /* Compile the model's graph `name`. `how` supplies the settings that `config` lacks. Fails like

@@ -12,6 +12,7 @@
 #include "adapters/describers/captioning/captioning_model.h"
 #include "adapters/describers/captioning/text_decoder.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/caption/caption_decoder.h"
 
 /* One decoding step of Florence-2's published graphs.
@@ -106,7 +107,7 @@ static void florence_decoder_clear(struct florence_decoder *decoder)
 }
 
 /* Prepare `*decoder`, whose first members are set and the others zero; it must not move afterwards.
- * `config` needs no layout or forward function. ICA_ENOMEM. */
+ * `config` needs no layout or forward function. Clear it even on failure: ICA_ENOMEM. */
 static enum ica_status florence_decoder_init(struct florence_decoder *decoder,
                                              struct ica_text_decoder_config config,
                                              struct ica_error *err)
@@ -120,11 +121,7 @@ static enum ica_status florence_decoder_init(struct florence_decoder *decoder,
     config.forward = forward;
     config.context = decoder;
     enum ica_status status = ica_text_decoder_init(&decoder->text, &config, err);
-    status = status ? status : allocate_inputs(decoder, err);
-    if (status) {
-        florence_decoder_clear(decoder);
-    }
-    return status;
+    return status ? status : allocate_inputs(decoder, err);
 }
 
 /* The exact prompts that the model was trained with. */
@@ -134,7 +131,6 @@ static enum ica_status florence_decoder_init(struct florence_decoder *decoder,
 
 struct florence_model {
     struct ica_captioning_model base;
-    const struct ica_captioner_config *config;
     struct ica_tokenizer *tokenizer;
     /* Valid from encode_batch() to clear_batch() */
     struct ica_network *embedding;
@@ -144,7 +140,8 @@ struct florence_model {
     int64_t question[MAX_QUESTION];
     size_t n_encoder_tokens; /* encoder sequence length: patches plus prompt tokens */
     size_t width;            /* embedding dimension */
-    /* Owned buffers for the current picture */
+    /* Buffers for the current picture */
+    struct ica_scratch arrays;
     float *encoder_input; /* patch embeddings, then the constant prompt */
     float *encoder_output;
     int64_t *mask;
@@ -167,17 +164,14 @@ static void close_model(struct ica_captioning_model *self)
     struct florence_model *model = (struct florence_model *)self;
     clear_batch(self);
     ica_tokenizer_destroy(model->tokenizer);
-    free(model->encoder_input);
-    free(model->encoder_output);
-    free(model->mask);
-    free(model);
+    ica_scratch_clear(&model->arrays);
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */
 
 static enum ica_status open_text_graphs(struct florence_model *model, struct ica_error *err)
 {
-    const struct ica_captioner_config *config = model->config;
+    const struct ica_captioner_config *config = model->base.config;
     const struct ica_model_package *package = config->package;
     const struct {
         const char *name;
@@ -200,8 +194,8 @@ static enum ica_status open_text_graphs(struct florence_model *model, struct ica
 /* Tokenize the prompt, and allocate buffers for it and one picture. */
 static enum ica_status prepare(struct florence_model *model, struct ica_error *err)
 {
-    const struct ica_model *what = model->config->model;
-    const char *question = model->config->is_detailed ? DETAILED_QUESTION : QUESTION;
+    const struct ica_model *what = model->base.config->model;
+    const char *question = model->base.config->is_detailed ? DETAILED_QUESTION : QUESTION;
     size_t n_ids;
     enum ica_status status = ica_tokenizer_encode(model->tokenizer, question, strlen(question),
                                                   MAX_QUESTION, model->question, &n_ids, err);
@@ -210,12 +204,11 @@ static enum ica_status prepare(struct florence_model *model, struct ica_error *e
     }
     model->width = what->caption.n_heads * what->caption.head_size;
     model->n_encoder_tokens = what->caption.n_patches + n_ids;
-    model->encoder_input =
-        ica_array_new(model->n_encoder_tokens * model->width, sizeof *model->encoder_input);
-    model->encoder_output =
-        ica_array_new(model->n_encoder_tokens * model->width, sizeof *model->encoder_output);
-    model->mask = ica_array_new(model->n_encoder_tokens, sizeof *model->mask);
-    if (!model->encoder_input || !model->encoder_output || !model->mask) {
+    size_t n_floats = model->n_encoder_tokens * model->width;
+    model->encoder_input = ica_scratch_array(&model->arrays, n_floats, sizeof(float));
+    model->encoder_output = ica_scratch_array(&model->arrays, n_floats, sizeof(float));
+    model->mask = ica_scratch_array(&model->arrays, model->n_encoder_tokens, sizeof(int64_t));
+    if (model->arrays.failed) {
         return ica_error_nomem(err, "the captioning model");
     }
     for (size_t i = 0; i < model->n_encoder_tokens; i++) {
@@ -224,24 +217,11 @@ static enum ica_status prepare(struct florence_model *model, struct ica_error *e
     return ICA_OK;
 }
 
-static enum ica_status open_model(struct ica_captioning_model **out,
-                                  const struct ica_captioner_config *config, struct ica_error *err)
+static enum ica_status open_model(struct ica_captioning_model *self, struct ica_error *err)
 {
-    struct florence_model *model = calloc(1, sizeof *model);
-    if (!model) {
-        return ica_error_nomem(err, "the captioning model");
-    }
-    model->base.ops = &ica_florence_model;
-    model->base.shape = &config->model->caption;
-    model->config = config;
-    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
-    status = status ? status : prepare(model, err);
-    if (status) {
-        close_model(&model->base);
-        return status;
-    }
-    *out = &model->base;
-    return ICA_OK;
+    struct florence_model *model = (struct florence_model *)self;
+    enum ica_status status = ica_captioning_open_tokenizer(self->config, &model->tokenizer, err);
+    return status ? status : prepare(model, err);
 }
 
 /* ---- Encoding -------------------------------------------------------------------------------- */
@@ -249,17 +229,7 @@ static enum ica_status open_model(struct ica_captioning_model **out,
 /* Number of floats in one picture's patch embeddings. */
 static size_t patches_size(const struct florence_model *model)
 {
-    return model->config->model->caption.n_patches * model->width;
-}
-
-static enum ica_status run_vision(struct florence_model *model, struct ica_network *vision,
-                                  const struct ica_pixels *picture, float out[],
-                                  struct ica_error *err)
-{
-    size_t n_patches = model->config->model->caption.n_patches;
-    const struct ica_tensor patches = {
-        "image_features", ICA_ELEMENT_F32, 3, {1, n_patches, model->width}, out};
-    return ica_captioning_encode_picture(model->config, vision, picture, &patches, err);
+    return model->base.shape.n_patches * model->width;
 }
 
 /* Run the vision encoder on each picture, storing the embeddings consecutively in `patches`. */
@@ -269,11 +239,18 @@ static enum ica_status run_vision_batch(struct florence_model *model, size_t n,
                                         struct ica_error *err)
 {
     const struct ica_network_config how = {.n_streams = 1};
+    size_t n_patches = model->base.shape.n_patches;
     struct ica_network *vision = NULL;
     enum ica_status status = ica_captioning_open_network(
-        model->config, model->config->package->graph, how, &vision, err);
+        model->base.config, model->base.config->package->graph, how, &vision, err);
     for (size_t i = 0; i < n && !status; i++) {
-        status = run_vision(model, vision, &pictures[i], patches + i * patches_size(model), err);
+        const struct ica_tensor features = {"image_features",
+                                            ICA_ELEMENT_F32,
+                                            3,
+                                            {1, n_patches, model->width},
+                                            patches + i * patches_size(model)};
+        status =
+            ica_captioning_encode_picture(model->base.config, vision, &pictures[i], &features, err);
         status = status ? status : ica_captioning_report(monitor, i + 1, n, err);
     }
     ica_network_destroy(vision);
@@ -283,7 +260,7 @@ static enum ica_status run_vision_batch(struct florence_model *model, size_t n,
 /* Embed the prompt into the encoder input, after the space for the patches. */
 static enum ica_status embed_prompt(struct florence_model *model, struct ica_error *err)
 {
-    size_t n = model->n_encoder_tokens - model->config->model->caption.n_patches;
+    size_t n = model->n_encoder_tokens - model->base.shape.n_patches;
     const struct ica_tensor ids = {"input_ids", ICA_ELEMENT_I64, 2, {1, n}, model->question};
     const struct ica_tensor rows = {"inputs_embeds",
                                     ICA_ELEMENT_F32,
@@ -361,7 +338,7 @@ static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
                                              .network = model->decoder,
                                              .n_encoder_tokens = model->n_encoder_tokens};
     const struct ica_text_decoder_config batch = {
-        .shape = &model->config->model->caption,
+        .shape = &model->base.shape,
         .n_pictures = n,
         .n_beams = n_beams,
         .monitor = monitor,
@@ -382,12 +359,13 @@ static enum ica_status read_text(struct ica_captioning_model *self,
                                  struct ica_error *err)
 {
     const struct florence_model *model = (const struct florence_model *)self;
-    return ica_captioning_decode(model->config, model->tokenizer, tokens, text, err);
+    return ica_captioning_decode(model->base.config, model->tokenizer, tokens, text, err);
 }
 
 const struct ica_captioning_ops ica_florence_model = {
     .architecture = "florence",
     .takes_floats = true,
+    .size = sizeof(struct florence_model),
     .open = open_model,
     .look = encode_batch,
     .forget = clear_batch,

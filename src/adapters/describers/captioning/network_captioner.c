@@ -36,9 +36,7 @@ static enum ica_status acquire(struct network_captioner *captioner, size_t n,
     while (captioner->busy && !status) {
         const struct timespec until = ica_deadline_after(POLL_MS);
         (void)pthread_cond_timedwait(&captioner->available, &captioner->mutex, &until);
-        if (captioner->busy && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, 0, n)) {
-            status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
-        }
+        status = captioner->busy ? ica_captioning_report(monitor, 0, n, err) : ICA_OK;
     }
     captioner->busy |= !status;
     (void)pthread_mutex_unlock(&captioner->mutex);
@@ -53,6 +51,15 @@ static void release(struct network_captioner *captioner)
     (void)pthread_mutex_unlock(&captioner->mutex);
 }
 
+static void close_model(struct network_captioner *captioner)
+{
+    if (captioner->model) {
+        captioner->architecture->close(captioner->model);
+    }
+    free(captioner->model);
+    captioner->model = NULL;
+}
+
 /* Read the model if no call before did. After a failure the next call tries again. */
 static enum ica_status prepare(struct network_captioner *captioner, struct ica_error *err)
 {
@@ -60,7 +67,17 @@ static enum ica_status prepare(struct network_captioner *captioner, struct ica_e
         return ICA_OK;
     }
     ica_log(ICA_LOG_INFO, captioner->ops.name, "reading %s", captioner->config.folder);
-    return captioner->architecture->open(&captioner->model, &captioner->config, err);
+    captioner->model = calloc(1, captioner->architecture->size);
+    if (!captioner->model) {
+        return ica_error_nomem(err, "the captioning model");
+    }
+    *captioner->model =
+        (struct ica_captioning_model){&captioner->config, captioner->config.model->caption};
+    enum ica_status status = captioner->architecture->open(captioner->model, err);
+    if (status) {
+        close_model(captioner);
+    }
+    return status;
 }
 
 static enum ica_status write_captions(struct network_captioner *captioner, size_t n,
@@ -68,7 +85,7 @@ static enum ica_status write_captions(struct network_captioner *captioner, size_
                                       const struct ica_monitor *monitor, struct ica_caption out[],
                                       struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = captioner->model->shape;
+    const struct ica_caption_decoder *shape = &captioner->model->shape;
     const struct ica_generation_options options = {
         .n_beams = n_beams,
         .max_length = shape->max_length,
@@ -81,14 +98,15 @@ static enum ica_status write_captions(struct network_captioner *captioner, size_
     struct ica_captioning_model *model = captioner->model;
     struct ica_token_row rows[ICA_MAX_CAPTIONER_PICTURES];
     struct ica_token_model *words = NULL;
-    enum ica_status status = model->ops->look(model, n, pictures, n_beams, monitor, &words, err);
+    enum ica_status status =
+        captioner->architecture->look(model, n, pictures, n_beams, monitor, &words, err);
     if (!status) {
         status = ica_generate(words, &options, n, rows, err);
     }
-    model->ops->forget(model);
+    captioner->architecture->forget(model);
     for (size_t i = 0; i < n && !status; i++) {
         out[i].tokens = rows[i];
-        status = model->ops->read(model, &rows[i], out[i].text, err);
+        status = captioner->architecture->read(model, &rows[i], out[i].text, err);
     }
     return status;
 }
@@ -117,9 +135,7 @@ static enum ica_status caption(struct ica_captioner *self, size_t n,
 static void destroy(struct ica_captioner *self)
 {
     struct network_captioner *captioner = (struct network_captioner *)self;
-    if (captioner->model) {
-        captioner->model->ops->close(captioner->model);
-    }
+    close_model(captioner);
     (void)pthread_cond_destroy(&captioner->available);
     (void)pthread_mutex_destroy(&captioner->mutex);
     free(captioner);

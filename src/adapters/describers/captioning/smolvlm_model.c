@@ -11,6 +11,7 @@
 #include "adapters/describers/captioning/captioning_model.h"
 #include "adapters/describers/captioning/text_decoder.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/caption/caption_decoder.h"
 #include "ports/tokenizer.h"
 
@@ -58,12 +59,6 @@ static enum ica_status check(const struct smolvlm_prompt *prompt,
                                shape->n_tokens);
 }
 
-static void smolvlm_prompt_clear(struct smolvlm_prompt *prompt)
-{
-    free(prompt->ids);
-    *prompt = (struct smolvlm_prompt){0};
-}
-
 /* Tokenize the chat template around the image tokens. The prompt ends with the first words of the
  * answer, so the model continues with a noun phrase. ICA_EINVALID (the tokenizer does not fit the
  * model), ICA_ENOMEM. */
@@ -83,11 +78,7 @@ static enum ica_status smolvlm_prompt_init(struct smolvlm_prompt *prompt,
         prompt->ids[prompt->n++] = shape->image_token;
     }
     status = status ? status : append_text(prompt, tokenizer, AFTER_IMAGE, err);
-    status = status ? status : check(prompt, shape, err);
-    if (status) {
-        smolvlm_prompt_clear(prompt);
-    }
-    return status;
+    return status ? status : check(prompt, shape, err);
 }
 
 /* The tensors of one run of the text graph on `n` tokens per row. */
@@ -104,13 +95,12 @@ struct text_run {
 
 struct smolvlm_model {
     struct ica_captioning_model base;
-    const struct ica_captioner_config *config;
-    struct ica_caption_decoder shape; /* the manifest's, with our own begin and max_length */
     struct ica_network *vision;
     struct ica_network *language;
     struct ica_tokenizer *tokenizer;
     struct smolvlm_prompt prompt;
-    struct text_run prefill;     /* owns its arrays, except `ids` */
+    struct text_run prefill;
+    struct ica_scratch arrays;   /* those of `prefill` */
     struct ica_kv_cache no_past; /* one masked slot, as the graph needs at least one */
     /* Valid from encode_batch() to clear_batch() */
     struct ica_text_decoder decoder;
@@ -120,7 +110,7 @@ struct smolvlm_model {
 static enum ica_status run_text(const struct smolvlm_model *model, const struct text_run *run,
                                 struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->shape;
+    const struct ica_caption_decoder *shape = &model->base.shape;
     size_t n_rows = run->past->n_rows;
     size_t n = run->n;
     const struct ica_tensor inputs[] = {
@@ -162,7 +152,7 @@ static enum ica_status forward(void *context, struct ica_text_decoder *decoder,
 static enum ica_status prefill(struct smolvlm_model *model, const struct ica_pixels *picture,
                                size_t index, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->shape;
+    const struct ica_caption_decoder *shape = &model->base.shape;
     const struct ica_text_decoder_config *batch = &model->decoder.config;
     const struct text_run *run = &model->prefill;
     const struct ica_tensor embeds = {"image_embeds",
@@ -171,7 +161,7 @@ static enum ica_status prefill(struct smolvlm_model *model, const struct ica_pix
                                       {1, shape->n_patches, shape->width},
                                       run->image_embeds + model->prompt.image_start * shape->width};
     enum ica_status status =
-        ica_captioning_encode_picture(model->config, model->vision, picture, &embeds, err);
+        ica_captioning_encode_picture(model->base.config, model->vision, picture, &embeds, err);
     status = status ? status : ica_captioning_report(batch->monitor, index, batch->n_pictures, err);
     status = status ? status : run_text(model, run, err);
     for (size_t beam = 0; beam < batch->n_beams && !status; beam++) {
@@ -189,7 +179,7 @@ static enum ica_status encode_batch(struct ica_captioning_model *self, size_t n,
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
     const struct ica_text_decoder_config config = {
-        .shape = &model->shape,
+        .shape = &model->base.shape,
         .layout = ICA_KV_FIXED,
         .n_pictures = n,
         .n_beams = n_beams,
@@ -224,7 +214,7 @@ static enum ica_status read_text(struct ica_captioning_model *self,
 {
     const struct smolvlm_model *model = (const struct smolvlm_model *)self;
     enum ica_status status =
-        ica_captioning_decode(model->config, model->tokenizer, tokens, text, err);
+        ica_captioning_decode(model->base.config, model->tokenizer, tokens, text, err);
     if (!status && text[0] == ' ') { /* between the prompt and the caption */
         memmove(text, text + 1, strlen(text));
     }
@@ -235,37 +225,32 @@ static void close_model(struct ica_captioning_model *self)
 {
     struct smolvlm_model *model = (struct smolvlm_model *)self;
     clear_batch(self);
-    free(model->prefill.image_embeds);
-    free(model->prefill.positions);
-    free(model->prefill.mask);
-    free(model->prefill.fresh);
-    free(model->prefill.logits);
+    ica_scratch_clear(&model->arrays);
     ica_kv_cache_clear(&model->no_past);
-    smolvlm_prompt_clear(&model->prompt);
+    free(model->prompt.ids);
     ica_tokenizer_destroy(model->tokenizer);
     ica_network_destroy(model->language);
     ica_network_destroy(model->vision);
-    free(model);
 }
 
 /* Everything but the image's embeddings is the same for all pictures. */
 static enum ica_status prepare_prefill(struct smolvlm_model *model, struct ica_error *err)
 {
-    const struct ica_caption_decoder *shape = &model->shape;
+    const struct ica_caption_decoder *shape = &model->base.shape;
     size_t n = model->prompt.n - 1;
     size_t fresh_per_token = 2 * shape->n_layers * shape->n_heads * shape->head_size;
     struct text_run *run = &model->prefill;
     *run = (struct text_run){
         .n = n,
         .ids = model->prompt.ids,
-        .image_embeds = ica_array_new(n, shape->width * sizeof(float)),
-        .positions = ica_array_new(n, sizeof(int64_t)),
-        .mask = ica_array_new(n, (1 + n) * sizeof(float)),
+        .image_embeds = ica_scratch_array(&model->arrays, n, shape->width * sizeof(float)),
+        .positions = ica_scratch_array(&model->arrays, n, sizeof(int64_t)),
+        .mask = ica_scratch_array(&model->arrays, n, (1 + n) * sizeof(float)),
         .past = &model->no_past,
-        .fresh = ica_array_new(n, fresh_per_token * sizeof(float)),
-        .logits = ica_array_new(shape->n_tokens, sizeof(float)),
+        .fresh = ica_scratch_array(&model->arrays, n, fresh_per_token * sizeof(float)),
+        .logits = ica_scratch_array(&model->arrays, shape->n_tokens, sizeof(float)),
     };
-    if (!run->image_embeds || !run->positions || !run->mask || !run->fresh || !run->logits) {
+    if (model->arrays.failed) {
         return ica_error_nomem(err, "the captioning model");
     }
     for (size_t i = 0; i < n; i++) {
@@ -274,50 +259,33 @@ static enum ica_status prepare_prefill(struct smolvlm_model *model, struct ica_e
         ica_attention_mask_write(row + 1, n, i + 1);
         run->positions[i] = (int64_t)i;
     }
-    model->shape.begin = (uint32_t)model->prompt.ids[n];
+    model->base.shape.begin = (uint32_t)model->prompt.ids[n];
     return ica_kv_cache_init(&model->no_past, shape, ICA_KV_FIXED, 1, 1, err);
 }
 
-static enum ica_status open_graphs(struct smolvlm_model *model, struct ica_error *err)
+static enum ica_status open_model(struct ica_captioning_model *self, struct ica_error *err)
 {
-    const struct ica_captioner_config *config = model->config;
+    struct smolvlm_model *model = (struct smolvlm_model *)self;
+    const struct ica_captioner_config *config = self->config;
     const struct ica_network_config vision = {.n_streams = 1};
     const struct ica_network_config language = {.n_streams = 1, .is_growing = true};
-    enum ica_status status =
-        ica_captioning_open_network(config, config->package->graph, vision, &model->vision, err);
+    self->shape.max_length = ica_size_min(self->shape.max_length, MAX_LENGTH);
+    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
+    status =
+        status ? status : smolvlm_prompt_init(&model->prompt, model->tokenizer, &self->shape, err);
+    status = status ? status : prepare_prefill(model, err);
+    status = status ? status
+                    : ica_captioning_open_network(config, config->package->graph, vision,
+                                                  &model->vision, err);
     return status ? status
                   : ica_captioning_open_network(config, config->package->text_graph, language,
                                                 &model->language, err);
 }
 
-static enum ica_status open_model(struct ica_captioning_model **out,
-                                  const struct ica_captioner_config *config, struct ica_error *err)
-{
-    struct smolvlm_model *model = calloc(1, sizeof *model);
-    if (!model) {
-        return ica_error_nomem(err, "the captioning model");
-    }
-    model->base.ops = &ica_smolvlm_model;
-    model->base.shape = &model->shape;
-    model->config = config;
-    model->shape = config->model->caption;
-    model->shape.max_length = ica_size_min(model->shape.max_length, MAX_LENGTH);
-    enum ica_status status = ica_captioning_open_tokenizer(config, &model->tokenizer, err);
-    status =
-        status ? status : smolvlm_prompt_init(&model->prompt, model->tokenizer, &model->shape, err);
-    status = status ? status : prepare_prefill(model, err);
-    status = status ? status : open_graphs(model, err);
-    if (status) {
-        close_model(&model->base);
-        return status;
-    }
-    *out = &model->base;
-    return ICA_OK;
-}
-
 const struct ica_captioning_ops ica_smolvlm_model = {
     .architecture = "smolvlm",
     .takes_floats = true,
+    .size = sizeof(struct smolvlm_model),
     .open = open_model,
     .look = encode_batch,
     .forget = clear_batch,

@@ -66,28 +66,21 @@ enum ica_status ica_text_decoder_init(struct ica_text_decoder *decoder,
         .base = {.step = step, .n_tokens = shape->n_tokens},
         .config = *config,
         .n_rows = n_rows,
-        .tokens = ica_array_new(n_rows, sizeof(int64_t)),
-        .mask = ica_array_new(n_slots + 1, sizeof(float)),
-        .fresh = ica_array_new(n_rows, fresh_per_row * sizeof(float)),
-        .logits = ica_array_new(n_rows, shape->n_tokens * sizeof(float)),
     };
+    struct ica_scratch *arrays = &decoder->arrays;
+    decoder->tokens = ica_scratch_array(arrays, n_rows, sizeof(int64_t));
+    decoder->mask = ica_scratch_array(arrays, n_slots + 1, sizeof(float));
+    decoder->fresh = ica_scratch_array(arrays, n_rows, fresh_per_row * sizeof(float));
+    decoder->logits = ica_scratch_array(arrays, n_rows, shape->n_tokens * sizeof(float));
     size_t max_slots = n_slots + (config->layout == ICA_KV_GROWING);
-    enum ica_status status =
-        decoder->tokens && decoder->mask && decoder->fresh && decoder->logits
-            ? ica_kv_cache_init(&decoder->cache, shape, config->layout, n_rows, max_slots, err)
-            : ica_error_nomem(err, "the captions");
-    if (status) {
-        ica_text_decoder_clear(decoder);
-    }
-    return status;
+    return arrays->failed
+               ? ica_error_nomem(err, "the captions")
+               : ica_kv_cache_init(&decoder->cache, shape, config->layout, n_rows, max_slots, err);
 }
 
 void ica_text_decoder_clear(struct ica_text_decoder *decoder)
 {
     ica_kv_cache_clear(&decoder->cache);
-    free(decoder->tokens);
-    free(decoder->mask);
-    free(decoder->fresh);
-    free(decoder->logits);
+    ica_scratch_clear(&decoder->arrays);
     *decoder = (struct ica_text_decoder){0};
 }

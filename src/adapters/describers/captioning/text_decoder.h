@@ -7,6 +7,7 @@
 
 #include "adapters/describers/captioning/kv_cache.h"
 #include "base/parallel.h"
+#include "base/scratch.h"
 #include "domain/caption/generation.h"
 
 struct ica_text_decoder;
@@ -26,12 +27,13 @@ struct ica_text_decoder_config {
     void *context;
 };
 
-/* All arrays are owned. */
 struct ica_text_decoder {
     struct ica_token_model base;
     struct ica_text_decoder_config config;
     size_t n_rows; /* pictures x beams */
     struct ica_kv_cache cache;
+    struct ica_scratch arrays; /* owns those below */
+
     /* Inputs of forward */
     int64_t *tokens;  /* one per row */
     int64_t position; /* sequence position of `tokens`, counting the prompt */
@@ -41,7 +43,7 @@ struct ica_text_decoder {
     float *logits; /* rows x vocabulary */
 };
 
-/* Fails with ICA_ENOMEM, leaving `*decoder` empty. */
+/* Fails with ICA_ENOMEM. Clear `decoder` even then. */
 enum ica_status ica_text_decoder_init(struct ica_text_decoder *decoder,
                                       const struct ica_text_decoder_config *config,
                                       struct ica_error *err) ICA_MUST_CHECK;
