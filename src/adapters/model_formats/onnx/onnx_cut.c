@@ -48,14 +48,9 @@ static enum ica_status damaged(struct ica_error *err)
 
 /* ---- Names ----------------------------------------------------------------------------------- */
 
-static int compare(const void *a, const void *b)
-{
-    return ica_onnx_compare(a, b);
-}
-
 static bool is_needed(const struct cut *cut, struct ica_onnx_span name)
 {
-    return name.at < name.end && tfind(&name, &cut->needed, compare) != NULL;
+    return name.at < name.end && tfind(&name, &cut->needed, ica_onnx_compare) != NULL;
 }
 
 /* An empty name is an omitted optional input. */
@@ -68,7 +63,7 @@ static enum ica_status mark_needed(struct cut *cut, struct ica_onnx_span name)
     if (copy) {
         *copy = name;
     }
-    if (!copy || !tsearch(copy, &cut->needed, compare)) {
+    if (!copy || !tsearch(copy, &cut->needed, ica_onnx_compare)) {
         free(copy);
         return ica_error_nomem(cut->err, "a graph");
     }
@@ -209,12 +204,9 @@ static struct ica_onnx_span find_branch(struct ica_onnx_span node, const char *n
 
 static enum ica_status add_item(struct cut *cut, const struct ica_onnx_field *field)
 {
-    void *items = cut->items;
-    if (!ica_array_reserve(&items, &cut->capacity, cut->n_items + 1, SIZE_MAX,
-                           sizeof *cut->items)) {
+    if (!ICA_RESERVE(cut->items, cut->capacity, cut->n_items + 1)) {
         return ica_error_nomem(cut->err, "a graph");
     }
-    cut->items = items;
     cut->items[cut->n_items++] = (struct item){.field = *field};
     return ICA_OK;
 }

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#include "base/writer.h"
+
 #define MAX_NODE_BYTES ((size_t)1 << 16)
 #define MAX_VALUES     4
 
@@ -22,13 +24,6 @@
 struct name {
     struct ica_onnx_span of;
     const char *mark; /* suffix; "" for the value itself */
-};
-
-/* The output, and the first failure. */
-struct writer {
-    struct ica_buffer *out;
-    struct ica_error *err;
-    enum ica_status status;
 };
 
 static enum ica_status add_name(struct ica_buffer *node, unsigned number, struct name name,
@@ -44,8 +39,8 @@ static enum ica_status add_name(struct ica_buffer *node, unsigned number, struct
 }
 
 /* Write output = type(a, b); an input without a mark is left out. `attribute` has `size` bytes. */
-static void write_node(struct writer *writer, const char *type, struct name output, struct name a,
-                       struct name b, const char *attribute, size_t size)
+static void write_node(struct ica_writer *writer, const char *type, struct name output,
+                       struct name a, struct name b, const char *attribute, size_t size)
 {
     const struct name inputs[] = {a, b};
     struct ica_buffer node = {.max_bytes = MAX_NODE_BYTES};
@@ -63,12 +58,12 @@ static void write_node(struct writer *writer, const char *type, struct name outp
             ica_onnx_append_bytes(&node, ICA_ONNX_NODE_ATTRIBUTE, attribute, size, writer->err);
     }
     writer->status = status ? status
-                            : ica_onnx_append_bytes(writer->out, ICA_ONNX_GRAPH_NODE, node.data,
+                            : ica_onnx_append_bytes(writer->buffer, ICA_ONNX_GRAPH_NODE, node.data,
                                                     node.size, writer->err);
     ica_buffer_clear(&node);
 }
 
-static void write_product(struct writer *writer, const struct ica_onnx_span inputs[MAX_VALUES],
+static void write_product(struct ica_writer *writer, const struct ica_onnx_span inputs[MAX_VALUES],
                           struct ica_onnx_span output)
 {
     const struct name none = {.mark = NULL};
@@ -101,7 +96,7 @@ enum ica_status ica_onnx_widen(const struct ica_onnx_field *node, struct ica_buf
     size_t n_outputs = 0;
     struct ica_onnx_span rest = node->content;
     struct ica_onnx_field field;
-    struct writer writer = {.out = out, .err = err};
+    struct ica_writer writer = {.buffer = out, .err = err};
     while (rest.at < rest.end) {
         if (!ica_onnx_read_field(&rest, &field)) {
             return ica_error_set(err, ICA_EMODEL, "The ONNX graph is damaged.");

@@ -130,28 +130,6 @@ static const struct ica_token_entry *longest_at(const struct ica_added_tokens *a
     return longest;
 }
 
-static size_t skip_space_back(const char *text, size_t least, size_t end)
-{
-    while (end > least) {
-        size_t n_bytes;
-        size_t last = ica_unicode_last(text, end);
-        if (!ica_unicode_is_space(ica_unicode_next(text + end - last, last, &n_bytes))) {
-            break;
-        }
-        end -= last;
-    }
-    return end;
-}
-
-static size_t skip_space(const char *text, size_t size, size_t at)
-{
-    size_t n_bytes;
-    while (at < size && ica_unicode_is_space(ica_unicode_next(text + at, size - at, &n_bytes))) {
-        at += n_bytes;
-    }
-    return at;
-}
-
 size_t ica_added_tokens_next(const struct ica_added_tokens *added, const char *text, size_t size,
                              size_t from, struct ica_text_part parts[2])
 {
@@ -166,8 +144,8 @@ size_t ica_added_tokens_next(const struct ica_added_tokens *added, const char *t
     }
     const struct ica_added_token *token = &added->tokens[entry->id];
     size_t end = at + entry->size;
-    size_t start = token->strips_left ? skip_space_back(text, from, at) : at;
-    end = token->strips_right ? skip_space(text, size, end) : end;
+    size_t start = token->strips_left ? ica_unicode_skip_space_back(text, from, at) : at;
+    end = token->strips_right ? ica_unicode_skip_space(text, size, end) : end;
     size_t n = 0;
     if (start > from) {
         parts[n++] = (struct ica_text_part){.start = from, .end = start};

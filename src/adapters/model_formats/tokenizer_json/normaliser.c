@@ -21,7 +21,6 @@
 
 #define ICA_MAX_CHARSMAP_BYTES ((size_t)8 << 20)
 
-/* Zero-initialise; charsmap_clear releases it. */
 struct charsmap {
     uint32_t *units; /* owned */
     size_t n_units;
@@ -68,13 +67,6 @@ static enum ica_status charsmap_read(struct charsmap *map, const char *base64, s
     }
     ica_buffer_clear(&file);
     return status;
-}
-
-static void charsmap_clear(struct charsmap *map)
-{
-    free(map->units);
-    free(map->texts);
-    *map = (struct charsmap){0};
 }
 
 /* How far a unit's children are away. */
@@ -135,22 +127,6 @@ static enum ica_status apply_to_characters(const struct charsmap *map, struct ic
     return status;
 }
 
-/* Append a text with all replacements made. ICA_ETOOLARGE, ICA_ENOMEM. */
-static enum ica_status charsmap_apply(const struct charsmap *map, struct ica_buffer *out,
-                                      const char *text, size_t size, struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    size_t n_bytes;
-    for (size_t at = 0; at < size && !status; at += n_bytes) {
-        n_bytes = cluster_size(text + at, size - at);
-        const char *found =
-            n_bytes <= MAX_CLUSTER_BYTES ? replacement(map, text + at, n_bytes) : NULL;
-        status = found ? ica_buffer_append_text(out, found, err)
-                       : apply_to_characters(map, out, text + at, n_bytes, err);
-    }
-    return status;
-}
-
 struct ica_normaliser_step {
     enum ica_status (*apply)(const struct ica_normaliser_step *step, struct ica_buffer *out,
                              const char *text, size_t size, struct ica_error *err);
@@ -196,20 +172,8 @@ static enum ica_status apply_strip_accents(const struct ica_normaliser_step *ste
 static enum ica_status apply_strip(const struct ica_normaliser_step *step, struct ica_buffer *out,
                                    const char *text, size_t size, struct ica_error *err)
 {
-    size_t start = 0;
-    size_t end = size;
-    size_t n_bytes;
-    while (step->strips_left && start < end &&
-           ica_unicode_is_space(ica_unicode_next(text + start, end - start, &n_bytes))) {
-        start += n_bytes;
-    }
-    while (step->strips_right && end > start) {
-        size_t last = ica_unicode_last(text, end);
-        if (!ica_unicode_is_space(ica_unicode_next(text + end - last, last, &n_bytes))) {
-            break;
-        }
-        end -= last;
-    }
+    size_t start = step->strips_left ? ica_unicode_skip_space(text, size, 0) : 0;
+    size_t end = step->strips_right ? ica_unicode_skip_space_back(text, start, size) : size;
     return ica_buffer_append(out, text + start, end - start, err);
 }
 
@@ -245,7 +209,17 @@ static enum ica_status apply_charsmap(const struct ica_normaliser_step *step,
                                       struct ica_buffer *out, const char *text, size_t size,
                                       struct ica_error *err)
 {
-    return charsmap_apply(&step->map, out, text, size, err);
+    const struct charsmap *map = &step->map;
+    enum ica_status status = ICA_OK;
+    size_t n_bytes;
+    for (size_t at = 0; at < size && !status; at += n_bytes) {
+        n_bytes = cluster_size(text + at, size - at);
+        const char *found =
+            n_bytes <= MAX_CLUSTER_BYTES ? replacement(map, text + at, n_bytes) : NULL;
+        status = found ? ica_buffer_append_text(out, found, err)
+                       : apply_to_characters(map, out, text + at, n_bytes, err);
+    }
+    return status;
 }
 
 /* ---- Reading ----------------------------------------------------------------------------------
@@ -261,22 +235,6 @@ static enum ica_status read_content(struct ica_normaliser_step *step,
     }
     step->content = ica_text_copy(content);
     return step->content ? ICA_OK : ica_error_nomem(reader->err, "the tokenizer");
-}
-
-static enum ica_status read_form(struct ica_normaliser_step *step,
-                                 const struct ica_json_document *reader, const json_t *node)
-{
-    static const char *const names[] = {[ICA_FORM_NFC] = "NFC",
-                                        [ICA_FORM_NFD] = "NFD",
-                                        [ICA_FORM_NFKC] = "NFKC",
-                                        [ICA_FORM_NFKD] = "NFKD"};
-    (void)reader;
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
-        if (strcmp(ica_token_type(node), names[i]) == 0) {
-            step->form = (enum ica_normal_form)i;
-        }
-    }
-    return ICA_OK;
 }
 
 static enum ica_status read_strip(struct ica_normaliser_step *step,
@@ -322,12 +280,18 @@ static enum ica_status read_step(const struct ica_json_document *reader, const j
                                  const char *text, size_t size, struct ica_error *err);
         enum ica_status (*read)(struct ica_normaliser_step *step,
                                 const struct ica_json_document *reader, const json_t *node);
+        enum ica_normal_form form;
     } types[] = {
-        {"NFC", apply_form, read_form},           {"NFD", apply_form, read_form},
-        {"NFKC", apply_form, read_form},          {"NFKD", apply_form, read_form},
-        {"Lowercase", apply_lower, NULL},         {"StripAccents", apply_strip_accents, NULL},
-        {"Strip", apply_strip, read_strip},       {"Prepend", apply_prepend, read_prepend},
-        {"Replace", apply_replace, read_replace}, {"Precompiled", apply_charsmap, read_charsmap},
+        {"NFC", apply_form, .form = ICA_FORM_NFC},
+        {"NFD", apply_form, .form = ICA_FORM_NFD},
+        {"NFKC", apply_form, .form = ICA_FORM_NFKC},
+        {"NFKD", apply_form, .form = ICA_FORM_NFKD},
+        {"Lowercase", apply_lower, .read = NULL},
+        {"StripAccents", apply_strip_accents, .read = NULL},
+        {"Strip", apply_strip, .read = read_strip},
+        {"Prepend", apply_prepend, .read = read_prepend},
+        {"Replace", apply_replace, .read = read_replace},
+        {"Precompiled", apply_charsmap, .read = read_charsmap},
     };
     struct ica_normaliser *normaliser = context;
     if (normaliser->n_steps == ICA_MAX_TOKENIZER_STEPS) {
@@ -337,6 +301,7 @@ static enum ica_status read_step(const struct ica_json_document *reader, const j
         if (strcmp(ica_token_type(node), types[i].type) == 0) {
             struct ica_normaliser_step *step = &normaliser->steps[normaliser->n_steps++];
             step->apply = types[i].apply;
+            step->form = types[i].form;
             return types[i].read ? types[i].read(step, reader, node) : ICA_OK;
         }
     }
@@ -364,7 +329,8 @@ void ica_normaliser_clear(struct ica_normaliser *normaliser)
     for (size_t i = 0; i < normaliser->n_steps; i++) {
         free(normaliser->steps[i].content);
         pcre2_code_free(normaliser->steps[i].pattern);
-        charsmap_clear(&normaliser->steps[i].map);
+        free(normaliser->steps[i].map.units);
+        free(normaliser->steps[i].map.texts);
     }
     free(normaliser->steps);
     *normaliser = (struct ica_normaliser){0};

@@ -210,25 +210,21 @@ enum ica_status ica_pre_tokenizer_apply(const struct ica_pre_tokenizer *pre_toke
 static enum ica_status read_split(struct ica_pre_tokenizer_step *step,
                                   const struct ica_json_document *reader, const json_t *node)
 {
-    static const char *const behaviours[] = {
-        [ICA_SPLIT_REMOVED] = "Removed",
-        [ICA_SPLIT_ISOLATED] = "Isolated",
-        [ICA_SPLIT_CONTIGUOUS] = "Contiguous",
-        [ICA_SPLIT_MERGED_WITH_PREVIOUS] = "MergedWithPrevious",
-        [ICA_SPLIT_MERGED_WITH_NEXT] = "MergedWithNext",
+    static const struct ica_choice behaviours[] = {
+        {"Removed", ICA_SPLIT_REMOVED},
+        {"Isolated", ICA_SPLIT_ISOLATED},
+        {"Contiguous", ICA_SPLIT_CONTIGUOUS},
+        {"MergedWithPrevious", ICA_SPLIT_MERGED_WITH_PREVIOUS},
+        {"MergedWithNext", ICA_SPLIT_MERGED_WITH_NEXT},
+        {0},
     };
-    const char *behaviour = json_string_value(json_object_get(node, "behavior"));
-    size_t i = 0;
-    while (behaviour && i < sizeof behaviours / sizeof *behaviours &&
-           strcmp(behaviour, behaviours[i]) != 0) {
-        i++;
-    }
-    if (!behaviour || i == sizeof behaviours / sizeof *behaviours) {
+    int behaviour = 0;
+    if (!ica_choice_find(behaviours, ica_member_string(node, "behavior"), &behaviour)) {
         return ica_member_wrong(reader, "behavior",
                                 "Removed, Isolated, Contiguous, MergedWithPrevious or "
                                 "MergedWithNext");
     }
-    step->behaviour = (enum ica_split_behaviour)i;
+    step->behaviour = (enum ica_split_behaviour)behaviour;
     step->is_cut = true;
     enum ica_status status = ica_token_flag(reader, node, "invert", false, &step->is_inverted);
     return status ? status : ica_pattern_read_member(&step->pattern, reader, node);

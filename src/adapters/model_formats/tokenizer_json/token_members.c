@@ -15,8 +15,7 @@ struct unfolding {
 
 const char *ica_token_type(const json_t *object)
 {
-    const char *type = json_string_value(json_object_get(object, "type"));
-    return type ? type : "";
+    return ica_member_string(object, "type");
 }
 
 enum ica_status ica_token_unknown(const struct ica_json_document *reader, const char *member,

@@ -6,6 +6,7 @@
 
 #include "base/fnv.h"
 #include "base/memory.h"
+#include "base/order.h"
 
 #define MAX_TEXT_BYTES ((size_t)64 << 20)
 #define FIRST_SLOTS    1024
@@ -133,31 +134,21 @@ struct ica_token_walk ica_token_walk_begin(const struct ica_token_table *table, 
         .table = table, .text = text, .size = size, .low = 0, .high = table->n};
 }
 
-/* The first place in [low, high) whose byte at this depth is `least` or more; tokens that end
- * before it come first. */
-static size_t lower_bound(const struct ica_token_walk *walk, size_t low, size_t high, int least)
+/* The byte at the walk's depth of the token at `place` in the order; -1 if that is shorter. */
+static int byte_at(const struct ica_token_walk *walk, size_t place)
 {
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        const struct ica_token_entry *entry = &walk->table->entries[walk->table->order[middle]];
-        int byte = entry->size > walk->depth
-                       ? (unsigned char)text_of(walk->table, entry)[walk->depth]
-                       : -1;
-        if (byte < least) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    return low;
+    const struct ica_token_entry *entry = &walk->table->entries[walk->table->order[place]];
+    return entry->size > walk->depth ? (unsigned char)text_of(walk->table, entry)[walk->depth] : -1;
 }
 
 const struct ica_token_entry *ica_token_walk_next(struct ica_token_walk *walk)
 {
     while (walk->depth < walk->size && walk->low < walk->high) {
         int byte = (unsigned char)walk->text[walk->depth];
-        walk->low = lower_bound(walk, walk->low, walk->high, byte);
-        walk->high = lower_bound(walk, walk->low, walk->high, byte + 1);
+        ICA_LOWER_BOUND(walk->low, walk->high, i, byte_at(walk, i) < byte);
+        size_t end = walk->low;
+        ICA_LOWER_BOUND(end, walk->high, i, byte_at(walk, i) <= byte);
+        walk->high = end;
         walk->depth++;
         if (walk->low < walk->high) {
             const struct ica_token_entry *entry =

@@ -59,25 +59,24 @@ static enum ica_status encode_words(struct run *run, const char *text, size_t si
     return status;
 }
 
-/* A text without those added tokens that are found before normalising. */
-static enum ica_status encode_section(struct run *run, const char *section, size_t section_size,
-                                      bool is_first)
+typedef enum ica_status encode_part(struct run *run, const char *text, size_t size, bool is_first);
+
+/* Add the ids of the `added` tokens in a text, and `encode_rest` of what is between them. */
+static enum ica_status encode_around(struct run *run, const struct ica_added_tokens *added,
+                                     encode_part *encode_rest, const char *text, size_t size,
+                                     bool is_first)
 {
-    const struct tokenizer *tokenizer = run->tokenizer;
-    enum ica_status status = ica_normaliser_apply(&tokenizer->normaliser, &run->normalised, section,
-                                                  section_size, run->err);
-    const char *text = ica_buffer_text(&run->normalised);
-    size_t size = status ? 0 : run->normalised.size;
+    enum ica_status status = ICA_OK;
     for (size_t at = 0; at < size && !status && !ica_token_ids_is_full(&run->ids);) {
         struct ica_text_part parts[2];
-        size_t n = ica_added_tokens_next(&tokenizer->normalised, text, size, at, parts);
+        size_t n = ica_added_tokens_next(added, text, size, at, parts);
         for (size_t i = 0; i < n && !status; i++) {
             const struct ica_text_part *part = &parts[i];
             if (part->is_token) {
                 ica_token_ids_add(&run->ids, part->id);
             } else {
-                status = encode_words(run, text + part->start, part->end - part->start,
-                                      is_first && part->start == 0);
+                status = encode_rest(run, text + part->start, part->end - part->start,
+                                     is_first && part->start == 0);
             }
             at = part->end;
         }
@@ -85,24 +84,16 @@ static enum ica_status encode_section(struct run *run, const char *section, size
     return status;
 }
 
-static enum ica_status encode_text(struct run *run, const char *text, size_t size)
+/* A text without those added tokens that are found before normalising. */
+static enum ica_status encode_section(struct run *run, const char *text, size_t size, bool is_first)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t at = 0; at < size && !status && !ica_token_ids_is_full(&run->ids);) {
-        struct ica_text_part parts[2];
-        size_t n = ica_added_tokens_next(&run->tokenizer->plain, text, size, at, parts);
-        for (size_t i = 0; i < n && !status; i++) {
-            const struct ica_text_part *part = &parts[i];
-            if (part->is_token) {
-                ica_token_ids_add(&run->ids, part->id);
-            } else {
-                status = encode_section(run, text + part->start, part->end - part->start,
-                                        part->start == 0);
-            }
-            at = part->end;
-        }
-    }
-    return status;
+    const struct tokenizer *tokenizer = run->tokenizer;
+    enum ica_status status =
+        ica_normaliser_apply(&tokenizer->normaliser, &run->normalised, text, size, run->err);
+    return status
+               ? status
+               : encode_around(run, &tokenizer->normalised, encode_words,
+                               ica_buffer_text(&run->normalised), run->normalised.size, is_first);
 }
 
 static enum ica_status encode(struct ica_tokenizer *self, const char *text, size_t size,
@@ -124,7 +115,9 @@ static enum ica_status encode(struct ica_tokenizer *self, const char *text, size
     ica_buffer_init(&run.normalised, ICA_MAX_NORMALISED_BYTES);
     ica_pieces_init(&run.pieces, 2 * ICA_MAX_NORMALISED_BYTES);
     enum ica_status status = ica_unicode_read(&valid, text, size, err);
-    status = status ? status : encode_text(&run, ica_buffer_text(&valid), valid.size);
+    status = status ? status
+                    : encode_around(&run, &tokenizer->plain, encode_section,
+                                    ica_buffer_text(&valid), valid.size, true);
     ica_buffer_clear(&valid);
     ica_buffer_clear(&run.normalised);
     ica_pieces_clear(&run.pieces);

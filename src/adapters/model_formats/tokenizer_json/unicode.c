@@ -30,7 +30,8 @@ uint32_t ica_unicode_next(const char *text, size_t size, size_t *n_bytes)
     return character;
 }
 
-size_t ica_unicode_last(const char *text, size_t end)
+/* Length in bytes of the character that ends at `text` + `end`, 0 < end. */
+static size_t last_length(const char *text, size_t end)
 {
     size_t n = 1;
     while (n < 4 && n < end && ((unsigned char)text[end - n] & 0xC0) == 0x80) {
@@ -53,12 +54,34 @@ bool ica_unicode_is_mark(uint32_t character)
     return category >= UTF8PROC_CATEGORY_MN && category <= UTF8PROC_CATEGORY_ME;
 }
 
-bool ica_unicode_is_space(uint32_t character)
+static bool is_space(uint32_t character)
 {
     return (character >= 0x9 && character <= 0xD) || character == ' ' || character == 0x85 ||
            character == 0xA0 || character == 0x1680 ||
            (character >= 0x2000 && character <= 0x200A) || character == 0x2028 ||
            character == 0x2029 || character == 0x202F || character == 0x205F || character == 0x3000;
+}
+
+size_t ica_unicode_skip_space(const char *text, size_t size, size_t at)
+{
+    size_t n_bytes;
+    while (at < size && is_space(ica_unicode_next(text + at, size - at, &n_bytes))) {
+        at += n_bytes;
+    }
+    return at;
+}
+
+size_t ica_unicode_skip_space_back(const char *text, size_t least, size_t end)
+{
+    while (end > least) {
+        size_t n_bytes;
+        size_t last = last_length(text, end);
+        if (!is_space(ica_unicode_next(text + end - last, last, &n_bytes))) {
+            break;
+        }
+        end -= last;
+    }
+    return end;
 }
 
 bool ica_unicode_is_joined(uint32_t before, uint32_t after, int *state)

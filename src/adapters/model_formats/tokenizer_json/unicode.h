@@ -14,15 +14,16 @@ enum ica_normal_form { ICA_FORM_NFC, ICA_FORM_NFD, ICA_FORM_NFKC, ICA_FORM_NFKD 
  * UTF-8. */
 uint32_t ica_unicode_next(const char *text, size_t size, size_t *n_bytes);
 
-/* Length in bytes of the character that ends at `text` + `end`, 0 < end. */
-size_t ica_unicode_last(const char *text, size_t end);
-
 /* Append a character. ICA_ETOOLARGE, ICA_ENOMEM. */
 enum ica_status ica_unicode_append(struct ica_buffer *out, uint32_t character,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
-bool ica_unicode_is_mark(uint32_t character);  /* M */
-bool ica_unicode_is_space(uint32_t character); /* White_Space */
+bool ica_unicode_is_mark(uint32_t character); /* M */
+
+/* The end of the White_Space that begins at `at`, and the start, `least` or later, of that which
+ * ends at `end`. */
+size_t ica_unicode_skip_space(const char *text, size_t size, size_t at);
+size_t ica_unicode_skip_space_back(const char *text, size_t least, size_t end);
 
 /* Whether no extended grapheme cluster (UAX 29) ends between the two; `*state` is 0 at the text's
  * beginning and carried from pair to pair. */
