@@ -435,10 +435,6 @@ enum ica_status ica_caption_run(const struct ica_caption_settings *settings,
                                 const struct ica_monitor *monitor, struct ica_description *out,
                                 struct ica_error *err)
 {
-    const struct ica_http_config http = {
-        .url = settings->config.url,
-        .key = settings->config.key,
-    };
     struct run *run = calloc(1, sizeof *run);
     if (!run) {
         return ica_error_nomem(err, "the description");
@@ -451,7 +447,8 @@ enum ica_status ica_caption_run(const struct ica_caption_settings *settings,
         ica_buffer_init(&run->slots[i].call.body, MAX_BODY_BYTES);
         ica_buffer_init(&run->slots[i].call.answer, MAX_ANSWER_BYTES);
     }
-    enum ica_status status = ica_http_client_open(&run->client, &http, err);
+    enum ica_status status =
+        ica_http_client_open(&run->client, settings->config.url, settings->config.key, err);
     if (!status) {
         status = work(run, err);
     }

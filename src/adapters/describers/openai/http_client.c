@@ -17,27 +17,11 @@
 #define DEFAULT_PATH       "/v1"
 
 struct ica_http_client {
-    struct ica_http_config config;
+    const char *url;
     bool is_near;
     CURLM *multi;
     struct curl_slist *headers;
 };
-
-/* A call under way. */
-struct ica_http_task {
-    CURL *curl;
-    struct ica_http_call *call;
-};
-
-enum ica_status ica_http_global_open(struct ica_error *err)
-{
-    return curl_global_init(CURL_GLOBAL_DEFAULT) ? ica_error_nomem(err, "the HTTP client") : ICA_OK;
-}
-
-void ica_http_global_close(void)
-{
-    curl_global_cleanup();
-}
 
 /* ---- Addresses ---------------------------------------------------------------------------------
  */
@@ -161,16 +145,16 @@ static struct curl_slist *make_headers(const char *key)
     return ica_trace_current() ? append_trace(headers, ica_trace_current()) : headers;
 }
 
-enum ica_status ica_http_client_open(struct ica_http_client **out,
-                                     const struct ica_http_config *config, struct ica_error *err)
+enum ica_status ica_http_client_open(struct ica_http_client **out, const char *url, const char *key,
+                                     struct ica_error *err)
 {
     *out = NULL;
     struct ica_http_client *client = calloc(1, sizeof *client);
     if (client) {
-        client->config = *config;
-        client->is_near = ica_curl_is_near(config->url);
+        client->url = url;
+        client->is_near = ica_curl_is_near(url);
         client->multi = curl_multi_init();
-        client->headers = make_headers(config->key);
+        client->headers = make_headers(key);
     }
     if (!client || !client->multi || !client->headers) {
         ica_http_client_close(client);
@@ -211,7 +195,7 @@ static bool set_options(const struct ica_http_client *client, CURL *curl,
     long timeout_ms = (long)call->timeout_ms;
     long connect_ms = timeout_ms < CONNECT_TIMEOUT_MS ? timeout_ms : CONNECT_TIMEOUT_MS;
     CURLcode code = ica_curl_set_defaults(curl, client->is_near);
-    code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, client->config.url);
+    code = code ? code : curl_easy_setopt(curl, CURLOPT_URL, client->url);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_FOLLOWLOCATION, 0L);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, connect_ms);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, timeout_ms);
@@ -222,17 +206,8 @@ static bool set_options(const struct ica_http_client *client, CURL *curl,
                 : curl_easy_setopt(curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)call->body.size);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, receive);
     code = code ? code : curl_easy_setopt(curl, CURLOPT_WRITEDATA, call);
+    code = code ? code : curl_easy_setopt(curl, CURLOPT_PRIVATE, call);
     return code == CURLE_OK;
-}
-
-static void task_free(struct ica_http_client *client, struct ica_http_task *task)
-{
-    task->call->task = NULL;
-    if (task->curl) {
-        (void)curl_multi_remove_handle(client->multi, task->curl);
-        curl_easy_cleanup(task->curl);
-    }
-    free(task);
 }
 
 enum ica_status ica_http_client_start(struct ica_http_client *client, struct ica_http_call *call,
@@ -244,17 +219,10 @@ enum ica_status ica_http_client_start(struct ica_http_client *client, struct ica
     call->content_type[0] = 0;
     call->retry_after_s = 0;
     call->reason = "";
-    call->task = calloc(1, sizeof *call->task);
-    if (!call->task) {
-        return ica_error_nomem(err, "a request");
-    }
-    call->task->call = call;
-    CURL *curl = curl_easy_init();
-    call->task->curl = curl;
-    if (!curl || !set_options(client, curl, call) ||
-        curl_easy_setopt(curl, CURLOPT_PRIVATE, call->task) ||
-        curl_multi_add_handle(client->multi, curl)) {
-        task_free(client, call->task);
+    call->curl = curl_easy_init();
+    if (!call->curl || !set_options(client, call->curl, call) ||
+        curl_multi_add_handle(client->multi, call->curl)) {
+        ica_http_client_cancel(client, call);
         return ica_error_nomem(err, "a request");
     }
     return ICA_OK;
@@ -305,9 +273,8 @@ static void copy_type(const char *from, char to[ICA_MAX_CONTENT_TYPE])
 
 static void finish(struct ica_http_client *client, CURL *curl, CURLcode code)
 {
-    struct ica_http_task *task = NULL;
-    (void)curl_easy_getinfo(curl, CURLINFO_PRIVATE, (char **)&task);
-    struct ica_http_call *call = task->call;
+    struct ica_http_call *call = NULL;
+    (void)curl_easy_getinfo(curl, CURLINFO_PRIVATE, (char **)&call);
     curl_off_t retry_after_s = 0;
     const char *content_type = NULL;
     (void)curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &call->status);
@@ -319,7 +286,7 @@ static void finish(struct ica_http_client *client, CURL *curl, CURLcode code)
         call->outcome = outcome_of(curl, code);
     }
     call->reason = curl_easy_strerror(code);
-    task_free(client, task);
+    ica_http_client_cancel(client, call);
 }
 
 /* Whether a call has ended. */
@@ -347,7 +314,9 @@ void ica_http_client_work(struct ica_http_client *client, int wait_ms)
 
 void ica_http_client_cancel(struct ica_http_client *client, struct ica_http_call *call)
 {
-    if (call->task) {
-        task_free(client, call->task);
+    if (call->curl) {
+        (void)curl_multi_remove_handle(client->multi, call->curl);
+        curl_easy_cleanup(call->curl);
+        call->curl = NULL;
     }
 }

@@ -3,6 +3,7 @@
 #ifndef ICA_ADAPTERS_DESCRIBERS_OPENAI_HTTP_CLIENT_H
 #define ICA_ADAPTERS_DESCRIBERS_OPENAI_HTTP_CLIENT_H
 
+#include <curl/curl.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -33,14 +34,9 @@ struct ica_http_call {
     enum ica_http_outcome outcome;
     long status; /* HTTP status; 0 if none was received */
     char content_type[ICA_MAX_CONTENT_TYPE];
-    double retry_after_s;       /* Retry-After; 0 if absent */
-    const char *reason;         /* libcurl's static error message */
-    struct ica_http_task *task; /* set while the call is in progress */
-};
-
-struct ica_http_config {
-    const char *url; /* from ica_http_endpoint(); both strings are borrowed */
-    const char *key; /* sent as a bearer token, and never to another host; "" for none */
+    double retry_after_s; /* Retry-After; 0 if absent */
+    const char *reason;   /* libcurl's static error message */
+    CURL *curl;           /* set while the call is in progress */
 };
 
 struct ica_http_client;
@@ -52,15 +48,11 @@ struct ica_http_client;
 enum ica_status ica_http_endpoint(const char *base, const char *path, struct ica_buffer *url,
                                   char host[ICA_MAX_HOST], struct ica_error *err) ICA_MUST_CHECK;
 
-/* Open before the first client, and close after the last. Fails with ICA_ENOMEM. */
-enum ica_status ica_http_global_open(struct ica_error *err) ICA_MUST_CHECK;
-void ica_http_global_close(void);
-
-/* Redirects are not followed, and certificates are verified. The environment's proxies are used,
- * but not for this machine, and its certificate authorities trusted (CURL_CA_BUNDLE,
- * SSL_CERT_FILE), as curl does. ICA_ENOMEM. */
-enum ica_status ica_http_client_open(struct ica_http_client **out,
-                                     const struct ica_http_config *config,
+/* Needs curl_global_init(). Borrows `url`, which is from ica_http_endpoint(). `key` is sent as a
+ * bearer token, and never to another host; "" for none. Redirects are not followed, and
+ * certificates are verified. The environment's proxies are used, but not for this machine, and its
+ * certificate authorities trusted (CURL_CA_BUNDLE, SSL_CERT_FILE), as curl does. ICA_ENOMEM. */
+enum ica_status ica_http_client_open(struct ica_http_client **out, const char *url, const char *key,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* Calls under way must have been cancelled. `client` may be NULL. */

@@ -38,8 +38,9 @@ static enum ica_status describe(struct ica_describer *self,
     return ica_caption_run(&describer->settings, request, monitor, out, err);
 }
 
-static void release(struct openai_describer *describer)
+static void destroy(struct ica_describer *self)
 {
+    struct openai_describer *describer = (struct openai_describer *)self;
     ica_buffer_clear(&describer->url);
     if (describer->key) {
         explicit_bzero(describer->key, strlen(describer->key));
@@ -48,12 +49,7 @@ static void release(struct openai_describer *describer)
     free(describer->key);
     free(describer->prompt);
     free(describer);
-}
-
-static void destroy(struct ica_describer *self)
-{
-    release((struct openai_describer *)self);
-    ica_http_global_close();
+    curl_global_cleanup();
 }
 
 static const struct ica_describer_ops ops = {
@@ -96,19 +92,19 @@ enum ica_status ica_openai_describer_open(struct ica_describer **out,
                                           struct ica_error *err)
 {
     *out = NULL;
-    enum ica_status status = ica_http_global_open(err);
+    struct openai_describer *describer = calloc(1, sizeof *describer);
+    if (!describer) {
+        return ica_error_nomem(err, "the describer");
+    }
+    if (curl_global_init(CURL_GLOBAL_DEFAULT)) {
+        free(describer);
+        return ica_error_nomem(err, "the HTTP client");
+    }
+    enum ica_status status = fill(describer, config, err);
     if (status) {
+        destroy(&describer->base);
         return status;
     }
-    struct openai_describer *describer = calloc(1, sizeof *describer);
-    status = describer ? fill(describer, config, err) : ica_error_nomem(err, "the describer");
-    if (!status) {
-        *out = &describer->base;
-        return ICA_OK;
-    }
-    if (describer) {
-        release(describer);
-    }
-    ica_http_global_close();
-    return status;
+    *out = &describer->base;
+    return ICA_OK;
 }

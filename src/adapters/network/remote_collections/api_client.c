@@ -25,13 +25,20 @@ struct ica_api_client {
 
 /* ---- One request ----------------------------------------------------------------------------- */
 
+struct request {
+    const char *method;
+    const char *path;
+    json_t *body;
+    int64_t revision;
+};
+
 static size_t receive(char *bytes, size_t unit, size_t count, void *context)
 {
     return ica_buffer_append(context, bytes, unit * count, NULL) ? 0 : unit * count;
 }
 
 static struct curl_slist *make_headers(const struct ica_api_client *client,
-                                       const struct ica_api_request *request)
+                                       const struct request *request)
 {
     char match[64];
     struct curl_slist *headers = curl_slist_append(NULL, "Expect:");
@@ -102,7 +109,7 @@ static enum ica_status error_from_response(const struct ica_api_client *client, 
     return status;
 }
 
-static enum ica_status perform(struct ica_api_client *client, const struct ica_api_request *request,
+static enum ica_status perform(struct ica_api_client *client, const struct request *request,
                                struct ica_buffer *answer, struct ica_error *err)
 {
     char *url = NULL;
@@ -131,12 +138,13 @@ static enum ica_status perform(struct ica_api_client *client, const struct ica_a
     return http >= HTTP_BAD_REQUEST ? error_from_response(client, http, answer, err) : ICA_OK;
 }
 
-enum ica_status ica_api_client_ask(struct ica_api_client *client,
-                                   const struct ica_api_request *request, json_t **json,
+enum ica_status ica_api_client_ask(struct ica_api_client *client, const char *method,
+                                   const char *path, json_t *body, int64_t revision, json_t **json,
                                    struct ica_error *err)
 {
+    const struct request request = {method, path, body, revision};
     struct ica_buffer answer = {.max_bytes = MAX_RESPONSE_BYTES};
-    enum ica_status status = perform(client, request, &answer, err);
+    enum ica_status status = perform(client, &request, &answer, err);
     if (!status && json) {
         *json = json_loadb(ica_buffer_text(&answer), answer.size, 0, NULL);
         status = *json ? ICA_OK
@@ -149,7 +157,7 @@ enum ica_status ica_api_client_ask(struct ica_api_client *client,
 enum ica_status ica_api_client_fetch(struct ica_api_client *client, const char *path,
                                      struct ica_buffer *out, struct ica_error *err)
 {
-    const struct ica_api_request request = {.method = "GET", .path = path};
+    const struct request request = {.method = "GET", .path = path};
     return perform(client, &request, out, err);
 }
 

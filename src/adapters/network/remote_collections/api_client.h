@@ -18,18 +18,13 @@ enum ica_status ica_api_client_open(struct ica_api_client **out, const char *url
 
 const char *ica_api_client_url(const struct ica_api_client *client);
 
-struct ica_api_request {
-    const char *method;
-    const char *path; /* "/v1/collections" */
-    json_t *body;     /* borrowed; may be NULL */
-    int64_t revision; /* expected revision of the changed resource; 0: any */
-};
-
-/* Send a request. Unless `json` is NULL, it gets the response, which the caller releases.
- * Thread-safe. Fails with the server's message and ICA_EINVALID, ICA_ENOTFOUND, ICA_ECONFLICT,
- * ICA_EDENIED, ICA_EBUSY (also if there is no response) or ICA_EIO. */
-enum ica_status ica_api_client_ask(struct ica_api_client *client,
-                                   const struct ica_api_request *request, json_t **json,
+/* Send a request to a `path` such as "/v1/collections". `body` is borrowed and may be NULL.
+ * `revision` is the expected one of the changed resource, or 0 for any. Unless `json` is NULL, it
+ * gets the response, which the caller releases. Thread-safe. Fails with the server's message and
+ * ICA_EINVALID, ICA_ENOTFOUND, ICA_ECONFLICT, ICA_EDENIED, ICA_EBUSY (also if there is no response)
+ * or ICA_EIO. */
+enum ica_status ica_api_client_ask(struct ica_api_client *client, const char *method,
+                                   const char *path, json_t *body, int64_t revision, json_t **json,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Download a file and append it to `out`. Fails like ica_api_client_ask(). */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Manages another server's collections through its HTTP API, for commands run with --server. A
- * decision is a user's edit; a grouping is one clustering of a collection. */
+/* Manages another server's collections and API keys through its HTTP API, for commands run with
+ * --server. A decision is a user's edit; a grouping is one clustering of a collection. */
 #include "adapters/network/remote_collections/remote_collections.h"
 
 #include <stdio.h>
@@ -52,8 +52,8 @@ static enum ica_status send_command(struct ica_collection_client *self, const ch
     }
     (void)snprintf(path, sizeof path, "/v1/collections/%s%s", id, command.rest);
     if (!status) {
-        status = ica_remote_ask(api_of(self), command.method, path, command.body, command.revision,
-                                answer, err);
+        status = ica_api_client_ask(api_of(self), command.method, path, command.body,
+                                    command.revision, answer, err);
     }
     json_decref(command.body);
     return status;
@@ -64,7 +64,7 @@ static enum ica_status list(struct ica_collection_client *self, ica_visit_collec
 {
     json_t *answer = NULL;
     enum ica_status status =
-        ica_remote_ask(api_of(self), "GET", "/v1/collections", NULL, 0, &answer, err);
+        ica_api_client_ask(api_of(self), "GET", "/v1/collections", NULL, 0, &answer, err);
     const json_t *all = json_object_get(answer, "collections");
     for (size_t i = 0; i < json_array_size(all) && !status; i++) {
         struct ica_collection collection;
@@ -89,7 +89,7 @@ static enum ica_status create(struct ica_collection_client *self, const char *na
     json_t *body = json_pack("{s:s, s:o, s:s}", "name", name, "settings",
                              ica_json_settings(settings), "folder", folder);
     enum ica_status status =
-        ica_remote_ask(api_of(self), "POST", "/v1/collections", body, 0, &answer, err);
+        ica_api_client_ask(api_of(self), "POST", "/v1/collections", body, 0, &answer, err);
     (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", ica_member_string(answer, "id"));
     json_decref(body);
     json_decref(answer);
@@ -135,7 +135,7 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
     json_decref(*job);
     *job = NULL;
     (void)nanosleep(&pause, NULL);
-    return ica_remote_ask(api_of(self), "GET", path, NULL, 0, job, err);
+    return ica_api_client_ask(api_of(self), "GET", path, NULL, 0, job, err);
 }
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
@@ -320,4 +320,20 @@ enum ica_status ica_remote_client_open(struct ica_collection_client **out,
     }
     *client = (struct remote_client){.base.ops = &ops, .api = api};
     return ICA_OK;
+}
+
+enum ica_status ica_remote_rotate_key(struct ica_api_client *client, const char *key, char *secret,
+                                      size_t size, struct ica_error *err)
+{
+    json_t *body = json_pack("{s:s}", "key", key);
+    json_t *answer = NULL;
+    enum ica_status status =
+        ica_api_client_ask(client, "POST", "/v1/keys/rotate", body, 0, &answer, err);
+    (void)snprintf(secret, size, "%s", ica_member_string(answer, "secret"));
+    json_decref(body);
+    json_decref(answer);
+    return status || *secret
+               ? status
+               : ica_error_set(err, ICA_EIO, "%.200s returned no secret for the API key.",
+                               ica_api_client_url(client));
 }

@@ -15,7 +15,7 @@ enum ica_status ica_remote_client_open(struct ica_collection_client **out,
                                        struct ica_api_client *api,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
-/* ---- Manages the API keys of another server (remote_keys.c) ---- */
+/* ---- Manages the API keys of another server ---- */
 
 /* Rotate the key of that name or id; `secret`, of `size` bytes, gets its new one. Fails like
  * ica_api_client_ask(). */

@@ -9,21 +9,12 @@
 #include "base/memory.h"
 #include "support/json/json_members.h"
 
-enum ica_status ica_remote_ask(struct ica_api_client *api, const char *method, const char *path,
-                               json_t *body, int64_t revision, json_t **answer,
-                               struct ica_error *err)
-{
-    const struct ica_api_request request = {
-        .method = method, .path = path, .body = body, .revision = revision};
-    return ica_api_client_ask(api, &request, answer, err);
-}
-
 enum ica_status ica_remote_get(struct ica_api_client *api, const char *id, const char *rest,
                                json_t **answer, struct ica_error *err)
 {
     char path[ICA_MAX_REMOTE_ADDRESS + 64];
     (void)snprintf(path, sizeof path, "/v1/collections/%s%s", id, rest);
-    return ica_remote_ask(api, "GET", path, NULL, 0, answer, err);
+    return ica_api_client_ask(api, "GET", path, NULL, 0, answer, err);
 }
 
 int64_t ica_remote_number(const json_t *json, const char *name)

@@ -9,11 +9,6 @@
 #define ICA_MAX_REMOTE_ADDRESS 512
 #define ICA_REMOTE_PAGE        "10000" /* elements per page */
 
-/* Shorthand for ica_api_client_ask(). `body` is borrowed and may be NULL. */
-enum ica_status ica_remote_ask(struct ica_api_client *api, const char *method, const char *path,
-                               json_t *body, int64_t revision, json_t **answer,
-                               struct ica_error *err) ICA_MUST_CHECK;
-
 /* GET /v1/collections/ID + `rest`. */
 enum ica_status ica_remote_get(struct ica_api_client *api, const char *id, const char *rest,
                                json_t **answer, struct ica_error *err) ICA_MUST_CHECK;

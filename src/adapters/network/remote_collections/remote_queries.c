@@ -10,6 +10,7 @@
 #include "base/memory.h"
 #include "base/percent_encoding.h"
 #include "base/text.h"
+#include "base/writer.h"
 #include "domain/image/photo_date.h"
 #include "support/json/domain_json.h"
 #include "support/json/json_members.h"
@@ -259,8 +260,7 @@ static bool read_burst(const json_t *burst, struct ica_bursts *out, size_t *capa
         const json_t *shot = json_array_get(shots, s);
         bool is_best = has_number(shot, ica_remote_number(burst, "best"));
         for (size_t i = 0; i < json_array_size(shot); i++, out->n++) {
-            if (!ica_array_reserve((void **)&out->files, capacity, out->n + 1, SIZE_MAX,
-                                   sizeof *out->files)) {
+            if (!ICA_RESERVE(out->files, *capacity, out->n + 1)) {
                 return false;
             }
             int64_t image = json_integer_value(json_array_get(shot, i));
@@ -297,11 +297,12 @@ enum ica_status ica_remote_bursts(struct ica_api_client *api, const char *id,
 
 #define MAX_PATH_BYTES 8192
 
-static enum ica_status append_escaped(struct ica_buffer *path, const char *name, const char *text,
-                                      struct ica_error *err)
+static void write_parameter(struct ica_writer *out, const char *name, const char *text)
 {
-    enum ica_status status = text ? ica_buffer_printf(path, err, "&%s=", name) : ICA_OK;
-    return status || !text ? status : ica_percent_encode(path, text, false, err);
+    if (text) {
+        ica_write(out, "&%s=", name);
+        ICA_WRITE_WITH(out, ica_percent_encode(out->buffer, text, false, out->err));
+    }
 }
 
 static enum ica_status write_path(struct ica_buffer *path, const char *id,
@@ -311,27 +312,23 @@ static enum ica_status write_path(struct ica_buffer *path, const char *id,
     if (query->album) {
         (void)snprintf(route, sizeof route, "albums/%lld/suggestions", (long long)query->album);
     }
-    enum ica_status status = ica_buffer_printf(
-        path, err, "/v1/collections/%s/%s?limit=%zu&threshold=%.6f&language=%s", id, route,
-        query->limit, query->threshold, ica_language_code(query->language));
-    if (!status && query->words && query->reach != ICA_REACH_CONFIDENT) {
-        status = append_escaped(path, "weaker", ica_search_reaches[query->reach].name, err);
+    struct ica_writer *out = ICA_WRITER(path, err);
+    ica_write(out, "/v1/collections/%s/%s?limit=%zu&threshold=%.6f&language=%s", id, route,
+              query->limit, query->threshold, ica_language_code(query->language));
+    if (query->words && query->reach != ICA_REACH_CONFIDENT) {
+        write_parameter(out, "weaker", ica_search_reaches[query->reach].name);
     }
-    if (!status && query->among && query->among->filter.media) {
-        status =
-            append_escaped(path, "media", ica_media_names[query->among->filter.media].name, err);
+    if (query->among && query->among->filter.media) {
+        write_parameter(out, "media", ica_media_names[query->among->filter.media].name);
     }
-    if (!status && query->only_favourites) {
-        status = append_escaped(path, "favourite", "true", err);
+    write_parameter(out, "favourite", query->only_favourites ? "true" : NULL);
+    write_parameter(out, "text", query->words);
+    write_parameter(out, "filter", query->filter);
+    for (size_t i = 0; !query->words && i < query->n_images; i++) {
+        ica_write(out, "%s%lld", i ? "," : "&images=", (long long)query->images[i]);
     }
-    status = status ? status : append_escaped(path, "text", query->words, err);
-    status = status ? status : append_escaped(path, "filter", query->filter, err);
-    for (size_t i = 0; !query->words && i < query->n_images && !status; i++) {
-        status = ica_buffer_printf(path, err, "%s%lld",
-                                   i ? "," : "&images=", (long long)query->images[i]);
-    }
-    return status == ICA_ETOOLARGE ? ica_error_set(err, ICA_EINVALID, "The query is too long.")
-                                   : status;
+    return out->status == ICA_ETOOLARGE ? ica_error_set(err, ICA_EINVALID, "The query is too long.")
+                                        : out->status;
 }
 
 static enum ica_match read_match(const json_t *image)
@@ -385,7 +382,7 @@ enum ica_status ica_remote_search(struct ica_api_client *api, const char *id,
     json_t *answer = NULL;
     enum ica_status status = write_path(&path, id, query, err);
     if (!status) {
-        status = ica_remote_ask(api, "GET", ica_buffer_text(&path), NULL, 0, &answer, err);
+        status = ica_api_client_ask(api, "GET", ica_buffer_text(&path), NULL, 0, &answer, err);
     }
     if (!status && !read_hits(answer, query->words != NULL, hits)) {
         status = ica_error_nomem(err, "the search results");
