@@ -66,12 +66,11 @@ static void keep(struct ica_description_cache *self, const struct ica_descriptio
     (void)pthread_mutex_lock(&memory->mutex);
     struct entry *set = set_of(memory, key);
     struct entry *entry = find_entry(set, key);
-    for (size_t i = 0; i < WAYS && !entry; i++) {
-        bool oldest = true;
-        for (size_t j = 0; j < WAYS; j++) {
-            oldest &= set[i].used <= set[j].used;
+    if (!entry) {
+        entry = set;
+        for (size_t i = 1; i < WAYS; i++) {
+            entry = set[i].used < entry->used ? &set[i] : entry;
         }
-        entry = oldest ? &set[i] : NULL;
     }
     *entry = (struct entry){.key = *key, .used = ++memory->now, .description = *description};
     (void)pthread_mutex_unlock(&memory->mutex);
