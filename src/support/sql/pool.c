@@ -20,13 +20,15 @@ enum ica_status ica_pool_give_back(struct ica_sql_pool *pool, const struct ica_d
     return status;
 }
 
-enum ica_status ica_pool_read(struct ica_sql_pool *pool, const struct ica_sql *sql,
-                              ica_visit_row *visit, void *context, struct ica_error *err)
+struct ica_cursor ica_pool_cursor(struct ica_sql_pool *pool, const struct ica_sql *sql,
+                                  struct ica_error *err)
 {
-    const struct ica_database *database;
-    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
-    status = status ? status : ica_sql_run(database, sql, visit, context, err);
-    return ica_pool_give_back(pool, database, status);
+    struct ica_cursor cursor = {.err = err, .pool = pool};
+    cursor.status = ica_pool_take(pool, ICA_CONNECTION_READ, &cursor.database, err);
+    if (!cursor.status) {
+        cursor.status = ica_sql_prepare(cursor.database, sql, &cursor.row, err);
+    }
+    return cursor;
 }
 
 enum ica_status ica_pool_number(struct ica_sql_pool *pool, const struct ica_sql *sql, int64_t *out,

@@ -45,10 +45,9 @@ enum ica_status ica_pool_take(struct ica_sql_pool *pool, enum ica_connection_use
 enum ica_status ica_pool_give_back(struct ica_sql_pool *pool, const struct ica_database *database,
                                    enum ica_status status);
 
-/* ica_sql_run() and ica_sql_number() for a SELECT on a connection of its own. */
-enum ica_status ica_pool_read(struct ica_sql_pool *pool, const struct ica_sql *sql,
-                              ica_visit_row *visit, void *context,
-                              struct ica_error *err) ICA_MUST_CHECK;
+/* ica_cursor_open() and ica_sql_number() for a SELECT on a connection of its own. */
+struct ica_cursor ica_pool_cursor(struct ica_sql_pool *pool, const struct ica_sql *sql,
+                                  struct ica_error *err);
 enum ica_status ica_pool_number(struct ica_sql_pool *pool, const struct ica_sql *sql, int64_t *out,
                                 struct ica_error *err) ICA_MUST_CHECK;
 

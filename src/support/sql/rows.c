@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "support/sql/pool.h"
+
 enum ica_status ica_sql_prepare(const struct ica_database *database, const struct ica_sql *sql,
                                 struct ica_statement **out, struct ica_error *err)
 {
@@ -47,36 +49,24 @@ enum ica_status ica_sql_execute(const struct ica_database *database, const struc
 enum ica_status ica_sql_stream(const struct ica_database *database, const struct ica_sql *sql,
                                ica_visit_row *visit, void *context, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_sql_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_statement_stream(statement);
-        status = ica_rows_visit(database, statement, visit, context, err);
+    struct ica_cursor rows = ica_cursor_stream(database, sql, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit(context, rows.row, err);
     }
-    ica_statement_free(statement);
-    return status;
-}
-
-struct numbers {
-    int64_t *items;
-    int n;
-};
-
-static enum ica_status read_numbers(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct numbers *numbers = context;
-    (void)err;
-    for (int i = 0; i < numbers->n; i++) {
-        numbers->items[i] = ica_column_int64(row, i);
-    }
-    return ICA_OK;
+    return ica_cursor_close(&rows);
 }
 
 enum ica_status ica_sql_numbers(const struct ica_database *database, const struct ica_sql *sql,
                                 int64_t out[], int n, struct ica_error *err)
 {
     memset(out, 0, (size_t)n * sizeof *out);
-    return ica_sql_run(database, sql, read_numbers, &(struct numbers){out, n}, err);
+    struct ica_cursor rows = ica_cursor_open(database, sql, err);
+    while (ica_cursor_next(&rows)) {
+        for (int i = 0; i < n; i++) {
+            out[i] = ica_column_int64(rows.row, i);
+        }
+    }
+    return ica_cursor_close(&rows);
 }
 
 enum ica_status ica_sql_number(const struct ica_database *database, const struct ica_sql *sql,
@@ -85,24 +75,58 @@ enum ica_status ica_sql_number(const struct ica_database *database, const struct
     return ica_sql_numbers(database, sql, out, 1, err);
 }
 
-struct text {
-    char *bytes;
-    size_t size;
-};
-
-static enum ica_status read_text(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct text *text = context;
-    (void)err;
-    ica_row_copy_text(row, 0, text->bytes, text->size);
-    return ICA_OK;
-}
-
 enum ica_status ica_sql_text(const struct ica_database *database, const struct ica_sql *sql,
                              char *out, size_t size, struct ica_error *err)
 {
     out[0] = 0;
-    return ica_sql_run(database, sql, read_text, &(struct text){out, size}, err);
+    struct ica_cursor rows = ica_cursor_open(database, sql, err);
+    while (ica_cursor_next(&rows)) {
+        ica_row_copy_text(rows.row, 0, out, size);
+    }
+    return ica_cursor_close(&rows);
+}
+
+struct ica_cursor ica_cursor_open(const struct ica_database *database, const struct ica_sql *sql,
+                                  struct ica_error *err)
+{
+    struct ica_cursor cursor = {.database = database, .err = err};
+    cursor.status = ica_sql_prepare(database, sql, &cursor.row, err);
+    return cursor;
+}
+
+struct ica_cursor ica_cursor_stream(const struct ica_database *database, const struct ica_sql *sql,
+                                    struct ica_error *err)
+{
+    struct ica_cursor cursor = ica_cursor_open(database, sql, err);
+    if (!cursor.status) {
+        ica_statement_stream(cursor.row);
+    }
+    return cursor;
+}
+
+bool ica_cursor_next(struct ica_cursor *cursor)
+{
+    bool has_row = false;
+    if (!cursor->status) {
+        cursor->status = ica_database_step(cursor->database, cursor->row, &has_row, cursor->err);
+    }
+    return has_row;
+}
+
+void ica_cursor_enqueue(struct ica_cursor *cursor, int first, const struct ica_value values[],
+                        size_t n)
+{
+    if (!cursor->status) {
+        ica_bind_values(cursor->row, first, values, n);
+        cursor->status = ica_database_enqueue(cursor->database, cursor->row, cursor->err);
+    }
+}
+
+enum ica_status ica_cursor_close(struct ica_cursor *cursor)
+{
+    ica_statement_free(cursor->row);
+    return cursor->pool ? ica_pool_give_back(cursor->pool, cursor->database, cursor->status)
+                        : cursor->status;
 }
 
 const char *ica_row_text(struct ica_statement *row, int column)

@@ -61,6 +61,36 @@ enum ica_status ica_sql_numbers(const struct ica_database *database, const struc
 enum ica_status ica_sql_text(const struct ica_database *database, const struct ica_sql *sql,
                              char *out, size_t size, struct ica_error *err) ICA_MUST_CHECK;
 
+/* A statement for a loop that reads or writes rows, and checks for failure once, at the end. */
+struct ica_cursor {
+    const struct ica_database *database;
+    struct ica_statement *row;
+    struct ica_error *err;
+    enum ica_status status;    /* the first failure, which the loop may set too; it ends the loop */
+    struct ica_sql_pool *pool; /* NULL unless the connection is borrowed: see ica_pool_cursor() */
+};
+
+struct ica_cursor ica_cursor_open(const struct ica_database *database, const struct ica_sql *sql,
+                                  struct ica_error *err);
+
+/* For a result of any size: see ica_statement_stream(). */
+struct ica_cursor ica_cursor_stream(const struct ica_database *database, const struct ica_sql *sql,
+                                    struct ica_error *err);
+
+/* Step to the next row. False at the end and after a failure. */
+bool ica_cursor_next(struct ica_cursor *cursor);
+
+/* ica_bind_values() and ica_database_enqueue(), unless the cursor has failed. */
+void ica_cursor_enqueue(struct ica_cursor *cursor, int first, const struct ica_value values[],
+                        size_t n);
+
+#define ICA_ENQUEUE(cursor, first, ...)                                                            \
+    ica_cursor_enqueue(cursor, first, (struct ica_value[]){__VA_ARGS__},                           \
+                       sizeof(struct ica_value[]){__VA_ARGS__} / sizeof(struct ica_value))
+
+/* Every cursor must be closed. Returns its status. */
+enum ica_status ica_cursor_close(struct ica_cursor *cursor) ICA_MUST_CHECK;
+
 /* A column as text; "" for NULL. */
 const char *ica_row_text(struct ica_statement *row, int column);
 

@@ -160,6 +160,18 @@ size_t ica_column_size(struct ica_statement *row, int column)
     return row->driver->column_size(row, column);
 }
 
+bool ica_column_copy(struct ica_statement *row, int column, void *out, size_t size)
+{
+    const void *bytes = ica_column_blob(row, column);
+    if (ica_column_size(row, column) != size) {
+        return false;
+    }
+    if (size) {
+        memcpy(out, bytes, size);
+    }
+    return true;
+}
+
 bool ica_column_text(struct ica_statement *row, int column, char *text, size_t size)
 {
     const void *bytes = ica_column_blob(row, column);

@@ -112,6 +112,9 @@ const char *ica_column_string(struct ica_statement *row, int column);
 const void *ica_column_blob(struct ica_statement *row, int column);
 size_t ica_column_size(struct ica_statement *row, int column);
 
+/* Copy a blob; false unless it has exactly `size` bytes. */
+bool ica_column_copy(struct ica_statement *row, int column, void *out, size_t size);
+
 /* Copy a blob as a C string of at most `size` - 1 bytes; false if it is longer, empty or NULL. */
 bool ica_column_text(struct ica_statement *row, int column, char *text, size_t size);
 

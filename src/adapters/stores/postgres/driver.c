@@ -60,6 +60,8 @@ static long double read_numeric(const char *bytes, int size)
     return read_integer(bytes + 4, 2) == NUMERIC_NEGATIVE ? -value : value;
 }
 
+/* A field of a binary result that is not NULL, converted from any numeric type or boolean; 0 for
+ * other types. */
 static long double read_number(const PGresult *result, int row, int column)
 {
     const char *bytes = PQgetvalue(result, row, column);
@@ -87,22 +89,6 @@ static long double read_number(const PGresult *result, int row, int column)
     default:
         return 0;
     }
-}
-
-/* A field of a binary result that is not NULL, converted from any numeric type or boolean; 0 for
- * other types. */
-static int64_t postgres_int64(const PGresult *result, int row, int column)
-{
-    long double value = read_number(result, row, column);
-    if (value >= (long double)INT64_MIN && value <= (long double)INT64_MAX) {
-        return (int64_t)value;
-    }
-    return value < 0 ? INT64_MIN : INT64_MAX;
-}
-
-static double postgres_double(const PGresult *result, int row, int column)
-{
-    return (double)read_number(result, row, column);
 }
 
 /* ---- Statements ------------------------------------------------------------------------------ */
@@ -419,18 +405,25 @@ static bool column_is_null(struct ica_statement *row, int column)
     return PQgetisnull(as_statement(row)->result, as_statement(row)->row, column);
 }
 
-static int64_t column_int64(struct ica_statement *row, int column)
+static long double column_number(struct ica_statement *row, int column)
 {
     return column_is_null(row, column)
                ? 0
-               : postgres_int64(as_statement(row)->result, as_statement(row)->row, column);
+               : read_number(as_statement(row)->result, as_statement(row)->row, column);
+}
+
+static int64_t column_int64(struct ica_statement *row, int column)
+{
+    long double value = column_number(row, column);
+    if (value >= (long double)INT64_MIN && value <= (long double)INT64_MAX) {
+        return (int64_t)value;
+    }
+    return value < 0 ? INT64_MIN : INT64_MAX;
 }
 
 static double column_double(struct ica_statement *row, int column)
 {
-    return column_is_null(row, column)
-               ? 0
-               : postgres_double(as_statement(row)->result, as_statement(row)->row, column);
+    return (double)column_number(row, column);
 }
 
 /* libpq ends binary values with a 0 too. */

@@ -6,6 +6,7 @@
 #include "adapters/stores/postgres/schema.h"
 #include "adapters/stores/sql/database_identity.h"
 #include "adapters/stores/sql/migration/target.h"
+#include "support/sql/rows.h"
 #include "support/sql/statement.h"
 
 static enum ica_status read_database_info(const struct ica_database *database,
@@ -22,22 +23,18 @@ static enum ica_status read_database_info(const struct ica_database *database,
         " FROM (SELECT 1) AS one LEFT JOIN (SELECT installed_version IS NOT NULL AS is_created,"
         "  coalesce(installed_version, default_version) AS version"
         "  FROM pg_available_extensions WHERE name = 'vector') AS pgvector ON true";
-    struct ica_statement *row = NULL;
-    bool has_row = false;
-    enum ica_status status = ica_database_prepare(database, sql, &row, err);
-    status = status ? status : ica_database_step(database, row, &has_row, err);
-    if (has_row) {
-        (void)ica_column_text(row, 0, out->server_version, sizeof out->server_version);
-        out->is_read_only = ica_column_int(row, 1);
-        out->can_create_tables = ica_column_int(row, 2);
-        out->is_superuser = ica_column_int(row, 3);
-        (void)ica_column_text(row, 4, out->pgvector, sizeof out->pgvector);
-        out->is_pgvector_created = ica_column_int(row, 5);
-        out->has_halfvec = ica_column_int(row, 6);
-        out->is_pgvector_denied = ica_column_int(row, 7);
+    struct ica_cursor facts = ica_cursor_open(database, ICA_PLAIN_SQL(sql), err);
+    if (ica_cursor_next(&facts)) {
+        (void)ica_column_text(facts.row, 0, out->server_version, sizeof out->server_version);
+        out->is_read_only = ica_column_int(facts.row, 1);
+        out->can_create_tables = ica_column_int(facts.row, 2);
+        out->is_superuser = ica_column_int(facts.row, 3);
+        (void)ica_column_text(facts.row, 4, out->pgvector, sizeof out->pgvector);
+        out->is_pgvector_created = ica_column_int(facts.row, 5);
+        out->has_halfvec = ica_column_int(facts.row, 6);
+        out->is_pgvector_denied = ica_column_int(facts.row, 7);
     }
-    ica_statement_free(row);
-    return status;
+    return ica_cursor_close(&facts);
 }
 
 enum ica_status ica_postgres_inspect(const char *url, struct ica_postgres_facts *out,

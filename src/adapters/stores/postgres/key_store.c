@@ -24,7 +24,8 @@ static struct ica_sql_pool *pool_of(struct ica_key_store *self)
 
 /* ---- Reading ---- */
 
-static enum ica_status read_key(void *keys, struct ica_statement *row, struct ica_error *err)
+static enum ica_status read_key(struct ica_access_keys *keys, struct ica_statement *row,
+                                struct ica_error *err)
 {
     int rights = ICA_RIGHTS_NONE;
     bool has_rights = ica_choice_find(ica_rights_names, ica_row_text(row, 3), &rights);
@@ -48,7 +49,11 @@ static enum ica_status load(struct ica_key_store *self, struct ica_access_keys *
                             struct ica_error *err)
 {
     const struct ica_sql select = {.text = "SELECT " COLUMNS " FROM access_keys ORDER BY rowid"};
-    enum ica_status status = ica_pool_read(pool_of(self), &select, read_key, out, err);
+    struct ica_cursor rows = ica_pool_cursor(pool_of(self), &select, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = read_key(out, rows.row, err);
+    }
+    enum ica_status status = ica_cursor_close(&rows);
     if (status) {
         ica_access_keys_clear(out);
     }

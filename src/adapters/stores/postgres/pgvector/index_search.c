@@ -84,22 +84,18 @@ static enum ica_status rank(const struct ica_database *database, struct ranking 
                    "  FROM vectors" ITS_IMAGE " WHERE vectors.id = entry.id)"
                    " ORDER BY %s LIMIT ?3",
                    (long long)ranking->index.id, ranking->among.n ? filter : "true", order);
-    struct ica_statement *select = NULL;
     ica_buffer_clear(&ranking->best.text);
     ranking->best.n = 0;
-    enum ica_status status = ica_database_prepare(database, sql, &select, err);
-    if (!status) {
-        ica_postgres_bind_binary(select, 1, ranking->vector.bytes, ranking->vector.size);
-        ica_bind_text(select, 2, ica_buffer_text(&ranking->among.text));
-        ica_bind_int(select, 3, (int64_t)ranking->limit);
+    struct ica_cursor rows = ica_cursor_open(database, ICA_PLAIN_SQL(sql), err);
+    if (!rows.status) {
+        ica_postgres_bind_binary(rows.row, 1, ranking->vector.bytes, ranking->vector.size);
+        ica_bind_text(rows.row, 2, ica_buffer_text(&ranking->among.text));
+        ica_bind_int(rows.row, 3, (int64_t)ranking->limit);
     }
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, select, &row, err);
-        status =
-            status || !row ? status : list_add(&ranking->best, ica_column_int64(select, 0), err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = list_add(&ranking->best, ica_column_int64(rows.row, 0), err);
     }
-    ica_statement_free(select);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status rank_by_graph(const struct ica_database *database, struct ranking *ranking,
@@ -141,22 +137,17 @@ static enum ica_status visit_rows(const struct ica_database *database,
         "SELECT number, vector FROM (" BEST_IDS " UNION ALL " PENDING_IDS
         ") wanted (id)" WANTED_VECTOR ITS_IMAGE " WHERE NOT is_gone AND n_numbers = ?5";
     float vector[ICA_MAX_HALFVEC_DIM];
-    const size_t size = search->model->dim * sizeof *vector;
-    struct ica_statement *select = NULL;
-    enum ica_status status =
-        ica_sql_prepare(database,
-                        ICA_SQL(sql, ICA_AS_TEXT(ica_buffer_text(&ranking->best.text)),
-                                ICA_AS_MODEL(search->model), ICA_AS_INT(ranking->index.id)),
-                        &select, err);
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, select, &row, err);
-        if (!status && row && ica_column_size(select, 1) == size) {
-            memcpy(vector, ica_column_blob(select, 1), size);
-            status = search->visit(search->context, ica_column_int64(select, 0), vector, err);
+    const struct ica_sql select = {sql,
+                                   {ICA_AS_TEXT(ica_buffer_text(&ranking->best.text)),
+                                    ICA_AS_MODEL(search->model), ICA_AS_INT(ranking->index.id)}};
+    struct ica_cursor rows = ica_cursor_open(database, &select, err);
+    while (ica_cursor_next(&rows)) {
+        if (ica_column_copy(rows.row, 1, vector, search->model->dim * sizeof *vector)) {
+            rows.status =
+                search->visit(search->context, ica_column_int64(rows.row, 0), vector, err);
         }
     }
-    ica_statement_free(select);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 enum ica_status ica_pgvector_search(const struct ica_database *database,

@@ -129,10 +129,9 @@ static enum ica_status insert_row(const struct ica_database *database, struct ic
 {
     float vector[ICA_MAX_HALFVEC_DIM];
     struct ica_halfvec half;
-    if (ica_column_size(row, 2) != dim * sizeof *vector) {
+    if (!ica_column_copy(row, 2, vector, dim * sizeof *vector)) {
         return ICA_OK;
     }
-    memcpy(vector, ica_column_blob(row, 2), dim * sizeof *vector);
     (void)ica_unit_length(vector, dim, vector);
     ica_halfvec_encode(&half, vector, dim);
     ica_bind_int(insert, 1, ica_column_int64(row, 0));
@@ -153,22 +152,19 @@ static enum ica_status append_batch(const struct ica_database *database,
     char insert_sql[SQL_SIZE];
     (void)snprintf(insert_sql, sizeof insert_sql,
                    "INSERT INTO " ICA_PGVECTOR_TABLE " VALUES (?1, ?2, ?3::halfvec)", index->id);
-    struct ica_statement *select = NULL;
     struct ica_statement *insert = NULL;
     long long last_vector = 0;
-    enum ica_status status = ica_sql_prepare(
-        database, ICA_SQL(select_sql, ICA_AS_INT(index->id), ICA_AS_INT(BATCH_ROWS)), &select, err);
-    status = status ? status : ica_database_prepare(database, insert_sql, &insert, err);
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, select, &row, err);
-        if (!status && row) {
-            last_vector = ica_column_int64(select, 0);
-            status = insert_row(database, insert, select, update->model->dim, err);
-            ++*n_rows;
-        }
+    struct ica_cursor rows = ica_cursor_open(
+        database, ICA_SQL(select_sql, ICA_AS_INT(index->id), ICA_AS_INT(BATCH_ROWS)), err);
+    rows.status =
+        rows.status ? rows.status : ica_database_prepare(database, insert_sql, &insert, err);
+    while (ica_cursor_next(&rows)) {
+        last_vector = ica_column_int64(rows.row, 0);
+        rows.status = insert_row(database, insert, rows.row, update->model->dim, err);
+        ++*n_rows;
     }
     ica_statement_free(insert);
-    ica_statement_free(select);
+    enum ica_status status = ica_cursor_close(&rows);
     return status || *n_rows == 0
                ? status
                : run(database, update, err,

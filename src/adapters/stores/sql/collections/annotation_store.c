@@ -20,21 +20,12 @@
 #define OF_IMAGE                                                                                   \
     OF_ANALYSER " AND image = (SELECT id FROM images WHERE collection = ?1 AND number = ?3)"
 
+#define AS_ANALYSIS(analysis)                                                                      \
+    ICA_AS_TEXT((analysis).collection), ICA_AS_TEXT((analysis).analyser->name)
+
 static struct ica_sql_pool *pool_of(struct ica_annotation_store *self)
 {
     return ((struct ica_sql_annotation_store *)self)->pool;
-}
-
-static enum ica_status prepare(const struct ica_database *database, const char *sql, const char *id,
-                               const char *analyser, struct ica_statement **out,
-                               struct ica_error *err)
-{
-    enum ica_status status = ica_database_prepare(database, sql, out, err);
-    if (!status) {
-        ica_bind_text(*out, 1, id);
-        ica_bind_text(*out, 2, analyser);
-    }
-    return status;
 }
 
 /* ---- Reading ---- */
@@ -43,29 +34,21 @@ enum ica_status ica_sql_analysis_state(const struct ica_database *database, cons
                                        const char *analyser, enum ica_analysis_state *out,
                                        struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool is_on = false;
-    enum ica_status status =
-        prepare(database, "SELECT is_shared, is_selective FROM embedding_passes" OF_PASS, id,
-                analyser, &statement, err);
-    status = status ? status : ica_database_step(database, statement, &is_on, err);
-    *out = !is_on                         ? ICA_ANALYSIS_OFF
-           : ica_column_int(statement, 1) ? ICA_ANALYSIS_SELECTIVE
-           : ica_column_int(statement, 0) ? ICA_ANALYSIS_SHARED
-                                          : ICA_ANALYSIS_PRIVATE;
-    ica_statement_free(statement);
-    return status;
+    const struct ica_sql sql = {"SELECT is_shared, is_selective FROM embedding_passes" OF_PASS,
+                                {ICA_AS_TEXT(id), ICA_AS_TEXT(analyser)}};
+    struct ica_cursor pass = ica_cursor_open(database, &sql, err);
+    bool is_on = ica_cursor_next(&pass);
+    *out = !is_on                        ? ICA_ANALYSIS_OFF
+           : ica_column_int(pass.row, 1) ? ICA_ANALYSIS_SELECTIVE
+           : ica_column_int(pass.row, 0) ? ICA_ANALYSIS_SHARED
+                                         : ICA_ANALYSIS_PRIVATE;
+    return ica_cursor_close(&pass);
 }
 
-struct reading {
-    const struct ica_database *database;
-    ica_visit_stored_annotation *visit;
-    void *context;
-};
-
-static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status visit_row(const struct ica_cursor *rows, ica_visit_stored_annotation *visit,
+                                 void *context)
 {
-    const struct reading *reading = context;
+    struct ica_statement *row = rows->row;
     float vector[MAX_DIM];
     size_t size = ica_column_size(row, 9);
     struct ica_stored_annotation stored = {
@@ -78,12 +61,12 @@ static enum ica_status visit_row(void *context, struct ica_statement *row, struc
         .taken_at = ica_row_text(row, 7),
         .is_hidden = ica_column_int(row, 8) != 0,
         .is_former = ica_column_int(row, 10) != 0};
-    if (size > sizeof vector || ica_column_size(row, 3) != sizeof(struct ica_box)) {
-        return ica_collection_damaged(reading->database, err);
+    if (size > sizeof vector ||
+        !ica_column_copy(row, 3, &stored.annotation.box, sizeof(struct ica_box))) {
+        return ica_collection_damaged(rows->database, rows->err);
     }
-    memcpy(&stored.annotation.box, ica_column_blob(row, 3), sizeof(struct ica_box));
     stored.annotation.vector = size ? memcpy(vector, ica_column_blob(row, 9), size) : NULL;
-    return reading->visit(reading->context, &stored, err);
+    return visit(context, &stored, rows->err);
 }
 
 /* clang-format off */
@@ -100,19 +83,15 @@ enum ica_status ica_sql_annotations(const struct ica_database *database, const c
                                     ica_visit_stored_annotation *visit, void *context,
                                     struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = prepare(database, ICA_SQL_FOR(database, SELECT_ANNOTATIONS), id,
-                                     query->analyser, &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 3, query->image);
-        ica_bind_int(statement, 4, query->image ? query->image : INT64_MAX);
-        ica_bind_bool(statement, 5, query->with_vectors);
-        ica_statement_stream(statement);
-        status = ica_rows_visit(database, statement, visit_row,
-                                &(struct reading){database, visit, context}, err);
+    const struct ica_sql sql = {
+        ICA_SQL_FOR(database, SELECT_ANNOTATIONS),
+        {ICA_AS_TEXT(id), ICA_AS_TEXT(query->analyser), ICA_AS_INT(query->image),
+         ICA_AS_INT(query->image ? query->image : INT64_MAX), ICA_AS_BOOL(query->with_vectors)}};
+    struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit_row(&rows, visit, context);
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 /* Whether the index has the phrase's words as they are. It splits "1,043" in two, and has a whole
@@ -148,22 +127,14 @@ enum ica_status ica_sql_find_phrase(const struct ica_database *database, const c
                   " to_tsquery('simple', replace(?3, ' ', ' <-> ') || replace(?4, '*', ':*'))")
             : SELECT_TEXTS OF_TEXTS
             "replace(words, ' ', '') LIKE '%' || replace(?3, ' ', '') || '%'";
-    struct ica_statement *statement = NULL;
-    enum ica_status status = prepare(database, sql, id, ICA_TEXT_ANALYSER, &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 3, phrase);
-        ica_bind_text(statement, 4, may_be_start ? "*" : "");
-        ica_statement_stream(statement);
+    const struct ica_sql select = {sql,
+                                   {ICA_AS_TEXT(id), ICA_AS_TEXT(ICA_TEXT_ANALYSER),
+                                    ICA_AS_TEXT(phrase), ICA_AS_TEXT(may_be_start ? "*" : "")}};
+    struct ica_cursor rows = ica_cursor_stream(database, &select, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit(context, ica_column_int64(rows.row, 0), ica_row_text(rows.row, 1), err);
     }
-    for (bool has_row = true; has_row && !status;) {
-        status = ica_database_step(database, statement, &has_row, err);
-        if (!status && has_row) {
-            status =
-                visit(context, ica_column_int64(statement, 0), ica_row_text(statement, 1), err);
-        }
-    }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status find_ungrouped(struct ica_annotation_store *self,
@@ -173,15 +144,13 @@ static enum ica_status find_ungrouped(struct ica_annotation_store *self,
     static const char sql[] =
         "SELECT (SELECT collection FROM images WHERE id = image) FROM annotations"
         " WHERE cluster = 0 AND" OF_ANALYSER " LIMIT 1";
-    const struct ica_database *database = NULL;
-    struct ica_statement *statement = NULL;
-    bool is_found = false;
-    enum ica_status status = ica_pool_take(pool_of(self), ICA_CONNECTION_READ, &database, err);
-    status = status ? status : prepare(database, sql, "", analyser->name, &statement, err);
-    status = status ? status : ica_database_step(database, statement, &is_found, err);
-    (void)snprintf(id, ICA_COLLECTION_ID_SIZE, "%s", is_found ? ica_row_text(statement, 0) : "");
-    ica_statement_free(statement);
-    return ica_pool_give_back(pool_of(self), database, status);
+    struct ica_cursor rows = ica_pool_cursor(
+        pool_of(self), ICA_SQL(sql, ICA_AS_TEXT(""), ICA_AS_TEXT(analyser->name)), err);
+    id[0] = 0;
+    if (ica_cursor_next(&rows)) {
+        ica_row_copy_text(rows.row, 0, id, ICA_COLLECTION_ID_SIZE);
+    }
+    return ica_cursor_close(&rows);
 }
 
 /* ---- Writing ---- */
@@ -199,16 +168,9 @@ struct write {
 static enum ica_status run(const struct ica_database *database, const struct write *write,
                            const char *sql, int64_t number, const char *text, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = prepare(database, sql, write->analysis.collection,
-                                     write->analysis.analyser->name, &statement, err);
-    if (!status) {
-        ica_bind_int(statement, 3, number);
-        ica_bind_text(statement, 4, text);
-        status = ica_rows_visit(database, statement, NULL, NULL, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    return ica_sql_execute(
+        database, ICA_SQL(sql, AS_ANALYSIS(write->analysis), ICA_AS_INT(number), ICA_AS_TEXT(text)),
+        err);
 }
 
 /* Announce a change that conflicts with no edit. This also locks the collection. */
@@ -349,8 +311,8 @@ static enum ica_status write_images(const struct ica_database *database, void *c
     struct ica_statement *statement = NULL;
     enum ica_status status = run(database, write, lock, 0, "", err);
     status = status ? status
-                    : prepare(database, add, write->analysis.collection,
-                              write->analysis.analyser->name, &statement, err);
+                    : ica_sql_prepare(database, ICA_SQL(add, AS_ANALYSIS(write->analysis)),
+                                      &statement, err);
     for (size_t i = 0; i < write->n && !status; i++) {
         const struct ica_analysed_image *image = &write->images[i];
         status = run(database, write, mark, image->number, image->sha256, err);
@@ -392,22 +354,18 @@ static enum ica_status run_for_changed(const struct ica_database *database,
                                        const struct write *write, const char *sql, bool has_same,
                                        struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = prepare(database, sql, write->analysis.collection,
-                                     write->analysis.analyser->name, &statement, err);
-    for (size_t i = 0; i < write->n && !status; i++) {
+    struct ica_cursor rows =
+        ica_cursor_open(database, ICA_SQL(sql, AS_ANALYSIS(write->analysis)), err);
+    for (size_t i = 0; i < write->n; i++) {
         const struct ica_stored_annotation *one = &write->changed[i];
         if ((one->same_as != 0) == has_same) {
-            ica_bind_int(statement, 3, ica_annotation_image(one->id));
-            ica_bind_int(statement, 4, one->id % ICA_ANNOTATION_CELLS);
-            ica_bind_int(statement, 5, one->cluster);
-            ica_bind_text(statement, 6, one->annotation.text);
-            ica_bind_int(statement, 7, one->same_as % ICA_ANNOTATION_CELLS);
-            status = ica_database_enqueue(database, statement, err);
+            ICA_ENQUEUE(&rows, 3, ICA_AS_INT(ica_annotation_image(one->id)),
+                        ICA_AS_INT(one->id % ICA_ANNOTATION_CELLS), ICA_AS_INT(one->cluster),
+                        ICA_AS_TEXT(one->annotation.text),
+                        ICA_AS_INT(one->same_as % ICA_ANNOTATION_CELLS));
         }
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status write_clusters(const struct ica_database *database, void *context,

@@ -162,10 +162,9 @@ static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
         " found_position) VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (collection, grouping, image)"
         " DO UPDATE SET group_id = ?4, position = ?5, found_position = ?6",
         {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
-    struct ica_statement *statement = NULL;
     size_t next = 0;
-    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
-    for (size_t i = 0; i < rows->n && !status; i++) {
+    struct ica_cursor upsert = ica_cursor_open(rows->database, &sql, err);
+    for (size_t i = 0; i < rows->n; i++) {
         const struct ica_assignment_row *row = &rows->items[i];
         while (next < n_found && found[next].image < row->image) {
             next++;
@@ -176,15 +175,11 @@ static enum ica_status write_assignments(const struct ica_assignment_rows *rows,
         int64_t position = group == ICA_NO_CLUSTER ? 0 : (int64_t)outcome->positions[i];
         if (group != row->group || position != row->position ||
             found_position != row->found_position) {
-            ica_bind_int(statement, 3, row->image);
-            ica_bind_int(statement, 4, group);
-            ica_bind_int(statement, 5, position);
-            ica_bind_int(statement, 6, found_position);
-            status = ica_database_enqueue(rows->database, statement, err);
+            ICA_ENQUEUE(&upsert, 3, ICA_AS_INT(row->image), ICA_AS_INT(group), ICA_AS_INT(position),
+                        ICA_AS_INT(found_position));
         }
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&upsert);
 }
 
 /* In the form of `taken_at`; "" without any date. */
@@ -222,14 +217,6 @@ static struct dates event_date_range(const struct ica_capture captures[],
     return dates;
 }
 
-static enum ica_status add_date(void *dates, struct ica_statement *row, struct ica_error *err)
-{
-    struct ica_collection_image image;
-    return ica_collection_read_image(row, &image) && !image.problem
-               ? ica_photo_dates_add(dates, image.number, image.path, &image.info, err)
-               : ICA_OK;
-}
-
 /* A missing date is inferred from all images, of which the rows may be only a few. */
 static enum ica_status infer_dates(const struct ica_assignment_rows *rows,
                                    struct ica_capture captures[], struct ica_error *err)
@@ -239,7 +226,14 @@ static enum ica_status infer_dates(const struct ica_assignment_rows *rows,
                                 " ORDER BY number",
                                 {ICA_AS_TEXT(rows->collection)}};
     struct ica_photo_dates dates = {0};
-    enum ica_status status = ica_sql_stream(rows->database, &sql, add_date, &dates, err);
+    struct ica_cursor images = ica_cursor_stream(rows->database, &sql, err);
+    while (ica_cursor_next(&images)) {
+        struct ica_collection_image image;
+        if (ica_collection_read_image(images.row, &image) && !image.problem) {
+            images.status = ica_photo_dates_add(&dates, image.number, image.path, &image.info, err);
+        }
+    }
+    enum ica_status status = ica_cursor_close(&images);
     status = status ? status : ica_photo_dates_infer(&dates, err);
     for (size_t i = 0; i < rows->n && !status; i++) {
         captures[i] = ica_photo_dates_find(&dates, rows->items[i].image);
@@ -291,10 +285,8 @@ static enum ica_status write_groups(const struct ica_assignment_rows *rows,
         const struct ica_decided_group *group = &outcome->items[g];
         const struct dates dates =
             captures ? event_date_range(captures, group) : group_date_range(rows, group);
-        ica_bind_int(statement, 3, group->id);
-        ica_bind_int(statement, 4, (int64_t)group->n_members);
-        ica_bind_text(statement, 5, dates.first);
-        ica_bind_text(statement, 6, dates.last);
+        ICA_BIND(statement, 3, ICA_AS_INT(group->id), ICA_AS_INT(group->n_members),
+                 ICA_AS_TEXT(dates.first), ICA_AS_TEXT(dates.last));
         status = ica_database_enqueue(rows->database, statement, err);
     }
     ica_statement_free(statement);

@@ -49,21 +49,18 @@ static enum ica_status write_attributes(const struct ica_assignment_rows *rows,
                                 " description = ?7, cover = ?8, theme = ?9" OF_GROUPING
                                 " AND id = ?3",
                                 {ICA_AS_TEXT(rows->collection), ICA_AS_INT(rows->grouping)}};
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_sql_prepare(rows->database, &sql, &statement, err);
-    for (size_t g = 0; g < outcome->n_groups && !status; g++) {
+    struct ica_cursor update = ica_cursor_open(rows->database, &sql, err);
+    for (size_t g = 0; g < outcome->n_groups; g++) {
         const struct ica_decided_group *group = &outcome->items[g];
         if (group->is_hidden || group->is_pinned || group->name || group->description ||
             group->chosen_cover || group->theme) {
-            ICA_BIND(statement, 3, ICA_AS_INT(group->id), ICA_AS_BOOL(group->is_hidden),
-                     ICA_AS_BOOL(group->is_pinned), ICA_AS_TEXT(group->name),
-                     ICA_AS_TEXT(group->description), ICA_AS_INT(group->chosen_cover),
-                     ICA_AS_TEXT(group->theme));
-            status = ica_database_enqueue(rows->database, statement, err);
+            ICA_ENQUEUE(&update, 3, ICA_AS_INT(group->id), ICA_AS_BOOL(group->is_hidden),
+                        ICA_AS_BOOL(group->is_pinned), ICA_AS_TEXT(group->name),
+                        ICA_AS_TEXT(group->description), ICA_AS_INT(group->chosen_cover),
+                        ICA_AS_TEXT(group->theme));
         }
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&update);
 }
 
 static enum ica_status write_void_decisions(const struct update *update,
@@ -310,13 +307,6 @@ static enum ica_status for_each_grouping(struct update *update, ica_visit_row *v
     return ica_sql_run(update->database, &sql, visit, update, err);
 }
 
-static enum ica_status find_first_grouping(struct update *update, struct ica_error *err)
-{
-    const struct ica_sql sql = {"SELECT min(id) FROM groupings WHERE collection = ?1",
-                                {ICA_AS_TEXT(update->id)}};
-    return ica_sql_number(update->database, &sql, &update->first_grouping, err);
-}
-
 /* Quiet image changes (not yet announced to readers) take effect when they are published. */
 static bool needs_full_replay(const struct ica_collection_change *change)
 {
@@ -383,22 +373,22 @@ enum ica_status ica_assignments_update(const struct ica_database *database, cons
                                        struct ica_error *err)
 {
     struct update update = {.database = database, .id = id, .decision = change->decision};
-    enum ica_status status = find_first_grouping(&update, err);
+    const struct ica_sql first = {"SELECT min(id) FROM groupings WHERE collection = ?1",
+                                  {ICA_AS_TEXT(id)}};
+    enum ica_status status = ica_sql_number(database, &first, &update.first_grouping, err);
     status = status ? status : apply_change(&update, change, err);
     status = status ? status : update_hidden(&update, change, err);
     ica_decisions_clear(&update.decisions);
     return status;
 }
 
-static enum ica_status build_collection(void *context, struct ica_statement *row,
-                                        struct ica_error *err)
-{
-    const struct ica_collection_change all_images = {.ends_quiet = true};
-    return ica_assignments_update(context, ica_row_text(row, 0), &all_images, err);
-}
-
 enum ica_status ica_assignments_build(const struct ica_database *database, struct ica_error *err)
 {
-    const struct ica_sql sql = {.text = "SELECT id FROM collections"};
-    return ica_sql_run(database, &sql, build_collection, (void *)(uintptr_t)database, err);
+    const struct ica_collection_change all_images = {.ends_quiet = true};
+    struct ica_cursor rows =
+        ica_cursor_open(database, ICA_PLAIN_SQL("SELECT id FROM collections"), err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = ica_assignments_update(database, ica_row_text(rows.row, 0), &all_images, err);
+    }
+    return ica_cursor_close(&rows);
 }

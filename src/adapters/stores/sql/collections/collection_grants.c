@@ -5,27 +5,19 @@
 enum ica_status ica_collection_read_grants(const struct ica_database *database, const char *id,
                                            struct ica_grants *out, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = true;
-    enum ica_status status = ica_sql_prepare(
-        database,
-        ICA_SQL(
-            "SELECT key, can_write, is_view_only FROM grants WHERE collection = ?1 ORDER BY key",
-            ICA_AS_TEXT(id)),
-        &statement, err);
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            struct ica_grant grant = {.role = ica_column_int(statement, 1)   ? ICA_ROLE_WRITE
-                                              : ica_column_int(statement, 2) ? ICA_ROLE_VIEW
-                                                                             : ICA_ROLE_READ};
-            status = ica_column_text(statement, 0, grant.key, sizeof grant.key)
-                         ? ica_grants_put(out, &grant, err)
-                         : ica_collection_damaged(database, err);
-        }
+    const struct ica_sql sql = {
+        "SELECT key, can_write, is_view_only FROM grants WHERE collection = ?1 ORDER BY key",
+        {ICA_AS_TEXT(id)}};
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_grant grant = {.role = ica_column_int(rows.row, 1)   ? ICA_ROLE_WRITE
+                                          : ica_column_int(rows.row, 2) ? ICA_ROLE_VIEW
+                                                                        : ICA_ROLE_READ};
+        rows.status = ica_column_text(rows.row, 0, grant.key, sizeof grant.key)
+                          ? ica_grants_put(out, &grant, err)
+                          : ica_collection_damaged(database, err);
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 /* Run `sql` with the collection as ?1, the key as ?2, and its role as ?3 and ?4. */

@@ -7,10 +7,8 @@
 
 static bool read_collection(struct ica_statement *row, struct ica_collection *out)
 {
-    const char *id = ica_column_string(row, 0);
-    const char *name = ica_column_string(row, 1);
-    (void)snprintf(out->id, sizeof out->id, "%s", id ? id : "");
-    (void)snprintf(out->name, sizeof out->name, "%s", name ? name : "");
+    ica_row_copy_text(row, 0, out->id, sizeof out->id);
+    ica_row_copy_text(row, 1, out->name, sizeof out->name);
     out->created_s = ica_column_int64(row, 3);
     out->next_image = ica_column_int64(row, 4);
     out->next_group = ica_column_int64(row, 5);
@@ -22,27 +20,8 @@ static bool read_collection(struct ica_statement *row, struct ica_collection *ou
     out->has_news = ica_column_int(row, 11) != 0;
     out->n_text_revisions = ica_column_int64(row, 13);
     out->has_videos = ica_column_int(row, 14) != 0;
-    const char *owner = ica_column_string(row, 12);
-    (void)snprintf(out->owner, sizeof out->owner, "%s", owner ? owner : "");
+    ica_row_copy_text(row, 12, out->owner, sizeof out->owner);
     return ica_column_is_null(row, 2) || ica_column_text(row, 2, out->folder, sizeof out->folder);
-}
-
-struct listing {
-    const struct ica_database *database;
-    ica_visit_collection *visit;
-    void *context;
-};
-
-static enum ica_status visit_collection(void *context, struct ica_statement *row,
-                                        struct ica_error *err)
-{
-    const struct listing *listing = context;
-    struct ica_collection collection = {0};
-    enum ica_status status =
-        read_collection(row, &collection)
-            ? ica_collection_read_grants(listing->database, collection.id, &collection.grants, err)
-            : ica_collection_damaged(listing->database, err);
-    return status ? status : listing->visit(listing->context, &collection, err);
 }
 
 #define SELECT_COLLECTIONS                                                                         \
@@ -57,6 +36,14 @@ enum ica_status ica_collection_list(const struct ica_database *database, const c
     const struct ica_sql sql = {id ? SELECT_COLLECTIONS " WHERE id = ?1"
                                    : SELECT_COLLECTIONS " ORDER BY created, id",
                                 {ICA_AS_TEXT(id)}};
-    struct listing listing = {database, visit, context};
-    return ica_sql_run(database, &sql, visit_collection, &listing, err);
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_collection collection = {0};
+        rows.status =
+            read_collection(rows.row, &collection)
+                ? ica_collection_read_grants(database, collection.id, &collection.grants, err)
+                : ica_collection_damaged(database, err);
+        rows.status = rows.status ? rows.status : visit(context, &collection, err);
+    }
+    return ica_cursor_close(&rows);
 }

@@ -46,10 +46,6 @@ struct visit {
     union {
         ica_visit_image *image;
         ica_visit_assigned_image *assigned_image;
-        ica_visit_grouping_summary *grouping;
-        ica_visit_group *group;
-        ica_visit_group_count *group_count;
-        ica_visit_assignment *assignment;
     };
 };
 
@@ -195,21 +191,6 @@ static enum ica_status all_groupings(struct ica_collection_reader *self, ica_vis
     return ica_collection_read_groupings(database_of(self), id_of(self), 0, visit, context, err);
 }
 
-static enum ica_status visit_grouping(void *context, struct ica_statement *row,
-                                      struct ica_error *err)
-{
-    const struct visit *visit = context;
-    const struct ica_grouping_summary summary = {
-        .grouping = {.id = ica_column_int64(row, 0),
-                     .name = ica_row_text(row, 1),
-                     .settings = ica_row_text(row, 2),
-                     .reason = ica_row_text(row, 3),
-                     .is_due = ica_column_int(row, 4) != 0,
-                     .captures_stamp = ica_column_int64(row, 6)},
-        .n_groups = (size_t)ica_column_int64(row, 5)};
-    return visit->grouping(visit->context, &summary, err);
-}
-
 static enum ica_status groupings(struct ica_collection_queries *self,
                                  ica_visit_grouping_summary *visit, void *context,
                                  struct ica_error *err)
@@ -219,13 +200,24 @@ static enum ica_status groupings(struct ica_collection_queries *self,
         "  (SELECT count(*) FROM groups WHERE collection = ?1 AND grouping = groupings.id),"
         "  captures_stamp FROM groupings WHERE collection = ?1 ORDER BY id",
         {ICA_AS_TEXT(id_of(self))}};
-    struct visit rows = {.context = context, .grouping = visit};
-    return ica_sql_run(database_of(self), &sql, visit_grouping, &rows, err);
+    struct ica_cursor rows = ica_cursor_open(database_of(self), &sql, err);
+    while (ica_cursor_next(&rows)) {
+        const struct ica_grouping_summary summary = {
+            .grouping = {.id = ica_column_int64(rows.row, 0),
+                         .name = ica_row_text(rows.row, 1),
+                         .settings = ica_row_text(rows.row, 2),
+                         .reason = ica_row_text(rows.row, 3),
+                         .is_due = ica_column_int(rows.row, 4) != 0,
+                         .captures_stamp = ica_column_int64(rows.row, 6)},
+            .n_groups = (size_t)ica_column_int64(rows.row, 5)};
+        rows.status = visit(context, &summary, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
-static enum ica_status visit_group(void *context, struct ica_statement *row, struct ica_error *err)
+static enum ica_status visit_group(struct ica_statement *row, ica_visit_group *visit, void *context,
+                                   struct ica_error *err)
 {
-    const struct visit *visit = context;
     struct ica_group group = {.id = ica_column_int64(row, 0),
                               .n_images = (size_t)ica_column_int64(row, 1),
                               .name = ica_column_string(row, 2),
@@ -240,27 +232,7 @@ static enum ica_status visit_group(void *context, struct ica_statement *row, str
                               .is_broad = ica_column_int(row, 13) != 0};
     ica_collection_iso_date(ica_row_text(row, 6), group.last_taken_at);
     ica_collection_iso_date(ica_row_text(row, 10), group.first_taken_at);
-    return visit->group(visit->context, &group, err);
-}
-
-struct group_listing {
-    struct visit rows;
-    struct queries *queries;
-    int64_t grouping;
-    size_t n_members;
-};
-
-static enum ica_status visit_listed_group(void *context, struct ica_statement *row,
-                                          struct ica_error *err)
-{
-    struct group_listing *listing = context;
-    const struct prefetched outer = listing->queries->prefetched;
-    listing->queries->prefetched =
-        (struct prefetched){listing->grouping, ica_column_int64(row, 0), listing->n_members,
-                            ica_column_blob(row, 14), ica_column_size(row, 14) / sizeof(int64_t)};
-    enum ica_status status = visit_group(&listing->rows, row, err);
-    listing->queries->prefetched = outer;
-    return status;
+    return visit(context, &group, err);
 }
 
 #define FIRST_MEMBERS_SQLITE "NULL"
@@ -302,51 +274,61 @@ static enum ica_status visit_listed_group(void *context, struct ica_statement *r
                                 " OFFSET ?3)") " ORDER BY " order)
 
 /* All groups of a grouping from the offset on, in their order. */
-static enum ica_status list_groups(void *self, const struct ica_group_query *query,
-                                   const struct visit *rows, struct ica_error *err)
+static enum ica_status list_groups(struct queries *self, const struct ica_group_query *query,
+                                   ica_visit_group *visit, void *context, struct ica_error *err)
 {
-    struct group_listing listing = {*rows, self, query->grouping,
-                                    ica_size_min(query->n_members, MAX_PREFETCHED)};
     bool is_by_event = false;
-    enum ica_status status = ica_collection_is_by_event(database_of(self), id_of(self),
-                                                        query->grouping, &is_by_event, err);
-    const struct ica_sql sql = {is_by_event ? GROUPS_FROM_OFFSET(database_of(self), BY_DATE)
-                                            : GROUPS_FROM_OFFSET(database_of(self), BY_SIZE),
+    enum ica_status status =
+        ica_collection_is_by_event(self->database, id_of(self), query->grouping, &is_by_event, err);
+    if (status) {
+        return status;
+    }
+    size_t n_members = ica_size_min(query->n_members, MAX_PREFETCHED);
+    const struct ica_sql sql = {is_by_event ? GROUPS_FROM_OFFSET(self->database, BY_DATE)
+                                            : GROUPS_FROM_OFFSET(self->database, BY_SIZE),
                                 {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(query->grouping),
                                  ICA_AS_INT(ica_size_min(query->offset, INT64_MAX)),
-                                 ICA_AS_INT(listing.n_members)}};
-    return status ? status
-                  : ica_sql_stream(database_of(self), &sql, visit_listed_group, &listing, err);
+                                 ICA_AS_INT(n_members)}};
+    const struct prefetched outer = self->prefetched;
+    struct ica_cursor rows = ica_cursor_stream(self->database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        self->prefetched = (struct prefetched){query->grouping, ica_column_int64(rows.row, 0),
+                                               n_members, ica_column_blob(rows.row, 14),
+                                               ica_column_size(rows.row, 14) / sizeof(int64_t)};
+        rows.status = visit_group(rows.row, visit, context, err);
+    }
+    self->prefetched = outer;
+    return ica_cursor_close(&rows);
+}
+
+static enum ica_status one_group(struct queries *self, const struct ica_group_query *query,
+                                 ica_visit_group *visit, void *context, struct ica_error *err)
+{
+    const struct ica_sql sql = {
+        ICA_SQL_FOR(self->database, ONE_GROUP),
+        {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(query->grouping), ICA_AS_INT(*query->group)}};
+    struct ica_cursor rows = ica_cursor_open(self->database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit_group(rows.row, visit, context, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status groups(struct ica_collection_queries *self,
                               const struct ica_group_query *query, ica_visit_group *visit,
                               void *context, struct ica_error *err)
 {
-    const struct ica_sql one = {ICA_SQL_FOR(database_of(self), ONE_GROUP),
-                                {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(query->grouping),
-                                 ICA_AS_INT(query->group ? *query->group : 0)}};
-    struct visit rows = {.context = context, .group = visit};
-    enum ica_status status = query->group
-                                 ? ica_sql_run(database_of(self), &one, visit_group, &rows, err)
-                                 : list_groups(self, query, &rows, err);
+    struct queries *queries = (struct queries *)self;
+    enum ica_status status = query->group ? one_group(queries, query, visit, context, err)
+                                          : list_groups(queries, query, visit, context, err);
     return status == ICA_ECANCELLED ? ICA_OK : status;
 }
 
 static enum ica_status all_groups(struct ica_collection_reader *self, int64_t grouping,
                                   ica_visit_group *visit, void *context, struct ica_error *err)
 {
-    struct visit rows = {.context = context, .group = visit};
-    return list_groups(self, &(struct ica_group_query){.grouping = grouping}, &rows, err);
-}
-
-static enum ica_status visit_group_count(void *context, struct ica_statement *row,
-                                         struct ica_error *err)
-{
-    const struct visit *visit = context;
-    const struct ica_group_count group = {ica_column_int64(row, 0), ica_column_int64(row, 1),
-                                          (size_t)ica_column_int64(row, 2)};
-    return visit->group_count(visit->context, group, err);
+    const struct ica_group_query all = {.grouping = grouping};
+    return list_groups((struct queries *)self, &all, visit, context, err);
 }
 
 static enum ica_status group_counts(struct ica_collection_queries *self,
@@ -356,17 +338,27 @@ static enum ica_status group_counts(struct ica_collection_queries *self,
     const struct ica_sql sql = {
         "SELECT grouping, id, size FROM groups WHERE collection = ?1 ORDER BY grouping, id",
         {ICA_AS_TEXT(id_of(self))}};
-    struct visit rows = {.context = context, .group_count = visit};
-    return ica_sql_run(database_of(self), &sql, visit_group_count, &rows, err);
+    struct ica_cursor rows = ica_cursor_open(database_of(self), &sql, err);
+    while (ica_cursor_next(&rows)) {
+        const struct ica_group_count group = {ica_column_int64(rows.row, 0),
+                                              ica_column_int64(rows.row, 1),
+                                              (size_t)ica_column_int64(rows.row, 2)};
+        rows.status = visit(context, group, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
-static enum ica_status visit_assignment(void *context, struct ica_statement *row,
-                                        struct ica_error *err)
+/* Closes `rows`. */
+static enum ica_status visit_assignments(struct ica_cursor rows, ica_visit_assignment *visit,
+                                         void *context)
 {
-    const struct visit *visit = context;
-    const struct ica_assignment assignment = {ica_column_int64(row, 0), ica_column_int64(row, 1),
-                                              (uint32_t)ica_column_int64(row, 2)};
-    return visit->assignment(visit->context, &assignment, err);
+    while (ica_cursor_next(&rows)) {
+        const struct ica_assignment assignment = {ica_column_int64(rows.row, 0),
+                                                  ica_column_int64(rows.row, 1),
+                                                  (uint32_t)ica_column_int64(rows.row, 2)};
+        rows.status = visit(context, &assignment, rows.err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 #define SELECT_ASSIGNMENTS                                                                         \
@@ -399,8 +391,7 @@ static enum ica_status members(struct ica_collection_queries *self, int64_t grou
                                 " AND group_id = ?3 ORDER BY position, image LIMIT ?4",
                                 {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping), ICA_AS_INT(group),
                                  ICA_AS_INT(ica_size_min(limit, INT64_MAX))}};
-    struct visit rows = {.context = context, .assignment = visit};
-    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+    return visit_assignments(ica_cursor_open(database_of(self), &sql, err), visit, context);
 }
 
 static enum ica_status all_assignments(struct ica_collection_reader *self, int64_t grouping,
@@ -409,8 +400,7 @@ static enum ica_status all_assignments(struct ica_collection_reader *self, int64
 {
     const struct ica_sql sql = {SELECT_ASSIGNMENTS " ORDER BY image",
                                 {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping)}};
-    struct visit rows = {.context = context, .assignment = visit};
-    return ica_sql_stream(database_of(self), &sql, visit_assignment, &rows, err);
+    return visit_assignments(ica_cursor_stream(database_of(self), &sql, err), visit, context);
 }
 
 /* clang-format off */
@@ -428,8 +418,7 @@ static enum ica_status hidden(struct ica_collection_queries *self, int64_t group
         grouping ? ICA_SQL_FOR(database_of(self), SELECT_HIDDEN)
                  : "SELECT image, -1, 0 FROM hidden_images WHERE collection = ?1 ORDER BY image",
         {ICA_AS_TEXT(id_of(self)), ICA_AS_INT(grouping)}};
-    struct visit rows = {.context = context, .assignment = visit};
-    return ica_sql_run(database_of(self), &sql, visit_assignment, &rows, err);
+    return visit_assignments(ica_cursor_open(database_of(self), &sql, err), visit, context);
 }
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
@@ -438,14 +427,6 @@ static enum ica_status all_decisions(struct ica_collection_reader *self, ica_vis
                                      void *context, struct ica_error *err)
 {
     return ica_collection_read_decisions(database_of(self), id_of(self), visit, context, err);
-}
-
-static enum ica_status read_history(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    (void)err;
-    *(struct ica_collection_history *)context = (struct ica_collection_history){
-        ica_column_int64(row, 0), ica_column_int64(row, 1), ica_column_int64(row, 2)};
-    return ICA_OK;
 }
 
 static enum ica_status history(struct ica_collection_queries *self,
@@ -458,7 +439,10 @@ static enum ica_status history(struct ica_collection_queries *self,
         "  (SELECT max(number) FROM decisions WHERE collection = ?1 AND is_undone = 0"
         "   AND kind = 'gather')",
         {ICA_AS_TEXT(id_of(self))}};
-    return ica_sql_run(database_of(self), &sql, read_history, out, err);
+    int64_t row[3];
+    enum ica_status status = ica_sql_numbers(database_of(self), &sql, row, 3, err);
+    *out = (struct ica_collection_history){row[0], row[1], row[2]};
+    return status;
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */

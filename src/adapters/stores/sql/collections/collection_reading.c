@@ -21,19 +21,11 @@ enum ica_status ica_collection_damaged(const struct ica_database *database, stru
     " ((n_seen = ?5 AND seen_by = " ICA_SQL_MODEL                                                  \
     ") OR EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE "))"
 
-static enum ica_status visit_rows(const struct ica_database *database, const char *sql,
-                                  const char *id, const struct ica_model *model,
-                                  ica_visit_row *visit, void *context, struct ica_error *err)
+/* The collection is ?1, and the model, unless it is NULL, ?2 to ?5. */
+static struct ica_sql with_model(const char *text, const char *id, const struct ica_model *model)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    if (!status) {
-        ica_vector_rows_bind(statement, id, model);
-        ica_statement_stream(statement);
-        status = ica_rows_visit(database, statement, visit, context, err);
-    }
-    ica_statement_free(statement);
-    return status;
+    return model ? (struct ica_sql){text, {ICA_AS_TEXT(id), ICA_AS_MODEL(model)}}
+                 : (struct ica_sql){text, {ICA_AS_TEXT(id)}};
 }
 
 /* Copy a blob of 64-bit integers, which may be unaligned; `*n` gets their count. NULL if out of
@@ -51,12 +43,6 @@ static int64_t *numbers_at(struct ica_statement *row, int column, size_t *n)
 }
 
 /* ---- Images ---------------------------------------------------------------------------------- */
-
-struct image_visit {
-    const struct ica_database *database;
-    ica_visit_image *visit;
-    void *context;
-};
 
 static void read_field(struct ica_statement *row, int column, const struct ica_field *field,
                        struct ica_collection_image *image)
@@ -104,14 +90,6 @@ bool ica_collection_read_image(struct ica_statement *row, struct ica_collection_
     return *out->path && strlen(out->path) < ICA_MAX_COLLECTION_PATH;
 }
 
-static enum ica_status visit_image(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct image_visit *visit = context;
-    struct ica_collection_image image;
-    return ica_collection_read_image(row, &image) ? visit->visit(visit->context, &image, err)
-                                                  : ica_collection_damaged(visit->database, err);
-}
-
 #define SELECT_IMAGES ICA_SQL_SELECT_IMAGE
 #define IN_COLLECTION " FROM images WHERE collection = ?1 ORDER BY number"
 
@@ -119,10 +97,17 @@ enum ica_status ica_collection_read_images(const struct ica_database *database, 
                                            const struct ica_model *model, ica_visit_image *visit,
                                            void *context, struct ica_error *err)
 {
-    struct image_visit rows = {.database = database, .visit = visit, .context = context};
-    return visit_rows(
-        database, model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION : SELECT_IMAGES IN_COLLECTION,
-        id, model, visit_image, &rows, err);
+    const struct ica_sql sql = with_model(model ? SELECT_IMAGES " AND" OF_MODEL IN_COLLECTION
+                                                : SELECT_IMAGES IN_COLLECTION,
+                                          id, model);
+    struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_collection_image image;
+        rows.status = ica_collection_read_image(rows.row, &image)
+                          ? visit(context, &image, err)
+                          : ica_collection_damaged(database, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])
@@ -132,13 +117,6 @@ void ica_collection_iso_date(const char *taken_at, char out[ICA_TAKEN_AT_SIZE])
     ica_image_date(&info, out);
 }
 
-static enum ica_status append_preview(void *context, struct ica_statement *row,
-                                      struct ica_error *err)
-{
-    const void *bytes = ica_column_blob(row, 0);
-    return ica_buffer_append(context, bytes, ica_column_size(row, 0), err);
-}
-
 enum ica_status ica_collection_read_preview(const struct ica_database *database, const char *id,
                                             int64_t image, struct ica_buffer *out,
                                             struct ica_error *err)
@@ -146,7 +124,12 @@ enum ica_status ica_collection_read_preview(const struct ica_database *database,
     const struct ica_sql sql = {"SELECT jpeg FROM previews WHERE image ="
                                 " (SELECT id FROM images WHERE collection = ?1 AND number = ?2)",
                                 {ICA_AS_TEXT(id), ICA_AS_INT(image)}};
-    return ica_sql_run(database, &sql, append_preview, out, err);
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        const void *bytes = ica_column_blob(rows.row, 0);
+        rows.status = ica_buffer_append(out, bytes, ica_column_size(rows.row, 0), err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 /* ---- Features -------------------------------------------------------------------------------- */
@@ -158,19 +141,6 @@ struct features_visit {
     void *context;
     float *numbers;
 };
-
-/* Copy a blob column; false unless it has exactly `size` bytes. */
-static bool copy_column(struct ica_statement *row, int column, void *out, size_t size)
-{
-    const void *bytes = ica_column_blob(row, column);
-    if (ica_column_size(row, column) != size) {
-        return false;
-    }
-    if (size) {
-        memcpy(out, bytes, size);
-    }
-    return true;
-}
 
 /* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
  * sharpness and duration. */
@@ -193,10 +163,10 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
             },
     };
     bool good =
-        copy_column(row, 2, visit->numbers, model->dim * sizeof(float)) &&
-        copy_column(row, 3, visit->numbers + model->dim, model->n_classes * sizeof(float)) &&
-        (model->dim == 0 || copy_column(row, 4, &features.colours, sizeof features.colours));
-    if (!copy_column(row, 7, features.miniature.colours, sizeof features.miniature.colours)) {
+        ica_column_copy(row, 2, visit->numbers, model->dim * sizeof(float)) &&
+        ica_column_copy(row, 3, visit->numbers + model->dim, model->n_classes * sizeof(float)) &&
+        (model->dim == 0 || ica_column_copy(row, 4, &features.colours, sizeof features.colours));
+    if (!ica_column_copy(row, 7, features.miniature.colours, sizeof features.miniature.colours)) {
         features.miniature = (struct ica_miniature){0};
     }
     return good ? visit->visit(visit->context, ica_column_int64(row, 0), &features, err) : ICA_OK;
@@ -218,24 +188,6 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
 #define ALL_FEATURES(dialect)      SELECT_FEATURES(dialect) " ORDER BY number"
 #define FEATURES_OF_IMAGE(dialect) SELECT_FEATURES(dialect) " AND number = ?7"
 
-static enum ica_status look_up_features(const struct ica_database *database, const char *id,
-                                        const struct ica_model *model, const int64_t which[],
-                                        size_t n, struct features_visit *rows,
-                                        struct ica_error *err)
-{
-    const struct ica_sql sql = {model ? ICA_SQL_FOR(database, FEATURES_OF_IMAGE)
-                                      : ICA_SQL_FOR(database, SELECT_MINIATURE),
-                                {ICA_AS_TEXT(id)}};
-    struct ica_lookup lookup;
-    enum ica_status status = ica_lookup_prepare(database, &sql, 7, &lookup, err);
-    if (!status) {
-        ica_vector_rows_bind(lookup.statement, id, model);
-        status = ica_lookup_visit(&lookup, which, n, visit_features, rows, err);
-    }
-    ica_statement_free(lookup.statement);
-    return status;
-}
-
 enum ica_status ica_collection_read_features(const struct ica_database *database, const char *id,
                                              const struct ica_model *model, const int64_t which[],
                                              size_t n, const struct ica_miniature_source *shelf,
@@ -249,9 +201,13 @@ enum ica_status ica_collection_read_features(const struct ica_database *database
     if (!rows.numbers) {
         return ica_error_nomem(err, "an embedding");
     }
-    enum ica_status status = which ? look_up_features(database, id, model, which, n, &rows, err)
-                                   : visit_rows(database, ICA_SQL_FOR(database, ALL_FEATURES), id,
-                                                model, visit_features, &rows, err);
+    const char *of_image =
+        model ? ICA_SQL_FOR(database, FEATURES_OF_IMAGE) : ICA_SQL_FOR(database, SELECT_MINIATURE);
+    const struct ica_sql sql =
+        with_model(which ? of_image : ICA_SQL_FOR(database, ALL_FEATURES), id, model);
+    enum ica_status status =
+        which ? ica_lookup_run(database, &sql, 7, which, n, visit_features, &rows, err)
+              : ica_sql_stream(database, &sql, visit_features, &rows, err);
     free(rows.numbers);
     return status;
 }
@@ -262,13 +218,6 @@ struct texts {
     struct ica_group_text *items;
     size_t n;
     size_t capacity;
-};
-
-struct grouping_visit {
-    const struct ica_database *database;
-    const char *id;
-    ica_visit_grouping *visit;
-    void *context;
 };
 
 static void texts_clear(struct texts *texts)
@@ -296,48 +245,36 @@ static struct ica_member_sample sample_at(struct ica_statement *row, int column)
 static enum ica_status read_texts(const struct ica_database *database, const char *id,
                                   int64_t grouping, struct texts *out, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    bool row = true;
-    enum ica_status status = ica_database_prepare(
-        database,
+    const struct ica_sql sql = {
         "SELECT group_id, text, score, origin, decision, n_members, members, theme, label, is_broad"
         " FROM group_texts t"
         " WHERE collection = ?1 AND grouping = ?2 AND NOT EXISTS (SELECT 1 FROM decisions"
         "  WHERE collection = ?1 AND number = t.decision AND is_undone = 2)"
         " ORDER BY group_id, decision",
-        &statement, err);
-    if (!status) {
-        ica_bind_text(statement, 1, id);
-        ica_bind_int(statement, 2, grouping);
-    }
-    while (!status && row) {
-        status = ica_database_step(database, statement, &row, err);
-        if (status || !row) {
-            break;
-        }
-        char *text = strdup(ica_row_text(statement, 1));
-        char *theme = strdup(ica_row_text(statement, 7));
+        {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        char *text = strdup(ica_row_text(rows.row, 1));
+        char *theme = strdup(ica_row_text(rows.row, 7));
         if (!text || !theme || !ICA_RESERVE(out->items, out->capacity, out->n + 1)) {
             free(text);
             free(theme);
-            status = ica_error_nomem(err, "the groups' texts");
+            rows.status = ica_error_nomem(err, "the groups' texts");
             break;
         }
         out->items[out->n++] = (struct ica_group_text){
-            .group = ica_column_int64(statement, 0),
+            .group = ica_column_int64(rows.row, 0),
             .text = text,
             .theme = theme,
-            .is_broad = ica_column_int(statement, 9) != 0,
-            .score = ica_column_double(statement, 2),
-            .origin = (enum ica_text_origin)ica_column_int(statement, 3),
-            .decision = ica_column_int64(statement, 4),
-            .members = sample_at(statement, 5),
+            .is_broad = ica_column_int(rows.row, 9) != 0,
+            .score = ica_column_double(rows.row, 2),
+            .origin = (enum ica_text_origin)ica_column_int(rows.row, 3),
+            .decision = ica_column_int64(rows.row, 4),
+            .members = sample_at(rows.row, 5),
         };
-        (void)snprintf(out->items[out->n - 1].label, ICA_MAX_LABEL_KEY, "%s",
-                       ica_row_text(statement, 8));
+        ica_row_copy_text(rows.row, 8, out->items[out->n - 1].label, ICA_MAX_LABEL_KEY);
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 /* Three numbers each: image, group, position. An image that was in no group comes last wherever it
@@ -359,10 +296,10 @@ static struct ica_assignment *places_at(struct ica_statement *row, int column, s
     return assignments;
 }
 
-static enum ica_status visit_grouping(void *context, struct ica_statement *row,
-                                      struct ica_error *err)
+static enum ica_status visit_grouping(const struct ica_database *database, const char *id,
+                                      struct ica_statement *row, ica_visit_grouping *visit,
+                                      void *context, struct ica_error *err)
 {
-    const struct grouping_visit *visit = context;
     struct texts texts = {0};
     struct ica_grouping grouping = {
         .id = ica_column_int64(row, 0),
@@ -375,19 +312,19 @@ static enum ica_status visit_grouping(void *context, struct ica_statement *row,
         .answers_stamp = ica_column_int64(row, 8),
     };
     if (ica_column_size(row, 7) % sizeof *grouping.drafts) {
-        return ica_collection_damaged(visit->database, err);
+        return ica_collection_damaged(database, err);
     }
     void *drafts = numbers_at(row, 7, &(size_t){0});
     struct ica_assignment *assignments = places_at(row, 5, &grouping.n_assignments);
     enum ica_status status = assignments && drafts
-                                 ? read_texts(visit->database, visit->id, grouping.id, &texts, err)
+                                 ? read_texts(database, id, grouping.id, &texts, err)
                                  : ica_error_nomem(err, "a grouping");
     if (!status) {
         grouping.assignments = assignments;
         grouping.drafts = drafts;
         grouping.texts = texts.items;
         grouping.n_texts = texts.n;
-        status = visit->visit(visit->context, &grouping, err);
+        status = visit(context, &grouping, err);
     }
     texts_clear(&texts);
     free(assignments);
@@ -399,20 +336,15 @@ enum ica_status ica_collection_read_groupings(const struct ica_database *databas
                                               int64_t grouping, ica_visit_grouping *visit,
                                               void *context, struct ica_error *err)
 {
-    struct grouping_visit rows = {
-        .database = database, .id = id, .visit = visit, .context = context};
     const struct ica_sql sql = {
         "SELECT id, name, settings, reason, is_due, places, captures_stamp, drafts, answers_stamp"
         " FROM groupings WHERE collection = ?1 AND ?2 IN (0, id) ORDER BY id",
         {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
-    return ica_sql_run(database, &sql, visit_grouping, &rows, err);
-}
-
-static enum ica_status take_kind(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    (void)err;
-    *(bool *)context = ica_grouping_is_by_event(ica_row_text(row, 0));
-    return ICA_OK;
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit_grouping(database, id, rows.row, visit, context, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 enum ica_status ica_collection_is_by_event(const struct ica_database *database, const char *id,
@@ -420,52 +352,37 @@ enum ica_status ica_collection_is_by_event(const struct ica_database *database, 
 {
     const struct ica_sql sql = {"SELECT settings FROM groupings WHERE collection = ?1 AND id = ?2",
                                 {ICA_AS_TEXT(id), ICA_AS_INT(grouping)}};
-    *out = false;
-    return ica_sql_run(database, &sql, take_kind, out, err);
+    struct ica_cursor rows = ica_cursor_open(database, &sql, err);
+    *out = ica_cursor_next(&rows) && ica_grouping_is_by_event(ica_row_text(rows.row, 0));
+    return ica_cursor_close(&rows);
 }
 
 /* ---- The map --------------------------------------------------------------------------------- */
-
-struct map_visit {
-    ica_visit_map_place *visit;
-    void *context;
-};
-
-static enum ica_status visit_map(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct map_visit *visit = context;
-    struct ica_map_place place;
-    const char *bytes = ica_column_blob(row, 0);
-    size_t n = ica_column_size(row, 0) / sizeof place;
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < n && !status; i++) {
-        memcpy(&place, bytes + i * sizeof place, sizeof place);
-        status = visit->visit(visit->context, &place, err);
-    }
-    return status;
-}
 
 enum ica_status ica_collection_read_map(const struct ica_database *database, const char *id,
                                         ica_visit_map_place *visit, void *context,
                                         struct ica_error *err)
 {
-    struct map_visit rows = {.visit = visit, .context = context};
-    return visit_rows(database, "SELECT places FROM maps WHERE collection = ?1", id, NULL,
-                      visit_map, &rows, err);
+    const struct ica_sql sql = {"SELECT places FROM maps WHERE collection = ?1", {ICA_AS_TEXT(id)}};
+    struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_map_place place;
+        const char *bytes = ica_column_blob(rows.row, 0);
+        size_t n = ica_column_size(rows.row, 0) / sizeof place;
+        for (size_t i = 0; i < n && !rows.status; i++) {
+            memcpy(&place, bytes + i * sizeof place, sizeof place);
+            rows.status = visit(context, &place, err);
+        }
+    }
+    return ica_cursor_close(&rows);
 }
 
 /* ---- Decisions ------------------------------------------------------------------------------- */
 
-struct decision_visit {
-    const struct ica_database *database;
-    ica_visit_decision *visit;
-    void *context;
-};
-
-static enum ica_status visit_decision(void *context, struct ica_statement *row,
-                                      struct ica_error *err)
+static enum ica_status visit_decision(const struct ica_database *database,
+                                      struct ica_statement *row, ica_visit_decision *visit,
+                                      void *context, struct ica_error *err)
 {
-    const struct decision_visit *visit = context;
     int kind = ICA_DECISION_UNSET;
     (void)ica_choice_find(ica_decision_kinds, ica_row_text(row, 1), &kind);
     struct ica_decision decision = {
@@ -492,14 +409,14 @@ static enum ica_status visit_decision(void *context, struct ica_statement *row,
         status = ica_error_nomem(err, "a decision");
     } else if (decision.kind == ICA_DECISION_UNSET ||
                (is_cull && decision.n_witnesses != decision.n_images)) {
-        status = ica_collection_damaged(visit->database, err);
+        status = ica_collection_damaged(database, err);
     } else {
         decision.witnesses = witnesses;
         decision.n_witnesses = is_cull ? 0 : decision.n_witnesses;
         decision.instead = is_cull ? witnesses : NULL;
         decision.images = images;
         decision.groups = groups;
-        status = visit->visit(visit->context, &decision, err);
+        status = visit(context, &decision, err);
     }
     free(witnesses);
     free(groups);
@@ -511,13 +428,17 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
                                               ica_visit_decision *visit, void *context,
                                               struct ica_error *err)
 {
-    struct decision_visit rows = {.database = database, .visit = visit, .context = context};
-    return visit_rows(database,
-                      "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
-                      "  witnesses, images, text, is_undone = 0 AND number NOT IN"
-                      "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-                      "  theme, group_ids FROM decisions WHERE collection = ?1 ORDER BY number",
-                      id, NULL, visit_decision, &rows, err);
+    const struct ica_sql sql = {
+        "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
+        "  witnesses, images, text, is_undone = 0 AND number NOT IN"
+        "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
+        "  theme, group_ids FROM decisions WHERE collection = ?1 ORDER BY number",
+        {ICA_AS_TEXT(id)}};
+    struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        rows.status = visit_decision(database, rows.row, visit, context, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status add_decision(void *context, const struct ica_decision *decision,

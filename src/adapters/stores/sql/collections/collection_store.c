@@ -249,19 +249,9 @@ static bool read_miniature(const struct ica_miniature_source *self, uint64_t pla
                                     offsetof(struct collection_store, miniatures));
     const struct ica_sql sql = {"SELECT samples FROM miniatures WHERE image = ?1",
                                 {ICA_AS_INT(place)}};
-    const struct ica_database *database;
-    struct ica_statement *statement = NULL;
-    bool row = false;
-    bool good = !ica_pool_take(store->pool, ICA_CONNECTION_READ, &database, NULL) &&
-                !ica_sql_prepare(database, &sql, &statement, NULL) &&
-                !ica_database_step(database, statement, &row, NULL) && row &&
-                ica_column_size(statement, 0) == size;
-    if (good) {
-        memcpy(samples, ica_column_blob(statement, 0), size);
-    }
-    ica_statement_free(statement);
-    (void)ica_pool_give_back(store->pool, database, ICA_OK);
-    return good;
+    struct ica_cursor rows = ica_pool_cursor(store->pool, &sql, NULL);
+    bool good = ica_cursor_next(&rows) && ica_column_copy(rows.row, 0, samples, size);
+    return !ica_cursor_close(&rows) && good;
 }
 
 /* ---- Opening --------------------------------------------------------------------------------- */

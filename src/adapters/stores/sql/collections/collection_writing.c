@@ -169,9 +169,7 @@ static enum ica_status run(const struct ica_database *database, const char *text
 static enum ica_status put_texts(const struct ica_database *database, const char *id,
                                  const struct ica_grouping *grouping, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(
-        database,
+    const struct ica_sql sql = {
         "INSERT INTO group_texts (collection, grouping, group_id, text, score,"
         "  origin, decision, n_members, members, theme, label, is_broad)"
         " SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12 FROM groupings"
@@ -180,19 +178,19 @@ static enum ica_status put_texts(const struct ica_database *database, const char
         " DO UPDATE SET text = ?4, score = ?5, origin = ?6, n_members = ?8, members = ?9,"
         "  label = ?11, is_broad = ?12,"
         "  theme = coalesce(nullif(excluded.theme, ''), group_texts.theme)",
-        &statement, err);
-    for (size_t i = 0; i < grouping->n_texts && !status; i++) {
+        {ICA_AS_TEXT(id), ICA_AS_INT(grouping->id)}};
+    struct ica_cursor upsert = ica_cursor_open(database, &sql, err);
+    for (size_t i = 0; i < grouping->n_texts; i++) {
         const struct ica_group_text *text = &grouping->texts[i];
-        ICA_BIND(statement, 1, ICA_AS_TEXT(id), ICA_AS_INT(grouping->id), ICA_AS_INT(text->group),
-                 ICA_AS_TEXT(text->text), ICA_AS_DOUBLE(text->score), ICA_AS_INT(text->origin),
-                 ICA_AS_INT(text->decision), ICA_AS_INT(text->members.n_members),
-                 ICA_AS_BLOB(text->members.images, text->members.n * sizeof *text->members.images),
-                 ICA_AS_TEXT(text->theme ? text->theme : ""), ICA_AS_TEXT(text->label),
-                 ICA_AS_BOOL(text->is_broad));
-        status = ica_database_enqueue(database, statement, err);
+        ICA_ENQUEUE(
+            &upsert, 3, ICA_AS_INT(text->group), ICA_AS_TEXT(text->text),
+            ICA_AS_DOUBLE(text->score), ICA_AS_INT(text->origin), ICA_AS_INT(text->decision),
+            ICA_AS_INT(text->members.n_members),
+            ICA_AS_BLOB(text->members.images, text->members.n * sizeof *text->members.images),
+            ICA_AS_TEXT(text->theme ? text->theme : ""), ICA_AS_TEXT(text->label),
+            ICA_AS_BOOL(text->is_broad));
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&upsert);
 }
 
 /* An upsert, as a replacement would delete all assignment rows. */
@@ -317,15 +315,13 @@ static enum ica_status pass_on(const struct ica_database *database, const char *
         "UPDATE images SET traits = traits | ?4" OF_IMAGE
         " AND (SELECT traits & ?4 FROM images WHERE collection = ?1 AND number = ?3) <> 0",
         {ICA_AS_TEXT(id)}};
-    struct ica_statement *statement = NULL;
-    struct ica_decisions decisions = {0};
-    enum ica_status status = ica_sql_prepare(database, &sql, &statement, err);
-    for (size_t i = 0; i < change->n_successions && !status; i++) {
-        ICA_BIND(statement, 2, ICA_AS_INT(change->successions[i].heir),
-                 ICA_AS_INT(change->successions[i].image), ICA_AS_INT(ICA_TRAIT_PRIVATE));
-        status = ica_database_enqueue(database, statement, err);
+    struct ica_cursor update = ica_cursor_open(database, &sql, err);
+    for (size_t i = 0; i < change->n_successions; i++) {
+        ICA_ENQUEUE(&update, 2, ICA_AS_INT(change->successions[i].heir),
+                    ICA_AS_INT(change->successions[i].image), ICA_AS_INT(ICA_TRAIT_PRIVATE));
     }
-    ica_statement_free(statement);
+    struct ica_decisions decisions = {0};
+    enum ica_status status = ica_cursor_close(&update);
     status = status ? status : ica_collection_load_decisions(database, id, &decisions, err);
     if (!status) {
         status = ica_decisions_pass_on(&decisions, change->successions, change->n_successions,

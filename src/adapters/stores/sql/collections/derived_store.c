@@ -13,13 +13,6 @@ static struct ica_sql_pool *pool_of(struct ica_derived_store *self)
     return ((struct ica_sql_derived_store *)self)->pool;
 }
 
-static enum ica_status read_content(void *out, struct ica_statement *row, struct ica_error *err)
-{
-    const void *bytes = ica_column_blob(row, 0);
-    size_t size = ica_column_size(row, 0);
-    return ica_buffer_append(out, size ? bytes : "", size, err);
-}
-
 static enum ica_status get(struct ica_derived_store *self, const struct ica_derived_key *key,
                            struct ica_buffer *out, struct ica_error *err)
 {
@@ -27,7 +20,13 @@ static enum ica_status get(struct ica_derived_store *self, const struct ica_deri
         "SELECT content FROM derived_results WHERE collection = ?1 AND (name = ?2 OR ?2 = '')"
         " AND inputs = ?3 LIMIT 1",
         {ICA_AS_TEXT(key->collection), ICA_AS_TEXT(key->name), ICA_AS_TEXT(key->inputs)}};
-    return ica_pool_read(pool_of(self), &sql, read_content, out, err);
+    struct ica_cursor rows = ica_pool_cursor(pool_of(self), &sql, err);
+    if (ica_cursor_next(&rows)) {
+        const void *bytes = ica_column_blob(rows.row, 0);
+        size_t size = ica_column_size(rows.row, 0);
+        rows.status = ica_buffer_append(out, size ? bytes : "", size, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 struct result {

@@ -26,25 +26,20 @@ struct call {
     int64_t now_ms;
 };
 
-struct statement {
-    const char *sql;
-    int64_t numbers[3];   /* ?7 to ?9 */
-    ica_visit_row *visit; /* may be NULL */
-    void *context;
-};
+#define AS_CALL(call)                                                                              \
+    ICA_AS_TEXT((call)->id), ICA_AS_MODEL((call)->model), ICA_AS_INT((call)->now_ms)
 
 static struct ica_sql_embedding_queue *queue_of(struct ica_embedding_queue *self)
 {
     return (struct ica_sql_embedding_queue *)self;
 }
 
-static enum ica_status run(const struct call *call, struct statement what, struct ica_error *err)
+/* Run a statement with the further parameters ?7 and ?8. */
+static enum ica_status run(const struct call *call, const char *text, int64_t first, int64_t second,
+                           struct ica_error *err)
 {
-    const struct ica_sql sql = {what.sql,
-                                {ICA_AS_TEXT(call->id), ICA_AS_MODEL(call->model),
-                                 ICA_AS_INT(call->now_ms), ICA_AS_INT(what.numbers[0]),
-                                 ICA_AS_INT(what.numbers[1]), ICA_AS_INT(what.numbers[2])}};
-    return ica_sql_run(call->database, &sql, what.visit, what.context, err);
+    const struct ica_sql sql = {text, {AS_CALL(call), ICA_AS_INT(first), ICA_AS_INT(second)}};
+    return ica_sql_execute(call->database, &sql, err);
 }
 
 /* The collection's other writers change its queue too, by triggers and in another order. */
@@ -52,7 +47,7 @@ static enum ica_status enter(struct call *call, struct ica_error *err)
 {
     static const char lock[] = "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE";
     enum ica_status status = *call->id && ica_database_dialect(call->database) == ICA_SQL_POSTGRES
-                                 ? run(call, (struct statement){.sql = lock}, err)
+                                 ? run(call, lock, 0, 0, err)
                                  : ICA_OK;
     return status ? status : ica_sql_now_ms(call->database, &call->now_ms, err);
 }
@@ -113,22 +108,11 @@ static enum ica_status start_passes(const struct call *call, struct ica_error *e
     if (is_analyser(call->model)) {
         return ICA_OK;
     }
-    enum ica_status status = run(call, (struct statement){.sql = add_model}, err);
-    return status ? status : run(call, (struct statement){.sql = add_passes}, err);
+    enum ica_status status = run(call, add_model, 0, 0, err);
+    return status ? status : run(call, add_passes, 0, 0, err);
 }
 
 /* ---- progress ---- */
-
-static enum ica_status read_progress(void *context, struct ica_statement *row,
-                                     struct ica_error *err)
-{
-    struct ica_queue_progress *out = context;
-    (void)err;
-    out->total = (size_t)ica_column_int64(row, 0);
-    out->done = out->total - (size_t)ica_column_int64(row, 1);
-    out->failed = (size_t)ica_column_int64(row, 2);
-    return ICA_OK;
-}
 
 /* Before its pass has started, a collection has no rows in the queue. */
 static enum ica_status count(const struct call *call, struct ica_queue_progress *out,
@@ -142,8 +126,12 @@ static enum ica_status count(const struct call *call, struct ica_queue_progress 
         "   AND NOT EXISTS (SELECT 1 FROM vectors WHERE" ICA_SQL_VECTOR_OF_IMAGE ")) END,"
         " (SELECT count(*) FROM embedding_queue WHERE" OF_PASS " AND attempts > 0)"
         " FROM collections WHERE id = ?1";
-    *out = (struct ica_queue_progress){0};
-    return run(call, (struct statement){.sql = sql, .visit = read_progress, .context = out}, err);
+    int64_t row[3];
+    enum ica_status status =
+        ica_sql_numbers(call->database, ICA_SQL(sql, AS_CALL(call)), row, 3, err);
+    *out = (struct ica_queue_progress){
+        .total = (size_t)row[0], .done = (size_t)(row[0] - row[1]), .failed = (size_t)row[2]};
+    return status;
 }
 
 static enum ica_status progress(struct ica_embedding_queue *self, const struct ica_model *model,
@@ -161,29 +149,13 @@ static enum ica_status progress(struct ica_embedding_queue *self, const struct i
 
 /* ---- take ---- */
 
-static enum ica_status add_to_batch(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    struct ica_queue_batch *batch = context;
-    const char *collection = ica_row_text(row, 0);
-    (void)err;
-    if (batch->n == 0) {
-        ica_row_copy_text(row, 0, batch->collection, sizeof batch->collection);
-    }
-    if (batch->n < ICA_MAX_QUEUE_BATCH && strcmp(collection, batch->collection) == 0) {
-        batch->images[batch->n++] = ica_column_int64(row, 1);
-        batch->is_promoted |= ica_column_int64(row, 2) > 0;
-    }
-    return ICA_OK;
-}
-
 static enum ica_status hold(const struct call *call, const struct ica_queue_batch *batch,
                             int64_t until_ms, struct ica_error *err)
 {
     static const char sql[] = "UPDATE embedding_queue SET not_before_ms = ?8 WHERE" OF_IMAGE;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < batch->n && !status; i++) {
-        status =
-            run(call, (struct statement){.sql = sql, .numbers = {batch->images[i], until_ms}}, err);
+        status = run(call, sql, batch->images[i], until_ms, err);
     }
     return status;
 }
@@ -203,9 +175,20 @@ static enum ica_status find_next(const struct call *call, size_t limit, struct i
         "   WHERE model = " ICA_SQL_MODEL " AND not_before_ms > ?6)"
         "  AND seen_by IS NOT NULL ORDER BY priority DESC, image DESC LIMIT ?7",
         "FOR UPDATE OF queue SKIP LOCKED", "");
-    const struct statement next = {
-        sql, {(int64_t)limit, ICA_MAX_EMBEDDING_ATTEMPTS}, add_to_batch, out};
-    return run(call, next, err);
+    const struct ica_sql next = {
+        sql, {AS_CALL(call), ICA_AS_INT(limit), ICA_AS_INT(ICA_MAX_EMBEDDING_ATTEMPTS)}};
+    struct ica_cursor rows = ica_cursor_open(call->database, &next, err);
+    while (ica_cursor_next(&rows)) {
+        if (out->n == 0) {
+            ica_row_copy_text(rows.row, 0, out->collection, sizeof out->collection);
+        }
+        if (out->n < ICA_MAX_QUEUE_BATCH &&
+            strcmp(ica_row_text(rows.row, 0), out->collection) == 0) {
+            out->images[out->n++] = ica_column_int64(rows.row, 1);
+            out->is_promoted |= ica_column_int64(rows.row, 2) > 0;
+        }
+    }
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status take(struct ica_embedding_queue *self, const struct ica_model *model,
@@ -229,7 +212,7 @@ static enum ica_status count_attempt(const struct call *call, int64_t image, str
     static const char sql[] =
         "UPDATE embedding_queue SET priority = 0, attempts = attempts + 1,"
         "  not_before_ms = ?6 + ?8 * CAST('1e' || attempts AS double precision) WHERE" OF_IMAGE;
-    return run(call, (struct statement){.sql = sql, .numbers = {image, FIRST_RETRY_MS}}, err);
+    return run(call, sql, image, FIRST_RETRY_MS, err);
 }
 
 static enum ica_status log_progress(const struct call *call, bool is_promoted,
@@ -242,14 +225,13 @@ static enum ica_status log_progress(const struct call *call, bool is_promoted,
     struct ica_queue_progress now;
     enum ica_status status = count(call, &now, err);
     int64_t interval_ms = is_promoted || now.done == now.total ? 0 : EVENT_INTERVAL_MS;
-    status =
-        status ? status : run(call, (struct statement){.sql = mark, .numbers = {interval_ms}}, err);
+    status = status ? status : run(call, mark, interval_ms, 0, err);
     if (status || ica_database_changes(call->database) == 0) {
         return status;
     }
-    const struct statement event = {
-        .sql = add, .numbers = {(int64_t)now.done, (int64_t)now.total, (int64_t)now.failed}};
-    return run(call, event, err);
+    const struct ica_sql event = {
+        add, {AS_CALL(call), ICA_AS_INT(now.done), ICA_AS_INT(now.total), ICA_AS_INT(now.failed)}};
+    return ica_sql_execute(call->database, &event, err);
 }
 
 static enum ica_status finish(struct ica_embedding_queue *self, const struct ica_model *model,
@@ -274,8 +256,7 @@ static enum ica_status pause_pass(struct ica_embedding_queue *self, const struct
     static const char sql[] = "UPDATE embedding_passes SET not_before_ms = ?6 + ?7 WHERE" OF_PASS;
     struct call call = {.model = model, .id = id};
     enum ica_status status = begin(self, &call, err);
-    status =
-        status ? status : run(&call, (struct statement){.sql = sql, .numbers = {pause_ms}}, err);
+    status = status ? status : run(&call, sql, pause_ms, 0, err);
     return end(self, &call, status, err);
 }
 
@@ -291,7 +272,7 @@ static enum ica_status promote(struct ica_embedding_queue *self, const struct ic
     status = status ? status : start_passes(&call, err);
     for (size_t i = 0; i < n && !status; i++) {
         int64_t priority = call.now_ms * ICA_MAX_PROMOTED - (int64_t)i; /* the latest search wins */
-        status = run(&call, (struct statement){.sql = sql, .numbers = {images[i], priority}}, err);
+        status = run(&call, sql, images[i], priority, err);
         *n_waiting += !status && ica_database_changes(call.database) > 0;
     }
     return end(self, &call, status, err);

@@ -51,39 +51,24 @@ static struct ica_event read_event(struct ica_statement *row)
     return event;
 }
 
-static enum ica_status select_events(const struct ica_database *database, uint64_t after,
-                                     ica_visit_event *visit, void *context, struct ica_error *err)
-{
-    struct ica_statement *statement = NULL;
-    enum ica_status status =
-        ica_database_prepare(database,
-                             "SELECT id, kind = 'deleted', collection, revision, job, state, stage,"
-                             " done, total, message, created_ms, changed_ms, failed"
-                             " FROM events WHERE id > ?1 ORDER BY id",
-                             &statement, err);
-    if (status) { /* a read-only store of an older format has no events */
-        return ica_database_failure(database) == ICA_SQL_FAILURE_NO_TABLE ? ICA_OK : status;
-    }
-    ica_bind_int(statement, 1, (int64_t)after);
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, statement, &row, err);
-        if (!status && row) {
-            const struct ica_event event = read_event(statement);
-            status = visit(context, &event, err);
-        }
-    }
-    ica_statement_free(statement);
-    return status;
-}
-
 static enum ica_status read_events(struct ica_event_log *self, uint64_t after,
                                    ica_visit_event *visit, void *context, struct ica_error *err)
 {
-    struct ica_sql_pool *pool = ((struct event_log *)self)->pool;
-    const struct ica_database *database;
-    enum ica_status status = ica_pool_take(pool, ICA_CONNECTION_READ, &database, err);
-    status = status ? status : select_events(database, after, visit, context, err);
-    return ica_pool_give_back(pool, database, status);
+    const struct ica_sql sql = {
+        "SELECT id, kind = 'deleted', collection, revision, job, state, stage,"
+        " done, total, message, created_ms, changed_ms, failed"
+        " FROM events WHERE id > ?1 ORDER BY id",
+        {ICA_AS_INT(after)}};
+    struct ica_cursor rows = ica_pool_cursor(((struct event_log *)self)->pool, &sql, err);
+    /* A read-only store of an older format has no events. */
+    bool is_missing = rows.status && rows.database &&
+                      ica_database_failure(rows.database) == ICA_SQL_FAILURE_NO_TABLE;
+    while (ica_cursor_next(&rows)) {
+        const struct ica_event event = read_event(rows.row);
+        rows.status = visit(context, &event, err);
+    }
+    enum ica_status status = ica_cursor_close(&rows);
+    return is_missing ? ICA_OK : status;
 }
 
 static bool wait_to_poll(struct ica_event_log *self)

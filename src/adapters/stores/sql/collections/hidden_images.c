@@ -26,16 +26,13 @@ static enum ica_status write_difference(const struct ica_database *database,
                                         const struct ica_sql *sql, const struct flags *wanted,
                                         const struct flags *except, struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_sql_prepare(database, sql, &statement, err);
-    for (size_t number = 0; number < wanted->n && !status; number++) {
+    struct ica_cursor rows = ica_cursor_open(database, sql, err);
+    for (size_t number = 0; number < wanted->n; number++) {
         if (wanted->items[number] && !except->items[number]) {
-            ica_bind_int(statement, 2, (int64_t)number);
-            status = ica_database_enqueue(database, statement, err);
+            ICA_ENQUEUE(&rows, 2, ICA_AS_INT(number));
         }
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&rows);
 }
 
 /* clang-format off */

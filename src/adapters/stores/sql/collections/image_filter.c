@@ -10,6 +10,7 @@
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "base/memory.h"
+#include "base/writer.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
 #include "domain/search/folded_text.h"
@@ -20,9 +21,8 @@
 
 /* ---- The statement --------------------------------------------------------------------------- */
 
-static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_dialect dialect,
-                                         const struct ica_image_filter *filter,
-                                         struct ica_error *err)
+static void write_conditions(struct ica_writer *sql, enum ica_sql_dialect dialect,
+                             const struct ica_image_filter *filter)
 {
     const struct {
         bool applies;
@@ -74,21 +74,20 @@ static enum ica_status append_conditions(struct ica_buffer *sql, enum ica_sql_di
          NULL},
         {filter->near || filter->place, "latitude IS NOT NULL", NULL},
     };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(conditions) && !status; i++) {
+    for (size_t i = 0; i < ICA_ARRAY_LEN(conditions); i++) {
         bool differs = dialect == ICA_SQL_POSTGRES && conditions[i].postgres;
         if (conditions[i].applies) {
-            status = ica_buffer_printf(sql, err, " AND %s",
-                                       differs ? conditions[i].postgres : conditions[i].text);
+            ica_write(sql, " AND %s", differs ? conditions[i].postgres : conditions[i].text);
         }
     }
-    return status;
 }
 
 bool ica_image_filter_is_empty(const struct ica_image_filter *filter)
 {
     struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
-    bool is_empty = !append_conditions(&sql, ICA_SQL_SQLITE, filter, NULL) && sql.size == 0;
+    struct ica_writer *out = ICA_WRITER(&sql, NULL);
+    write_conditions(out, ICA_SQL_SQLITE, filter);
+    bool is_empty = !out->status && sql.size == 0;
     ica_buffer_clear(&sql);
     return is_empty && filter->n_except == 0 && !filter->name;
 }
@@ -198,11 +197,11 @@ static enum ica_status run_query(const struct ica_database *database, const char
     char dates[2][ICA_TAKEN_AT_SIZE]; /* bound to the statement */
     struct ica_buffer text = {.max_bytes = MAX_SQL_BYTES};
 
-    enum ica_status status = ica_buffer_printf(&text, err, "%s WHERE %s AND" ICA_SQL_IS_SHOWN,
-                                               select, page_range(database, filter));
-    status =
-        status ? status : append_conditions(&text, ica_database_dialect(database), filter, err);
-    status = status ? status : ica_buffer_append_text(&text, " ORDER BY number LIMIT ?4", err);
+    struct ica_writer *out = ICA_WRITER(&text, err);
+    ica_write(out, "%s WHERE %s AND" ICA_SQL_IS_SHOWN, select, page_range(database, filter));
+    write_conditions(out, ica_database_dialect(database), filter);
+    ica_write_text(out, " ORDER BY number LIMIT ?4");
+    enum ica_status status = out->status;
     if (!status) {
         const struct ica_sql sql = {ica_buffer_text(&text),
                                     {ICA_AS_TEXT(collection), ICA_AS_INT(query->grouping),

@@ -7,6 +7,7 @@
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "adapters/stores/sql/collections/vector_rows.h"
 #include "base/memory.h"
+#include "base/writer.h"
 #include "support/sql/statement.h"
 
 #define MAX_STATEMENT_BYTES 8192
@@ -63,31 +64,26 @@ static enum ica_status prepare_insert(const struct ica_database *database, bool 
                                         [ICA_CORRECTED_DATE] = "images.own_taken_at IS NOT NULL",
                                         [ICA_CORRECTED_PLACE] = "images.is_placed"};
     struct ica_buffer sql = {.max_bytes = MAX_STATEMENT_BYTES};
-    enum ica_status status =
-        ica_buffer_append_text(&sql,
-                               "INSERT INTO images (" ICA_IMAGE_FIELDS(
-                                   ICA_SQL_COLUMN) "collection, seen_by, n_seen) VALUES (",
-                               err);
-    for (int i = 0; ica_image_fields[i].column && !status; i++) {
-        status = ica_buffer_printf(&sql, err, "?%d, ", FIRST_FIELD + i);
+    struct ica_writer *text = ICA_WRITER(&sql, err);
+    ica_write_text(text, "INSERT INTO images (" ICA_IMAGE_FIELDS(ICA_SQL_COLUMN));
+    ica_write_text(text, "collection, seen_by, n_seen) VALUES (");
+    for (int i = 0; ica_image_fields[i].column; i++) {
+        ica_write(text, "?%d, ", FIRST_FIELD + i);
     }
-    status = status ? status
-                    : ica_buffer_printf(&sql, err, "?1, ?2, ?3)%s", replaces ? ON_CONFLICT : "");
+    ica_write(text, "?1, ?2, ?3)%s", replaces ? ON_CONFLICT : "");
     /* The first field is the number. To set a part of the key would take a stronger lock. */
-    for (const struct ica_field *field = ica_image_fields + 1; replaces && field->column && !status;
-         field++) {
+    for (const struct ica_field *field = ica_image_fields + 1; replaces && field->column; field++) {
         const char *column = field->column;
-        status =
-            ica_buffer_printf(&sql, err, ", %s = CASE WHEN %s THEN images.%s ELSE excluded.%s END",
-                              column, stays[field->correction], column, column);
+        ica_write(text, ", %s = CASE WHEN %s THEN images.%s ELSE excluded.%s END", column,
+                  stays[field->correction], column, column);
         /* A photo stays private when it is moved without its sidecar. */
-        if (!status && strcmp(column, "traits") == 0) {
-            status = ica_buffer_printf(&sql, err, " | (images.traits & %d)", ICA_TRAIT_PRIVATE);
+        if (strcmp(column, "traits") == 0) {
+            ica_write(text, " | (images.traits & %d)", ICA_TRAIT_PRIVATE);
         }
     }
-    status = status ? status : ica_database_prepare(database, ica_buffer_text(&sql), out, err);
+    ICA_WRITE_WITH(text, ica_database_prepare(database, ica_buffer_text(&sql), out, err));
     ica_buffer_clear(&sql);
-    return status;
+    return text->status;
 }
 
 static struct ica_value scores_value(const struct ica_quality *quality)
@@ -324,12 +320,9 @@ static enum ica_status put_images(const struct ica_database *database, const cha
                                   .change = change,
                                   .numbers = ica_array_new(change->n_images, sizeof(int64_t)),
                                   .rows = ica_array_new(change->n_images, sizeof(int64_t))};
-    if (!writer.numbers || !writer.rows) {
-        free(writer.numbers);
-        free(writer.rows);
-        return ica_error_nomem(err, "a list of images");
-    }
-    enum ica_status status = ica_vector_rows_invalidate(database, id, err);
+    enum ica_status status = writer.numbers && writer.rows
+                                 ? ica_vector_rows_invalidate(database, id, err)
+                                 : ica_error_nomem(err, "a list of images");
     if (!status) {
         status = ica_vector_writer_open(&writer.vectors, database, id, change->model, err);
     }
@@ -353,19 +346,16 @@ static enum ica_status put_qualities(const struct ica_database *database, const 
                                      const struct ica_collection_change *change,
                                      struct ica_error *err)
 {
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(
-        database,
+    const struct ica_sql sql = {
         "UPDATE images SET quality = ?3, flags = ?4 WHERE collection = ?1 AND number = ?2",
-        &statement, err);
-    for (size_t i = 0; i < change->n_qualities && !status; i++) {
+        {ICA_AS_TEXT(id)}};
+    struct ica_cursor update = ica_cursor_open(database, &sql, err);
+    for (size_t i = 0; i < change->n_qualities; i++) {
         const struct ica_quality *quality = &change->qualities[i].quality;
-        ICA_BIND(statement, 1, ICA_AS_TEXT(id), ICA_AS_INT(change->qualities[i].image),
-                 scores_value(quality), ICA_AS_INT(ica_quality_flags(quality)));
-        status = ica_database_enqueue(database, statement, err);
+        ICA_ENQUEUE(&update, 2, ICA_AS_INT(change->qualities[i].image), scores_value(quality),
+                    ICA_AS_INT(ica_quality_flags(quality)));
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&update);
 }
 
 enum ica_status ica_collection_write_images(const struct ica_database *database, const char *id,

@@ -16,15 +16,6 @@
     OF_STALE_IMAGE " AND cluster <> 0 AND model IN " ICA_SQL_ANALYSER("'" ICA_FACES "'")
 #define ONCE_IF_STALE_FACES " FROM annotations" STALE_FACES " LIMIT 1 ON CONFLICT DO NOTHING"
 
-void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
-                          const struct ica_model *model)
-{
-    ica_bind_text(statement, 1, id);
-    if (model) {
-        ICA_BIND(statement, 2, ICA_AS_MODEL(model));
-    }
-}
-
 enum ica_status ica_vector_rows_invalidate(const struct ica_database *database, const char *id,
                                            struct ica_error *err)
 {
@@ -112,9 +103,9 @@ enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer,
 {
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
-        ica_bind_int(writer->drop[i], 2, image->number);
-        ica_bind_text(writer->drop[i], 3, image->problem ? NULL : image->sha256);
-        ica_bind_int(writer->drop[i], 4, image->info.orientation);
+        ICA_BIND(writer->drop[i], 2, ICA_AS_INT(image->number),
+                 ICA_AS_TEXT(image->problem ? NULL : image->sha256),
+                 ICA_AS_INT(image->info.orientation));
         status = ica_database_enqueue(writer->database, writer->drop[i], err);
     }
     return status;

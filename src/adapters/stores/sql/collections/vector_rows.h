@@ -26,10 +26,6 @@
 #define ICA_SQL_FORMER_FACES                                                                       \
     "(SELECT id FROM models WHERE (name, version, weights_sha256) = (" ICA_SQL_FORMER_FACES_KEY "))"
 
-/* Bind the collection to ?1 and the model, unless it is NULL, to ?2 to ?5. */
-void ica_vector_rows_bind(struct ica_statement *statement, const char *id,
-                          const struct ica_model *model);
-
 /* Starts all zero. */
 struct ica_vector_writer {
     const struct ica_database *database;

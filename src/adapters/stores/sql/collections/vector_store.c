@@ -74,31 +74,6 @@ static enum ica_status put_entry(struct ica_vector_writer *writer, const char *i
     return status ? status : ica_vector_writer_put(writer, row.id, entry->features, err);
 }
 
-static enum ica_status put_entries(const struct ica_database *database, const char *id,
-                                   const struct ica_model *model,
-                                   const struct ica_vector_entry entries[], size_t n,
-                                   struct ica_error *err)
-{
-    static const char mark_sql[] =
-        "UPDATE images SET n_seen = CASE WHEN seen_by <> " ICA_SQL_MODEL " THEN n_seen ELSE ?5 END,"
-        "  seen_by = coalesce(seen_by, " ICA_SQL_MODEL ")"
-        " WHERE collection = ?1 AND number = ?6 AND sha256 = ?7 RETURNING id,"
-        "  EXISTS (SELECT 1 FROM vectors WHERE image = images.id AND model = " ICA_SQL_MODEL ")";
-    struct ica_vector_writer writer = {0};
-    struct ica_statement *mark = NULL;
-    enum ica_status status = ica_vector_writer_open(&writer, database, id, model, err);
-    status =
-        status ? status
-               : ica_sql_prepare(database, ICA_SQL(mark_sql, ICA_AS_TEXT(id), ICA_AS_MODEL(model)),
-                                 &mark, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        status = put_entry(&writer, id, mark, &entries[i], err);
-    }
-    ica_statement_free(mark);
-    ica_vector_writer_close(&writer);
-    return status;
-}
-
 struct put_args {
     const char *id;
     const struct ica_model *model;
@@ -109,15 +84,28 @@ struct put_args {
 static enum ica_status write_entries(const struct ica_database *database, void *context,
                                      struct ica_error *err)
 {
-    const struct put_args *put_args = context;
+    static const char mark_sql[] =
+        "UPDATE images SET n_seen = CASE WHEN seen_by <> " ICA_SQL_MODEL " THEN n_seen ELSE ?5 END,"
+        "  seen_by = coalesce(seen_by, " ICA_SQL_MODEL ")"
+        " WHERE collection = ?1 AND number = ?6 AND sha256 = ?7 RETURNING id,"
+        "  EXISTS (SELECT 1 FROM vectors WHERE image = images.id AND model = " ICA_SQL_MODEL ")";
     /* Under this lock, the ids of a collection's embeddings become visible in order. */
     const char *lock = ica_database_choose(
         database, "SELECT 1", "SELECT 1 FROM collections WHERE id = ?1 FOR NO KEY UPDATE");
-    enum ica_status status =
-        ica_sql_execute(database, ICA_SQL(lock, ICA_AS_TEXT(put_args->id)), err);
-    return status ? status
-                  : put_entries(database, put_args->id, put_args->model, put_args->entries,
-                                put_args->n, err);
+    const struct put_args *args = context;
+    const struct ica_sql marking = {mark_sql, {ICA_AS_TEXT(args->id), ICA_AS_MODEL(args->model)}};
+    struct ica_vector_writer writer = {0};
+    struct ica_statement *mark = NULL;
+    enum ica_status status = ica_sql_execute(database, ICA_SQL(lock, ICA_AS_TEXT(args->id)), err);
+    status =
+        status ? status : ica_vector_writer_open(&writer, database, args->id, args->model, err);
+    status = status ? status : ica_sql_prepare(database, &marking, &mark, err);
+    for (size_t i = 0; i < args->n && !status; i++) {
+        status = put_entry(&writer, args->id, mark, &args->entries[i], err);
+    }
+    ica_statement_free(mark);
+    ica_vector_writer_close(&writer);
+    return status;
 }
 
 static enum ica_status put(struct ica_vector_store *self, const char *id,
@@ -130,62 +118,34 @@ static enum ica_status put(struct ica_vector_store *self, const char *id,
 
 /* ---- scan ---- */
 
-/* False if the column has another length. */
-static bool copy_vector(struct ica_statement *row, int column, float *out, size_t dim)
-{
-    const void *bytes = ica_column_blob(row, column);
-    bool fits = bytes && ica_column_size(row, column) == dim * sizeof *out;
-    if (fits) {
-        memcpy(out, bytes, dim * sizeof *out);
-    }
-    return fits;
-}
-
-struct scan_state {
-    float *vector;
-    size_t dim;
-    ica_visit_vector *visit;
-    void *context;
-};
-
-static enum ica_status visit_vector(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct scan_state *scan_state = context;
-    return copy_vector(row, 1, scan_state->vector, scan_state->dim)
-               ? scan_state->visit(scan_state->context, ica_column_int64(row, 0),
-                                   scan_state->vector, err)
-               : ICA_OK;
-}
-
 static enum ica_status scan(struct ica_vector_store *self, const char *id,
                             const struct ica_model *model, const int64_t which[], size_t n,
                             ica_visit_vector *visit, void *context, struct ica_error *err)
 {
-    struct scan_state scan_state = {ica_array_new(model->dim, sizeof(float)), model->dim, visit,
-                                    context};
-    if (!scan_state.vector) {
+    float *vector = ica_array_new(model->dim, sizeof *vector);
+    if (!vector) {
         return ica_error_nomem(err, "an embedding");
     }
-    const struct ica_database *database;
-    struct ica_statement *statement = NULL;
-    enum ica_status status =
-        ica_pool_take(store_of(self)->pool, ICA_CONNECTION_READ, &database, err);
-    status = status ? status
-                    : ica_sql_prepare(database,
-                                      ICA_SQL(ICA_SQL_FOR(database, SELECT_RANGE), ICA_AS_TEXT(id),
-                                              ICA_AS_MODEL(model)),
-                                      &statement, err);
-    if (!status && !which) {
-        ica_statement_stream(statement);
+    struct ica_sql_pool *pool = store_of(self)->pool;
+    const struct ica_sql sql = {pool->dialect == ICA_SQL_SQLITE ? SELECT_RANGE(SQLITE)
+                                                                : SELECT_RANGE(POSTGRES),
+                                {ICA_AS_TEXT(id), ICA_AS_MODEL(model)}};
+    struct ica_cursor rows = ica_pool_cursor(pool, &sql, err);
+    if (!rows.status && !which) {
+        ica_statement_stream(rows.row);
     }
-    for (size_t i = 0; i < (which ? n : 1) && !status; i++) {
-        ica_bind_int(statement, 6, which ? which[i] : 0);
-        ica_bind_int(statement, 7, which ? which[i] : INT64_MAX);
-        status = ica_rows_visit(database, statement, visit_vector, &scan_state, err);
+    for (size_t i = 0; i < (which ? n : 1) && !rows.status; i++) {
+        ica_bind_int(rows.row, 6, which ? which[i] : 0);
+        ica_bind_int(rows.row, 7, which ? which[i] : INT64_MAX);
+        while (ica_cursor_next(&rows)) {
+            if (ica_column_copy(rows.row, 1, vector, model->dim * sizeof *vector)) {
+                rows.status = visit(context, ica_column_int64(rows.row, 0), vector, err);
+            }
+        }
+        ica_statement_reset(rows.row);
     }
-    ica_statement_free(statement);
-    free(scan_state.vector);
-    return ica_pool_give_back(store_of(self)->pool, database, status);
+    free(vector);
+    return ica_cursor_close(&rows);
 }
 
 /* ---- matrix ---- */
@@ -218,7 +178,7 @@ static enum ica_status read_vector(void *context, struct ica_vector_key key, flo
     bool row = false;
     ica_bind_int(loader->select, 1, key.version);
     enum ica_status status = ica_database_step(loader->database, loader->select, &row, err);
-    if (!status && !(row && copy_vector(loader->select, 0, out, loader->dim))) {
+    if (!status && !(row && ica_column_copy(loader->select, 0, out, loader->dim * sizeof *out))) {
         status = ica_collection_damaged(loader->database, err);
     }
     if (loader->ids.size == 0) {
@@ -395,21 +355,6 @@ static enum ica_status parts(struct ica_vector_store *self, const char *id,
 
 /* ---- models ---- */
 
-struct model_visit {
-    ica_visit_model *visit;
-    void *context;
-};
-
-static enum ica_status visit_model(void *context, struct ica_statement *row, struct ica_error *err)
-{
-    const struct model_visit *visit = context;
-    const char *name = ica_column_string(row, 0);
-    const char *version = ica_column_string(row, 1);
-    const char *weights = ica_column_string(row, 2);
-    return name && version && weights ? visit->visit(visit->context, name, version, weights, err)
-                                      : ica_error_nomem(err, "the list of models");
-}
-
 static enum ica_status models(struct ica_vector_store *self, const char *id, ica_visit_model *visit,
                               void *context, struct ica_error *err)
 {
@@ -417,8 +362,15 @@ static enum ica_status models(struct ica_vector_store *self, const char *id, ica
         "SELECT name, version, weights_sha256 FROM collection_models"
         " JOIN models ON models.id = model WHERE collection = ?1 ORDER BY 1, 2, 3",
         {ICA_AS_TEXT(id)}};
-    struct model_visit rows = {visit, context};
-    return ica_pool_read(store_of(self)->pool, &sql, visit_model, &rows, err);
+    struct ica_cursor rows = ica_pool_cursor(store_of(self)->pool, &sql, err);
+    while (ica_cursor_next(&rows)) {
+        const char *name = ica_column_string(rows.row, 0);
+        const char *version = ica_column_string(rows.row, 1);
+        const char *weights = ica_column_string(rows.row, 2);
+        rows.status = name && version && weights ? visit(context, name, version, weights, err)
+                                                 : ica_error_nomem(err, "the list of models");
+    }
+    return ica_cursor_close(&rows);
 }
 
 static const struct ica_vector_store_ops ops = {

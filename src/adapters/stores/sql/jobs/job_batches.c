@@ -33,18 +33,14 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
     static const char sql[] =
         "INSERT INTO job_batches (model, job, n_tasks, tasks) VALUES (?1, ?2, ?3, ?4)";
     const struct add_args *add_args = context;
-    struct ica_statement *statement = NULL;
-    enum ica_status status = ica_database_prepare(database, sql, &statement, err);
-    for (size_t i = 0; i < add_args->n && !status; i++) {
+    struct ica_cursor insert = ica_cursor_open(
+        database, ICA_SQL(sql, ICA_AS_TEXT(add_args->model.text), ICA_AS_TEXT(add_args->job)), err);
+    for (size_t i = 0; i < add_args->n; i++) {
         const struct ica_new_batch *batch = &add_args->batches[i];
-        ica_bind_text(statement, 1, add_args->model.text);
-        ica_bind_text(statement, 2, add_args->job);
-        ica_bind_int(statement, 3, (int64_t)batch->n_tasks);
-        ica_bind_blob(statement, 4, batch->tasks.data, batch->tasks.size);
-        status = ica_database_enqueue(database, statement, err);
+        ICA_ENQUEUE(&insert, 3, ICA_AS_INT(batch->n_tasks),
+                    ICA_AS_BLOB(batch->tasks.data, batch->tasks.size));
     }
-    ica_statement_free(statement);
-    return status;
+    return ica_cursor_close(&insert);
 }
 
 enum ica_status ica_job_batches_add(struct ica_job_store *self, const char *job,
@@ -154,17 +150,6 @@ enum ica_status ica_job_batches_finish(const struct ica_database *database,
                : ica_error_set(err, ICA_ECANCELLED, "The batch is no longer needed.");
 }
 
-static enum ica_status read_totals(void *out, struct ica_statement *row, struct ica_error *err)
-{
-    struct ica_batch_totals *totals = out;
-    (void)err;
-    totals->n_done = (size_t)ica_column_int64(row, 0);
-    totals->n_embedded = (size_t)ica_column_int64(row, 1);
-    totals->n_failed = (size_t)ica_column_int64(row, 2);
-    (void)ica_column_text(row, 3, totals->failure, sizeof totals->failure);
-    return ICA_OK;
-}
-
 enum ica_status ica_job_batches_sum(struct ica_job_store *self, const char *job,
                                     struct ica_batch_totals *out, struct ica_error *err)
 {
@@ -175,5 +160,12 @@ enum ica_status ica_job_batches_sum(struct ica_job_store *self, const char *job,
         " FROM job_batches WHERE job = ?1 AND is_done = true",
         {ICA_AS_TEXT(job)}};
     *out = (struct ica_batch_totals){0};
-    return ica_pool_read(ica_job_pool(self), &sum, read_totals, out, err);
+    struct ica_cursor rows = ica_pool_cursor(ica_job_pool(self), &sum, err);
+    if (ica_cursor_next(&rows)) {
+        out->n_done = (size_t)ica_column_int64(rows.row, 0);
+        out->n_embedded = (size_t)ica_column_int64(rows.row, 1);
+        out->n_failed = (size_t)ica_column_int64(rows.row, 2);
+        (void)ica_column_text(rows.row, 3, out->failure, sizeof out->failure);
+    }
+    return ica_cursor_close(&rows);
 }

@@ -317,19 +317,6 @@ static enum ica_status cancel(struct ica_job_store *self, const char *id, struct
 
 /* ---- Reading ---- */
 
-struct listing {
-    ica_visit_job *visit;
-    void *context;
-};
-
-static enum ica_status visit_row(void *out, struct ica_statement *row, struct ica_error *err)
-{
-    const struct listing *listing = out;
-    struct ica_job job;
-    enum ica_status status = read_job(&job, row, err);
-    return status ? status : listing->visit(listing->context, &job, err);
-}
-
 static enum ica_status list(struct ica_job_store *self, const char *collection, const char *id,
                             ica_visit_job *visit, void *context, struct ica_error *err)
 {
@@ -337,8 +324,13 @@ static enum ica_status list(struct ica_job_store *self, const char *collection, 
                                    " FROM jobs WHERE collection = coalesce(?1, collection)"
                                    " AND id = coalesce(?2, id) ORDER BY created_ms DESC, id",
                                    {ICA_AS_TEXT(collection), ICA_AS_TEXT(id)}};
-    return ica_pool_read(ica_job_pool(self), &select, visit_row, &(struct listing){visit, context},
-                         err);
+    struct ica_cursor rows = ica_pool_cursor(ica_job_pool(self), &select, err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_job job;
+        rows.status = read_job(&job, rows.row, err);
+        rows.status = rows.status ? rows.status : visit(context, &job, err);
+    }
+    return ica_cursor_close(&rows);
 }
 
 static enum ica_status read_queue_length(void *out, struct ica_statement *row,

@@ -11,18 +11,18 @@
 #include "domain/stages.h"
 #include "support/sql/rows.h"
 
+struct migration {
+    const struct ica_sql_store_parts *from;
+    const struct ica_sql_store_parts *to;
+    const struct ica_monitor *monitor;
+    struct ica_migration_summary *summary;
+};
+
 /* ---- Files: uploaded images, sidecars and previews ------------------------------------------- */
 
 #define HASH_LENGTH (ICA_SHA256_TEXT_SIZE - 1)
 
 #define UPLOADS " FROM images JOIN collections ON collection = collections.id WHERE folder IS NULL"
-
-struct file_copy {
-    struct ica_blob_store *source;
-    struct ica_blob_store *target;
-    const struct ica_monitor *monitor;
-    struct ica_migration_summary *summary;
-};
 
 /* A read checks the content against its hash. */
 static enum ica_status read_file(struct ica_blob_store *blobs, const char *sha256,
@@ -35,13 +35,13 @@ static enum ica_status read_file(struct ica_blob_store *blobs, const char *sha25
 }
 
 /* From the database if the row has the content itself. */
-static enum ica_status read_source(const struct file_copy *copy, struct ica_statement *row,
+static enum ica_status read_source(const struct migration *copy, struct ica_statement *row,
                                    const char *sha256, struct ica_buffer *content,
                                    struct ica_error *err)
 {
     ica_buffer_clear(content);
     return ica_column_size(row, 0) == HASH_LENGTH
-               ? read_file(copy->source, sha256, content, err)
+               ? read_file(copy->from->blobs, sha256, content, err)
                : ica_buffer_append(content, ica_column_blob(row, 0), ica_column_size(row, 0), err);
 }
 
@@ -62,17 +62,17 @@ static bool is_lost(enum ica_status status)
 /* `row` has the hash or the content, what it is, and an image and collection that need it. */
 static enum ica_status copy_file(void *context, struct ica_statement *row, struct ica_error *err)
 {
-    const struct file_copy *copy = context;
+    const struct migration *copy = context;
     char sha256[ICA_SHA256_TEXT_SIZE];
     struct ica_error failure = {0};
     struct ica_buffer content = {.max_bytes = SIZE_MAX};
     bool is_missing = false;
     ica_offloaded_hash(row, 0, sha256);
-    enum ica_status status = read_file(copy->target, sha256, &content, &failure);
+    enum ica_status status = read_file(copy->to->blobs, sha256, &content, &failure);
     if (is_lost(status)) {
         status = read_source(copy, row, sha256, &content, &failure);
         is_missing = is_lost(status);
-        status = status ? status : write_file(copy->target, &content, &failure);
+        status = status ? status : write_file(copy->to->blobs, &content, &failure);
     }
     const size_t size = content.size;
     ica_buffer_clear(&content);
@@ -94,10 +94,7 @@ static enum ica_status copy_file(void *context, struct ica_statement *row, struc
 
 /* Copy the files that the source's database needs and the target lacks, and read each back. Files
  * that the source has lost are logged and counted. The source must be in a read transaction. */
-static enum ica_status migrate_files(const struct ica_sql_store_parts *from,
-                                     const struct ica_sql_store_parts *to,
-                                     const struct ica_monitor *monitor,
-                                     struct ica_migration_summary *summary, struct ica_error *err)
+static enum ica_status migrate_files(struct migration *migration, struct ica_error *err)
 {
     static const char *const queries[] = {
         ("SELECT hash, kind, path, name FROM"
@@ -108,14 +105,15 @@ static enum ica_status migrate_files(const struct ica_sql_store_parts *from,
         ("SELECT jpeg, 'preview', path, name FROM previews JOIN images ON images.id = image"
          " JOIN collections ON collections.id = collection WHERE ?1 OR length(jpeg) = ?2"),
     };
-    struct file_copy copy = {from->blobs, to->blobs, monitor, summary};
+    const struct ica_sql_store_parts *to = migration->to;
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < ICA_ARRAY_LEN(queries) && !status; i++) {
         const struct ica_sql select = {
             queries[i], {ICA_AS_BOOL(to->offloads_previews), ICA_AS_INT(HASH_LENGTH)}};
-        status = ica_sql_stream(from->database, &select, copy_file, &copy, err);
+        status = ica_sql_stream(migration->from->database, &select, copy_file, migration, err);
     }
-    return status || summary->n_files == 0 ? status : to->blobs->ops->sync(to->blobs, err);
+    return status || migration->summary->n_files == 0 ? status
+                                                      : to->blobs->ops->sync(to->blobs, err);
 }
 
 /* ---- State and transactions ------------------------------------------------------------------ */
@@ -153,13 +151,6 @@ static const struct table {
     {"maps", "collection"},
     {"derived_results", "collection, name"},
     {"embedding_passes", "collection, model"},
-};
-
-struct migration {
-    const struct ica_sql_store_parts *from;
-    const struct ica_sql_store_parts *to;
-    const struct ica_monitor *monitor;
-    struct ica_migration_summary *summary;
 };
 
 typedef enum ica_status migration_step(struct migration *migration, struct ica_error *err);
@@ -284,9 +275,7 @@ static enum ica_status copy_keys(struct migration *migration, struct ica_error *
 static enum ica_status copy_snapshot(struct migration *migration, struct ica_error *err)
 {
     enum ica_status status = copy_tables(migration, err);
-    return status ? status
-                  : migrate_files(migration->from, migration->to, migration->monitor,
-                                  migration->summary, err);
+    return status ? status : migrate_files(migration, err);
 }
 
 static enum ica_status verify_and_publish(struct migration *migration, struct ica_error *err)

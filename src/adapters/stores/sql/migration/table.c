@@ -9,8 +9,10 @@
 #include <string.h>
 
 #include "base/buffer.h"
+#include "base/choice.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/writer.h"
 #include "domain/stages.h"
 #include "support/sql/rows.h"
 
@@ -42,18 +44,13 @@ struct checksum {
 
 static enum type type_from_name(const char *name)
 {
-    static const struct {
-        const char *name;
-        enum type type;
-    } types[] = {{"integer", INTEGER},       {"bigint", INTEGER}, {"smallint", INTEGER},
-                 {"boolean", BOOLEAN},       {"real", REAL},      {"blob", BLOB},
-                 {"double precision", REAL}, {"bytea", BLOB}};
-    for (size_t i = 0; i < ICA_ARRAY_LEN(types); i++) {
-        if (strcmp(types[i].name, name) == 0) {
-            return types[i].type;
-        }
-    }
-    return TEXT;
+    static const struct ica_choice types[] = {
+        {"integer", INTEGER},       {"bigint", INTEGER}, {"smallint", INTEGER},
+        {"boolean", BOOLEAN},       {"real", REAL},      {"blob", BLOB},
+        {"double precision", REAL}, {"bytea", BLOB},     {0}};
+    int type = TEXT;
+    (void)ica_choice_find(types, name, &type);
+    return (enum type)type;
 }
 
 static enum ica_status read_columns(const struct ica_database *database, const char *table,
@@ -63,22 +60,20 @@ static enum ica_status read_columns(const struct ica_database *database, const c
         database, "SELECT name, lower(type) FROM pragma_table_info(?1)",
         "SELECT attname::text, format_type(atttypid, NULL) FROM pg_attribute"
         " WHERE attrelid = to_regclass(?1) AND attnum > 0 AND NOT attisdropped");
-    struct ica_statement *select = NULL;
-    enum ica_status status =
-        ica_sql_prepare(database, ICA_SQL(sql, ICA_AS_TEXT(table)), &select, err);
+    struct ica_cursor rows = ica_cursor_open(database, ICA_SQL(sql, ICA_AS_TEXT(table)), err);
     out->n = 0;
-    for (bool row = true; row && !status;) {
-        status = ica_database_step(database, select, &row, err);
-        if (!status && row && out->n == MAX_COLUMNS) {
-            status = ica_error_set(err, ICA_ECORRUPT, "Table %s of %.200s has over %d columns.",
-                                   table, database->path, MAX_COLUMNS);
-        } else if (!status && row) {
-            struct column *column = &out->items[out->n++];
-            (void)snprintf(column->name, sizeof column->name, "%s", ica_column_string(select, 0));
-            column->type = type_from_name(ica_column_string(select, 1));
+    while (ica_cursor_next(&rows)) {
+        if (out->n == MAX_COLUMNS) {
+            rows.status =
+                ica_error_set(err, ICA_ECORRUPT, "Table %s of %.200s has over %d columns.", table,
+                              database->path, MAX_COLUMNS);
+            break;
         }
+        struct column *column = &out->items[out->n++];
+        ica_row_copy_text(rows.row, 0, column->name, sizeof column->name);
+        column->type = type_from_name(ica_row_text(rows.row, 1));
     }
-    ica_statement_free(select);
+    enum ica_status status = ica_cursor_close(&rows);
     return status || out->n > 0
                ? status
                : ica_error_set(err, ICA_ECORRUPT, "%.200s has no table %s.", database->path, table);
@@ -115,14 +110,11 @@ static enum ica_status find_shared_columns(const struct ica_table_pair *pair, st
 
 /* ---- Statements ---- */
 
-static enum ica_status append_names(struct ica_buffer *sql, const struct columns *columns,
-                                    struct ica_error *err)
+static void write_names(struct ica_writer *sql, const struct columns *columns)
 {
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < columns->n && !status; i++) {
-        status = ica_buffer_printf(sql, err, "%s\"%s\"", i ? ", " : "", columns->items[i].name);
+    for (size_t i = 0; i < columns->n; i++) {
+        ica_write(sql, "%s\"%s\"", i ? ", " : "", columns->items[i].name);
     }
-    return status;
 }
 
 /* `order` may be NULL. */
@@ -131,17 +123,16 @@ static enum ica_status prepare_select(const struct ica_database *database, const
                                       struct ica_statement **out, struct ica_error *err)
 {
     struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
-    enum ica_status status = ica_buffer_append_text(&sql, "SELECT ", err);
-    status = status ? status : append_names(&sql, columns, err);
-    status = status ? status
-                    : ica_buffer_printf(&sql, err, " FROM %s%s%s", table, order ? " ORDER BY " : "",
-                                        order ? order : "");
-    status = status ? status : ica_database_prepare(database, ica_buffer_text(&sql), out, err);
-    if (!status) {
+    struct ica_writer *text = ICA_WRITER(&sql, err);
+    ica_write_text(text, "SELECT ");
+    write_names(text, columns);
+    ica_write(text, " FROM %s%s%s", table, order ? " ORDER BY " : "", order ? order : "");
+    ICA_WRITE_WITH(text, ica_database_prepare(database, ica_buffer_text(&sql), out, err));
+    if (!text->status) {
         ica_statement_stream(*out);
     }
     ica_buffer_clear(&sql);
-    return status;
+    return text->status;
 }
 
 static enum ica_status prepare_insert(const struct ica_table_pair *pair,
@@ -151,15 +142,16 @@ static enum ica_status prepare_insert(const struct ica_table_pair *pair,
     const char *values =
         ica_database_choose(pair->target, ") VALUES (", ") OVERRIDING SYSTEM VALUE VALUES (");
     struct ica_buffer sql = {.max_bytes = MAX_SQL_BYTES};
-    enum ica_status status = ica_buffer_printf(&sql, err, "INSERT INTO %s (", pair->target_name);
-    status = status ? status : append_names(&sql, columns, err);
-    for (size_t i = 0; i < columns->n && !status; i++) {
-        status = ica_buffer_printf(&sql, err, "%s?%zu", i ? ", " : values, i + 1);
+    struct ica_writer *text = ICA_WRITER(&sql, err);
+    ica_write(text, "INSERT INTO %s (", pair->target_name);
+    write_names(text, columns);
+    for (size_t i = 0; i < columns->n; i++) {
+        ica_write(text, "%s?%zu", i ? ", " : values, i + 1);
     }
-    status = status ? status : ica_buffer_append_text(&sql, ")", err);
-    status = status ? status : ica_database_prepare(pair->target, ica_buffer_text(&sql), out, err);
+    ica_write_text(text, ")");
+    ICA_WRITE_WITH(text, ica_database_prepare(pair->target, ica_buffer_text(&sql), out, err));
     ica_buffer_clear(&sql);
-    return status;
+    return text->status;
 }
 
 static enum ica_status report(const struct ica_table_pair *pair, const char *stage, size_t n_rows,

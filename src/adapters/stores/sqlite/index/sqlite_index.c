@@ -76,24 +76,6 @@ static bool read_generation(struct ica_statement *row, char folder[ICA_MAX_INDEX
             ica_column_text(row, 4, model->weights_sha256, sizeof model->weights_sha256));
 }
 
-struct generation_visit {
-    const struct ica_database *database;
-    ica_index_visit_generation *visit; /* may be NULL */
-    void *context;
-};
-
-static enum ica_status visit_generation(void *context, struct ica_statement *row,
-                                        struct ica_error *err)
-{
-    const struct generation_visit *rows = context;
-    char folder[ICA_MAX_INDEX_PATH];
-    struct ica_index_generation generation = {0};
-    if (!read_generation(row, folder, &generation)) {
-        return damaged(rows->database, err);
-    }
-    return rows->visit ? rows->visit(rows->context, folder, &generation, err) : ICA_OK;
-}
-
 static enum ica_status list(struct ica_image_index *self, const char *folder,
                             ica_index_visit_generation *visit, void *context, struct ica_error *err)
 {
@@ -103,15 +85,22 @@ static enum ica_status list(struct ica_image_index *self, const char *folder,
         "  (SELECT count(*) FROM files WHERE generation = g.id AND reason <> '')"
         " FROM folders JOIN generations AS g ON g.folder = folders.id"
         " WHERE ?1 IS NULL OR path = ?1 ORDER BY path, model, is_current DESC";
-    struct generation_visit rows = {lock(self), visit, context};
-    enum ica_status status = ica_sql_run(rows.database, ICA_SQL(sql, ICA_AS_BYTES(folder)),
-                                         visit_generation, &rows, err);
-    return unlock(self, status, err);
+    struct ica_cursor rows = ica_cursor_open(lock(self), ICA_SQL(sql, ICA_AS_BYTES(folder)), err);
+    while (ica_cursor_next(&rows)) {
+        char path[ICA_MAX_INDEX_PATH];
+        struct ica_index_generation generation = {0};
+        if (!read_generation(rows.row, path, &generation)) {
+            rows.status = damaged(rows.database, err);
+        } else if (visit) {
+            rows.status = visit(context, path, &generation, err);
+        }
+    }
+    return unlock(self, ica_cursor_close(&rows), err);
 }
 
-static enum ica_status begin_within(const struct ica_database *database, const char *folder,
-                                    const struct ica_model *model, int64_t *generation,
-                                    struct ica_error *err)
+static enum ica_status begin(struct ica_image_index *self, const char *folder,
+                             const struct ica_model *model, int64_t *generation,
+                             struct ica_error *err)
 {
     static const char *const steps[] = {
         "INSERT INTO folders (path) VALUES (?1) ON CONFLICT DO NOTHING",
@@ -123,7 +112,8 @@ static enum ica_status begin_within(const struct ica_database *database, const c
         "SELECT id FROM generations WHERE folder = (SELECT id FROM folders WHERE path = ?1)"
         "  AND model = ?2 AND is_current = 0",
     };
-    enum ica_status status = ICA_OK;
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ica_database_begin(database, err);
     for (size_t i = 0; i < sizeof steps / sizeof *steps && !status; i++) {
         const struct ica_sql sql = {steps[i],
                                     {ICA_AS_BYTES(folder), ICA_AS_BYTES(model->name),
@@ -131,20 +121,7 @@ static enum ica_status begin_within(const struct ica_database *database, const c
                                      ICA_AS_BYTES(model->weights_sha256), ICA_AS_INT(model->dim)}};
         status = ica_sql_number(database, &sql, generation, err);
     }
-    return status;
-}
-
-static enum ica_status begin(struct ica_image_index *self, const char *folder,
-                             const struct ica_model *model, int64_t *generation,
-                             struct ica_error *err)
-{
-    struct ica_database *database = lock(self);
-    enum ica_status status = ica_database_begin(database, err);
-    if (!status) {
-        status =
-            ica_database_end(database, begin_within(database, folder, model, generation, err), err);
-    }
-    return unlock(self, status, err);
+    return unlock(self, ica_database_end(database, status, err), err);
 }
 
 static enum ica_status gone(const struct ica_database *database, struct ica_error *err)
@@ -155,31 +132,24 @@ static enum ica_status gone(const struct ica_database *database, struct ica_erro
         database->path);
 }
 
-static enum ica_status promote_within(const struct ica_database *database, int64_t generation,
-                                      struct ica_error *err)
+static enum ica_status promote(struct ica_image_index *self, int64_t generation,
+                               struct ica_error *err)
 {
     static const char drop[] =
         "DELETE FROM generations WHERE is_current = 1 AND id <> ?1 AND (folder, model) ="
         "  (SELECT folder, model FROM generations WHERE id = ?1)";
     static const char raise[] = "UPDATE generations SET is_current = 1 WHERE id = ?1";
-    enum ica_status status = ica_sql_execute(database, ICA_SQL(drop, ICA_AS_INT(generation)), err);
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ica_database_begin(database, err);
+    status =
+        status ? status : ica_sql_execute(database, ICA_SQL(drop, ICA_AS_INT(generation)), err);
     status =
         status ? status : ica_sql_execute(database, ICA_SQL(raise, ICA_AS_INT(generation)), err);
-    return status || ica_database_changes(database) == 1 ? status : gone(database, err);
+    status = status || ica_database_changes(database) == 1 ? status : gone(database, err);
+    return unlock(self, ica_database_end(database, status, err), err);
 }
 
-static enum ica_status promote(struct ica_image_index *self, int64_t generation,
-                               struct ica_error *err)
-{
-    struct ica_database *database = lock(self);
-    enum ica_status status = ica_database_begin(database, err);
-    if (!status) {
-        status = ica_database_end(database, promote_within(database, generation, err), err);
-    }
-    return unlock(self, status, err);
-}
-
-static enum ica_status remove_within(const struct ica_database *database, const char *folder,
+static enum ica_status remove_folder(struct ica_image_index *self, const char *folder,
                                      const char *model, size_t *n_removed, struct ica_error *err)
 {
     const struct ica_sql generations = {
@@ -189,22 +159,12 @@ static enum ica_status remove_within(const struct ica_database *database, const 
     const struct ica_sql unused = {
         "DELETE FROM folders WHERE path = ?1 AND id NOT IN (SELECT folder FROM generations)",
         {ICA_AS_BYTES(folder)}};
-    enum ica_status status = ica_sql_execute(database, &generations, err);
-    *n_removed = (size_t)ica_database_changes(database);
-    return status ? status : ica_sql_execute(database, &unused, err);
-}
-
-static enum ica_status remove_folder(struct ica_image_index *self, const char *folder,
-                                     const char *model, size_t *n_removed, struct ica_error *err)
-{
-    struct ica_database *database = lock(self);
-    *n_removed = 0;
+    const struct ica_database *database = lock(self);
     enum ica_status status = ica_database_begin(database, err);
-    if (!status) {
-        status =
-            ica_database_end(database, remove_within(database, folder, model, n_removed, err), err);
-    }
-    return unlock(self, status, err);
+    status = status ? status : ica_sql_execute(database, &generations, err);
+    *n_removed = status ? 0 : (size_t)ica_database_changes(database);
+    status = status ? status : ica_sql_execute(database, &unused, err);
+    return unlock(self, ica_database_end(database, status, err), err);
 }
 
 /* ---- Files ------------------------------------------------------------------------------------
@@ -213,9 +173,6 @@ static enum ica_status remove_folder(struct ica_image_index *self, const char *f
 /* Where a file's path and vector are for the time of its visit; what the database lends is not
  * aligned for floats. */
 struct file_room {
-    const struct ica_database *database;
-    ica_index_visit_file *visit;
-    void *context;
     char path[ICA_MAX_INDEX_PATH];
     float vector[ICA_MAX_DIM];
     struct ica_image_info info;
@@ -228,15 +185,10 @@ struct file_room {
 static bool read_vector(struct ica_statement *row, struct file_room *room,
                         struct ica_index_file *file)
 {
-    const void *bytes = ica_column_blob(row, N_FILE_COLUMNS);
-    size_t n_bytes = ica_column_size(row, N_FILE_COLUMNS);
     int64_t dim = ica_column_int64(row, N_FILE_COLUMNS + 1);
-    if (!bytes || dim <= 0 || dim > ICA_MAX_DIM || n_bytes != (size_t)dim * sizeof(float)) {
-        return false;
-    }
-    memcpy(room->vector, bytes, n_bytes);
     file->vector = room->vector;
-    return true;
+    return dim > 0 && dim <= ICA_MAX_DIM &&
+           ica_column_copy(row, N_FILE_COLUMNS, room->vector, (size_t)dim * sizeof(float));
 }
 
 /* Columns: taken_at, date_kind, latitude, longitude, facts_stamp. What makes no sense is left out.
@@ -259,10 +211,10 @@ static void read_facts(struct ica_statement *row, struct file_room *room,
 }
 
 /* A row has FILE_COLUMNS, then the columns of a vector or of the facts. */
-static enum ica_status visit_row(void *context, struct ica_statement *row, struct ica_error *err)
+static bool read_file(struct ica_statement *row, struct file_room *room,
+                      struct ica_index_file *file)
 {
-    struct file_room *room = context;
-    struct ica_index_file file = {
+    *file = (struct ica_index_file){
         .path = room->path,
         .size_bytes = (uint64_t)ica_column_int64(row, 1),
         .mtime_ns = ica_column_int64(row, 2),
@@ -272,11 +224,10 @@ static enum ica_status visit_row(void *context, struct ica_statement *row, struc
     };
     bool good = ica_column_text(row, 0, room->path, sizeof room->path);
     if (ica_column_count(row) == N_FILE_COLUMNS + 2) {
-        good = good && read_vector(row, room, &file);
-    } else {
-        read_facts(row, room, &file);
+        return good && read_vector(row, room, file);
     }
-    return good ? room->visit(room->context, &file, err) : damaged(room->database, err);
+    read_facts(row, room, file);
+    return good;
 }
 
 /* Parameters of `sql`: generation and, unless it is NULL, path. */
@@ -289,14 +240,15 @@ static enum ica_status visit_files(struct ica_image_index *self, const char *sql
     if (!room) {
         return ica_error_nomem(err, "a file of the index");
     }
-    room->database = lock(self);
-    room->visit = visit;
-    room->context = context;
-    enum ica_status status =
-        ica_sql_run(room->database, ICA_SQL(sql, ICA_AS_INT(generation), ICA_AS_BYTES(path)),
-                    visit_row, room, err);
+    struct ica_cursor rows =
+        ica_cursor_open(lock(self), ICA_SQL(sql, ICA_AS_INT(generation), ICA_AS_BYTES(path)), err);
+    while (ica_cursor_next(&rows)) {
+        struct ica_index_file file;
+        rows.status = read_file(rows.row, room, &file) ? visit(context, &file, err)
+                                                       : damaged(rows.database, err);
+    }
     free(room);
-    return unlock(self, status, err);
+    return unlock(self, ica_cursor_close(&rows), err);
 }
 
 static enum ica_status files(struct ica_image_index *self, int64_t generation,
@@ -367,16 +319,18 @@ static enum ica_status put(const struct ica_database *database, int64_t generati
     return status || !file->info ? status : put_facts(database, generation, file, err);
 }
 
-static enum ica_status write_within(const struct ica_database *database, int64_t generation,
-                                    size_t n, const struct ica_index_file to_put[], size_t n_gone,
-                                    const char *const to_take_out[], struct ica_error *err)
+static enum ica_status write_files(struct ica_image_index *self, int64_t generation, size_t n,
+                                   const struct ica_index_file to_put[], size_t n_gone,
+                                   const char *const to_take_out[], struct ica_error *err)
 {
     const struct ica_sql find_dim = {"SELECT dim FROM generations WHERE id = ?1",
                                      {ICA_AS_INT(generation)}};
     const struct ica_sql removal = {"DELETE FROM files" OF_FILE, {ICA_AS_INT(generation)}};
     struct ica_statement *take_out = NULL;
     int64_t dim = 0;
-    enum ica_status status = ica_sql_number(database, &find_dim, &dim, err);
+    const struct ica_database *database = lock(self);
+    enum ica_status status = ica_database_begin(database, err);
+    status = status ? status : ica_sql_number(database, &find_dim, &dim, err);
     status = status || dim > 0 ? status : gone(database, err);
     status = status ? status : ica_sql_prepare(database, &removal, &take_out, err);
     for (size_t i = 0; i < n_gone && !status; i++) {
@@ -387,20 +341,7 @@ static enum ica_status write_within(const struct ica_database *database, int64_t
     for (size_t i = 0; i < n && !status; i++) {
         status = put(database, generation, &to_put[i], (size_t)dim, err);
     }
-    return status;
-}
-
-static enum ica_status write_files(struct ica_image_index *self, int64_t generation, size_t n,
-                                   const struct ica_index_file to_put[], size_t n_gone,
-                                   const char *const to_take_out[], struct ica_error *err)
-{
-    struct ica_database *database = lock(self);
-    enum ica_status status = ica_database_begin(database, err);
-    if (!status) {
-        status = ica_database_end(
-            database, write_within(database, generation, n, to_put, n_gone, to_take_out, err), err);
-    }
-    return unlock(self, status, err);
+    return unlock(self, ica_database_end(database, status, err), err);
 }
 
 /* ---- Opening ----------------------------------------------------------------------------------
