@@ -2,7 +2,6 @@
 /* How much memory this process may use, and how much it does. */
 #include "base/process_memory.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

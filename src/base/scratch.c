@@ -2,7 +2,6 @@
 /* An arena: allocate many arrays, check for failure once, and free them in one call. */
 #include "base/scratch.h"
 
-#include <stdint.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

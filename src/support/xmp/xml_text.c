@@ -2,7 +2,6 @@
 /* Escapes text and attribute values for XML, dropping the characters that XML forbids. */
 #include "support/xmp/xml_text.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 /* The length in bytes of the first character if XML forbids it; else 0. */

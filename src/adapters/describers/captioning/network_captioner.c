@@ -12,7 +12,6 @@
 #include "adapters/describers/captioning/captioning_model.h"
 #include "base/deadline.h"
 #include "base/log.h"
-#include "domain/stages.h"
 
 #define POLL_MS 100
 

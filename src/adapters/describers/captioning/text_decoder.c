@@ -3,10 +3,7 @@
  * runs the model's graph, and caches the new token. */
 #include "adapters/describers/captioning/text_decoder.h"
 
-#include <stdlib.h>
-
 #include "adapters/describers/captioning/captioning_model.h"
-#include "base/memory.h"
 
 static void set_inputs(struct ica_text_decoder *decoder, size_t slot, const uint32_t tokens[])
 {

@@ -6,7 +6,6 @@
 
 #include <search.h>
 #include <stdbool.h>
-#include <stdint.h>
 #include <stdlib.h>
 
 #include "base/memory.h"

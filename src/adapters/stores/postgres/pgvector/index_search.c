@@ -3,7 +3,6 @@
  * it may return too few rows; the search is then repeated as an exact scan of the half-precision
  * table. */
 #include <stdio.h>
-#include <string.h>
 
 #include "adapters/stores/postgres/driver.h"
 #include "adapters/stores/postgres/pgvector/index_tables.h"

@@ -4,7 +4,6 @@
  * several times faster than growing the graph row by row. */
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "adapters/stores/postgres/connection.h"
 #include "adapters/stores/postgres/driver.h"

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Lists collections with their summary data. */
-#include <stdio.h>
 
 #include "adapters/stores/sql/collections/collection_database.h"
 #include "support/sql/rows.h"

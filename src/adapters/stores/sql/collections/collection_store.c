@@ -4,7 +4,6 @@
 #include "adapters/stores/sql/collections/collection_store.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "adapters/stores/sql/blob_tables.h"
 #include "adapters/stores/sql/collections/collection_database.h"

@@ -4,13 +4,11 @@
  * source still begins with them. */
 #include "adapters/stores/sql/migration/table.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/buffer.h"
 #include "base/choice.h"
-#include "base/memory.h"
 #include "base/text.h"
 #include "base/writer.h"
 #include "domain/stages.h"
