@@ -9,6 +9,7 @@
 #include <libheif/heif.h>
 
 #include "adapters/codecs/heif/heif_file.h"
+#include "base/byte_order.h"
 #include "domain/image/exif.h"
 
 /* The library holds a picture twice while it turns or interleaves it, and a tile of a large one, or
@@ -24,46 +25,38 @@
 #define MAJOR_BRAND_OFFSET 8
 #define FIRST_BRAND_OFFSET 16 /* of the compatible ones */
 
-static const char *const heic_brands[] = {"heic", "heix", "heim", "heis",
-                                          "hevc", "hevx", "mif1", "msf1"};
-static const char *const avif_brands[] = {"avif", "avis"};
+static const char *const heic_brands[] = {"heic", "heix", "heim", "heis", "hevc",
+                                          "hevx", "mif1", "msf1", NULL};
+static const char *const avif_brands[] = {"avif", "avis", NULL};
 
-static bool is_brand(const uint8_t *brand, const char *const *known, size_t n)
+static bool is_brand(const uint8_t *brand, const char *const *known)
 {
-    for (size_t i = 0; i < n; i++) {
-        if (memcmp(brand, known[i], BRAND_BYTES) == 0) {
-            return true;
-        }
+    while (*known && memcmp(brand, *known, BRAND_BYTES) != 0) {
+        known++;
     }
-    return false;
+    return *known != NULL;
 }
 
-static bool has_brand(const uint8_t *bytes, size_t size, const char *const *known, size_t n)
+static bool has_brand(const uint8_t *bytes, size_t size, const char *const *known)
 {
     size_t end = size < ICA_CODEC_SNIFF_BYTES ? size : ICA_CODEC_SNIFF_BYTES;
     if (size < FIRST_BRAND_OFFSET || memcmp(bytes + 4, "ftyp", 4) != 0) {
         return false;
     }
-    if (is_brand(bytes + MAJOR_BRAND_OFFSET, known, n)) {
+    if (is_brand(bytes + MAJOR_BRAND_OFFSET, known)) {
         return true;
     }
     for (size_t at = FIRST_BRAND_OFFSET; at + BRAND_BYTES <= end; at += BRAND_BYTES) {
-        if (is_brand(bytes + at, known, n)) {
+        if (is_brand(bytes + at, known)) {
             return true;
         }
     }
     return false;
 }
 
-static bool is_avif(const uint8_t *bytes, size_t size)
-{
-    return has_brand(bytes, size, avif_brands, sizeof avif_brands / sizeof *avif_brands);
-}
-
 static bool sniff(const uint8_t *bytes, size_t size)
 {
-    return is_avif(bytes, size) ||
-           has_brand(bytes, size, heic_brands, sizeof heic_brands / sizeof *heic_brands);
+    return has_brand(bytes, size, avif_brands) || has_brand(bytes, size, heic_brands);
 }
 
 /* The date of the EXIF block; its orientation has been applied already. */
@@ -79,8 +72,7 @@ static void read_exif(const struct heif_image_handle *image, struct ica_image_in
     }
     uint8_t *block = malloc(size);
     if (block && heif_image_handle_get_metadata(image, id, block).code == heif_error_Ok) {
-        size_t offset = (size_t)block[0] << 24 | (size_t)block[1] << 16 | (size_t)block[2] << 8 |
-                        (size_t)block[3];
+        size_t offset = (size_t)ica_big_endian(block, EXIF_OFFSET_BYTES);
         if (offset < size - EXIF_OFFSET_BYTES) {
             ica_exif_read(block + EXIF_OFFSET_BYTES + offset, size - EXIF_OFFSET_BYTES - offset,
                           info);
@@ -141,7 +133,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
         status = ica_error_set(err, ICA_ECORRUPT, "The HEIC or AVIF image has invalid dimensions.");
         goto out;
     }
-    bool avif = is_avif(bytes, size);
+    bool avif = has_brand(bytes, size, avif_brands);
     *info = (struct ica_image_info){.format = avif ? "avif" : "heic",
                                     .foreign = !avif,
                                     .width = (uint32_t)width,

@@ -137,11 +137,10 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     if (!png) {
         return ica_error_nomem(err, "a PNG");
     }
-    enum ica_status status = ICA_OK;
     int code = spng_get_ihdr(png, &header);
+    spng_ctx_free(png);
     if (code) {
-        status = fail(code, err);
-        goto out;
+        return fail(code, err);
     }
     bool interlaced = header.interlace_method != SPNG_INTERLACE_NONE;
     *info = (struct ica_image_info){.format = ica_png_codec.name,
@@ -157,9 +156,7 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     if (exif) {
         ica_exif_read(exif, length, info);
     }
-out:
-    spng_ctx_free(png);
-    return status;
+    return ICA_OK;
 }
 
 /* Colours that are given by numbers; they count more than a profile. */
@@ -231,19 +228,13 @@ static enum ica_status decode_whole(spng_ctx *png, const struct rows *rows,
     if (!image) {
         return ica_error_nomem(err, "an interlaced PNG");
     }
-    enum ica_status status = ICA_OK;
     int code = spng_decode_image(png, image, rows->row_bytes * rows->height, rows->format,
                                  SPNG_DECODE_TRNS);
-    if (code) {
-        status = fail(code, err);
-        goto out;
-    }
-    for (uint32_t y = 0; y < rows->height; y++) {
+    for (uint32_t y = 0; y < rows->height && !code; y++) {
         put_row(rows, sink, image + y * rows->row_bytes);
     }
-out:
     free(image);
-    return status;
+    return code ? fail(code, err) : ICA_OK;
 }
 
 /* Decode into the sink, which has begun. */

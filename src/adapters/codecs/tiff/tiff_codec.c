@@ -65,24 +65,21 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     (void)TIFFGetField(tiff, TIFFTAG_IMAGELENGTH, &height);
     if (width == 0 || height == 0) {
         status = ica_error_set(err, ICA_ECORRUPT, "The TIFF file has invalid dimensions.");
-        goto out;
-    }
-    if (ica_tiff_kind(tiff) == ICA_TIFF_LIGHT && !TIFFRGBAImageOK(tiff, message)) {
+    } else if (ica_tiff_kind(tiff) == ICA_TIFF_LIGHT && !TIFFRGBAImageOK(tiff, message)) {
         ica_log(ICA_LOG_DEBUG, "tiff", "%s", message);
         status = ica_error_set(err, ICA_EUNAVAILABLE, "Unsupported TIFF variant.");
-        goto out;
+    } else {
+        ica_exif_read(bytes, size, info);
+        info->format = ica_tiff_codec.name;
+        info->foreign = true;
+        info->width = width;
+        info->height = height;
+        info->decode_bytes = estimate_bytes(tiff, width, height);
+        if (TIFFGetField(tiff, TIFFTAG_ORIENTATION, &orientation) && orientation >= 1 &&
+            orientation <= 8) {
+            info->orientation = orientation;
+        }
     }
-    ica_exif_read(bytes, size, info);
-    info->format = ica_tiff_codec.name;
-    info->foreign = true;
-    info->width = width;
-    info->height = height;
-    info->decode_bytes = estimate_bytes(tiff, width, height);
-    if (TIFFGetField(tiff, TIFFTAG_ORIENTATION, &orientation) && orientation >= 1 &&
-        orientation <= 8) {
-        info->orientation = orientation;
-    }
-out:
     TIFFClose(tiff);
     return status;
 }
@@ -135,19 +132,14 @@ static enum ica_status decode_rgba(TIFF *tiff, const struct ica_image_info *info
         ica_log(ICA_LOG_DEBUG, "tiff", "%s", message);
         return fail_pixels(err);
     }
-    enum ica_status status;
     uint32_t rows = band_rows(tiff, info->height);
     uint32_t *band = ica_array_new(rows, (size_t)info->width * sizeof *band);
-    if (!band) {
-        status = ica_error_nomem(err, "a TIFF");
-        goto out;
-    }
-    status = ica_raster_sink_begin_rgba(sink, info->width, info->height,
-                                        image.alpha && has_alpha(tiff), err);
+    enum ica_status status = band ? ica_raster_sink_begin_rgba(sink, info->width, info->height,
+                                                               image.alpha && has_alpha(tiff), err)
+                                  : ica_error_nomem(err, "a TIFF");
     if (!status) {
         status = read_bands(&image, rows, band, sink, err);
     }
-out:
     free(band);
     TIFFRGBAImageEnd(&image);
     return status;

@@ -76,21 +76,19 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
     struct file file;
     WebPChunkIterator chunk = {0};
     enum ica_status status = open_file(bytes, size, &file, err);
-    if (status) {
-        goto out;
+    if (!status) {
+        *info = (struct ica_image_info){.format = ica_webp_codec.name,
+                                        .width = file.width,
+                                        .height = file.height,
+                                        .orientation = ICA_ORIENTATION_UPRIGHT,
+                                        .decode_bytes = (uint64_t)file.width * file.height *
+                                                        DECODE_BYTES_PER_PIXEL};
+        WebPData exif = find_chunk(&file, "EXIF", &chunk);
+        if (exif.bytes) {
+            ica_exif_read(exif.bytes, exif.size, info);
+        }
+        WebPDemuxReleaseChunkIterator(&chunk);
     }
-    *info = (struct ica_image_info){.format = ica_webp_codec.name,
-                                    .width = file.width,
-                                    .height = file.height,
-                                    .orientation = ICA_ORIENTATION_UPRIGHT,
-                                    .decode_bytes = (uint64_t)file.width * file.height *
-                                                    DECODE_BYTES_PER_PIXEL};
-    WebPData exif = find_chunk(&file, "EXIF", &chunk);
-    if (exif.bytes) {
-        ica_exif_read(exif.bytes, exif.size, info);
-    }
-    WebPDemuxReleaseChunkIterator(&chunk);
-out:
     close_file(&file);
     return status;
 }
