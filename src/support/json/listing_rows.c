@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/csv_field.h"
 #include "base/memory.h"
+#include "base/writer.h"
 #include "support/json/json_building.h"
 
 /* ---- Rows ---- */
@@ -15,71 +15,59 @@
 #define MAX_TEXT_BYTES  ((size_t)1 << 30)
 #define MAX_COLUMN_NAME 64
 
-static enum ica_status append_words(struct ica_buffer *out, const json_t *words,
-                                    struct ica_error *err)
+static void write_words(struct ica_writer *out, const json_t *words)
 {
     struct ica_buffer joined = {.max_bytes = MAX_TEXT_BYTES};
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < json_array_size(words) && !status; i++) {
+    for (size_t i = 0; i < json_array_size(words); i++) {
         const json_t *word = json_array_get(words, i);
         const char *space = i ? " " : "";
-        status = json_is_integer(word)
-                     ? ica_buffer_printf(&joined, err, "%s%lld", space,
-                                         (long long)json_integer_value(word))
-                     : ica_buffer_printf(&joined, err, "%s%s", space, json_string_value(word));
+        ICA_WRITE_WITH(out, json_is_integer(word)
+                                ? ica_buffer_printf(&joined, out->err, "%s%lld", space,
+                                                    (long long)json_integer_value(word))
+                                : ica_buffer_printf(&joined, out->err, "%s%s", space,
+                                                    json_string_value(word)));
     }
-    status = status ? status : ica_csv_append_field(out, ica_buffer_text(&joined), err);
+    ica_write_csv_field(out, ica_buffer_text(&joined));
     ica_buffer_clear(&joined);
-    return status;
 }
 
 /* A missing member and null are empty fields. */
-static enum ica_status append_field(struct ica_buffer *out, const json_t *value,
-                                    struct ica_error *err)
+static void write_field(struct ica_writer *out, const json_t *value)
 {
-    switch (value ? json_typeof(value) : JSON_NULL) {
-    case JSON_STRING:
-        return ica_csv_append_field(out, json_string_value(value), err);
-    case JSON_INTEGER:
-        return ica_buffer_printf(out, err, "%lld", (long long)json_integer_value(value));
-    case JSON_REAL:
-        return ica_buffer_printf(out, err, "%.9g", json_real_value(value));
-    case JSON_TRUE:
-        return ica_buffer_append_text(out, "true", err);
-    case JSON_FALSE:
-        return ica_buffer_append_text(out, "false", err);
-    case JSON_ARRAY:
-        return append_words(out, value, err);
-    case JSON_OBJECT:
-    case JSON_NULL:
-        break;
+    if (json_is_string(value)) {
+        ica_write_csv_field(out, json_string_value(value));
+    } else if (json_is_integer(value)) {
+        ica_write(out, "%lld", (long long)json_integer_value(value));
+    } else if (json_is_real(value)) {
+        ica_write(out, "%.9g", json_real_value(value));
+    } else if (json_is_boolean(value)) {
+        ica_write_text(out, json_is_true(value) ? "true" : "false");
+    } else if (json_is_array(value)) {
+        write_words(out, value);
     }
-    return ICA_OK;
 }
 
-static enum ica_status append_record(struct ica_buffer *out, const json_t *row, const char *columns,
-                                     struct ica_error *err)
+static void write_record(struct ica_writer *out, const json_t *row, const char *columns)
 {
-    enum ica_status status = ICA_OK;
-    while (*columns && !status) {
+    while (*columns) {
         char name[MAX_COLUMN_NAME];
         size_t length = strcspn(columns, ",");
         (void)snprintf(name, sizeof name, "%.*s", (int)length, columns);
         columns += length + (columns[length] == ',');
-        status = append_field(out, json_object_get(row, name), err);
-        status = status ? status : ica_buffer_append_text(out, *columns ? "," : "\r\n", err);
+        write_field(out, json_object_get(row, name));
+        ica_write_text(out, *columns ? "," : "\r\n");
     }
-    return status;
 }
 
 enum ica_status ica_listing_append_csv(struct ica_buffer *out, const json_t *rows,
                                        const char *columns, struct ica_error *err)
 {
-    enum ica_status status = ica_buffer_printf(out, err, "%s\r\n", columns);
-    for (size_t i = 0; i < json_array_size(rows) && !status; i++) {
-        status = append_record(out, json_array_get(rows, i), columns, err);
+    struct ica_writer *csv = ICA_WRITER(out, err);
+    ica_write(csv, "%s\r\n", columns);
+    for (size_t i = 0; i < json_array_size(rows) && !csv->status; i++) {
+        write_record(csv, json_array_get(rows, i), columns);
     }
-    return status;
+    return csv->status;
 }
 
 /* ---- Dataset samples ---- */
