@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdarg.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,6 +51,17 @@ enum ica_status ica_error_set_errno(struct ica_error *err, int error_number)
     char text[128];
     return ica_error_set(err, status_from_errno(error_number), "%s.",
                          strerror_r(error_number, text, sizeof text));
+}
+
+enum ica_status ica_error_prefix_errno(struct ica_error *err, int error_number, const char *format,
+                                       ...)
+{
+    char prefix[ICA_MAX_ERROR_TEXT];
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(prefix, sizeof prefix, format, args);
+    va_end(args);
+    return ica_error_prefix(err, ica_error_set_errno(err, error_number), "%s", prefix);
 }
 
 /* O_NONBLOCK: a named pipe must not make us wait. */
@@ -98,7 +110,7 @@ static enum ica_status read_bytes(int fd, uint64_t limit, struct ica_buffer *out
     return ICA_OK;
 }
 
-static void close_if_open(int fd)
+void ica_file_release(int fd)
 {
     if (fd >= 0) {
         (void)close(fd);
@@ -120,7 +132,7 @@ enum ica_status ica_file_read(const char *path, struct ica_buffer *out, struct i
         /* No limit but the buffer's: the file may grow meanwhile, or say 0 as those of /proc do. */
         status = read_bytes(fd, UINT64_MAX, out, err);
     }
-    close_if_open(fd);
+    ica_file_release(fd);
     return status;
 }
 
@@ -133,7 +145,7 @@ enum ica_status ica_file_read_head(const char *path, size_t size, struct ica_buf
     if (!status) {
         status = read_bytes(fd, size, out, err);
     }
-    close_if_open(fd);
+    ica_file_release(fd);
     return status;
 }
 
@@ -146,7 +158,7 @@ void ica_file_prefetch(const char *path)
             (void)posix_fadvise(fd, (off_t)at, PREFETCH_STEP_BYTES, POSIX_FADV_WILLNEED);
         }
     }
-    close_if_open(fd);
+    ica_file_release(fd);
 }
 
 static enum ica_status hash_bytes(int fd, struct ica_sha256 *hash, struct ica_error *err)
@@ -219,7 +231,7 @@ enum ica_status ica_file_hash(const char *path, char text[ICA_SHA256_TEXT_SIZE],
     enum ica_status status = ica_file_open(path, &fd, &size, err);
     status = status ? status : hash_bytes(fd, &hash, err);
     ica_sha256_text(&hash, text);
-    close_if_open(fd);
+    ica_file_release(fd);
     return status;
 }
 

@@ -15,10 +15,17 @@
 /* Fill `err` from the errno value `error_number`, and return the matching status. */
 enum ica_status ica_error_set_errno(struct ica_error *err, int error_number);
 
-/* Open a regular file for reading; ICA_EINVALID for anything else. The caller closes `*fd` unless
- * it is negative, also after a failure. */
+/* Like ica_error_set_errno(), with a prefix as ica_error_prefix() takes it. */
+enum ica_status ica_error_prefix_errno(struct ica_error *err, int error_number, const char *format,
+                                       ...) __attribute__((format(printf, 3, 4)));
+
+/* Open a regular file for reading; ICA_EINVALID for anything else. The caller releases `*fd`, also
+ * after a failure. */
 enum ica_status ica_file_open(const char *path, int *fd, uint64_t *size,
                               struct ica_error *err) ICA_MUST_CHECK;
+
+/* Close `fd` unless it is negative, and ignore errors; see also ica_file_close(). */
+void ica_file_release(int fd);
 
 /* Append the content of a regular file to `out`. Fails with ICA_ETOOLARGE, before reading, if it
  * exceeds the maximum of `out`, and with ICA_EINVALID if it is not a regular file. `out->data` is

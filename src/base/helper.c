@@ -206,9 +206,7 @@ static enum ica_status run(const struct ica_tool_call *call, int log, struct ica
     if (call->bytes && file >= 0) {
         (void)close(file);
     }
-    if (pipe_fds[1] >= 0) {
-        (void)close(pipe_fds[1]);
-    }
+    ica_file_release(pipe_fds[1]);
     enum ica_status status =
         started ? started : read_all(pipe_fds[0], (int)call->seconds, call->monitor, output, err);
     if (!started) {
@@ -218,9 +216,7 @@ static enum ica_status run(const struct ica_tool_call *call, int log, struct ica
         while (waitpid(pid, end, 0) < 0 && errno == EINTR) {
         }
     }
-    if (pipe_fds[0] >= 0) {
-        (void)close(pipe_fds[0]);
-    }
+    ica_file_release(pipe_fds[0]);
     return status;
 }
 
@@ -314,9 +310,7 @@ enum ica_status ica_tool_run(const struct ica_tool_call *call, struct ica_buffer
     if (!status && (end != 0 || output->size == 0)) {
         status = explain_tool_failure(name, end, log, err);
     }
-    if (log >= 0) {
-        (void)close(log);
-    }
+    ica_file_release(log);
     return status;
 }
 
@@ -334,9 +328,7 @@ enum ica_status ica_helper_run_shell(const char *command, int timeout_s, struct 
     int input = open("/dev/null", O_RDONLY | O_CLOEXEC);
     bool is_started =
         input >= 0 && !spawn(arguments, environ, (struct streams){input, pipe_fds[1], -1}, &pid);
-    if (input >= 0) {
-        (void)close(input);
-    }
+    ica_file_release(input);
     (void)close(pipe_fds[1]);
     if (is_started && read_all(pipe_fds[0], timeout_s, NULL, output, NULL)) {
         (void)kill(-pid, SIGKILL);

@@ -105,7 +105,7 @@ static enum ica_status make_real_folders(char *path, size_t trusted, struct ica_
         struct stat info;
         *slash = 0;
         if ((mkdir(path, 0777) && errno != EEXIST) || lstat(path, &info)) {
-            status = ica_error_prefix(err, ica_error_set_errno(err, errno), "%.300s: ", path);
+            status = ica_error_prefix_errno(err, errno, "%.300s: ", path);
         } else if (!S_ISDIR(info.st_mode)) {
             status =
                 ica_error_set(err, ICA_EINVALID, "%.300s is a link or a file, not a folder.", path);

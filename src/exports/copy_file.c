@@ -190,12 +190,8 @@ static bool is_same_file(const char *path, int folder, const char *name)
     if (same && llabs((long long)found.st_mtim.tv_sec - wanted.st_mtim.tv_sec) > FAT_TIME_S) {
         same = have_same_bytes(from, to);
     }
-    if (from >= 0) {
-        (void)close(from);
-    }
-    if (to >= 0) {
-        (void)close(to);
-    }
+    ica_file_release(from);
+    ica_file_release(to);
     return same;
 }
 
@@ -214,9 +210,7 @@ static enum ica_status sync_copy(int folder, const char *name, struct ica_error 
 {
     int fd = openat(folder, name, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
     enum ica_status status = fd < 0 || fsync(fd) ? ica_error_set_errno(err, errno) : ICA_OK;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return status ? status : ica_file_sync(folder, err);
 }
 

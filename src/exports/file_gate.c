@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "application/collections/collection_images.h"
+#include "base/file_io.h"
 #include "base/locked_files.h"
 #include "domain/image/format.h"
 #include "support/files/video_facts.h"
@@ -195,8 +196,6 @@ enum ica_status ica_gate_open(const struct ica_file_gate *gate, const char *owne
         (void)close(*fd);
         *fd = -1;
     }
-    if (folder >= 0) {
-        (void)close(folder);
-    }
+    ica_file_release(folder);
     return status || *fd >= 0 ? status : refuse(err);
 }

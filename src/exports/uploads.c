@@ -50,7 +50,7 @@ static enum ica_status download(const struct ica_upload *upload, const char *sha
     const struct timespec date = {.tv_sec = upload->image->mtime_ns / NS_PER_S};
     *fd = ica_temporary_file_open(&folder);
     if (*fd < 0) {
-        return ica_error_prefix(err, ica_error_set_errno(err, errno), "%.300s: ", folder);
+        return ica_error_prefix_errno(err, errno, "%.300s: ", folder);
     }
     enum ica_status status = upload->blobs->ops->read(upload->blobs, sha256, &content, err);
     status = status ? status : ica_file_write_all(*fd, content.data, content.size, err);
@@ -90,9 +90,7 @@ enum ica_status ica_upload_open(const struct ica_upload *upload, bool verifies,
 static void close_file(struct ica_upload_file *file)
 {
     free(file->path);
-    if (file->fd >= 0) {
-        (void)close(file->fd);
-    }
+    ica_file_release(file->fd);
 }
 
 void ica_upload_files_close(struct ica_upload_files *files)

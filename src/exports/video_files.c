@@ -86,9 +86,7 @@ static void read_date(const char *path, struct ica_image_info *info)
             ica_photo_set_moment(info, ICA_DATE_CHANGED, file_stat.st_mtime);
         }
     }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
 }
 
 /* `info` has the date from the name or from Takeout, if there is one. */

@@ -179,9 +179,7 @@ enum ica_status ica_move_journal_open(struct ica_move_journal *journal, const ch
 
 void ica_move_journal_close(struct ica_move_journal *journal)
 {
-    if (journal->fd >= 0) {
-        (void)close(journal->fd);
-    }
+    ica_file_release(journal->fd);
     ica_buffer_clear(&journal->text);
     free(journal->moves);
     *journal = (struct ica_move_journal){.fd = -1};

@@ -271,8 +271,7 @@ static enum ica_status find_files(struct mover *mover, struct ica_error *err)
     const struct ica_snapshot_images *images = mover->snapshot->images;
     mover->folder = realpath(mover->snapshot->collection.folder, NULL);
     if (!mover->folder) {
-        return ica_error_prefix(err, ica_error_set_errno(err, errno),
-                                "%.300s: ", mover->snapshot->collection.folder);
+        return ica_error_prefix_errno(err, errno, "%.300s: ", mover->snapshot->collection.folder);
     }
     mover->paths = ica_array_new(images->n, sizeof *mover->paths);
     bool has_all = mover->paths != NULL;

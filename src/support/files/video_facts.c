@@ -66,9 +66,7 @@ enum ica_pairing ica_video_pairing(const char *video, const char *photo)
     if (!ica_file_open(video, &fd, &size, NULL)) {
         read_mp4(fd, &facts);
     }
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     if (ica_is_video_name(photo) || !ica_live_photo_is_possible(&facts)) {
         return ICA_PAIRING_REFUTED;
     }

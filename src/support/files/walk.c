@@ -338,9 +338,7 @@ static bool has_other_content(const char *path)
     int fd = -1;
     uint64_t size;
     bool is_other = !ica_file_open(path, &fd, &size, NULL) && !ica_video_has_content(fd);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return is_other;
 }
 

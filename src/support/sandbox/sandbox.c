@@ -19,6 +19,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "base/file_io.h"
 #include "base/memory.h"
 
 #if defined(__x86_64__)
@@ -201,9 +202,7 @@ static void allow_reading(int ruleset, const char *const paths[])
             rule.allowed_access = READ_FILE; /* a file, not a folder */
             (void)syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0);
         }
-        if (folder >= 0) {
-            (void)close(folder);
-        }
+        ica_file_release(folder);
     }
 }
 

@@ -64,9 +64,7 @@ enum ica_status ica_decode_worker_start(struct ica_decode_worker *worker,
     enum ica_status status =
         shared < 0 ? ica_error_set_errno(err, errno)
                    : ica_helper_start(ICA_DECODE_WORKER, ends[1], shared, &worker->pid, err);
-    if (shared >= 0) {
-        (void)close(shared);
-    }
+    ica_file_release(shared);
     (void)close(ends[1]);
     if (!status && !ica_message_send(ends[0], &config->limits, sizeof config->limits)) {
         status = ica_error_set_errno(err, errno);

@@ -228,9 +228,7 @@ enum ica_status ica_safetensors_open(struct ica_safetensors *out, const char *pa
 
 void ica_safetensors_close(struct ica_safetensors *file)
 {
-    if (file->fd >= 0) {
-        (void)close(file->fd);
-    }
+    ica_file_release(file->fd);
     json_decref(file->header);
     free(file->weights);
     *file = (struct ica_safetensors){.fd = -1};

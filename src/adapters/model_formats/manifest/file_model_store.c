@@ -29,14 +29,8 @@
 
 struct file_store {
     struct ica_model_store base;
-    char *folder;
     int lock; /* -1 while it is not held */
-};
-
-/* What the port's users see, and how it goes on. */
-struct staging {
-    struct ica_staging base;
-    bool is_committed;
+    char folder[];
 };
 
 /* Owned "STORE/prefix+name"; NULL when memory is short. */
@@ -65,9 +59,8 @@ static enum ica_status lock_store(struct file_store *store, struct ica_error *er
     int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     free(path);
     if (fd < 0) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        return ica_error_prefix(err, status,
-                                "Cannot write to the model store %.200s: ", store->folder);
+        return ica_error_prefix_errno(err, errno,
+                                      "Cannot write to the model store %.200s: ", store->folder);
     }
     if (flock(fd, LOCK_EX | LOCK_NB)) {
         (void)close(fd);
@@ -82,10 +75,8 @@ static enum ica_status lock_store(struct file_store *store, struct ica_error *er
 
 static void unlock_store(struct file_store *store)
 {
-    if (store->lock >= 0) {
-        (void)close(store->lock);
-        store->lock = -1;
-    }
+    ica_file_release(store->lock);
+    store->lock = -1;
 }
 
 static int is_leftover(const struct dirent *file)
@@ -153,24 +144,20 @@ static enum ica_status make_staging(const struct file_store *store, const char *
                                            [ICA_STAGING_RESUME] = PULL,
                                            [ICA_STAGING_PLACED] = "",
                                            [ICA_STAGING_REPLACEMENT] = NEW};
-    struct staging *staging = calloc(1, sizeof *staging);
+    struct ica_staging *staging = calloc(1, sizeof *staging);
     char *folder = store_path(store, prefixes[kind], name);
-    if (!staging || !folder) {
-        free(staging);
-        free(folder);
-        return ica_error_nomem(err, "a model");
-    }
-    if (!ica_file_make_folder(folder)) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        status = ica_error_prefix(err, status, "%.200s: ", folder);
+    if (!staging || !folder || !ica_file_make_folder(folder)) {
+        enum ica_status status = !staging || !folder
+                                     ? ica_error_nomem(err, "a model")
+                                     : ica_error_prefix_errno(err, errno, "%.200s: ", folder);
         free(staging);
         free(folder);
         return status;
     }
-    (void)snprintf(staging->base.name, sizeof staging->base.name, "%s", name);
-    staging->base.folder = folder;
-    staging->base.kind = kind;
-    *out = &staging->base;
+    (void)snprintf(staging->name, sizeof staging->name, "%s", name);
+    staging->folder = folder;
+    staging->kind = kind;
+    *out = staging;
     return ICA_OK;
 }
 
@@ -244,8 +231,7 @@ static enum ica_status show(const struct file_store *store, const struct ica_sta
     bool replaces = staging->kind == ICA_STAGING_REPLACEMENT;
     if (replaces ? renameat2(AT_FDCWD, staging->folder, AT_FDCWD, model, RENAME_EXCHANGE)
                  : strcmp(model, staging->folder) != 0 && rename(staging->folder, model)) {
-        status = ica_error_set_errno(err, errno);
-        status = ica_error_prefix(err, status, "%.200s: ", model);
+        status = ica_error_prefix_errno(err, errno, "%.200s: ", model);
     }
     free(model);
     return status ? status : ica_store_sync_folder(store->folder, err);
@@ -277,7 +263,6 @@ static enum ica_status commit(struct ica_model_store *self, struct ica_staging *
     if (!status) {
         status = show(store, staging, err);
     }
-    ((struct staging *)staging)->is_committed = !status;
     ica_buffer_clear(&text);
     free(path);
     return status;
@@ -285,16 +270,15 @@ static enum ica_status commit(struct ica_model_store *self, struct ica_staging *
 
 static void end(struct ica_model_store *self, struct ica_staging *staging)
 {
-    struct staging *own = (struct staging *)staging;
-    if (own) {
-        if (staging->kind == ICA_STAGING_REPLACEMENT ||
-            (staging->kind == ICA_STAGING_NEW && !own->is_committed)) {
-            /* What cannot be removed now is cleared away at the next begin(). */
+    if (staging) {
+        /* After a commit, the folder is gone or holds the replaced model. What cannot be removed
+         * now is cleared away at the next begin(). */
+        if (staging->kind == ICA_STAGING_NEW || staging->kind == ICA_STAGING_REPLACEMENT) {
             enum ica_status ignored = ica_store_remove_tree(staging->folder, NULL);
             (void)ignored;
         }
         free(staging->folder);
-        free(own);
+        free(staging);
     }
     unlock_store((struct file_store *)self);
 }
@@ -318,8 +302,7 @@ static enum ica_status remove_model(const struct file_store *store, const char *
     char *hidden = store_path(store, REMOVED, name);
     enum ica_status status = model && hidden ? ICA_OK : ica_error_nomem(err, "a path");
     if (!status && rename(model, hidden)) {
-        status = ica_error_set_errno(err, errno);
-        status = ica_error_prefix(err, status, "%.200s: ", model);
+        status = ica_error_prefix_errno(err, errno, "%.200s: ", model);
     }
     if (!status) {
         status = ica_store_remove_tree(hidden, err);
@@ -416,7 +399,6 @@ static void destroy(struct ica_model_store *self)
 {
     struct file_store *store = (struct file_store *)self;
     unlock_store(store);
-    free(store->folder);
     free(store);
 }
 
@@ -437,16 +419,13 @@ enum ica_status ica_file_model_store_open(struct ica_model_store **out, const ch
                                           struct ica_error *err)
 {
     *out = NULL;
-    struct file_store *store = calloc(1, sizeof *store);
-    char *copy = ica_text_copy(folder);
-    if (!store || !copy) {
-        free(store);
-        free(copy);
+    size_t size = strlen(folder) + 1;
+    struct file_store *store = malloc(sizeof *store + size);
+    if (!store) {
         return ica_error_nomem(err, "the model store");
     }
-    store->base.ops = &ops;
-    store->base.folder = copy;
-    store->folder = copy;
+    store->base = (struct ica_model_store){.ops = &ops, .folder = store->folder};
+    memcpy(store->folder, folder, size);
     store->lock = -1;
     *out = &store->base;
     return ICA_OK;

@@ -95,33 +95,29 @@ static enum ica_status find_folder(const struct reading *reading, struct ica_cat
     return ICA_OK;
 }
 
-/* Owned path of a file that plays a role; NULL for a role that nobody plays. */
-static enum ica_status place(const struct reading *reading, const char *folder, const char *name,
-                             char **out)
+/* Store the owned path of a file that plays a role, or NULL for a role that nobody plays. False
+ * when memory is short. */
+static bool place(const char *folder, const char *name, char **out)
 {
     *out = *name ? ica_file_path(folder, name) : NULL;
-    return *name && !*out ? ica_error_nomem(reading->err, "the catalogue") : ICA_OK;
+    return !*name || *out;
 }
 
 static enum ica_status find_files(const struct reading *reading, struct ica_catalogue_entry *entry)
 {
+    const struct ica_model_package *package = &entry->package;
     enum ica_status status = find_folder(reading, entry);
-    if (!status) {
-        status = place(reading, entry->folder, entry->package.graph, &entry->graph_path);
+    if (status) {
+        return status;
     }
-    if (!status && !ica_manifest_check_files(entry->folder, &entry->package, true, NULL)) {
-        status = place(reading, entry->folder, entry->package.int8_graph, &entry->int8_graph_path);
-        status = status ? status
-                        : place(reading, entry->folder, entry->package.int8_text_graph,
-                                &entry->int8_text_graph_path);
-    }
-    if (!status) {
-        status = place(reading, entry->folder, entry->package.text_graph, &entry->text_graph_path);
-    }
-    if (!status) {
-        status = place(reading, entry->folder, entry->package.tokenizer, &entry->tokenizer_path);
-    }
-    return status;
+    bool has_int8 = !ica_manifest_check_files(entry->folder, package, true, NULL);
+    bool ok = place(entry->folder, package->graph, &entry->graph_path) &&
+              place(entry->folder, package->text_graph, &entry->text_graph_path) &&
+              place(entry->folder, package->tokenizer, &entry->tokenizer_path) &&
+              place(entry->folder, has_int8 ? package->int8_graph : "", &entry->int8_graph_path) &&
+              place(entry->folder, has_int8 ? package->int8_text_graph : "",
+                    &entry->int8_text_graph_path);
+    return ok ? ICA_OK : ica_error_nomem(reading->err, "the catalogue");
 }
 
 /* ---- Manifests --------------------------------------------------------------------------------

@@ -29,18 +29,11 @@ struct copying {
     struct ica_error *err;
 };
 
-static enum ica_status read_failed(const struct copying *copying, int error_number)
-{
-    enum ica_status status = ica_error_set_errno(copying->err, error_number);
-    return ica_error_prefix(copying->err, status, "%.200s: ", copying->path);
-}
-
 static enum ica_status write_failed(const struct copying *copying, int error_number)
 {
-    enum ica_status status = ica_error_set_errno(copying->err, error_number);
-    return ica_error_prefix(copying->err, status,
-                            "%.200s (%llu of %llu bytes written): ", copying->copy_path,
-                            (unsigned long long)copying->done, (unsigned long long)copying->size);
+    return ica_error_prefix_errno(
+        copying->err, error_number, "%.200s (%llu of %llu bytes written): ", copying->copy_path,
+        (unsigned long long)copying->done, (unsigned long long)copying->size);
 }
 
 /* O_NONBLOCK: a named pipe must not make us wait. */
@@ -49,7 +42,7 @@ static enum ica_status open_both(struct copying *copying)
     struct stat info;
     copying->from = open(copying->path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
     if (copying->from < 0 || fstat(copying->from, &info)) {
-        return read_failed(copying, errno);
+        return ica_error_prefix_errno(copying->err, errno, "%.200s: ", copying->path);
     }
     if (!S_ISREG(info.st_mode)) {
         return ica_error_set(copying->err, ICA_EINVALID, "%.200s is not a regular file.",
@@ -76,7 +69,7 @@ static enum ica_status copy_all(struct copying *copying)
             continue;
         }
         if (got < 0) {
-            return read_failed(copying, errno);
+            return ica_error_prefix_errno(copying->err, errno, "%.200s: ", copying->path);
         }
         if (got == 0) {
             return ICA_OK;
@@ -110,12 +103,8 @@ enum ica_status ica_store_copy(const char *path, const char *copy_path, struct i
         file->size_bytes = copying.done;
         ica_sha256_text(&copying.hash, file->sha256);
     }
-    if (copying.from >= 0) {
-        (void)close(copying.from);
-    }
-    if (copying.to >= 0) {
-        (void)close(copying.to);
-    }
+    ica_file_release(copying.from);
+    ica_file_release(copying.to);
     return status;
 }
 
@@ -123,15 +112,10 @@ enum ica_status ica_store_sync_folder(const char *path, struct ica_error *err)
 {
     int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     bool is_safe = fd >= 0 && (!fsync(fd) || errno == EINVAL); /* not every file system can */
-    int error_number = errno;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
-    if (!is_safe) {
-        enum ica_status status = ica_error_set_errno(err, error_number);
-        return ica_error_prefix(err, status, "%.200s: ", path);
-    }
-    return ICA_OK;
+    enum ica_status status =
+        is_safe ? ICA_OK : ica_error_prefix_errno(err, errno, "%.200s: ", path);
+    ica_file_release(fd);
+    return status;
 }
 
 static int remove_one(const char *path, const struct stat *info, int type, struct FTW *place)
@@ -145,8 +129,7 @@ static int remove_one(const char *path, const struct stat *info, int type, struc
 enum ica_status ica_store_remove_tree(const char *path, struct ica_error *err)
 {
     if (nftw(path, remove_one, MAX_FOLDERS, FTW_DEPTH | FTW_PHYS) && errno != ENOENT) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        return ica_error_prefix(err, status, "%.200s: ", path);
+        return ica_error_prefix_errno(err, errno, "%.200s: ", path);
     }
     return ICA_OK;
 }

@@ -18,10 +18,9 @@
 static enum ica_status failed(const struct ica_part_file *part, int error_number,
                               struct ica_error *err)
 {
-    enum ica_status status = ica_error_set_errno(err, error_number);
-    return ica_error_prefix(err, status,
-                            "%.200s (%llu bytes downloaded and kept): ", part->part_path,
-                            (unsigned long long)part->size);
+    return ica_error_prefix_errno(err, error_number,
+                                  "%.200s (%llu bytes downloaded and kept): ", part->part_path,
+                                  (unsigned long long)part->size);
 }
 
 static void read_etag(struct ica_part_file *part)
@@ -128,9 +127,7 @@ void ica_part_file_discard(struct ica_part_file *part)
 
 void ica_part_file_close(struct ica_part_file *part)
 {
-    if (part->fd >= 0) {
-        (void)close(part->fd);
-    }
+    ica_file_release(part->fd);
     free(part->part_path);
     free(part->etag_path);
     *part = (struct ica_part_file){.fd = -1};

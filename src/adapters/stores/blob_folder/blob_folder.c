@@ -39,8 +39,7 @@ static void write_path(struct ica_blob_store *self, const char *sha256, char pat
 
 static enum ica_status path_error(struct ica_error *err, int error_number, const char *path)
 {
-    enum ica_status status = ica_error_set_errno(err, error_number);
-    return ica_error_prefix(err, status, "%.200s: ", path);
+    return ica_error_prefix_errno(err, error_number, "%.200s: ", path);
 }
 
 /* Open and lock a blob's folder against other processes and threads, so that a blob is not removed
@@ -111,9 +110,7 @@ static enum ica_status sync_all(struct ica_blob_store *self, struct ica_error *e
     const char *path = folder_of(self);
     int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     enum ica_status status = fd < 0 || syncfs(fd) ? path_error(err, errno, path) : ICA_OK;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return status;
 }
 
@@ -195,9 +192,7 @@ static enum ica_status remove_blob(struct ica_blob_store *self, const char *sha2
     int fd = lock_folder(path, folder);
     bool is_old = fd >= 0 && stat(path, &st) == 0 && st.st_mtime <= until_s;
     enum ica_status status = is_old && unlink(path) ? path_error(err, errno, path) : ICA_OK;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return status;
 }
 

@@ -198,8 +198,8 @@ static enum ica_status lock(const struct key_file *file, int *fd, struct ica_err
     *fd = folder ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
     free(folder);
     if (*fd < 0) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        return ica_error_prefix(err, status, "Cannot save the API keys to %.200s: ", file->path);
+        return ica_error_prefix_errno(err, errno,
+                                      "Cannot save the API keys to %.200s: ", file->path);
     }
     (void)flock(*fd, LOCK_EX); /* some file systems have no locks */
     return ICA_OK;
@@ -252,9 +252,7 @@ static enum ica_status change(struct ica_key_store *self, struct edit edit, stru
         status = ica_error_prefix(err, ICA_EIO, "Cannot save the API keys to %.200s: ", file->path);
     }
     ica_access_keys_clear(&keys);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return status;
 }
 

@@ -22,7 +22,7 @@ static enum ica_status identify_file(const char *path, char out[ICA_DATABASE_IDE
     char real[PATH_MAX];
     struct statx st;
     if (!realpath(path, real) || statx(AT_FDCWD, real, 0, STATX_INO | STATX_BTIME, &st)) {
-        return ica_error_prefix(err, ica_error_set_errno(err, errno), "%.200s: ", path);
+        return ica_error_prefix_errno(err, errno, "%.200s: ", path);
     }
     const struct statx_timestamp created =
         st.stx_mask & STATX_BTIME ? st.stx_btime : (struct statx_timestamp){0};

@@ -18,6 +18,7 @@
 #include <zlib.h>
 
 #include "adapters/stores/sqlite/driver.h"
+#include "base/file_io.h"
 #include "base/locked_files.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -386,9 +387,7 @@ static enum ica_status open_database(struct feature_cache *cache, struct ica_err
 static void make_file(const char *path)
 {
     int fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
 }
 
 static const struct ica_feature_cache_ops ops = {.find_facts = find_facts,

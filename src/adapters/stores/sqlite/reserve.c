@@ -9,6 +9,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "base/file_io.h"
+
 static int open_reserve(const char *path, int flags, off_t *size)
 {
     char name[PATH_MAX];
@@ -39,8 +41,6 @@ bool ica_reserve_release(const char *path, size_t bytes)
     int fd = open_reserve(path, 0, &size);
     bool is_released =
         size > 0 && ftruncate(fd, size > (off_t)bytes ? size - (off_t)bytes : 0) == 0;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return is_released;
 }

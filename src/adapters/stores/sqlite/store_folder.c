@@ -26,8 +26,7 @@
 static enum ica_status fail(const struct ica_store_folder *folder, const char *name,
                             struct ica_error *err)
 {
-    enum ica_status status = ica_error_set_errno(err, errno);
-    return ica_error_prefix(err, status, "%.200s/%s: ", folder->path, name);
+    return ica_error_prefix_errno(err, errno, "%.200s/%s: ", folder->path, name);
 }
 
 static void join(const struct ica_store_folder *folder, const char *name,
@@ -58,9 +57,7 @@ static enum ica_status sync_file(const struct ica_store_folder *folder, const ch
     /* Some file systems cannot sync a folder. */
     bool is_synced = fd >= 0 && (fsync(fd) == 0 || errno == EINVAL);
     enum ica_status status = is_synced ? ICA_OK : fail(folder, name, err);
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return status;
 }
 
@@ -235,9 +232,7 @@ static bool is_database_open(const struct ica_store_folder *folder)
     struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
     int fd = openat(folder->fd, ICA_STORE_DATABASE, O_RDONLY | O_CLOEXEC);
     bool is_open = fd >= 0 && fcntl(fd, F_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-    if (fd >= 0) {
-        (void)close(fd);
-    }
+    ica_file_release(fd);
     return is_open;
 }
 

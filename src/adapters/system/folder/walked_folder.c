@@ -141,8 +141,7 @@ static enum ica_status resolve(const char *given, char **path, struct ica_error 
     struct stat facts;
     *path = realpath(given, NULL);
     if (!*path || stat(*path, &facts)) {
-        enum ica_status status = ica_error_set_errno(err, errno);
-        return ica_error_prefix(err, status, "Folder %.300s: ", given);
+        return ica_error_prefix_errno(err, errno, "Folder %.300s: ", given);
     }
     return S_ISDIR(facts.st_mode)
                ? ICA_OK
