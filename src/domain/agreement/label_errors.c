@@ -219,12 +219,9 @@ static enum ica_status list_sorted(const struct ica_label_error *items, size_t n
                                    struct ica_scratch *memory, struct ica_label_errors *errors,
                                    struct ica_error *err)
 {
-    size_t *order = ica_scratch_array(memory, n, sizeof *order);
+    const size_t *order = ica_index_order(n, compare_errors, items, memory);
     errors->items = ica_array_new(n, sizeof *errors->items);
-    if (order) {
-        ica_index_fill(order, n);
-    }
-    if (!order || !errors->items || !ica_index_sort(order, n, compare_errors, items)) {
+    if (!order || !errors->items) {
         ica_label_errors_clear(errors);
         return ica_error_nomem(err, "a list of wrong labels");
     }

@@ -7,41 +7,31 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/growth/cluster_ids.h"
 #include "domain/clustering/index_sort.h"
 
 struct numbered {
     size_t n_groups;
-    int64_t *numbers; /* owned, per group, ascending */
-    int64_t *groups;  /* owned, per image: its group from 0 on, or ICA_NO_CLUSTER */
+    int64_t *numbers; /* per group, ascending */
+    int64_t *groups;  /* per image: its group from 0 on, or ICA_NO_CLUSTER */
 };
 
-/* False when out of memory. */
-static bool number_groups(struct numbered *numbered, const int64_t *groups, size_t n)
+/* No groups if `scratch` fails. */
+static struct numbered number_groups(const int64_t *groups, size_t n, struct ica_scratch *scratch)
 {
-    size_t *order = ica_array_new(n, sizeof *order);
-    numbered->numbers = ica_array_new(n, sizeof *numbered->numbers);
-    numbered->groups = ica_array_new(n, sizeof *numbered->groups);
-    bool done = order && numbered->numbers && numbered->groups;
-    if (done) {
-        ica_index_fill(order, n);
-        done = ica_index_sort(order, n, ica_index_by_int64, groups);
-    }
-    for (size_t i = 0; done && i < n; i++) {
+    struct numbered numbered = {0};
+    numbered.numbers = ica_scratch_array(scratch, n, sizeof *numbered.numbers);
+    numbered.groups = ica_scratch_array(scratch, n, sizeof *numbered.groups);
+    const size_t *order = ica_index_order(n, ica_index_by_int64, groups, scratch);
+    for (size_t i = 0; order && i < n; i++) {
         int64_t group = groups[order[i]];
         if (group >= 0 && (i == 0 || groups[order[i - 1]] != group)) {
-            numbered->numbers[numbered->n_groups++] = group;
+            numbered.numbers[numbered.n_groups++] = group;
         }
-        numbered->groups[order[i]] = group < 0 ? ICA_NO_CLUSTER : (int64_t)numbered->n_groups - 1;
+        numbered.groups[order[i]] = group < 0 ? ICA_NO_CLUSTER : (int64_t)numbered.n_groups - 1;
     }
-    free(order);
-    return done;
-}
-
-static void numbered_clear(struct numbered *numbered)
-{
-    free(numbered->numbers);
-    free(numbered->groups);
+    return numbered;
 }
 
 /* ids[group after] = the group before that it continues, or a number beyond those. */
@@ -168,24 +158,20 @@ static void mark_even_merges(struct ica_regrouped *regrouped, const struct numbe
 enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, size_t n,
                                    struct ica_regrouped *regrouped, struct ica_error *err)
 {
-    struct numbered old = {0};
-    struct numbered new = {0};
-    bool numbered = number_groups(&old, before, n) && number_groups(&new, after, n);
-    int64_t *ids = ica_array_new(new.n_groups, sizeof *ids);
-    struct destination *destinations = ica_array_new(old.n_groups, sizeof *destinations);
+    struct ica_scratch scratch = {0};
+    const struct numbered old = number_groups(before, n, &scratch);
+    const struct numbered new = number_groups(after, n, &scratch);
+    int64_t *ids = ica_scratch_array(&scratch, new.n_groups, sizeof *ids);
+    struct destination *destinations =
+        ica_scratch_array(&scratch, old.n_groups, sizeof *destinations);
     *regrouped = (struct ica_regrouped){
         .matches = ica_array_new(old.n_groups + new.n_groups, sizeof *regrouped->matches),
         .moved = ica_array_new(n, sizeof *regrouped->moved),
         .merged = ica_array_new(n, sizeof *regrouped->merged),
     };
-    enum ica_status status = ICA_OK;
-    if (!numbered || !ids || !destinations || !regrouped->matches || !regrouped->moved ||
-        !regrouped->merged) {
-        status = ica_error_nomem(err, "a comparison of groupings");
-    }
-    if (!status) {
-        status = match(&old, &new, n, ids, err);
-    }
+    bool has_room = !scratch.failed && regrouped->matches && regrouped->moved && regrouped->merged;
+    enum ica_status status = has_room ? match(&old, &new, n, ids, err)
+                                      : ica_error_nomem(err, "a comparison of groupings");
     if (!status) {
         find_targets(&old, &new, n, destinations);
         list_matches(regrouped, &old, &new, ids, destinations);
@@ -194,10 +180,7 @@ enum ica_status ica_regrouped_find(const int64_t *before, const int64_t *after, 
     } else {
         ica_regrouped_clear(regrouped);
     }
-    free(destinations);
-    free(ids);
-    numbered_clear(&new);
-    numbered_clear(&old);
+    ica_scratch_clear(&scratch);
     return status;
 }
 

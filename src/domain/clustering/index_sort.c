@@ -46,6 +46,17 @@ bool ica_index_sort(size_t *indices, size_t n, ica_index_compare *compare, const
     return true;
 }
 
+size_t *ica_index_order(size_t n, ica_index_compare *compare, const void *context,
+                        struct ica_scratch *scratch)
+{
+    size_t *order = ica_scratch_array(scratch, n, sizeof *order);
+    if (order) {
+        ica_index_fill(order, n);
+        scratch->failed = !ica_index_sort(order, n, compare, context);
+    }
+    return scratch->failed ? NULL : order;
+}
+
 int ica_index_by_double(const void *context, size_t a, size_t b)
 {
     const double *numbers = context;

@@ -6,12 +6,18 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/scratch.h"
+
 /* Negative, 0 or positive if item `a` sorts before, with or after item `b`. */
 typedef int ica_index_compare(const void *context, size_t a, size_t b);
 
 /* Sort the `n` values in `indices`; equal ones keep their order. False, and nothing changed, when
  * out of memory. */
 bool ica_index_sort(size_t *indices, size_t n, ica_index_compare *compare, const void *context);
+
+/* The indices below `n`, sorted like that. They belong to `scratch`; NULL if it fails. */
+size_t *ica_index_order(size_t n, ica_index_compare *compare, const void *context,
+                        struct ica_scratch *scratch);
 
 /* Comparisons whose context is an array of such numbers. The least comes first. */
 ica_index_compare ica_index_by_double, ica_index_by_int64;

@@ -118,6 +118,21 @@ enum ica_status ica_cosine_distance_init(struct ica_cosine_distance *self, const
     return ica_cosine_distance_init_rows(self, rows, n, dim, err);
 }
 
+enum ica_status ica_cosine_distance_sample(struct ica_cosine_distance *self,
+                                           const struct ica_cosine_distance *all, size_t n,
+                                           struct ica_error *err)
+{
+    *self = (struct ica_cosine_distance){0};
+    const float **rows = ica_array_new(n, sizeof *rows);
+    if (!rows) {
+        return ica_error_nomem(err, "a sample");
+    }
+    for (size_t i = 0; i < n; i++) {
+        rows[i] = all->rows[i * all->base.n / n];
+    }
+    return ica_cosine_distance_init_rows(self, rows, n, all->dim, err);
+}
+
 double ica_cosine_distance_pair(const struct ica_cosine_distance *self, size_t a, size_t b)
 {
     return ica_cosine_distance_across(self, a, self, b);

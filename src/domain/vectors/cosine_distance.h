@@ -29,6 +29,12 @@ enum ica_status ica_cosine_distance_init_rows(struct ica_cosine_distance *self, 
                                               size_t n, size_t dim,
                                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Like ica_cosine_distance_init(), for `n` evenly drawn rows of `all`, whose values it borrows. Row
+ * i here is row i * all->base.n / n there. */
+enum ica_status ica_cosine_distance_sample(struct ica_cosine_distance *self,
+                                           const struct ica_cosine_distance *all, size_t n,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 /* The distance between two rows, bit-identical to the result of block(). */
 double ica_cosine_distance_pair(const struct ica_cosine_distance *self, size_t a, size_t b);
 

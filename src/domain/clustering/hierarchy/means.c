@@ -42,16 +42,8 @@ enum ica_status ica_means_init_rows(struct ica_means *means, const struct ica_co
                                     struct ica_error *err)
 {
     size_t n = rows->base.n;
-    const float **vectors = NULL;
     enum ica_status status = init(means, n, err);
-    if (!status) {
-        vectors = ica_array_new(n, sizeof *vectors);
-        status = vectors ? ICA_OK : ica_error_nomem(err, "means of groups");
-    }
-    if (!status) {
-        memcpy(vectors, rows->rows, n * sizeof *vectors);
-        status = ica_cosine_distance_init_rows(&means->directions, vectors, n, rows->dim, err);
-    }
+    status = status ? status : ica_cosine_distance_sample(&means->directions, rows, n, err);
     if (status) {
         ica_means_clear(means);
         return status;
@@ -110,8 +102,10 @@ enum ica_status ica_means_init_groups(struct ica_means *means, const struct ica_
     double *sum = ica_array_new(dim, sizeof *sum);
     const float **vectors = ica_array_new(n_groups, sizeof *vectors);
     if (status || !means->vectors || !sum || !vectors) {
-        status = ica_error_nomem(err, "means of groups");
-        goto out;
+        free(vectors);
+        free(sum);
+        ica_means_clear(means);
+        return ica_error_nomem(err, "means of groups");
     }
     float *free_vector = means->vectors;
     for (size_t g = 0; g < n_groups; g++) {
@@ -128,9 +122,6 @@ enum ica_status ica_means_init_groups(struct ica_means *means, const struct ica_
         free_vector += dim;
     }
     status = ica_cosine_distance_init_rows(&means->directions, vectors, n_groups, dim, err);
-    vectors = NULL;
-out:
-    free(vectors);
     free(sum);
     if (status) {
         ica_means_clear(means);

@@ -21,25 +21,18 @@ static int compare_edges(const void *context, size_t a, size_t b)
 
 enum ica_status ica_edges_sort(struct ica_edge *edges, size_t n_edges, struct ica_error *err)
 {
-    enum ica_status status = ICA_ENOMEM;
-    size_t *order = ica_array_new(n_edges, sizeof *order);
-    struct ica_edge *unsorted = ica_array_new(n_edges, sizeof *unsorted);
-    if (!order || !unsorted) {
-        goto out;
+    struct ica_scratch scratch = {0};
+    const size_t *order = ica_index_order(n_edges, compare_edges, edges, &scratch);
+    struct ica_edge *unsorted = ica_scratch_array(&scratch, n_edges, sizeof *unsorted);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "sorting edges") : ICA_OK;
+    if (!status) {
+        memcpy(unsorted, edges, n_edges * sizeof *edges);
+        for (size_t i = 0; i < n_edges; i++) {
+            edges[i] = unsorted[order[i]];
+        }
     }
-    ica_index_fill(order, n_edges);
-    if (!ica_index_sort(order, n_edges, compare_edges, edges)) {
-        goto out;
-    }
-    memcpy(unsorted, edges, n_edges * sizeof *edges);
-    for (size_t i = 0; i < n_edges; i++) {
-        edges[i] = unsorted[order[i]];
-    }
-    status = ICA_OK;
-out:
-    free(unsorted);
-    free(order);
-    return !status ? ICA_OK : ica_error_nomem(err, "sorting edges");
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 enum ica_status ica_merge_tree_build(const struct ica_edge *edges, size_t n,

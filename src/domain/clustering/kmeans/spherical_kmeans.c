@@ -180,14 +180,7 @@ static enum ica_status sample_number(const struct ica_cosine_distance *rows, str
     struct ica_cosine_distance sample = {0};
     struct beginning beginning = {.monitor = work.monitor, .n = n};
     struct ica_monitor quiet = {.step = look_at_beginning, .context = &beginning};
-    const float **vectors = ica_array_new(m, sizeof *vectors);
-    if (!vectors) {
-        return ica_error_nomem(err, "a sample");
-    }
-    for (size_t i = 0; i < m; i++) {
-        vectors[i] = rows->rows[i * n / m];
-    }
-    enum ica_status status = ica_cosine_distance_init_rows(&sample, vectors, m, rows->dim, err);
+    enum ica_status status = ica_cosine_distance_sample(&sample, rows, m, err);
     if (!status) {
         status = choose_number(&sample, (struct ica_work){work.parallel, &quiet}, cut, err);
     }
@@ -225,11 +218,10 @@ enum ica_status ica_kmeans_run(const struct ica_cosine_distance *rows,
         return status;
     }
     k.groups = ica_array_new(out->n, sizeof *k.groups);
-    if (!k.groups) {
-        status = ica_error_nomem(err, "k-means");
-        goto out;
+    status = k.groups ? ICA_OK : ica_error_nomem(err, "k-means");
+    if (!status && cut.n_groups == 0) {
+        status = sample_number(rows, work, &cut, err);
     }
-    status = cut.n_groups > 0 ? ICA_OK : sample_number(rows, work, &cut, err);
     k.n_clusters = cut.n_groups;
     if (!status) {
         status = find_groups(&k, &n_groups, err);
@@ -241,7 +233,6 @@ enum ica_status ica_kmeans_run(const struct ica_cosine_distance *rows,
         status = ica_rate(out, rows, work, err);
     }
     *silhouette = cut.silhouette;
-out:
     free(k.groups);
     if (status) {
         ica_partition_clear(out);
