@@ -63,15 +63,16 @@ static void test_bounds_hold(void **state)
     }
     for (size_t i = 0; i < ICA_ARRAY_LEN(dims); i++) {
         struct ica_cosine_distance rows;
-        struct ica_byte_packs packs;
+        struct ica_scratch memory = {0};
         make_rows(matrix, dims[i]);
         assert_int_equal(ica_cosine_distance_init(&rows, matrix, N, dims[i], NULL, NULL), ICA_OK);
-        assert_int_equal(ica_byte_packs_init(&packs, kernel, 2, dims[i], NULL), ICA_OK);
+        const struct ica_byte_packs packs = ica_byte_packs_new(kernel, 2, dims[i], &memory);
+        assert_false(memory.failed);
         ica_byte_packs_fill(&packs, 0, &rows, which + 5, ICA_PACK_ROWS); /* to be overwritten */
         ica_byte_packs_fill(&packs, 0, &rows, which, ICA_PACK_ROWS);
         ica_byte_packs_fill(&packs, 1, &rows, which + ICA_PACK_ROWS, N - ICA_PACK_ROWS);
         check_bounds(&rows, &packs);
-        ica_byte_packs_clear(&packs);
+        ica_scratch_clear(&memory);
         ica_cosine_distance_clear(&rows);
     }
 }

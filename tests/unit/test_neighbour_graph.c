@@ -169,7 +169,7 @@ static void test_products_are_near_the_truth(void **state)
     (void)state;
     enum { N = 61 };
     struct fixture f;
-    struct ica_row_packs packs;
+    struct ica_scratch memory = {0};
     make(&f, N, 1);
     for (size_t i = 0; i < ica_n_product_kernels; i++) {
         const struct ica_product_kernel *kernel = ica_product_kernels[i];
@@ -178,7 +178,8 @@ static void test_products_are_near_the_truth(void **state)
             continue;
         }
         print_message("%s\n", kernel->name);
-        assert_int_equal(ica_row_packs_init(&packs, 2, DIM, NULL), ICA_OK);
+        const struct ica_row_packs packs = ica_row_packs_new(2, DIM, &memory);
+        assert_false(memory.failed);
         for (uint32_t pack = 0; pack < 2; pack++) {
             uint32_t which[ICA_PACK_ROWS];
             size_t n = pack ? N - ICA_PACK_ROWS : ICA_PACK_ROWS;
@@ -208,7 +209,7 @@ static void test_products_are_near_the_truth(void **state)
                             ica_product_error(packs.depth));
             }
         }
-        ica_row_packs_clear(&packs);
+        ica_scratch_clear(&memory);
     }
     clear(&f);
 }

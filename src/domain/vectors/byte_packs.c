@@ -8,18 +8,13 @@
 
 #include "base/memory.h"
 
-enum ica_status ica_byte_packs_init(struct ica_byte_packs *packs,
-                                    const struct ica_byte_kernel *kernel, size_t n_packs,
-                                    size_t dim, struct ica_error *err)
+struct ica_byte_packs ica_byte_packs_new(const struct ica_byte_kernel *kernel, size_t n_packs,
+                                         size_t dim, struct ica_scratch *scratch)
 {
     size_t depth = (dim / ICA_BYTE_STEP + 1) * ICA_BYTE_STEP; /* more than `dim` */
-    *packs = (struct ica_byte_packs){
-        .kernel = kernel,
-        .depth = depth,
-        .pack_bytes = sizeof(struct ica_byte_pack) + depth * ICA_PACK_ROWS,
-    };
-    packs->memory = ica_array_new(n_packs, packs->pack_bytes);
-    return packs->memory ? ICA_OK : ica_error_nomem(err, "packed rows");
+    size_t pack_bytes = sizeof(struct ica_byte_pack) + depth * ICA_PACK_ROWS;
+    return (struct ica_byte_packs){kernel, depth, pack_bytes,
+                                   ica_scratch_array(scratch, n_packs, pack_bytes)};
 }
 
 void ica_byte_packs_fill(const struct ica_byte_packs *packs, size_t i,
@@ -35,10 +30,4 @@ void ica_byte_packs_fill(const struct ica_byte_packs *packs, size_t i,
         packs->kernel->fill_row(pack, r, rows->rows[which[r]], rows->dim,
                                 rows->squared_norms[which[r]]);
     }
-}
-
-void ica_byte_packs_clear(struct ica_byte_packs *packs)
-{
-    free(packs->memory);
-    *packs = (struct ica_byte_packs){0};
 }

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/scratch.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
@@ -40,18 +41,17 @@ struct ica_byte_kernel {
 
 extern const struct ica_byte_kernel ica_byte_avx2; /* x86 only */
 
-/* Storage for packs. Starts all zero. */
+/* Storage for packs. */
 struct ica_byte_packs {
     const struct ica_byte_kernel *kernel;
     size_t depth; /* elements per packed row */
     size_t pack_bytes;
-    char *memory; /* owned */
+    char *memory;
 };
 
-/* Allocate `n_packs` packs of rows of `dim` elements. Fails with ICA_ENOMEM. */
-enum ica_status ica_byte_packs_init(struct ica_byte_packs *packs,
-                                    const struct ica_byte_kernel *kernel, size_t n_packs,
-                                    size_t dim, struct ica_error *err) ICA_MUST_CHECK;
+/* Room for `n_packs` packs of rows of `dim` elements. It belongs to `scratch`, which may fail. */
+struct ica_byte_packs ica_byte_packs_new(const struct ica_byte_kernel *kernel, size_t n_packs,
+                                         size_t dim, struct ica_scratch *scratch);
 
 static inline struct ica_byte_pack *ica_byte_packs_at(const struct ica_byte_packs *packs, size_t i)
 {
@@ -62,8 +62,5 @@ static inline struct ica_byte_pack *ica_byte_packs_at(const struct ica_byte_pack
  */
 void ica_byte_packs_fill(const struct ica_byte_packs *packs, size_t i,
                          const struct ica_cosine_distance *rows, const uint32_t *which, size_t n);
-
-/* Accepts an all-zero struct. */
-void ica_byte_packs_clear(struct ica_byte_packs *packs);
 
 #endif

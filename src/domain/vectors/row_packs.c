@@ -13,17 +13,12 @@ static float *aligned(void *memory)
     return (float *)((char *)memory + (past ? ICA_PACK_ALIGNMENT - past : 0));
 }
 
-enum ica_status ica_row_packs_init(struct ica_row_packs *packs, size_t n_packs, size_t dim,
-                                   struct ica_error *err)
+struct ica_row_packs ica_row_packs_new(size_t n_packs, size_t dim, struct ica_scratch *scratch)
 {
-    *packs = (struct ica_row_packs){.depth = ica_pack_depth(dim), .n_packs = n_packs};
-    size_t pack_bytes = packs->depth * ICA_PACK_ROWS * sizeof(float);
-    packs->memory = ica_array_new(n_packs + 1, pack_bytes); /* one more, to align the first */
-    if (!packs->memory) {
-        return ica_error_nomem(err, "packed rows");
-    }
-    packs->first = aligned(packs->memory);
-    return ICA_OK;
+    size_t depth = ica_pack_depth(dim);
+    /* One more, to align the first. */
+    float *memory = ica_scratch_array(scratch, n_packs + 1, depth * ICA_PACK_ROWS * sizeof *memory);
+    return (struct ica_row_packs){.depth = depth, .first = memory ? aligned(memory) : NULL};
 }
 
 void ica_row_pack_fill(const struct ica_product_kernel *kernel,
@@ -44,12 +39,6 @@ void ica_row_pack_fill(const struct ica_product_kernel *kernel,
         last[r] = squared > 0 ? 0 : 1;
     }
     kernel->pack(sources, scales, n, dim, pack);
-}
-
-void ica_row_packs_clear(struct ica_row_packs *packs)
-{
-    free(packs->memory);
-    *packs = (struct ica_row_packs){0};
 }
 
 float *ica_products(const float *const rows[], size_t n, const float *const others[],

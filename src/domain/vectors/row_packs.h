@@ -16,12 +16,10 @@
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"
 
-/* Storage for packs. Starts all zero. */
+/* Storage for packs. */
 struct ica_row_packs {
-    size_t depth;   /* elements of a packed row */
-    size_t n_packs; /* > 0 */
-    float *first;   /* the first pack */
-    void *memory;   /* owned */
+    size_t depth; /* elements of a packed row */
+    float *first; /* the first pack */
 };
 
 /* Elements of a packed row for rows of `dim` elements. */
@@ -36,9 +34,8 @@ static inline size_t ica_pack_count(size_t n)
     return (n + ICA_PACK_ROWS - 1) / ICA_PACK_ROWS;
 }
 
-/* Allocate `n_packs` packs of rows of `dim` elements. Fails with ICA_ENOMEM. */
-enum ica_status ica_row_packs_init(struct ica_row_packs *packs, size_t n_packs, size_t dim,
-                                   struct ica_error *err) ICA_MUST_CHECK;
+/* Room for `n_packs` packs of rows of `dim` elements. It belongs to `scratch`, which may fail. */
+struct ica_row_packs ica_row_packs_new(size_t n_packs, size_t dim, struct ica_scratch *scratch);
 
 static inline float *ica_row_packs_at(const struct ica_row_packs *packs, size_t i)
 {
@@ -50,9 +47,6 @@ static inline float *ica_row_packs_at(const struct ica_row_packs *packs, size_t 
 void ica_row_pack_fill(const struct ica_product_kernel *kernel,
                        const struct ica_cosine_distance *rows, const uint32_t *which, size_t n,
                        float *pack);
-
-/* Accepts an all-zero struct. */
-void ica_row_packs_clear(struct ica_row_packs *packs);
 
 /* The n x n_others dot products of the rows with the others, or NULL if `scratch` fails. None
  * depends on where its two rows stand. Fastest if `n` is a multiple of ICA_PACK_ROWS. */

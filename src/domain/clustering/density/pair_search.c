@@ -190,46 +190,6 @@ static enum ica_status run_panels(struct ica_pair_work *search, struct ica_error
     return report(search, n_all, n_all, err);
 }
 
-static void clear(struct ica_pair_work *search)
-{
-    for (size_t t = 0; search->tasks && t < search->n_tasks; t++) {
-        free(search->tasks[t].edges);
-        free(search->tasks[t].pairs);
-        ica_row_packs_clear(&search->tasks[t].packs);
-        ica_byte_packs_clear(&search->tasks[t].bytes);
-    }
-    ica_row_packs_clear(&search->panel_packs);
-    ica_byte_packs_clear(&search->panel_bytes);
-    free(search->tasks);
-    free(search->pool);
-    free(search->places);
-    free(search->limits);
-    free(search->todo);
-    free(search->panel);
-}
-
-static enum ica_status init_tasks(struct ica_pair_work *search, struct ica_error *err)
-{
-    for (size_t t = 0; t < search->n_tasks; t++) {
-        struct ica_pair_task *task = search->tasks + t;
-        task->edges = ica_array_new(ICA_TASK_PAIRS, sizeof *task->edges);
-        task->pairs = ica_array_new(ICA_TASK_PAIRS, sizeof *task->pairs);
-        if (!task->edges || !task->pairs) {
-            return ica_error_nomem(err, "a search of pairs");
-        }
-        enum ica_status status =
-            ica_row_packs_init(&task->packs, ICA_BLOCK_PACKS, search->how->rows->dim, err);
-        if (!status && search->how->kernel->bounds) {
-            status = ica_byte_packs_init(&task->bytes, search->how->kernel->bounds, ICA_BLOCK_PACKS,
-                                         search->how->rows->dim, err);
-        }
-        if (status) {
-            return status;
-        }
-    }
-    return ICA_OK;
-}
-
 static void init_places(struct ica_pair_work *search)
 {
     const struct ica_pair_search *how = search->how;
@@ -245,33 +205,34 @@ static void init_places(struct ica_pair_work *search)
     }
 }
 
-static enum ica_status init(struct ica_pair_work *search, struct ica_error *err)
+static void allocate(struct ica_pair_work *search, struct ica_scratch *scratch)
 {
     size_t n = search->forest->n;
+    size_t dim = search->how->rows->dim;
+    const struct ica_byte_kernel *bounds = search->how->kernel->bounds;
     struct ica_parallel *parallel = search->how->work.parallel;
     search->n_tasks = TASKS_PER_WAVE * (parallel ? parallel->n_workers : 1);
     search->max_pool = n / POOL_SHARE > LEAST_POOL ? n / POOL_SHARE : LEAST_POOL;
-    search->tasks = ica_array_new(search->n_tasks, sizeof *search->tasks);
-    search->pool =
-        ica_array_new(search->max_pool + search->n_tasks * ICA_TASK_PAIRS, sizeof *search->pool);
-    search->places = ica_array_new(n, sizeof *search->places);
-    search->limits = ica_array_new(n, sizeof *search->limits);
-    search->todo = ica_array_new(n, sizeof *search->todo);
-    search->panel = ica_array_new(MAX_PANEL, sizeof *search->panel);
-    if (!search->tasks || !search->pool || !search->places || !search->limits || !search->todo ||
-        !search->panel) {
-        return ica_error_nomem(err, "a search of pairs");
+    search->tasks = ica_scratch_array(scratch, search->n_tasks, sizeof *search->tasks);
+    search->pool = ica_scratch_array(scratch, search->max_pool + search->n_tasks * ICA_TASK_PAIRS,
+                                     sizeof *search->pool);
+    search->places = ica_scratch_array(scratch, n, sizeof *search->places);
+    search->limits = ica_scratch_array(scratch, n, sizeof *search->limits);
+    search->todo = ica_scratch_array(scratch, n, sizeof *search->todo);
+    search->panel = ica_scratch_array(scratch, MAX_PANEL, sizeof *search->panel);
+    search->panel_packs = ica_row_packs_new(PANEL_PACKS, dim, scratch);
+    if (bounds) {
+        search->panel_bytes = ica_byte_packs_new(bounds, PANEL_PACKS, dim, scratch);
     }
-    init_places(search);
-    size_t dim = search->how->rows->dim;
-    enum ica_status status = init_tasks(search, err);
-    if (!status) {
-        status = ica_row_packs_init(&search->panel_packs, PANEL_PACKS, dim, err);
+    for (size_t t = 0; search->tasks && t < search->n_tasks; t++) {
+        struct ica_pair_task *task = search->tasks + t;
+        task->edges = ica_scratch_array(scratch, ICA_TASK_PAIRS, sizeof *task->edges);
+        task->pairs = ica_scratch_array(scratch, ICA_TASK_PAIRS, sizeof *task->pairs);
+        task->packs = ica_row_packs_new(ICA_BLOCK_PACKS, dim, scratch);
+        if (bounds) {
+            task->bytes = ica_byte_packs_new(bounds, ICA_BLOCK_PACKS, dim, scratch);
+        }
     }
-    return status || !search->how->kernel->bounds
-               ? status
-               : ica_byte_packs_init(&search->panel_bytes, search->how->kernel->bounds, PANEL_PACKS,
-                                     dim, err);
 }
 
 enum ica_status ica_pair_search_run(const struct ica_pair_search *how,
@@ -282,10 +243,13 @@ enum ica_status ica_pair_search_run(const struct ica_pair_search *how,
         .forest = forest,
         .error = ica_product_error(ica_pack_depth(how->rows->dim)),
     };
-    enum ica_status status = init(&search, err);
+    struct ica_scratch scratch = {0};
+    allocate(&search, &scratch);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a search of pairs") : ICA_OK;
     if (!status) {
+        init_places(&search);
         status = run_panels(&search, err);
     }
-    clear(&search);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -36,27 +36,6 @@ static int compare(const void *left, const void *right)
     return (a->high > b->high) - (a->high < b->high);
 }
 
-bool ica_reach_edge_is_lighter(const struct ica_reach_edge *a, const struct ica_reach_edge *b)
-{
-    return compare(a, b) < 0;
-}
-
-static bool make_tables(struct ica_reach_forest *forest)
-{
-    while ((size_t)1 << forest->n_levels < forest->n) {
-        forest->n_levels++;
-    }
-    forest->n_levels++;
-    forest->maxima = ica_array_new(forest->n_levels, sizeof *forest->maxima);
-    for (size_t l = 0; forest->maxima && l < forest->n_levels; l++) {
-        forest->maxima[l] = ica_array_new(forest->n, sizeof **forest->maxima);
-        if (!forest->maxima[l]) {
-            return false;
-        }
-    }
-    return forest->maxima != NULL;
-}
-
 /* What the gaps say of longer stretches. */
 static void fill_tables(struct ica_reach_forest *forest)
 {
@@ -157,16 +136,21 @@ static void rebuild(struct ica_reach_forest *forest, const struct ica_reach_edge
 enum ica_status ica_reach_forest_init(struct ica_reach_forest *forest, size_t n,
                                       struct ica_error *err)
 {
-    *forest = (struct ica_reach_forest){
-        .n = n,
-        .edges = ica_array_new(n, sizeof *forest->edges),
-        .order = ica_array_new(n, sizeof *forest->order),
-        .places = ica_array_new(n, sizeof *forest->places),
-        .spare = ica_array_new(n, sizeof *forest->spare),
-        .scratch = ica_array_new(n, 4 * sizeof *forest->scratch),
-    };
-    if (!forest->edges || !forest->order || !forest->places || !forest->spare || !forest->scratch ||
-        !make_tables(forest)) {
+    struct ica_scratch *memory = &forest->memory;
+    *forest = (struct ica_reach_forest){.n = n, .n_levels = 1};
+    while ((size_t)1 << (forest->n_levels - 1) < n) {
+        forest->n_levels++;
+    }
+    forest->edges = ica_scratch_array(memory, n, sizeof *forest->edges);
+    forest->order = ica_scratch_array(memory, n, sizeof *forest->order);
+    forest->places = ica_scratch_array(memory, n, sizeof *forest->places);
+    forest->spare = ica_scratch_array(memory, n, sizeof *forest->spare);
+    forest->scratch = ica_scratch_array(memory, n, 4 * sizeof *forest->scratch);
+    forest->maxima = ica_scratch_array(memory, forest->n_levels, sizeof *forest->maxima);
+    for (size_t l = 0; forest->maxima && l < forest->n_levels; l++) {
+        forest->maxima[l] = ica_scratch_array(memory, n, sizeof **forest->maxima);
+    }
+    if (memory->failed) {
         ica_reach_forest_clear(forest);
         return ica_error_nomem(err, "a spanning tree");
     }
@@ -229,20 +213,11 @@ bool ica_reach_forest_wants(const struct ica_reach_forest *forest,
 {
     uint32_t rank =
         ica_reach_forest_rank(forest, forest->places[edge->low], forest->places[edge->high]);
-    return rank == ICA_REACH_APART ||
-           (rank > 0 && ica_reach_edge_is_lighter(edge, &forest->edges[rank - 1]));
+    return rank == ICA_REACH_APART || (rank > 0 && compare(edge, &forest->edges[rank - 1]) < 0);
 }
 
 void ica_reach_forest_clear(struct ica_reach_forest *forest)
 {
-    for (size_t l = 0; forest->maxima && l < forest->n_levels; l++) {
-        free(forest->maxima[l]);
-    }
-    free(forest->maxima);
-    free(forest->edges);
-    free(forest->order);
-    free(forest->places);
-    free(forest->spare);
-    free(forest->scratch);
+    ica_scratch_clear(&forest->memory);
     *forest = (struct ica_reach_forest){0};
 }

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/scratch.h"
 
 struct ica_reach_edge {
     double weight;
@@ -32,22 +33,20 @@ struct ica_reach_edge {
 struct ica_reach_forest {
     size_t n; /* rows */
     size_t n_edges;
-    struct ica_reach_edge *edges; /* owned, up to n - 1, lightest first */
-    uint32_t *order;              /* owned, n: the row at each place */
-    uint32_t *places;             /* owned, n: the place of each row */
-    /* Owned. maxima[0][p]: the rank (number in `edges` plus 1) of the edge at the gap after place
+    struct ica_reach_edge *edges; /* up to n - 1, lightest first */
+    uint32_t *order;              /* n: the row at each place */
+    uint32_t *places;             /* n: the place of each row */
+    /* maxima[0][p]: the rank (number in `edges` plus 1) of the edge at the gap after place
      * p; maxima[l][p]: the greatest rank of the 2^l gaps from p on (a sparse table). */
     uint32_t **maxima;
     size_t n_levels;
-    struct ica_reach_edge *spare; /* owned, n - 1: buffer for merging edge lists */
-    uint32_t *scratch;            /* owned, 4 n */
+    struct ica_reach_edge *spare; /* n - 1: buffer for merging edge lists */
+    uint32_t *scratch;            /* 4 n */
+    struct ica_scratch memory;    /* owns all arrays */
 };
 
 /* The edge between rows `a` and `b`, weighted with their core distances. */
 struct ica_reach_edge ica_reach_edge_make(size_t a, size_t b, const double *cores, double distance);
-
-/* Whether `a` comes before `b` in the order of edges. */
-bool ica_reach_edge_is_lighter(const struct ica_reach_edge *a, const struct ica_reach_edge *b);
 
 /* `n` rows and no edge. ICA_ENOMEM. */
 enum ica_status ica_reach_forest_init(struct ica_reach_forest *forest, size_t n,

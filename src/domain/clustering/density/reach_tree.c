@@ -219,11 +219,8 @@ enum ica_status ica_reach_tree_find(const struct ica_cosine_distance *rows,
         .cores = ica_array_new(n, sizeof *work.cores),
         .marks = ica_array_new(n, sizeof *work.marks),
     };
-    enum ica_status status =
-        work.cores && work.marks ? ICA_OK : ica_error_nomem(err, "a spanning tree");
-    if (!status) {
-        status = run(&work, recall, err);
-    }
+    enum ica_status status = work.cores && work.marks ? run(&work, recall, err)
+                                                      : ica_error_nomem(err, "a spanning tree");
     if (!status) {
         take_edges(&work.forest, edges);
     }

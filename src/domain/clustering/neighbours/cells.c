@@ -5,6 +5,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/memory.h"
 #include "domain/clustering/centroids.h"
@@ -16,79 +17,43 @@
 #define ROUNDS        2
 #define TASK_ROWS     960
 
-/* The centres while they are made. */
-struct centres {
-    float *matrix; /* owned, n_cells x dim */
-    struct ica_cosine_distance rows;
-    uint32_t *numbers; /* owned, n_cells: 0, 1, 2, ... */
-};
-
 struct division {
     const struct ica_cosine_distance *rows;
     const struct ica_product_kernel *kernel;
     struct ica_parallel *parallel;
     size_t n_cells;
-    struct centres centres;
+    float *matrix; /* owned, n_cells x dim: the centres */
+    struct ica_cosine_distance centres;
 };
 
 static enum ica_status init_centres(struct division *division, struct ica_error *err)
 {
-    struct centres *centres = &division->centres;
     size_t n = division->rows->base.n;
     size_t dim = division->rows->dim;
-    centres->matrix = ica_array_new(division->n_cells, dim * sizeof *centres->matrix);
-    centres->numbers = ica_array_new(division->n_cells, sizeof *centres->numbers);
-    if (!centres->matrix || !centres->numbers) {
+    division->matrix = ica_array_new(division->n_cells, dim * sizeof *division->matrix);
+    if (!division->matrix) {
         return ica_error_nomem(err, "a division into cells");
     }
     for (size_t c = 0; c < division->n_cells; c++) {
         const float *row = division->rows->rows[c * n / division->n_cells];
-        centres->numbers[c] = (uint32_t)c;
-        for (size_t k = 0; k < dim; k++) {
-            centres->matrix[c * dim + k] = row[k];
-        }
+        memcpy(division->matrix + c * dim, row, dim * sizeof *row);
     }
-    return ica_cosine_distance_init(&centres->rows, centres->matrix, division->n_cells, dim, NULL,
-                                    err);
+    return ica_cosine_distance_init(&division->centres, division->matrix, division->n_cells, dim,
+                                    NULL, err);
 }
 
 /* The nearest centres of every `stride`-th row. */
 static enum ica_status find_homes(const struct division *division, size_t stride,
                                   struct ica_neighbour_lists *homes, struct ica_error *err)
 {
-    size_t n = (homes->n + stride - 1) / stride;
-    size_t n_tasks = (n + TASK_ROWS - 1) / TASK_ROWS;
-    uint32_t *rows = ica_array_new(n, sizeof *rows);
-    struct ica_list_task *tasks = ica_array_new(n_tasks, sizeof *tasks);
-    enum ica_status status = ICA_OK;
-    if (!rows || !tasks) {
-        status = ica_error_nomem(err, "a division into cells");
-        goto out;
-    }
-    for (size_t i = 0; i < n; i++) {
-        rows[i] = (uint32_t)(i * stride);
-    }
-    for (size_t t = 0; t < n_tasks; t++) {
-        size_t first = t * TASK_ROWS;
-        tasks[t] = (struct ica_list_task){
-            .rows = rows + first,
-            .n_rows = n - first < TASK_ROWS ? n - first : TASK_ROWS,
-            .others = division->centres.numbers,
-            .n_others = division->n_cells,
-        };
-    }
     struct ica_list_search search = {
         .rows = division->rows,
-        .others = &division->centres.rows,
+        .others = &division->centres,
         .kernel = division->kernel,
         .parallel = division->parallel,
         .lists = homes,
     };
-    status = ica_list_search_run(&search, tasks, n_tasks, err);
-out:
-    free(tasks);
-    free(rows);
-    return status;
+    return ica_list_search_all(&search, stride, TASK_ROWS, err);
 }
 
 /* Each centre becomes the mean direction of the sample's rows that it is nearest to; one that has
@@ -100,10 +65,8 @@ static enum ica_status move_centres(struct division *division, size_t stride, st
     struct ica_neighbour_lists nearest = {0};
     struct ica_centroids means = {0};
     int32_t *labels = ica_array_new(n, sizeof *labels);
-    enum ica_status status = labels ? ICA_OK : ica_error_nomem(err, "a division into cells");
-    if (!status) {
-        status = ica_neighbour_lists_init(&nearest, n, 1, err);
-    }
+    enum ica_status status = labels ? ica_neighbour_lists_init(&nearest, n, 1, err)
+                                    : ica_error_nomem(err, "a division into cells");
     if (!status) {
         status = find_homes(division, stride, &nearest, err);
     }
@@ -116,13 +79,13 @@ static enum ica_status move_centres(struct division *division, size_t stride, st
     }
     for (size_t c = 0; !status && c < division->n_cells; c++) {
         for (size_t k = 0; k < dim && means.sizes[c] > 0; k++) {
-            division->centres.matrix[c * dim + k] = (float)means.sums[c * dim + k];
+            division->matrix[c * dim + k] = (float)means.sums[c * dim + k];
         }
     }
     if (!status) {
-        ica_cosine_distance_clear(&division->centres.rows);
-        status = ica_cosine_distance_init(&division->centres.rows, division->centres.matrix,
-                                          division->n_cells, dim, NULL, err);
+        ica_cosine_distance_clear(&division->centres);
+        status = ica_cosine_distance_init(&division->centres, division->matrix, division->n_cells,
+                                          dim, NULL, err);
     }
     ica_centroids_clear(&means);
     ica_neighbour_lists_clear(&nearest);
@@ -192,9 +155,8 @@ enum ica_status ica_cells_init(struct ica_cells *cells, const struct ica_cosine_
     if (!status) {
         status = list_members(cells, err);
     }
-    ica_cosine_distance_clear(&division.centres.rows);
-    free(division.centres.numbers);
-    free(division.centres.matrix);
+    ica_cosine_distance_clear(&division.centres);
+    free(division.matrix);
     if (status) {
         ica_cells_clear(cells);
     }

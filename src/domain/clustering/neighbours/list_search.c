@@ -102,22 +102,48 @@ enum ica_status ica_list_search_run(const struct ica_list_search *search,
 {
     size_t n_workers = search->parallel ? search->parallel->n_workers : 1;
     size_t n_packs = ica_size_min(WAVE * n_workers, n_tasks);
+    struct ica_scratch scratch = {0};
     struct wave wave = {
         .search = search,
         .error = ica_product_error(ica_pack_depth(search->rows->dim)),
-        .packs = ica_array_new(n_packs, sizeof *wave.packs),
+        .packs = ica_scratch_array(&scratch, n_packs, sizeof *wave.packs),
     };
-    enum ica_status status = wave.packs ? ICA_OK : ica_error_nomem(err, "a search for neighbours");
-    for (size_t i = 0; !status && i < n_packs; i++) {
-        status = ica_row_packs_init(&wave.packs[i], 2 * BAND_PACKS, search->rows->dim, err);
+    for (size_t i = 0; wave.packs && i < n_packs; i++) {
+        wave.packs[i] = ica_row_packs_new(2 * BAND_PACKS, search->rows->dim, &scratch);
     }
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "a search for neighbours") : ICA_OK;
     for (size_t first = 0; !status && first < n_tasks; first += n_packs) {
         wave.tasks = tasks + first;
         ica_parallel_run(search->parallel, ica_size_min(n_tasks - first, n_packs), run_task, &wave);
     }
-    for (size_t i = 0; wave.packs && i < n_packs; i++) {
-        ica_row_packs_clear(&wave.packs[i]);
+    ica_scratch_clear(&scratch);
+    return status;
+}
+
+enum ica_status ica_list_search_all(const struct ica_list_search *search, size_t stride,
+                                    size_t task_rows, struct ica_error *err)
+{
+    size_t n = (search->lists->n + stride - 1) / stride;
+    size_t n_others = search->others->base.n;
+    size_t n_tasks = (n + task_rows - 1) / task_rows;
+    struct ica_scratch scratch = {0};
+    uint32_t *rows = ica_scratch_array(&scratch, n, sizeof *rows);
+    uint32_t *others = ica_scratch_array(&scratch, n_others, sizeof *others);
+    struct ica_list_task *tasks = ica_scratch_array(&scratch, n_tasks, sizeof *tasks);
+    for (size_t i = 0; i < n && !scratch.failed; i++) {
+        rows[i] = (uint32_t)(i * stride);
     }
-    free(wave.packs);
+    for (size_t i = 0; i < n_others && !scratch.failed; i++) {
+        others[i] = (uint32_t)i;
+    }
+    for (size_t t = 0; t < n_tasks && !scratch.failed; t++) {
+        size_t first = t * task_rows;
+        tasks[t] = (struct ica_list_task){rows + first, ica_size_min(n - first, task_rows), others,
+                                          n_others};
+    }
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a search for neighbours")
+                                            : ica_list_search_run(search, tasks, n_tasks, err);
+    ica_scratch_clear(&scratch);
     return status;
 }

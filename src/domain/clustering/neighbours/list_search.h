@@ -41,6 +41,10 @@ enum ica_status ica_list_search_run(const struct ica_list_search *search,
                                     const struct ica_list_task *tasks, size_t n_tasks,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
+/* Offer all others to the list of every `stride`-th row, in tasks of `task_rows` rows. */
+enum ica_status ica_list_search_all(const struct ica_list_search *search, size_t stride,
+                                    size_t task_rows, struct ica_error *err) ICA_MUST_CHECK;
+
 /* ---- The exact nearest neighbours of a few rows among many others (cross_search.c) ---- */
 
 /* Fill the all-zero `out` with the up to `k` nearest `others` of each row, the nearest first. Clear

@@ -163,7 +163,6 @@ enum ica_status ica_neighbour_graph_contract(const struct ica_cosine_distance *r
                                              struct ica_error *err)
 {
     struct ica_neighbour_lists old = *lists;
-    *lists = (struct ica_neighbour_lists){0};
     enum ica_status status = ica_neighbour_lists_init(lists, rows->base.n, options->k, err);
     for (size_t i = 0; !status && i < old.n * old.k; i++) {
         size_t row = numbers[i / old.k];
@@ -196,76 +195,31 @@ static size_t count_true(const struct ica_neighbour *found, const struct ica_nei
     return n_true;
 }
 
-/* The sample's rows, and all others, as tasks. */
-struct sample {
-    size_t n;
-    const float **pointers; /* taken by `rows` */
-    struct ica_cosine_distance rows;
-    struct ica_neighbour_lists lists;
-    uint32_t *numbers; /* 0, 1, 2, ... */
-    struct ica_list_task *tasks;
-    size_t n_tasks;
-};
-
-static enum ica_status init_sample(struct sample *sample, const struct ica_cosine_distance *rows,
-                                   size_t k, struct ica_error *err)
-{
-    size_t n = rows->base.n;
-    sample->n_tasks = (sample->n + SAMPLE_TASK_ROWS - 1) / SAMPLE_TASK_ROWS;
-    sample->pointers = ica_array_new(sample->n, sizeof *sample->pointers);
-    sample->numbers = ica_array_new(n, sizeof *sample->numbers);
-    sample->tasks = ica_array_new(sample->n_tasks, sizeof *sample->tasks);
-    if (!sample->pointers || !sample->numbers || !sample->tasks) {
-        free(sample->pointers);
-        return ica_error_nomem(err, "a sample of neighbours");
-    }
-    for (size_t i = 0; i < sample->n; i++) {
-        sample->pointers[i] = rows->rows[i * n / sample->n];
-    }
-    for (size_t i = 0; i < n; i++) {
-        sample->numbers[i] = (uint32_t)i;
-    }
-    for (size_t t = 0; t < sample->n_tasks; t++) {
-        size_t first = t * SAMPLE_TASK_ROWS;
-        size_t rest = sample->n - first;
-        sample->tasks[t] = (struct ica_list_task){
-            .rows = sample->numbers + first,
-            .n_rows = rest < SAMPLE_TASK_ROWS ? rest : SAMPLE_TASK_ROWS,
-            .others = sample->numbers,
-            .n_others = n,
-        };
-    }
-    enum ica_status status =
-        ica_cosine_distance_init_rows(&sample->rows, sample->pointers, sample->n, rows->dim, err);
-    return status ? status : ica_neighbour_lists_init(&sample->lists, sample->n, k + 1, err);
-}
-
 enum ica_status ica_neighbour_graph_recall(const struct ica_cosine_distance *rows,
                                            const struct ica_neighbour_lists *lists,
                                            const struct ica_graph_options *options, size_t n_sample,
                                            double *recall, struct ica_error *err)
 {
     size_t n = rows->base.n;
-    struct sample sample = {.n = n_sample < n ? n_sample : n};
-    enum ica_status status = init_sample(&sample, rows, lists->k, err);
-    if (!status) {
-        struct ica_list_search search = search_of(rows, options, &sample.lists);
-        search.rows = &sample.rows;
-        status = ica_list_search_run(&search, sample.tasks, sample.n_tasks, err);
-    }
+    size_t m = ica_size_min(n_sample, n);
+    struct ica_cosine_distance sample;
+    struct ica_neighbour_lists truth = {0};
+    struct ica_list_search search = search_of(rows, options, &truth);
+    search.rows = &sample;
+    enum ica_status status = ica_cosine_distance_sample(&sample, rows, m, err);
+    status = status ? status : ica_neighbour_lists_init(&truth, m, lists->k + 1, err);
+    status = status ? status : ica_list_search_all(&search, 1, SAMPLE_TASK_ROWS, err);
     if (!status) {
         size_t n_true = 0;
-        for (size_t i = 0; i < sample.n; i++) {
-            size_t row = i * n / sample.n;
-            ica_neighbours_sort(&sample.lists, i);
-            n_true += count_true(ica_neighbours_of(lists, row), ica_neighbours_of(&sample.lists, i),
+        for (size_t i = 0; i < m; i++) {
+            size_t row = i * n / m;
+            ica_neighbours_sort(&truth, i);
+            n_true += count_true(ica_neighbours_of(lists, row), ica_neighbours_of(&truth, i),
                                  lists->k, (uint32_t)row);
         }
-        *recall = (double)n_true / (double)(sample.n * lists->k);
+        *recall = (double)n_true / (double)(m * lists->k);
     }
-    ica_neighbour_lists_clear(&sample.lists);
-    ica_cosine_distance_clear(&sample.rows);
-    free(sample.numbers);
-    free(sample.tasks);
+    ica_neighbour_lists_clear(&truth);
+    ica_cosine_distance_clear(&sample);
     return status;
 }

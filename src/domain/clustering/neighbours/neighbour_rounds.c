@@ -39,18 +39,12 @@ struct round {
     struct reverse_lists reverse;
     const uint32_t *order; /* n rows */
     size_t first_group;    /* of the wave */
-    struct group *groups;  /* WAVE_GROUPS */
+    struct group groups[WAVE_GROUPS];
 };
 
-static enum ica_status init_reverse(struct reverse_lists *reverse,
-                                    const struct ica_neighbour_lists *lists, struct ica_error *err)
+static void fill_reverse(struct reverse_lists *reverse, const struct ica_neighbour_lists *lists)
 {
     size_t n = lists->n;
-    reverse->starts = ica_array_new(n + 2, sizeof *reverse->starts);
-    reverse->rows = ica_array_new(n, lists->k * sizeof *reverse->rows);
-    if (!reverse->starts || !reverse->rows) {
-        return ica_error_nomem(err, "a graph of neighbours");
-    }
     size_t *ends = reverse->starts + 1; /* of each row's part; first where it starts */
     for (size_t i = 0; i < n * lists->k; i++) {
         if (lists->items[i].row != ICA_NO_NEIGHBOUR) {
@@ -65,7 +59,6 @@ static enum ica_status init_reverse(struct reverse_lists *reverse,
             reverse->rows[ends[lists->items[i].row]++] = (uint32_t)(i / lists->k);
         }
     }
-    return ICA_OK;
 }
 
 static void name(struct group *group, uint32_t row)
@@ -131,7 +124,7 @@ static size_t group_size(const struct round *round, size_t number)
 
 static void gather(void *context, size_t i)
 {
-    const struct round *round = context;
+    struct round *round = context;
     const struct ica_neighbour_lists *lists = round->search->lists;
     const struct reverse_lists *reverse = &round->reverse;
     struct group *group = round->groups + i;
@@ -191,10 +184,8 @@ static enum ica_status order_rows(const struct ica_neighbour_lists *lists,
     size_t n = lists->n;
     size_t n_edges = ORDERING_EDGES < lists->k ? ORDERING_EDGES : lists->k;
     struct ica_reach_edge *edges = ica_array_new(n, n_edges * sizeof *edges);
-    enum ica_status status = edges ? ICA_OK : ica_error_nomem(err, "a graph of neighbours");
-    if (!status) {
-        status = ica_reach_forest_init(forest, n, err);
-    }
+    enum ica_status status = edges ? ica_reach_forest_init(forest, n, err)
+                                   : ica_error_nomem(err, "a graph of neighbours");
     size_t n_candidates = 0;
     for (size_t row = 0; !status && row < n; row++) {
         const struct ica_neighbour *list = ica_neighbours_of(lists, row);
@@ -216,38 +207,22 @@ static enum ica_status order_rows(const struct ica_neighbour_lists *lists,
     return status;
 }
 
-static enum ica_status init_groups(struct round *round, struct ica_error *err)
-{
-    round->groups = ica_array_new(WAVE_GROUPS, sizeof *round->groups);
-    for (size_t i = 0; round->groups && i < WAVE_GROUPS; i++) {
-        round->groups[i].named = ica_array_new(MAX_NAMED, sizeof *round->groups[i].named);
-        round->groups[i].counts = ica_array_new(MAX_NAMED, sizeof *round->groups[i].counts);
-        if (!round->groups[i].named || !round->groups[i].counts) {
-            return ica_error_nomem(err, "a graph of neighbours");
-        }
-    }
-    return round->groups ? ICA_OK : ica_error_nomem(err, "a graph of neighbours");
-}
-
-static void clear(struct round *round)
-{
-    for (size_t i = 0; round->groups && i < WAVE_GROUPS; i++) {
-        free(round->groups[i].named);
-        free(round->groups[i].counts);
-    }
-    free(round->groups);
-    free(round->reverse.starts);
-    free(round->reverse.rows);
-}
-
 enum ica_status ica_neighbour_round(const struct ica_list_search *search, bool *changed,
                                     struct ica_error *err)
 {
     const struct ica_neighbour_lists *lists = search->lists;
     struct ica_reach_forest forest = {0};
     struct round round = {.search = search};
-    double *farthest = ica_array_new(lists->n, sizeof *farthest);
-    enum ica_status status = farthest ? ICA_OK : ica_error_nomem(err, "a graph of neighbours");
+    struct ica_scratch scratch = {0};
+    double *farthest = ica_scratch_array(&scratch, lists->n, sizeof *farthest);
+    round.reverse.starts = ica_scratch_array(&scratch, lists->n + 2, sizeof(size_t));
+    round.reverse.rows = ica_scratch_array(&scratch, lists->n, lists->k * sizeof(uint32_t));
+    for (size_t i = 0; i < WAVE_GROUPS; i++) {
+        round.groups[i].named = ica_scratch_array(&scratch, MAX_NAMED, sizeof(uint32_t));
+        round.groups[i].counts = ica_scratch_array(&scratch, MAX_NAMED, sizeof(uint32_t));
+    }
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "a graph of neighbours") : ICA_OK;
     for (size_t row = 0; !status && row < lists->n; row++) {
         ica_neighbours_sort_heap(search->lists, row);
         farthest[row] = ica_neighbours_of(lists, row)->distance;
@@ -256,12 +231,7 @@ enum ica_status ica_neighbour_round(const struct ica_list_search *search, bool *
         status = order_rows(lists, &forest, err);
     }
     if (!status) {
-        status = init_reverse(&round.reverse, lists, err);
-    }
-    if (!status) {
-        status = init_groups(&round, err);
-    }
-    if (!status) {
+        fill_reverse(&round.reverse, lists);
         round.order = forest.order;
         status = run_waves(&round, err);
     }
@@ -270,8 +240,7 @@ enum ica_status ica_neighbour_round(const struct ica_list_search *search, bool *
         n_changed += ica_neighbours_of(lists, row)->distance < farthest[row];
     }
     *changed = n_changed * 1000 > lists->n;
-    clear(&round);
     ica_reach_forest_clear(&forest);
-    free(farthest);
+    ica_scratch_clear(&scratch);
     return status;
 }
