@@ -16,12 +16,11 @@ static void test_transform_and_back(void **state)
     (void)state;
     enum { SIDE = 32, USED = 11 };
     struct test_random random = {1};
-    struct ica_fourier fourier;
-    struct ica_grid grid;
-    struct ica_grid copy;
-    assert_int_equal(ica_fourier_init(&fourier, SIDE, NULL), ICA_OK);
-    assert_int_equal(ica_grid_init(&grid, SIDE, NULL), ICA_OK);
-    assert_int_equal(ica_grid_init(&copy, SIDE, NULL), ICA_OK);
+    struct ica_scratch memory = {0};
+    struct ica_fourier fourier = ica_fourier_new(SIDE, &memory);
+    struct ica_grid grid = ica_grid_new(SIDE, &memory);
+    struct ica_grid copy = ica_grid_new(SIDE, &memory);
+    assert_false(memory.failed);
     double sum = 0;
     for (size_t r = 0; r < USED; r++) {
         for (size_t c = 0; c < USED; c++) {
@@ -38,9 +37,7 @@ static void test_transform_and_back(void **state)
         assert_true(fabs(grid.real[i] / (SIDE * SIDE) - copy.real[i]) < 1e-12);
         assert_true(fabs(grid.imaginary[i] / (SIDE * SIDE) - copy.imaginary[i]) < 1e-12);
     }
-    ica_grid_clear(&copy);
-    ica_grid_clear(&grid);
-    ica_fourier_clear(&fourier);
+    ica_scratch_clear(&memory);
 }
 
 /* Sums over all pairs; returns the closeness. */

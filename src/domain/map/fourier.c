@@ -23,49 +23,27 @@ struct pass {
     void (*transform)(const struct ica_fourier *fourier, double *real, double *imaginary);
 };
 
-enum ica_status ica_grid_init(struct ica_grid *grid, size_t side, struct ica_error *err)
+struct ica_grid ica_grid_new(size_t side, struct ica_scratch *memory)
 {
-    *grid = (struct ica_grid){
-        .side = side,
-        .real = ica_array_new(side, side * sizeof *grid->real),
-        .imaginary = ica_array_new(side, side * sizeof *grid->imaginary),
-    };
-    if (!grid->real || !grid->imaginary) {
-        ica_grid_clear(grid);
-        return ica_error_nomem(err, "a grid");
-    }
-    return ICA_OK;
+    struct ica_grid grid = {.side = side};
+    grid.real = ica_scratch_array(memory, side, side * sizeof *grid.real);
+    grid.imaginary = ica_scratch_array(memory, side, side * sizeof *grid.imaginary);
+    return grid;
 }
 
-void ica_grid_clear(struct ica_grid *grid)
+struct ica_fourier ica_fourier_new(size_t side, struct ica_scratch *memory)
 {
-    free(grid->real);
-    free(grid->imaginary);
-    *grid = (struct ica_grid){0};
-}
-
-enum ica_status ica_fourier_init(struct ica_fourier *fourier, size_t side, struct ica_error *err)
-{
-    *fourier = (struct ica_fourier){
-        .side = side,
-        .cosines = ica_array_new(side, sizeof *fourier->cosines),
-        .sines = ica_array_new(side, sizeof *fourier->sines),
-    };
-    enum ica_status status = fourier->cosines && fourier->sines
-                                 ? ica_grid_init(&fourier->scratch, side, err)
-                                 : ica_error_nomem(err, "a Fourier transform");
-    if (status) {
-        ica_fourier_clear(fourier);
-        return status;
-    }
-    for (size_t half = 1; half < side; half *= 2) {
+    struct ica_fourier fourier = {.side = side, .scratch = ica_grid_new(side, memory)};
+    fourier.cosines = ica_scratch_array(memory, side, sizeof *fourier.cosines);
+    fourier.sines = ica_scratch_array(memory, side, sizeof *fourier.sines);
+    for (size_t half = 1; half < side && !memory->failed; half *= 2) {
         for (size_t j = 0; j < half; j++) {
             double angle = PI * (double)j / (double)half;
-            fourier->cosines[half + j] = cos(angle);
-            fourier->sines[half + j] = sin(angle);
+            fourier.cosines[half + j] = cos(angle);
+            fourier.sines[half + j] = sin(angle);
         }
     }
-    return ICA_OK;
+    return fourier;
 }
 
 /* a, b = a + b, (a - b) w, for `half` pairs. */
@@ -169,12 +147,4 @@ void ica_fourier_backward(struct ica_fourier *fourier, struct ica_grid *grid, si
     struct pass rows = {fourier, &fourier->scratch, grid, fourier->side, row_backward};
     ica_parallel_run(parallel, count_bands(fourier->side), run_band, &columns);
     ica_parallel_run(parallel, count_bands(n_used), run_band, &rows);
-}
-
-void ica_fourier_clear(struct ica_fourier *fourier)
-{
-    free(fourier->cosines);
-    free(fourier->sines);
-    ica_grid_clear(&fourier->scratch);
-    *fourier = (struct ica_fourier){0};
 }

@@ -10,34 +10,30 @@
 
 #include "base/error.h"
 #include "base/parallel.h"
+#include "base/scratch.h"
 
 #define ICA_FOURIER_BAND 8 /* minimum side of a grid */
 
-/* Complex numbers, row by row. Starts all zero. */
+/* Complex numbers, row by row. */
 struct ica_grid {
     size_t side;       /* a power of two */
-    double *real;      /* owned, side x side */
-    double *imaginary; /* owned, side x side */
+    double *real;      /* side x side */
+    double *imaginary; /* side x side */
 };
 
-/* Allocate a zeroed grid. Fails with ICA_ENOMEM. */
-enum ica_status ica_grid_init(struct ica_grid *grid, size_t side,
-                              struct ica_error *err) ICA_MUST_CHECK;
+/* A zeroed grid. Its arrays belong to `memory`, which may fail. */
+struct ica_grid ica_grid_new(size_t side, struct ica_scratch *memory);
 
-/* Accepts an all-zero struct. */
-void ica_grid_clear(struct ica_grid *grid);
-
-/* Twiddle factors and scratch space for one grid size. Starts all zero. */
+/* Twiddle factors and scratch space for one grid size. */
 struct ica_fourier {
     size_t side;
-    double *cosines;         /* owned, side: element half + j is cos(pi j / half) */
-    double *sines;           /* owned, side */
+    double *cosines;         /* side: element half + j is cos(pi j / half) */
+    double *sines;           /* side */
     struct ica_grid scratch; /* intermediate result between the row and column passes */
 };
 
-/* `side` is a power of two, at least ICA_FOURIER_BAND. ICA_ENOMEM. */
-enum ica_status ica_fourier_init(struct ica_fourier *fourier, size_t side,
-                                 struct ica_error *err) ICA_MUST_CHECK;
+/* `side` is a power of two, at least ICA_FOURIER_BAND. `memory` is as above. */
+struct ica_fourier ica_fourier_new(size_t side, struct ica_scratch *memory);
 
 /* Replace the grid, which is zero outside its first `n_used` rows and columns, by its spectrum. */
 void ica_fourier_forward(struct ica_fourier *fourier, struct ica_grid *grid, size_t n_used,
@@ -46,8 +42,5 @@ void ica_fourier_forward(struct ica_fourier *fourier, struct ica_grid *grid, siz
 /* Replace a spectrum by side^2 times its grid, of which only the first `n_used` rows are made. */
 void ica_fourier_backward(struct ica_fourier *fourier, struct ica_grid *grid, size_t n_used,
                           struct ica_parallel *parallel);
-
-/* Accepts an all-zero struct. */
-void ica_fourier_clear(struct ica_fourier *fourier);
 
 #endif

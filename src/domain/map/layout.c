@@ -170,15 +170,11 @@ enum ica_status ica_layout_run(const struct ica_attraction *attraction, struct i
         .forces = ica_scratch_array(&scratch, n, sizeof *a.forces),
         .motions = ica_scratch_array(&scratch, n, sizeof *a.motions),
     };
-    enum ica_status status = ICA_OK;
-    if (!scratch.failed) {
-        for (size_t i = 0; i < n; i++) {
-            a.motions[i] = (struct motions){.x.gain = 1, .y.gain = 1};
-        }
-        status = run_rounds(&a, work, done, total, points, err);
-    } else {
-        status = ica_error_nomem(err, "a similarity map");
+    for (size_t i = 0; i < n && a.motions; i++) {
+        a.motions[i] = (struct motions){.x.gain = 1, .y.gain = 1};
     }
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a similarity map")
+                                            : run_rounds(&a, work, done, total, points, err);
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -14,6 +14,7 @@
 
 #include "base/error.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/canonical_order.h"
 #include "domain/clustering/neighbours/list_search.h"
 #include "domain/clustering/neighbours/neighbour_graph.h"
@@ -89,25 +90,6 @@ static struct ica_point find_free(const struct grid *grid, struct ica_point want
     }
 }
 
-static enum ica_status init(struct grid *grid, size_t n, struct ica_error *err)
-{
-    *grid = (struct grid){
-        .gap = GAP_SHARE * 2 / sqrt((double)n + 1),
-        .points = ica_array_new(n, sizeof *grid->points),
-        .next = ica_array_new(n, sizeof *grid->next),
-        .n_slots = 2 * n + 1,
-    };
-    assert(grid->n_slots > 0);
-    grid->heads = ica_array_new(grid->n_slots, sizeof *grid->heads);
-    if (!grid->points || !grid->next || !grid->heads) {
-        return ica_error_nomem(err, "the points of a map");
-    }
-    for (size_t i = 0; i < grid->n_slots; i++) {
-        grid->heads[i] = NO_POINT;
-    }
-    return ICA_OK;
-}
-
 /* Visit the points of `wanted` in `order`. Move each one that is within a small gap of an earlier
  * or `fixed` point to the nearest free place on a spiral around it. Coordinates stay in [-1, 1].
  * The gap is a twentieth of the spacing of an evenly filled map. Fails with ICA_ENOMEM. */
@@ -115,10 +97,18 @@ static enum ica_status separate_points(const struct ica_point *fixed, size_t n_f
                                        const size_t *order, size_t n, struct ica_point *wanted,
                                        struct ica_error *err)
 {
-    struct grid grid;
+    size_t n_all = n_fixed + n;
+    struct ica_scratch scratch = {0};
+    struct grid grid = {.gap = GAP_SHARE * 2 / sqrt((double)n_all + 1), .n_slots = 2 * n_all + 1};
+    grid.points = ica_scratch_array(&scratch, n_all, sizeof *grid.points);
+    grid.next = ica_scratch_array(&scratch, n_all, sizeof *grid.next);
+    grid.heads = ica_scratch_array(&scratch, grid.n_slots, sizeof *grid.heads);
     struct ica_point last = {0};
     size_t step = 0;
-    enum ica_status status = init(&grid, n_fixed + n, err);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the points of a map") : ICA_OK;
+    for (size_t i = 0; !status && i < grid.n_slots; i++) {
+        grid.heads[i] = NO_POINT;
+    }
     for (size_t i = 0; !status && i < n_fixed; i++) {
         insert(&grid, fixed[i]);
     }
@@ -130,9 +120,7 @@ static enum ica_status separate_points(const struct ica_point *fixed, size_t n_f
         *point = find_free(&grid, last, &step);
         insert(&grid, *point);
     }
-    free(grid.points);
-    free(grid.next);
-    free(grid.heads);
+    ica_scratch_clear(&scratch);
     return status;
 }
 
@@ -141,15 +129,6 @@ static enum ica_status separate_points(const struct ica_point *fixed, size_t n_f
 #define STEPS        100
 #define GRAPH_STEPS  50 /* progress steps spent on the neighbour graph */
 #define INITIAL_SIZE 1e-2
-
-/* The images, and their distinct embeddings ("kinds"). */
-struct images {
-    size_t *order; /* owned, n: sorted by content */
-    size_t n;
-    size_t *kinds; /* owned: the first image of each kind, in that order */
-    size_t n_kinds;
-    struct ica_cosine_distance rows; /* one row per kind */
-};
 
 /* Forwards the neighbour search's progress as that of the mapping stage. */
 struct relay {
@@ -161,43 +140,6 @@ static bool forward_progress(void *context, const char *stage, size_t done, size
     const struct relay *relay = context;
     (void)stage;
     return ica_monitor_step(relay->monitor, ICA_STAGE_MAPPING, done, total);
-}
-
-static void clear(struct images *images)
-{
-    ica_cosine_distance_clear(&images->rows);
-    free(images->order);
-    free(images->kinds);
-}
-
-static enum ica_status sort_images(struct images *images, const struct ica_features *features,
-                                   struct ica_error *err)
-{
-    struct ica_features vectors = {
-        .n = features->n, .dim = features->dim, .embeddings = features->embeddings};
-    *images = (struct images){
-        .order = ica_array_new(vectors.n, sizeof *images->order),
-        .n = vectors.n,
-        .kinds = ica_array_new(vectors.n, sizeof *images->kinds),
-    };
-    enum ica_status status =
-        images->order && images->kinds ? ICA_OK : ica_error_nomem(err, "a similarity map");
-    if (!status) {
-        status = ica_canonical_order(&vectors, images->order, err);
-    }
-    for (size_t i = 0; !status && i < images->n; i++) {
-        if (i == 0 || ica_canonical_compare(&vectors, images->order[i - 1], images->order[i])) {
-            images->kinds[images->n_kinds++] = images->order[i];
-        }
-    }
-    if (!status) {
-        status = ica_cosine_distance_init(&images->rows, vectors.embeddings, images->n_kinds,
-                                          vectors.dim, images->kinds, err);
-    }
-    if (status) {
-        clear(images);
-    }
-    return status;
 }
 
 static enum ica_status find_attraction(const struct ica_cosine_distance *rows, struct ica_work work,
@@ -270,25 +212,36 @@ static enum ica_status lay_out(const struct ica_cosine_distance *rows, struct ic
 enum ica_status ica_map_lay_out(const struct ica_features *images, struct ica_work work,
                                 struct ica_point *points, struct ica_error *err)
 {
-    struct images sorted;
-    enum ica_status status = sort_images(&sorted, images, err);
-    if (status) {
-        return status;
+    size_t n = images->n;
+    const struct ica_features vectors = {
+        .n = n, .dim = images->dim, .embeddings = images->embeddings};
+    struct ica_scratch scratch = {0};
+    size_t *order = ica_scratch_array(&scratch, n, sizeof *order); /* sorted by content */
+    size_t *kinds = ica_scratch_array(&scratch, n, sizeof *kinds); /* the first of equal images */
+    struct ica_point *places = ica_scratch_array(&scratch, n, sizeof *places); /* per kind */
+    size_t n_kinds = 0;
+    struct ica_cosine_distance rows = {0};
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "a similarity map")
+                                            : ica_canonical_order(&vectors, order, err);
+    for (size_t i = 0; !status && i < n; i++) {
+        if (i == 0 || ica_canonical_compare(&vectors, order[i - 1], order[i])) {
+            kinds[n_kinds++] = order[i];
+        }
     }
-    struct ica_point *places = ica_array_new(sorted.n_kinds, sizeof *places);
-    status = places ? ICA_OK : ica_error_nomem(err, "a similarity map");
-    if (!status && sorted.n_kinds > 1) {
-        status = lay_out(&sorted.rows, work, places, err);
+    if (n_kinds > 1) {
+        status =
+            ica_cosine_distance_init(&rows, vectors.embeddings, n_kinds, vectors.dim, kinds, err);
+        status = status ? status : lay_out(&rows, work, places, err);
     }
-    for (size_t i = 0, kind = 0; !status && i < sorted.n; i++) {
-        kind += kind + 1 < sorted.n_kinds && sorted.order[i] == sorted.kinds[kind + 1];
-        points[sorted.order[i]] = places[kind];
+    for (size_t i = 0, kind = 0; !status && i < n; i++) {
+        kind += kind + 1 < n_kinds && order[i] == kinds[kind + 1];
+        points[order[i]] = places[kind];
     }
     if (!status) {
-        status = separate_points(NULL, 0, sorted.order, sorted.n, points, err);
+        status = separate_points(NULL, 0, order, n, points, err);
     }
-    free(places);
-    clear(&sorted);
+    ica_cosine_distance_clear(&rows);
+    ica_scratch_clear(&scratch);
     return status;
 }
 
@@ -407,10 +360,8 @@ enum ica_status ica_map_place(const struct ica_features *known,
         .n = images->n, .dim = images->dim, .embeddings = images->embeddings};
     struct placing placing = {.known_points = known_points, .n_known = known->n, .places = points};
     size_t *order = ica_array_new(images->n, sizeof *order);
-    enum ica_status status = order ? ICA_OK : ica_error_nomem(err, "places on a map");
-    if (!status) {
-        status = check(known, known_points, images, err);
-    }
+    enum ica_status status =
+        order ? check(known, known_points, images, err) : ica_error_nomem(err, "places on a map");
     if (!status) {
         status = find_neighbours(known, images, work, &placing.near, err);
     }

@@ -136,22 +136,15 @@ static enum ica_status fit(struct ica_repulsion *repulsion, double size,
     }
     ica_repulsion_clear(repulsion);
     repulsion->spacing = spacing;
-    repulsion->closeness = ica_array_new(side, side * sizeof *repulsion->closeness);
-    enum ica_status status =
-        repulsion->closeness ? ICA_OK : ica_error_nomem(err, "the forces of a map");
-    if (!status) {
-        status = ica_fourier_init(&repulsion->fourier, side, err);
+    repulsion->closeness = ica_scratch_array(&repulsion->memory, side, side * sizeof(double));
+    repulsion->fourier = ica_fourier_new(side, &repulsion->memory);
+    repulsion->field = ica_grid_new(side, &repulsion->memory);
+    repulsion->forces = ica_grid_new(side, &repulsion->memory);
+    if (repulsion->memory.failed) {
+        return ica_error_nomem(err, "the forces of a map");
     }
-    if (!status) {
-        status = ica_grid_init(&repulsion->field, side, err);
-    }
-    if (!status) {
-        status = ica_grid_init(&repulsion->forces, side, err);
-    }
-    if (!status) {
-        make_kernels(repulsion, parallel);
-    }
-    return status;
+    make_kernels(repulsion, parallel);
+    return ICA_OK;
 }
 
 /* Single-threaded, because points touch the same nodes, and their order decides how sums are
@@ -291,9 +284,6 @@ enum ica_status ica_repulsion_find(struct ica_repulsion *repulsion, const struct
 
 void ica_repulsion_clear(struct ica_repulsion *repulsion)
 {
-    ica_fourier_clear(&repulsion->fourier);
-    ica_grid_clear(&repulsion->field);
-    ica_grid_clear(&repulsion->forces);
-    free(repulsion->closeness);
+    ica_scratch_clear(&repulsion->memory);
     *repulsion = (struct ica_repulsion){0};
 }

@@ -18,7 +18,8 @@ struct ica_repulsion {
     struct ica_fourier fourier;
     struct ica_grid field;  /* points, then their spectrum, then forces: x is real, y imaginary */
     struct ica_grid forces; /* spectrum of the force around a point */
-    double *closeness;      /* owned, side x side: spectrum of 1 / (1 + d^2), which is real */
+    double *closeness;      /* side x side: spectrum of 1 / (1 + d^2), which is real */
+    struct ica_scratch memory; /* owns all arrays */
 };
 
 /* forces[i] = sum over j of (points[i] - points[j]) / (1 + d^2)^2, where d is the distance of the
