@@ -19,6 +19,7 @@
 #include "base/error.h"
 #include "base/memory.h"
 #include "base/parallel.h"
+#include "base/scratch.h"
 #include "domain/clustering/agglomerative/nearest_chain.h"
 #include "domain/clustering/agglomerative/silhouette_cut.h"
 #include "domain/clustering/hierarchy/dendrogram.h"
@@ -65,7 +66,6 @@ static enum ica_status group_matrix_init(struct group_matrix *self, const struct
                                          const size_t *points, size_t n, struct ica_work work,
                                          struct ica_error *err)
 {
-    *self = (struct group_matrix){0};
     if (n > ICA_MAX_FLOAT_MATRIX) {
         return ica_error_set(err, ICA_EINVALID,
                              "Complete linkage supports at most %d distinct images, but there are "
@@ -75,13 +75,6 @@ static enum ica_status group_matrix_init(struct group_matrix *self, const struct
     self->base = (struct ica_group_metric){
         .n = n, .known = true, .distance = distance, .search = ica_group_search_all, .join = join};
     return ica_float_matrix_init(&self->distances, rows, false, points, n, work, err);
-}
-
-/* Accepts an all-zero struct. */
-static void group_matrix_clear(struct group_matrix *self)
-{
-    ica_float_matrix_clear(&self->distances);
-    *self = (struct group_matrix){0};
 }
 
 /* Rows that differ. */
@@ -132,7 +125,7 @@ static enum ica_status link_points(const struct ica_cosine_distance *rows,
         edges[i].b = points->rows[edges[i].b];
     }
     ica_group_sums_clear(&sums);
-    group_matrix_clear(&matrix);
+    ica_float_matrix_clear(&matrix.distances);
     return status;
 }
 
@@ -142,25 +135,22 @@ enum ica_status ica_agglomerative_tree(const struct ica_cosine_distance *rows,
                                        struct ica_error *err)
 {
     size_t n = rows->base.n;
-    struct points points = {0};
-    enum ica_status status;
     if (n > MAX_ROWS) {
         return ica_error_set(
             err, ICA_EINVALID,
             "The agglomerative strategy supports at most %d images, but there are %zu.", MAX_ROWS,
             n);
     }
-    points.rows = ica_array_new(n, sizeof *points.rows);
-    points.weights = ica_array_new(n, sizeof *points.weights);
-    if (!points.rows || !points.weights) {
-        status = ica_error_nomem(err, "linkage");
-    } else {
+    struct ica_scratch scratch = {0};
+    struct points points = {.rows = ica_scratch_array(&scratch, n, sizeof *points.rows),
+                            .weights = ica_scratch_array(&scratch, n, sizeof *points.weights)};
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "linkage") : ICA_OK;
+    if (!status) {
         find_points(rows, &points, edges);
         *n_twins = n - points.n;
         status = link_points(rows, &points, linkage, work, edges + *n_twins, err);
     }
-    free(points.weights);
-    free(points.rows);
+    ica_scratch_clear(&scratch);
     return status;
 }
 
@@ -193,39 +183,13 @@ static enum ica_status choose_cut(const struct ica_cosine_distance *rows,
     return ica_silhouette_cut(&rows->base, edges, n - n_twins, work, cut, err);
 }
 
-/* From the tree to the partition. */
-static enum ica_status cut_tree(const struct ica_cosine_distance *rows,
-                                const struct ica_agglomerative_options *options, size_t n_twins,
-                                struct ica_work work, struct ica_partition *out, double *silhouette,
-                                struct ica_error *err)
-{
-    size_t n = out->n;
-    struct ica_silhouette_cut cut = {0};
-    size_t *groups = ica_array_new(n, sizeof *groups);
-    enum ica_status status = groups
-                                 ? choose_cut(rows, options, out->edges, n_twins, work, &cut, err)
-                                 : ica_error_nomem(err, "the clusters");
-    if (status) {
-        goto out;
-    }
-    (void)ica_dendrogram_cut(out->edges, n - cut.n_groups, n, groups);
-    status = ica_partition_label(out, groups, cut.n_groups, err);
-    if (status) {
-        goto out;
-    }
-    *silhouette = cut.silhouette;
-    status = ica_rate(out, rows, work, err);
-out:
-    free(groups);
-    return status;
-}
-
 enum ica_status ica_agglomerative_run(const struct ica_cosine_distance *rows,
                                       const struct ica_agglomerative_options *options,
                                       struct ica_work work, struct ica_partition *out,
                                       double *silhouette, struct ica_error *err)
 {
     size_t n_twins = 0;
+    struct ica_silhouette_cut cut = {0};
     enum ica_status status = ica_partition_init(out, rows->base.n, err);
     if (status) {
         return status;
@@ -234,9 +198,9 @@ enum ica_status ica_agglomerative_run(const struct ica_cosine_distance *rows,
     status = out->edges
                  ? ica_agglomerative_tree(rows, options->linkage, work, out->edges, &n_twins, err)
                  : ica_error_nomem(err, "a dendrogram");
-    if (!status) {
-        status = cut_tree(rows, options, n_twins, work, out, silhouette, err);
-    }
+    status = status ? status : choose_cut(rows, options, out->edges, n_twins, work, &cut, err);
+    status = status ? status : ica_cut_own_tree(out, cut.n_groups, rows, work, err);
+    *silhouette = cut.silhouette;
     if (status) {
         ica_partition_clear(out);
     }

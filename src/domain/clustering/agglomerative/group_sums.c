@@ -290,16 +290,15 @@ enum ica_status ica_group_sums_init(struct ica_group_sums *self,
         .rows = rows,
         .ward = ward,
         .groups = ica_array_new(n, sizeof *self->groups),
-        .points = ica_array_new(n, sizeof *self->points),
+        .points = points,
     };
-    if (!self->groups || !self->points) {
+    if (!self->groups) {
         ica_group_sums_clear(self);
         return ica_error_nomem(err, "sums of groups");
     }
     for (size_t i = 0; i < n; i++) {
         double size = (double)weights[i];
         double squared = rows->squared_norms[points[i]];
-        self->points[i] = points[i];
         self->groups[i] = (struct ica_group_sum){
             .size = size,
             .zeros = squared > 0 ? 0 : size,
@@ -325,6 +324,5 @@ void ica_group_sums_clear(struct ica_group_sums *self)
     }
     ica_float_matrix_clear(&self->bounds);
     free(self->groups);
-    free(self->points);
     *self = (struct ica_group_sums){0};
 }

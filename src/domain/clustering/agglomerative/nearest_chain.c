@@ -208,7 +208,6 @@ enum ica_status ica_nearest_chain(struct ica_group_metric *metric, struct ica_wo
 {
     size_t n = metric->n;
     size_t n_tasks = n / OTHERS_A_TASK + 1;
-    enum ica_status status;
     struct ica_scratch scratch = {0};
     struct agglomeration a = {
         .metric = metric,
@@ -222,11 +221,10 @@ enum ica_status ica_nearest_chain(struct ica_group_metric *metric, struct ica_wo
         .chain = ica_scratch_array(&scratch, n, sizeof *a.chain),
         .found = ica_scratch_array(&scratch, n_tasks, ICA_GROUP_METRIC_ROWS * sizeof *a.found),
     };
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "linkage");
-    } else {
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "linkage") : ICA_OK;
+    if (!status && n > 1) {
         ica_index_fill(a.groups, n);
-        status = n > 1 ? run(&a, edges, err) : ICA_OK;
+        status = run(&a, edges, err);
     }
     ica_scratch_clear(&scratch);
     return status;

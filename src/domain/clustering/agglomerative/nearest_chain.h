@@ -63,14 +63,14 @@ struct ica_group_sums {
     const struct ica_cosine_distance *rows; /* borrowed */
     bool ward;
     struct ica_group_sum *groups;   /* owned, n */
-    size_t *points;                 /* owned, n: row of each point */
+    const size_t *points;           /* borrowed, n: row of each point */
     struct ica_float_matrix bounds; /* owned; lower bounds of mean cosine distances, or empty */
 };
 
 /* Point i is row points[i], counted weights[i] >= 1 times; there are n >= 1 of them. Up to
  * `max_matrix` (at most ICA_MAX_FLOAT_MATRIX) points use a matrix for speed, with the same result.
- * Borrows `rows` until cleared. Building the matrix reports the first half of n progress steps.
- * Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+ * Borrows `rows` and `points` until cleared. Building the matrix reports the first half of n
+ * progress steps. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
 enum ica_status ica_group_sums_init(struct ica_group_sums *self,
                                     const struct ica_cosine_distance *rows, const size_t *points,
                                     const size_t *weights, size_t n, bool ward, size_t max_matrix,

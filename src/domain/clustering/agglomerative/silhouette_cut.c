@@ -151,7 +151,6 @@ enum ica_status ica_silhouette_cut(const struct ica_distance *rows, const struct
 {
     size_t n = rows->n;
     size_t m = n < ICA_SILHOUETTE_SAMPLE ? n : ICA_SILHOUETTE_SAMPLE;
-    enum ica_status status;
     struct ica_scratch scratch = {0};
     struct cutting c = {
         .n = n,
@@ -163,11 +162,8 @@ enum ica_status ica_silhouette_cut(const struct ica_distance *rows, const struct
         .sums = ica_scratch_array(&scratch, m, m * sizeof *c.sums),
         .nearest = ica_scratch_array(&scratch, m, sizeof *c.nearest),
     };
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "silhouettes");
-    } else {
-        status = measure_sample(&c, rows, work.parallel, err);
-    }
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "silhouettes")
+                                            : measure_sample(&c, rows, work.parallel, err);
     if (!status) {
         status = try_cuts(&c, edges, max_groups, work.monitor, out, err);
     }

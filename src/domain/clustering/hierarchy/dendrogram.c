@@ -125,18 +125,10 @@ enum ica_status ica_dendrogram_above(const struct ica_means *rows, const size_t 
                                      const size_t *begins, size_t n, struct ica_work work,
                                      struct ica_edge *edges, struct ica_error *err)
 {
-    struct ica_means means = {0};
-    size_t *numbers = ica_array_new(n, sizeof *numbers);
-    if (!numbers) {
-        return ica_error_nomem(err, "a dendrogram");
-    }
-    ica_index_fill(numbers, n);
     enum ica_status status = ica_clustering_look(work.monitor, rows->base.n, rows->base.n, err);
-    status = status ? status : ica_means_init_groups(&means, rows, members, begins, n, err);
-    status = status ? status : ica_ward_tree(&means, numbers, n, work, rows->base.n, edges, err);
-    ica_means_clear(&means);
-    free(numbers);
-    return status;
+    return status
+               ? status
+               : ica_ward_tree_of_groups(rows, members, begins, n, work, rows->base.n, edges, err);
 }
 
 static enum ica_status join_above(const struct groups *groups, const struct ica_means *rows,
@@ -197,10 +189,7 @@ size_t ica_dendrogram_cut(const struct ica_edge *edges, size_t n_merges, size_t 
         groups[a > b ? a : b] = a > b ? b : a;
     }
     for (size_t i = 0; i < n; i++) {
-        groups[i] = groups[groups[i]]; /* lower rows know theirs already */
-    }
-    for (size_t i = 0; i < n; i++) {
-        groups[i] = groups[i] == i ? n_groups++ : groups[groups[i]];
+        groups[i] = groups[i] == i ? n_groups++ : groups[groups[i]]; /* lower rows know theirs */
     }
     return n_groups;
 }

@@ -37,6 +37,12 @@ size_t ica_dendrogram_cut(const struct ica_edge *edges, size_t n_merges, size_t 
 /* ---- Regrouping (regrouping.c) ----
  * The groups of a strategy, made finer or coarser on request: another cut of the dendrogram. */
 
+/* Label and rate the rows of `partition` by the cut of its `edges` into `n_groups` (1 to n).
+ * Singletons become noise. Fails with ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_cut_own_tree(struct ica_partition *partition, size_t n_groups,
+                                 const struct ica_cosine_distance *rows, struct ica_work work,
+                                 struct ica_error *err) ICA_MUST_CHECK;
+
 /* Cut the dendrogram of `partition` into `n_groups` (1 to n), counting each noise image as a group.
  * Singletons become noise. The partition keeps the dendrogram. Nothing changes if the cut equals
  * the partition; otherwise the scores come from rating.h. Fails with ICA_ECANCELLED or

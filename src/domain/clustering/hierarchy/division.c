@@ -251,7 +251,6 @@ enum ica_status ica_divide(const struct ica_means *means, size_t *points, size_t
                            size_t *n_blocks, struct ica_error *err)
 {
     size_t dim = means->directions.dim;
-    enum ica_status status;
     struct ica_scratch scratch = {0};
     struct division division = {
         .means = means,
@@ -266,13 +265,10 @@ enum ica_status ica_divide(const struct ica_means *means, size_t *points, size_t
         .direction = ica_scratch_array(&scratch, dim, sizeof *division.direction),
         .sums = ica_scratch_array(&scratch, 2, dim * sizeof *division.sums),
     };
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "dividing images");
-    } else {
-        status = divide(&division, 0, n, MAX_PEELS, err);
-        begins[division.n_blocks] = n;
-        *n_blocks = division.n_blocks;
-    }
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "dividing images")
+                                            : divide(&division, 0, n, MAX_PEELS, err);
+    begins[division.n_blocks] = n;
+    *n_blocks = division.n_blocks;
     ica_scratch_clear(&scratch);
     return status;
 }

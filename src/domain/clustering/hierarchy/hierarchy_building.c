@@ -46,26 +46,15 @@ static enum ica_status build_merges(struct ica_hierarchy *out,
     size_t n = partition->n;
     struct ica_means means = {0};
     struct ica_edge *edges = ica_array_new(n, sizeof *edges);
-    enum ica_status status;
     out->n = n;
     out->merges = ica_array_new(n, sizeof *out->merges);
-    if (!edges || !out->merges) {
-        status = ica_error_nomem(err, "the hierarchy");
-        goto out;
-    }
-    status = ica_means_init_rows(&means, rows, err);
-    if (status) {
-        goto out;
-    }
-    status = ica_dendrogram_build(&means, partition, work, edges, &out->n_chosen, err);
-    if (status) {
-        goto out;
-    }
-    status = ica_merge_tree_build(edges, n, out->merges, err);
+    enum ica_status status = edges && out->merges ? ica_means_init_rows(&means, rows, err)
+                                                  : ica_error_nomem(err, "the hierarchy");
     if (!status) {
-        status = ica_merge_heights(&means, out->merges, err);
+        status = ica_dendrogram_build(&means, partition, work, edges, &out->n_chosen, err);
     }
-out:
+    status = status ? status : ica_merge_tree_build(edges, n, out->merges, err);
+    status = status ? status : ica_merge_heights(&means, out->merges, err);
     ica_means_clear(&means);
     free(edges);
     return status;
@@ -110,12 +99,9 @@ static bool take_coarser_levels(struct building *b, size_t n_clusters, size_t ma
         steps++;
     }
     bool room = true;
-    for (size_t last = 0; steps > 0 && room; steps--) {
+    for (; steps > 0 && room; steps--) {
         size_t next = step_from(n_clusters, steps, -1);
-        if (next > last && next < n_clusters) {
-            room = take_level(b, next, max_nodes - b->hierarchy->n_nodes);
-            last = next;
-        }
+        room = take_level(b, next, max_nodes - b->hierarchy->n_nodes);
     }
     return room;
 }
@@ -124,15 +110,11 @@ static bool take_coarser_levels(struct building *b, size_t n_clusters, size_t ma
 static void take_finer_levels(struct building *b, size_t n_clusters, size_t max_nodes)
 {
     size_t n = b->hierarchy->n;
-    size_t last = n_clusters;
+    size_t next = n_clusters;
     bool room = true;
-    for (int steps = 1; last < n && room; steps++) {
-        size_t next = step_from(n_clusters, steps, 1);
-        next = next < n ? next : n;
-        if (next > last) {
-            room = take_level(b, next, max_nodes - b->hierarchy->n_nodes);
-            last = next;
-        }
+    for (int steps = 1; next < n && room; steps++) {
+        next = ica_size_min(step_from(n_clusters, steps, 1), n);
+        room = take_level(b, next, max_nodes - b->hierarchy->n_nodes);
     }
 }
 
@@ -318,25 +300,16 @@ enum ica_status ica_hierarchy_build(struct ica_hierarchy *out,
         .is_node = ica_scratch_array(&scratch, n, sizeof *b.is_node),
         .within = ica_scratch_array(&scratch, 2 * n, sizeof *b.within),
     };
-    enum ica_status status;
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "the hierarchy");
-        goto out;
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the hierarchy")
+                                            : build_merges(out, partition, rows, work, err);
+    if (!status) {
+        find_parents(&b);
+        status = choose_levels(&b, partition->stops, err);
     }
-    status = build_merges(out, partition, rows, work, err);
-    if (status) {
-        goto out;
-    }
-    find_parents(&b);
-    status = choose_levels(&b, partition->stops, err);
-    if (status) {
-        goto out;
-    }
-    status = fill_nodes(&b, &scratch, err);
+    status = status ? status : fill_nodes(&b, &scratch, err);
     if (!status) {
         rename_rows(out, order);
     }
-out:
     ica_scratch_clear(&scratch);
     if (status) {
         ica_hierarchy_clear(out);

@@ -9,6 +9,20 @@
 #include "domain/clustering/hierarchy/ward_tree.h"
 #include "domain/clustering/rating.h"
 
+enum ica_status ica_cut_own_tree(struct ica_partition *partition, size_t n_groups,
+                                 const struct ica_cosine_distance *rows, struct ica_work work,
+                                 struct ica_error *err)
+{
+    size_t *groups = ica_array_new(partition->n, sizeof *groups);
+    if (!groups) {
+        return ica_error_nomem(err, "the clusters");
+    }
+    (void)ica_dendrogram_cut(partition->edges, partition->n - n_groups, partition->n, groups);
+    enum ica_status status = ica_partition_label(partition, groups, n_groups, err);
+    free(groups);
+    return status ? status : ica_rate(partition, rows, work, err);
+}
+
 enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
                             const struct ica_cosine_distance *rows, struct ica_work work,
                             struct ica_error *err)
@@ -19,29 +33,16 @@ enum ica_status ica_regroup(struct ica_partition *partition, size_t n_groups,
     }
     size_t n_within;
     struct ica_means means = {0};
-    size_t *groups = ica_array_new(n, sizeof *groups);
     struct ica_edge *edges = ica_array_new(n, sizeof *edges);
-    enum ica_status status = groups && edges ? ica_means_init_rows(&means, rows, err)
-                                             : ica_error_nomem(err, "a dendrogram");
+    enum ica_status status =
+        edges ? ica_means_init_rows(&means, rows, err) : ica_error_nomem(err, "a dendrogram");
+    status = status ? status : ica_dendrogram_build(&means, partition, work, edges, &n_within, err);
+    ica_means_clear(&means);
     if (status) {
-        goto out;
-    }
-    status = ica_dendrogram_build(&means, partition, work, edges, &n_within, err);
-    if (status) {
-        goto out;
+        free(edges);
+        return status;
     }
     free(partition->edges);
     partition->edges = edges;
-    edges = NULL;
-    (void)ica_dendrogram_cut(partition->edges, n - n_groups, n, groups);
-    status = ica_partition_label(partition, groups, n_groups, err);
-    if (status) {
-        goto out;
-    }
-    status = ica_rate(partition, rows, work, err);
-out:
-    ica_means_clear(&means);
-    free(edges);
-    free(groups);
-    return status;
+    return ica_cut_own_tree(partition, n_groups, rows, work, err);
 }

@@ -25,7 +25,8 @@ static enum ica_status link_block(const struct ica_means *means, const size_t *p
     enum ica_status status = weights ? ica_distance_matrix_init(&costs, n, err)
                                      : ica_error_nomem(err, "a tree of images");
     if (status) {
-        goto out;
+        free(weights);
+        return status;
     }
     ica_distance_matrix_fill(&costs, &means->base, points, n < LEAST_PARALLEL ? NULL : parallel);
     for (size_t i = 0; i < n; i++) {
@@ -36,7 +37,6 @@ static enum ica_status link_block(const struct ica_means *means, const size_t *p
         edges[i].a = points[edges[i].a];
         edges[i].b = points[edges[i].b];
     }
-out:
     ica_distance_matrix_clear(&costs);
     free(weights);
     return status;
@@ -57,27 +57,21 @@ static void name_by_points(struct ica_edge *edges, size_t n_edges, const size_t 
     }
 }
 
-/* The blocks as points of one more tree. */
-static enum ica_status link_blocks(const struct ica_means *means, const size_t *points,
-                                   const size_t *begins, size_t n_blocks, double *tops,
-                                   struct ica_work work, size_t n_rows, struct ica_edge *edges,
-                                   struct ica_error *err)
+/* The groups as points of one more tree. */
+enum ica_status ica_ward_tree_of_groups(const struct ica_means *means, const size_t *members,
+                                        const size_t *begins, size_t n, struct ica_work work,
+                                        size_t n_rows, struct ica_edge *edges,
+                                        struct ica_error *err)
 {
-    struct ica_means blocks = {0};
-    size_t *numbers = ica_array_new(n_blocks, sizeof *numbers);
-    enum ica_status status =
-        numbers ? ica_means_init_groups(&blocks, means, points, begins, n_blocks, err)
-                : ica_error_nomem(err, "a tree of images");
-    if (status) {
-        goto out;
+    struct ica_means groups = {0};
+    size_t *numbers = ica_array_new(n, sizeof *numbers);
+    if (!numbers) {
+        return ica_error_nomem(err, "a tree of images");
     }
-    ica_index_fill(numbers, n_blocks);
-    status = ica_ward_tree(&blocks, numbers, n_blocks, work, n_rows, edges, err);
-    if (!status) {
-        name_by_points(edges, n_blocks - 1, points, begins, tops);
-    }
-out:
-    ica_means_clear(&blocks);
+    ica_index_fill(numbers, n);
+    enum ica_status status = ica_means_init_groups(&groups, means, members, begins, n, err);
+    status = status ? status : ica_ward_tree(&groups, numbers, n, work, n_rows, edges, err);
+    ica_means_clear(&groups);
     free(numbers);
     return status;
 }
@@ -104,8 +98,11 @@ static enum ica_status link_divided(const struct ica_means *means, size_t *point
         tops[b] = size > 1 ? edges[n_edges - 1].weight : 0;
     }
     if (!status) {
-        status =
-            link_blocks(means, points, begins, n_blocks, tops, work, n_rows, edges + n_edges, err);
+        status = ica_ward_tree_of_groups(means, points, begins, n_blocks, work, n_rows,
+                                         edges + n_edges, err);
+    }
+    if (!status) {
+        name_by_points(edges + n_edges, n_blocks - 1, points, begins, tops);
     }
     free(tops);
     free(begins);

@@ -63,6 +63,13 @@ enum ica_status ica_ward_tree(const struct ica_means *means, size_t *points, siz
                               struct ica_work work, size_t n_rows, struct ica_edge *edges,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* The same for `n` groups of `means`, which are given as for ica_means_init_groups(). The edges
+ * hold numbers of groups. */
+enum ica_status ica_ward_tree_of_groups(const struct ica_means *means, const size_t *members,
+                                        const size_t *begins, size_t n, struct ica_work work,
+                                        size_t n_rows, struct ica_edge *edges,
+                                        struct ica_error *err) ICA_MUST_CHECK;
+
 /* ---- Heights that mean the same in every dendrogram (merge_heights.c) ---- */
 
 /* Set the heights of the n - 1 `merges` of `rows`, each a group of its own. A height is the
