@@ -185,7 +185,6 @@ enum ica_status ica_clustering_arrange(struct ica_clustering *out,
 {
     size_t n = partition->n;
     size_t n_labels = partition->n_clusters;
-    enum ica_status status;
     struct ica_scratch scratch = {0};
     struct arrangement arrangement = {
         .partition = partition,
@@ -201,23 +200,13 @@ enum ica_status ica_clustering_arrange(struct ica_clustering *out,
         .labels = ica_scratch_array(&scratch, n_labels, sizeof *arrangement.labels),
         .places = ica_scratch_array(&scratch, n_labels, sizeof *arrangement.places),
     };
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "arranging the clusters");
-        goto out;
-    }
-    status = measure(&arrangement, rows, work, err);
-    if (status) {
-        goto out;
-    }
-    status = sort(&arrangement, err);
-    if (status) {
-        goto out;
-    }
-    status = fill_clusters(&arrangement, work.parallel, out, err);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "arranging the clusters")
+                                            : measure(&arrangement, rows, work, err);
+    status = status ? status : sort(&arrangement, err);
+    status = status ? status : fill_clusters(&arrangement, work.parallel, out, err);
     if (!status) {
         fill_memberships(&arrangement, out);
     }
-out:
     ica_scratch_clear(&scratch);
     return status;
 }

@@ -74,34 +74,6 @@ static enum ica_status order_rows(struct job *job, const struct ica_features *fe
 /* ---- The strategies ---------------------------------------------------------------------------
  */
 
-static enum ica_status run_density(struct job *job, struct ica_error *err)
-{
-    struct ica_hdbscan_options asked = ica_clustering_hdbscan_options(job->options);
-    return ica_hdbscan_run_rows(&job->rows, &asked, job->options->neighbours, job->work,
-                                &job->partition, &job->out->neighbours, err);
-}
-
-static enum ica_status run_agglomerative(struct job *job, struct ica_error *err)
-{
-    struct ica_agglomerative_options asked = {
-        .linkage = job->options->linkage,
-        .n_clusters = job->options->n_clusters,
-        .threshold = job->options->distance_threshold,
-    };
-    return ica_agglomerative_run(&job->rows, &asked, job->work, &job->partition,
-                                 &job->out->findings.silhouette, err);
-}
-
-static enum ica_status run_kmeans(struct job *job, struct ica_error *err)
-{
-    struct ica_kmeans_options asked = {
-        .n_clusters = job->options->n_clusters,
-        .seed = job->options->seed,
-    };
-    return ica_kmeans_run(&job->rows, &asked, job->work, &job->partition,
-                          &job->out->findings.silhouette, err);
-}
-
 /* Known groups go through it too, for their order and their tree. */
 static enum ica_status run_events(struct job *job, struct ica_error *err)
 {
@@ -158,20 +130,33 @@ static enum ica_status run_strategy(struct job *job, struct ica_error *err)
     if (job->found) {
         return take_groups(job, *job->found, err);
     }
-    switch (job->options->strategy) {
+    const struct ica_clustering_options *options = job->options;
+    double *silhouette = &job->out->findings.silhouette;
+    switch (options->strategy) {
     case ICA_STRATEGY_AUTO:
         return run_auto(job, err);
-    case ICA_STRATEGY_AGGLOMERATIVE:
-        return run_agglomerative(job, err);
-    case ICA_STRATEGY_KMEANS:
-        return run_kmeans(job, err);
+    case ICA_STRATEGY_AGGLOMERATIVE: {
+        const struct ica_agglomerative_options asked = {.linkage = options->linkage,
+                                                        .n_clusters = options->n_clusters,
+                                                        .threshold = options->distance_threshold};
+        return ica_agglomerative_run(&job->rows, &asked, job->work, &job->partition, silhouette,
+                                     err);
+    }
+    case ICA_STRATEGY_KMEANS: {
+        const struct ica_kmeans_options asked = {.n_clusters = options->n_clusters,
+                                                 .seed = options->seed};
+        return ica_kmeans_run(&job->rows, &asked, job->work, &job->partition, silhouette, err);
+    }
     case ICA_STRATEGY_EVENTS:
         return run_events(job, err);
     case ICA_STRATEGY_HDBSCAN:
     case ICA_STRATEGY_POC:
     case ICA_STRATEGY_UNSET:
-    default:
-        return run_density(job, err);
+    default: {
+        const struct ica_hdbscan_options asked = ica_clustering_hdbscan_options(options);
+        return ica_hdbscan_run_rows(&job->rows, &asked, options->neighbours, job->work,
+                                    &job->partition, &job->out->neighbours, err);
+    }
     }
 }
 

@@ -43,27 +43,21 @@ enum ica_status ica_partition_label(struct ica_partition *partition, const size_
                                     size_t n_groups, struct ica_error *err)
 {
     size_t n_clusters = 0;
-    size_t *sizes = ica_array_new(n_groups, sizeof *sizes);
-    int32_t *labels = ica_array_new(n_groups, sizeof *labels);
-    enum ica_status status;
-    if (!sizes || !labels) {
-        status = ica_error_nomem(err, "the clusters");
-        goto out;
+    int32_t *labels = ica_array_new(n_groups, sizeof *labels); /* at first, the groups' sizes */
+    if (!labels) {
+        return ica_error_nomem(err, "the clusters");
     }
     for (size_t i = 0; i < partition->n; i++) {
-        sizes[groups[i]]++;
+        labels[groups[i]]++;
     }
     for (size_t g = 0; g < n_groups; g++) {
-        labels[g] = sizes[g] > 1 ? (int32_t)n_clusters++ : ICA_NOISE;
+        labels[g] = labels[g] > 1 ? (int32_t)n_clusters++ : ICA_NOISE;
     }
     for (size_t i = 0; i < partition->n; i++) {
         partition->labels[i] = labels[groups[i]];
     }
-    status = ica_partition_resize(partition, n_clusters, err);
-out:
     free(labels);
-    free(sizes);
-    return status;
+    return ica_partition_resize(partition, n_clusters, err);
 }
 
 enum ica_status ica_partition_compact(struct ica_partition *partition, struct ica_error *err)

@@ -64,21 +64,17 @@ enum ica_status ica_rate(struct ica_partition *partition, const struct ica_cosin
     int32_t *nearest = ica_scratch_array(&scratch, partition->n, sizeof *nearest);
     double *own_distances = ica_scratch_array(&scratch, partition->n, sizeof *own_distances);
     double *most = ica_scratch_array(&scratch, n_clusters, sizeof *most);
-    enum ica_status status;
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "rating images");
-        goto out;
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "rating images")
+                       : ica_centroids_init(&centroids, rows, partition->labels, n_clusters, err);
+    if (!status) {
+        centroids.is_sequence = partition->is_sequence;
+        status =
+            ica_centroids_nearest(&centroids, partition->labels, n_clusters, work, nearest, err);
     }
-    status = ica_centroids_init(&centroids, rows, partition->labels, n_clusters, err);
-    if (status) {
-        goto out;
-    }
-    centroids.is_sequence = partition->is_sequence;
-    status = ica_centroids_nearest(&centroids, partition->labels, n_clusters, work, nearest, err);
     if (!status) {
         rate(partition, &centroids, nearest, own_distances, most);
     }
-out:
     ica_centroids_clear(&centroids);
     ica_scratch_clear(&scratch);
     return status;

@@ -20,13 +20,6 @@ static void select_by_mass(const struct ica_condensed_tree *tree, bool *selected
     }
 }
 
-static void select_leaves(const struct ica_condensed_tree *tree, bool *selected)
-{
-    for (size_t c = 1; c < tree->n_clusters; c++) {
-        selected[c] = tree->clusters[c].child == 0;
-    }
-}
-
 /* The nearest ancestor of `cluster` (or itself) that is born at a distance over `epsilon`, but not
  * the root. */
 static size_t climb(const struct ica_condensed_tree *tree, size_t cluster, double epsilon)
@@ -66,12 +59,10 @@ enum ica_status ica_clusters_select(const struct ica_condensed_tree *tree,
         return ica_error_nomem(err, "selecting clusters");
     }
     for (size_t c = 0; c < tree->n_clusters; c++) {
-        selected[c] = false;
+        selected[c] = c > 0 && tree->clusters[c].child == 0; /* the leaves */
         masses[c] = tree->clusters[c].stability;
     }
-    if (selection == ICA_SELECTION_LEAF) {
-        select_leaves(tree, selected);
-    } else {
+    if (selection != ICA_SELECTION_LEAF) {
         select_by_mass(tree, selected, masses);
     }
     keep_outermost(tree, selected, covered);

@@ -84,22 +84,17 @@ static void split(struct walk *walk, struct visit visit)
 {
     const struct ica_merge *merge = walk->merges + (visit.node - walk->tree->n);
     double lambda = merge->height > 0 ? 1 / merge->height : HUGE_VAL;
-    bool left_lives = node_size(walk, merge->left) >= walk->min_cluster_size;
-    bool right_lives = node_size(walk, merge->right) >= walk->min_cluster_size;
-    if (left_lives && right_lives) {
-        cluster_begins(walk, merge->left, visit.cluster, lambda);
-        cluster_begins(walk, merge->right, visit.cluster, lambda);
-        return;
-    }
-    if (left_lives) {
-        part_stays(walk, merge->left, visit.cluster);
-    } else {
-        part_leaves(walk, merge->left, visit.cluster, lambda);
-    }
-    if (right_lives) {
-        part_stays(walk, merge->right, visit.cluster);
-    } else {
-        part_leaves(walk, merge->right, visit.cluster, lambda);
+    const size_t parts[] = {merge->left, merge->right};
+    bool both_live = node_size(walk, merge->left) >= walk->min_cluster_size &&
+                     node_size(walk, merge->right) >= walk->min_cluster_size;
+    for (size_t side = 0; side < 2; side++) {
+        if (both_live) {
+            cluster_begins(walk, parts[side], visit.cluster, lambda);
+        } else if (node_size(walk, parts[side]) >= walk->min_cluster_size) {
+            part_stays(walk, parts[side], visit.cluster);
+        } else {
+            part_leaves(walk, parts[side], visit.cluster, lambda);
+        }
     }
 }
 
@@ -126,14 +121,13 @@ enum ica_status ica_condensed_tree_init(struct ica_condensed_tree *tree,
         !walk.stack) {
         ica_condensed_tree_clear(tree);
         status = ica_error_nomem(err, "a condensed tree");
-        goto out;
+    } else {
+        tree->clusters[0].size = n;
+        part_stays(&walk, 2 * n - 2, 0);
+        for (size_t i = 0; i < walk.n_queued; i++) {
+            split(&walk, walk.queue[i]);
+        }
     }
-    tree->clusters[0].size = n;
-    part_stays(&walk, 2 * n - 2, 0);
-    for (size_t i = 0; i < walk.n_queued; i++) {
-        split(&walk, walk.queue[i]);
-    }
-out:
     free(walk.stack);
     free(walk.queue);
     return status;

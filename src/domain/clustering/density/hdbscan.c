@@ -92,35 +92,24 @@ static enum ica_status rate_clusters(const struct ica_condensed_tree *tree, cons
                                      const double *masses, struct ica_partition *out,
                                      struct ica_error *err)
 {
-    size_t *sizes = ica_array_new(out->n_clusters, sizeof *sizes);
     double *deaths = ica_array_new(out->n_clusters, sizeof *deaths);
-    enum ica_status status = ICA_OK;
-    if (!sizes || !deaths) {
-        status = ica_error_nomem(err, "cluster persistence");
-        goto out;
+    if (!deaths) {
+        return ica_error_nomem(err, "cluster persistence");
     }
     double max_lambda = 0;
     for (size_t c = 0; c < tree->n_clusters; c++) {
         max_lambda = fmax(max_lambda, tree->clusters[c].death);
     }
-    for (size_t i = 0; i < out->n; i++) {
-        if (out->labels[i] != ICA_NOISE) {
-            sizes[out->labels[i]]++;
-        }
-    }
     for (size_t c = 0, cluster = 0; c < tree->n_clusters; c++) {
         if (selected[c]) {
             deaths[cluster] = tree->clusters[c].death;
-            out->persistence[cluster] =
-                isinf(max_lambda) ? 1 : masses[c] / ((double)sizes[cluster] * max_lambda);
-            cluster++;
+            out->persistence[cluster++] =
+                isinf(max_lambda) ? 1 : masses[c] / ((double)tree->clusters[c].size * max_lambda);
         }
     }
     rate_memberships(tree, deaths, out);
-out:
     free(deaths);
-    free(sizes);
-    return status;
+    return ICA_OK;
 }
 
 static enum ica_status flatten(const struct ica_condensed_tree *tree,
@@ -131,24 +120,15 @@ static enum ica_status flatten(const struct ica_condensed_tree *tree,
     bool *selected = ica_scratch_array(&scratch, tree->n_clusters, sizeof *selected);
     double *masses = ica_scratch_array(&scratch, tree->n_clusters, sizeof *masses);
     int32_t *owners = ica_scratch_array(&scratch, tree->n_clusters, sizeof *owners);
-    enum ica_status status;
-    if (scratch.failed) {
-        status = ica_error_nomem(err, "clusters");
-        goto out;
-    }
-    status = ica_clusters_select(tree, options->selection, options->epsilon, selected, masses, err);
-    if (status) {
-        goto out;
-    }
-    status = ica_partition_resize(out, label_rows(tree, selected, owners, out), err);
-    if (status) {
-        goto out;
-    }
-    status = rate_clusters(tree, selected, masses, out, err);
+    enum ica_status status = scratch.failed
+                                 ? ica_error_nomem(err, "clusters")
+                                 : ica_clusters_select(tree, options->selection, options->epsilon,
+                                                       selected, masses, err);
     if (!status) {
-        status = outlier_scores(tree, out->outlier_scores, err);
+        status = ica_partition_resize(out, label_rows(tree, selected, owners, out), err);
     }
-out:
+    status = status ? status : rate_clusters(tree, selected, masses, out, err);
+    status = status ? status : outlier_scores(tree, out->outlier_scores, err);
     ica_scratch_clear(&scratch);
     return status;
 }
@@ -158,30 +138,21 @@ enum ica_status ica_hdbscan_from_edges(const struct ica_edge *edges, size_t n,
                                        struct ica_partition *out, struct ica_error *err)
 {
     struct ica_condensed_tree tree = {0};
-    struct ica_merge *merges = NULL;
     enum ica_status status = ica_partition_init(out, n, err);
     if (status) {
-        goto out;
+        return status;
     }
     if (n == 1) {
         out->labels[0] = ICA_NOISE; /* one row has no density */
-        goto out;
+        return ICA_OK;
     }
-    merges = ica_array_new(n - 1, sizeof *merges);
-    if (!merges) {
-        status = ica_error_nomem(err, "a merge tree");
-        goto out;
+    struct ica_merge *merges = ica_array_new(n - 1, sizeof *merges);
+    status =
+        merges ? ica_merge_tree_build(edges, n, merges, err) : ica_error_nomem(err, "a merge tree");
+    if (!status) {
+        status = ica_condensed_tree_init(&tree, merges, n, options->min_cluster_size, err);
     }
-    status = ica_merge_tree_build(edges, n, merges, err);
-    if (status) {
-        goto out;
-    }
-    status = ica_condensed_tree_init(&tree, merges, n, options->min_cluster_size, err);
-    if (status) {
-        goto out;
-    }
-    status = flatten(&tree, options, out, err);
-out:
+    status = status ? status : flatten(&tree, options, out, err);
     ica_condensed_tree_clear(&tree);
     free(merges);
     if (status) {

@@ -242,26 +242,16 @@ static enum ica_status add_pair(struct search *s, size_t a, size_t b, struct ica
     return s->n_pairs == WAVE ? run_wave(s, err) : ICA_OK;
 }
 
-static enum ica_status look_at_all(struct search *s, struct ica_error *err)
+/* Each block with itself and those after it: if `exact` all that are near enough, else the next. */
+static enum ica_status look_at_blocks(struct search *s, bool exact, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
     for (size_t a = 0; a < s->blocks.n_blocks && !status; a++) {
-        for (size_t b = a; b < s->blocks.n_blocks && !status; b++) {
-            if (ica_row_blocks_near(&s->blocks, a, b, s->threshold)) {
+        size_t end = exact ? s->blocks.n_blocks : ica_size_min(a + 2, s->blocks.n_blocks);
+        for (size_t b = a; b < end && !status; b++) {
+            if (!exact || ica_row_blocks_near(&s->blocks, a, b, s->threshold)) {
                 status = add_pair(s, a, b, err);
             }
-        }
-    }
-    return status ? status : run_wave(s, err);
-}
-
-static enum ica_status look_at_neighbours(struct search *s, struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    for (size_t a = 0; a < s->blocks.n_blocks && !status; a++) {
-        status = add_pair(s, a, a, err);
-        if (!status && a + 1 < s->blocks.n_blocks) {
-            status = add_pair(s, a, a + 1, err);
         }
     }
     return status ? status : run_wave(s, err);
@@ -276,7 +266,7 @@ static enum ica_status search(struct search *s, const struct ica_sketch *sketch,
         status = ica_row_blocks_init(&s->blocks, sketch, (unsigned)tree, s->work.monitor,
                                      s->rows->base.n, err);
         if (!status) {
-            status = exact ? look_at_all(s, err) : look_at_neighbours(s, err);
+            status = look_at_blocks(s, exact, err);
         }
         ica_row_blocks_clear(&s->blocks);
     }

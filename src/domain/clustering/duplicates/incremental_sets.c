@@ -180,11 +180,8 @@ static enum ica_status join_new_rows(const struct ica_duplicate_search *search, 
         ica_scratch_array(&scratch, most * batch.max_checks, sizeof *batch.candidates);
     batch.needed = ica_scratch_array(&scratch, matrix->n, sizeof *batch.needed);
     batch.is_needed = ica_scratch_array(&scratch, matrix->n, sizeof *batch.is_needed);
-    if (scratch.failed) {
-        ica_scratch_clear(&scratch);
-        return ica_error_nomem(err, "near-duplicates");
-    }
-    enum ica_status status = n > 0 ? list_others(&batch, err) : ICA_OK;
+    enum ica_status status =
+        scratch.failed ? ica_error_nomem(err, "near-duplicates") : list_others(&batch, err);
     for (size_t done = 0; done < n && !status; done += batch.n_rows) {
         batch.rows = rows + done;
         batch.n_rows = ica_size_min(n - done, BATCH);
@@ -213,17 +210,13 @@ struct update {
     bool *is_broken;                  /* per known image: the set that it leads lost a member */
 };
 
-static bool is_excluded(const struct ica_duplicate_search *search, size_t row)
-{
-    return search->is_excluded && search->is_excluded[row];
-}
-
 /* Join what is known to belong together, and find out which rows need comparing. */
 static void restore(struct update *update, struct ica_compared_images known)
 {
     const struct ica_vector_matrix *matrix = update->search->matrix;
+    const bool *is_excluded = update->search->is_excluded;
     for (size_t row = 0; row < matrix->n; row++) {
-        update->states[row] = is_excluded(update->search, row) ? ROW_EXCLUDED : ROW_NEW;
+        update->states[row] = is_excluded && is_excluded[row] ? ROW_EXCLUDED : ROW_NEW;
     }
     for (size_t i = 0; i < known.n; i++) {
         size_t row = ica_vector_matrix_find(matrix, known.items[i].key.image);
@@ -341,11 +334,9 @@ enum ica_status ica_duplicate_sets_update(const struct ica_duplicate_search *sea
     update.row_of = ica_scratch_array(&scratch, known.n, sizeof *update.row_of);
     update.is_broken = ica_scratch_array(&scratch, known.n, sizeof *update.is_broken);
     *out = (struct ica_compared_images){.items = ica_array_new(n, sizeof *out->items)};
-    if (scratch.failed || !out->items) {
-        ica_scratch_clear(&scratch);
-        return ica_error_nomem(err, "near-duplicates");
-    }
-    enum ica_status status = ica_disjoint_sets_init(&update.sets, n, err);
+    enum ica_status status = scratch.failed || !out->items
+                                 ? ica_error_nomem(err, "near-duplicates")
+                                 : ica_disjoint_sets_init(&update.sets, n, err);
     if (!status) {
         restore(&update, known);
         status = compare(&update, err);

@@ -37,7 +37,6 @@ struct finder {
     const size_t *order;
     const struct ica_miniature *miniatures; /* by order[row], or NULL */
     struct ica_disjoint_sets sets;
-    size_t *numbers;   /* per row: of its set */
     size_t *begins;    /* per set, and one more: in `by_set` */
     size_t *by_set;    /* rows, ascending within a set */
     double *closeness; /* per row: scalar product with the sum of its set */
@@ -161,20 +160,21 @@ static enum ica_status collect_sets(struct finder *f, struct ica_near_duplicates
     size_t n = f->sets.n;
     enum ica_status status = ICA_ENOMEM;
     struct ica_scratch scratch = {0};
-    size_t *sets = ica_scratch_array(&scratch, n, sizeof *sets);
+    size_t *numbers = ica_scratch_array(&scratch, n, sizeof *numbers); /* of each row's set */
     f->begins = ica_scratch_array(&scratch, n + 1, sizeof *f->begins);
     f->by_set = ica_scratch_array(&scratch, n, sizeof *f->by_set);
     f->closeness = ica_scratch_array(&scratch, n, sizeof *f->closeness);
     f->sum = ica_scratch_array(&scratch, f->rows->dim, sizeof *f->sum);
     if (!scratch.failed) {
-        size_t n_sets = ica_disjoint_sets_number(&f->sets, f->numbers); /* also those of one row */
-        ica_index_group(f->numbers, n, n_sets, f->begins, f->by_set);
-        ica_index_fill(sets, n_sets);
-        if (ica_index_sort(sets, n_sets, compare_sets, f)) {
-            status = fill_sets(f, sets, n_sets, out);
-        }
+        size_t n_sets = ica_disjoint_sets_number(&f->sets, numbers); /* also those of one row */
+        ica_index_group(numbers, n, n_sets, f->begins, f->by_set);
+        const size_t *sets = ica_index_order(n_sets, compare_sets, f, &scratch);
+        status = sets ? fill_sets(f, sets, n_sets, out) : ICA_ENOMEM;
     }
     ica_scratch_clear(&scratch);
+    if (status) {
+        ica_near_duplicates_clear(out);
+    }
     return !status ? ICA_OK : ica_error_nomem(err, "near-duplicates");
 }
 
@@ -191,51 +191,20 @@ enum ica_status ica_near_duplicates_find(struct ica_near_duplicates *out,
                              "The near-duplicate threshold must be above 0 and at most %g.",
                              ICA_MAX_DUPLICATE_THRESHOLD);
     }
-    enum ica_status status = ica_disjoint_sets_init(&f.sets, rows->base.n, err);
-    if (status) {
-        return status;
-    }
-    f.numbers = ica_array_new(rows->base.n, sizeof *f.numbers);
-    if (!f.numbers) {
-        status = ica_error_nomem(err, "near-duplicates");
-        goto out;
-    }
-    size_t *points = f.numbers; /* borrowed until the sets are numbered */
-    size_t n_points = join_equal(&f, points);
-    bool exact = n_points <= ICA_MAX_EXACT_DUPLICATES;
-    const struct ica_pair_check check = {show_same, &f};
-    status =
-        ica_close_pairs_join(rows, points, n_points, threshold, exact, &check, work, &f.sets, err);
+    size_t *points = ica_array_new(rows->base.n, sizeof *points);
+    enum ica_status status = points ? ica_disjoint_sets_init(&f.sets, rows->base.n, err)
+                                    : ica_error_nomem(err, "near-duplicates");
     if (!status) {
-        status = collect_sets(&f, out, err);
+        size_t n_points = join_equal(&f, points);
+        bool exact = n_points <= ICA_MAX_EXACT_DUPLICATES;
+        const struct ica_pair_check check = {show_same, &f};
+        status = ica_close_pairs_join(rows, points, n_points, threshold, exact, &check, work,
+                                      &f.sets, err);
     }
-out:
-    free(f.numbers);
+    free(points);
+    status = status ? status : collect_sets(&f, out, err);
     ica_disjoint_sets_clear(&f.sets);
-    if (status) {
-        ica_near_duplicates_clear(out);
-    }
     return status;
-}
-
-static int compare_labels(const void *context, size_t a, size_t b)
-{
-    const int32_t *labels = context;
-    return (labels[a] > labels[b]) - (labels[a] < labels[b]);
-}
-
-/* Join the rows whose `labels` are equal and not negative. */
-static bool join_labelled(struct finder *f, const int32_t labels[])
-{
-    size_t n = f->sets.n;
-    ica_index_fill(f->numbers, n); /* borrowed until the sets are numbered */
-    bool is_sorted = ica_index_sort(f->numbers, n, compare_labels, labels);
-    for (size_t i = 1; i < n && is_sorted; i++) {
-        if (labels[f->numbers[i]] >= 0 && labels[f->numbers[i]] == labels[f->numbers[i - 1]]) {
-            (void)ica_disjoint_sets_join(&f->sets, f->numbers[i - 1], f->numbers[i]);
-        }
-    }
-    return is_sorted;
 }
 
 enum ica_status ica_near_duplicates_arrange(struct ica_near_duplicates *out,
@@ -244,24 +213,24 @@ enum ica_status ica_near_duplicates_arrange(struct ica_near_duplicates *out,
                                             struct ica_error *err)
 {
     size_t n = rows->base.n;
-    struct finder f = {.rows = rows, .order = order, .numbers = ica_array_new(n, sizeof(size_t))};
-    int32_t *labels = ica_array_new(n, sizeof *labels);
+    struct finder f = {.rows = rows, .order = order};
+    struct ica_scratch scratch = {0};
+    int64_t *labels = ica_scratch_array(&scratch, n, sizeof *labels);
     *out = (struct ica_near_duplicates){0};
     for (size_t i = 0; i < n && labels; i++) {
         labels[i] = sets[order[i]];
     }
-    enum ica_status status = ica_disjoint_sets_init(&f.sets, n, err);
-    if (!status) {
-        status = f.numbers && labels && join_labelled(&f, labels)
-                     ? collect_sets(&f, out, err)
-                     : ica_error_nomem(err, "near-duplicates");
+    const size_t *sorted = ica_index_order(n, ica_index_by_int64, labels, &scratch);
+    enum ica_status status =
+        sorted ? ica_disjoint_sets_init(&f.sets, n, err) : ica_error_nomem(err, "near-duplicates");
+    for (size_t i = 1; i < n && !status; i++) {
+        if (labels[sorted[i]] >= 0 && labels[sorted[i]] == labels[sorted[i - 1]]) {
+            (void)ica_disjoint_sets_join(&f.sets, sorted[i - 1], sorted[i]);
+        }
     }
-    free(labels);
-    free(f.numbers);
+    ica_scratch_clear(&scratch);
+    status = status ? status : collect_sets(&f, out, err);
     ica_disjoint_sets_clear(&f.sets);
-    if (status) {
-        ica_near_duplicates_clear(out);
-    }
     return status;
 }
 
