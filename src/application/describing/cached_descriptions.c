@@ -10,15 +10,7 @@
 #include <string.h>
 
 #include "base/memory.h"
-
-/* The clusters that are not in the cache, as a clustering of their own. */
-struct missing {
-    struct ica_description_key *keys; /* one per cluster of the request */
-    size_t *clusters;                 /* which of them are missing */
-    size_t n;
-    struct ica_cluster *asked; /* borrow the members */
-    struct ica_description *answers;
-};
+#include "base/scratch.h"
 
 static int compare_keys(const void *a, const void *b)
 {
@@ -55,76 +47,45 @@ static void make_key(const struct ica_describer *describer,
     ica_sha256_text(&hash, key->text);
 }
 
-static enum ica_status look_up(struct ica_description_cache *cache,
-                               const struct ica_describer *describer,
-                               const struct ica_describe_request *request, struct missing *missing,
-                               struct ica_description *out, struct ica_error *err)
-{
-    const struct ica_clustering *clustering = request->clustering;
-    size_t n_most = 1;
-    for (size_t c = 0; c < clustering->n_clusters; c++) {
-        size_t n = clustering->clusters[c].n_members;
-        n_most = n > n_most ? n : n_most;
-    }
-    struct ica_description_key *members = ica_array_new(n_most, sizeof *members);
-    missing->keys = ica_array_new(clustering->n_clusters, sizeof *missing->keys);
-    missing->clusters = ica_array_new(clustering->n_clusters, sizeof *missing->clusters);
-    missing->asked = ica_array_new(clustering->n_clusters, sizeof *missing->asked);
-    missing->answers = ica_array_new(clustering->n_clusters, sizeof *missing->answers);
-    if (!members || !missing->keys || !missing->clusters || !missing->asked || !missing->answers) {
-        free(members);
-        return ica_error_nomem(err, "the descriptions");
-    }
-    for (size_t c = 0; c < clustering->n_clusters; c++) {
-        make_key(describer, request, &clustering->clusters[c], members, &missing->keys[c]);
-        if (!ica_description_cache_find(cache, &missing->keys[c], &out[c])) {
-            missing->asked[missing->n] = clustering->clusters[c];
-            missing->clusters[missing->n++] = c;
-        }
-    }
-    free(members);
-    return ICA_OK;
-}
-
-static enum ica_status ask(struct ica_description_cache *cache, struct ica_describer *describer,
-                           const struct ica_describe_request *request,
-                           const struct ica_monitor *monitor, const struct missing *missing,
-                           struct ica_description *out, struct ica_error *err)
-{
-    const struct ica_clustering clustering = {
-        .n = request->clustering->n,
-        .n_clusters = missing->n,
-        .clusters = missing->asked,
-        .near_duplicates = request->clustering->near_duplicates,
-    };
-    struct ica_describe_request of_missing = *request;
-    of_missing.clustering = &clustering;
-    enum ica_status status =
-        ica_describer_describe(describer, &of_missing, monitor, missing->answers, err);
-    for (size_t i = 0; i < missing->n && !status; i++) {
-        size_t c = missing->clusters[i];
-        out[c] = missing->answers[i];
-        if (out[c].text[0]) {
-            ica_description_cache_keep(cache, &missing->keys[c], &out[c]);
-        }
-    }
-    return status;
-}
-
 enum ica_status ica_describe_cached(struct ica_description_cache *cache,
                                     struct ica_describer *describer,
                                     const struct ica_describe_request *request,
                                     const struct ica_monitor *monitor, struct ica_description *out,
                                     struct ica_error *err)
 {
-    struct missing missing = {0};
-    enum ica_status status = look_up(cache, describer, request, &missing, out, err);
-    if (!status && missing.n > 0) {
-        status = ask(cache, describer, request, monitor, &missing, out, err);
+    const struct ica_clustering *all = request->clustering;
+    size_t n = all->n_clusters;
+    size_t n_most = 1;
+    for (size_t c = 0; c < n; c++) {
+        n_most = all->clusters[c].n_members > n_most ? all->clusters[c].n_members : n_most;
     }
-    free(missing.keys);
-    free(missing.clusters);
-    free(missing.asked);
-    free(missing.answers);
+    struct ica_scratch scratch = {0};
+    struct ica_description_key *members = ica_scratch_array(&scratch, n_most, sizeof *members);
+    struct ica_description_key *keys = ica_scratch_array(&scratch, n, sizeof *keys);
+    /* The clusters that are not in the cache, as a clustering of their own, and which they are. */
+    struct ica_clustering missing = {.n = all->n, .near_duplicates = all->near_duplicates};
+    missing.clusters = ica_scratch_array(&scratch, n, sizeof *missing.clusters);
+    size_t *places = ica_scratch_array(&scratch, n, sizeof *places);
+    struct ica_description *answers = ica_scratch_array(&scratch, n, sizeof *answers);
+    enum ica_status status = scratch.failed ? ica_error_nomem(err, "the descriptions") : ICA_OK;
+    for (size_t c = 0; c < n && !status; c++) {
+        make_key(describer, request, &all->clusters[c], members, &keys[c]);
+        if (!ica_description_cache_find(cache, &keys[c], &out[c])) {
+            missing.clusters[missing.n_clusters] = all->clusters[c];
+            places[missing.n_clusters++] = c;
+        }
+    }
+    if (missing.n_clusters > 0) {
+        struct ica_describe_request of_missing = *request;
+        of_missing.clustering = &missing;
+        status = ica_describer_describe(describer, &of_missing, monitor, answers, err);
+    }
+    for (size_t i = 0; i < missing.n_clusters && !status; i++) {
+        out[places[i]] = answers[i];
+        if (answers[i].text[0]) {
+            ica_description_cache_keep(cache, &keys[places[i]], &answers[i]);
+        }
+    }
+    ica_scratch_clear(&scratch);
     return status;
 }

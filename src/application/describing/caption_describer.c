@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "base/text.h"
 #include "domain/caption/caption_text.h"
 #include "domain/stages.h"
@@ -44,19 +45,12 @@ struct work {
     size_t *looks_of;    /* per cluster options.pictures_per_cluster indices into looks */
     size_t *n_looks_of;  /* per cluster: how many of these */
     size_t n_done;       /* looks of the batches before */
+    struct ica_scratch memory;
 };
 
 #define NO_LOOK SIZE_MAX
 
 static_assert(ICA_MAX_CAPTIONED_PICTURES <= ICA_MAX_SHARED_CAPTIONS, "all captions can vote");
-
-static void work_clear(struct work *work)
-{
-    free(work->looks);
-    free(work->look_of_row);
-    free(work->looks_of);
-    free(work->n_looks_of);
-}
 
 /* ---- Choosing ----------------------------------------------------------------------------------
  */
@@ -147,18 +141,14 @@ static enum ica_status work_init(struct work *work, struct ica_error *err)
 {
     const struct ica_clustering *clustering = work->request->clustering;
     size_t max = work->describer->options.pictures_per_cluster;
-    size_t n_looks;
-    size_t *stand_in = ica_array_new(clustering->n, sizeof *stand_in);
-    work->look_of_row = ica_array_new(clustering->n, sizeof *work->look_of_row);
-    work->n_looks_of = ica_array_new(clustering->n_clusters, sizeof *work->n_looks_of);
-    if (ica_size_multiply(clustering->n_clusters, max, &n_looks)) {
-        work->looks_of = ica_array_new(n_looks, sizeof *work->looks_of);
-        work->looks = ica_array_new(n_looks, sizeof *work->looks);
-    }
-    enum ica_status status = ICA_OK;
-    if (!stand_in || !work->look_of_row || !work->n_looks_of || !work->looks_of || !work->looks) {
-        status = ica_error_nomem(err, "the descriptions");
-        goto out;
+    size_t n = clustering->n_clusters;
+    size_t *stand_in = ica_scratch_array(&work->memory, clustering->n, sizeof *stand_in);
+    work->look_of_row = ica_scratch_array(&work->memory, clustering->n, sizeof *work->look_of_row);
+    work->n_looks_of = ica_scratch_array(&work->memory, n, sizeof *work->n_looks_of);
+    work->looks_of = ica_scratch_array(&work->memory, n, max * sizeof *work->looks_of);
+    work->looks = ica_scratch_array(&work->memory, n, max * sizeof *work->looks);
+    if (work->memory.failed) {
+        return ica_error_nomem(err, "the descriptions");
     }
     find_stand_ins(work->request, stand_in);
     for (size_t i = 0; i < clustering->n; i++) {
@@ -167,9 +157,7 @@ static enum ica_status work_init(struct work *work, struct ica_error *err)
     for (size_t c = 0; c < clustering->n_clusters; c++) {
         add_looks(work, c, stand_in);
     }
-out:
-    free(stand_in);
-    return status;
+    return ICA_OK;
 }
 
 /* ---- Captioning --------------------------------------------------------------------------------
@@ -250,17 +238,13 @@ static enum ica_status caption_batch(struct work *work, size_t begin, size_t *en
 static enum ica_status caption_all(struct work *work, struct ica_error *err)
 {
     size_t max = work->describer->captioner->max_pictures;
-    struct ica_pixels *pictures = ica_array_new(max, sizeof *pictures);
-    struct ica_caption *captions = ica_array_new(max, sizeof *captions);
-    struct look **seen = ica_array_new(max, sizeof(struct look *));
-    enum ica_status status =
-        pictures && captions && seen ? ICA_OK : ica_error_nomem(err, "the captions");
+    struct ica_pixels *pictures = ica_scratch_array(&work->memory, max, sizeof *pictures);
+    struct ica_caption *captions = ica_scratch_array(&work->memory, max, sizeof *captions);
+    struct look **seen = ica_scratch_array(&work->memory, max, sizeof(struct look *));
+    enum ica_status status = work->memory.failed ? ica_error_nomem(err, "the captions") : ICA_OK;
     for (size_t i = 0; i < work->n_looks && !status;) {
         status = caption_batch(work, i, &i, pictures, captions, seen, err);
     }
-    free(pictures);
-    free(captions);
-    free(seen);
     return status;
 }
 
@@ -325,7 +309,7 @@ static enum ica_status describe(struct ica_describer *self,
     if (!status && !ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, n_clusters, n_clusters)) {
         status = ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
     }
-    work_clear(&work);
+    ica_scratch_clear(&work.memory);
     return status;
 }
 

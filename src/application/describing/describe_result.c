@@ -17,6 +17,7 @@
 #include "application/describing/cached_descriptions.h"
 #include "application/describing/representative_scores.h"
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "base/text.h"
 #include "domain/description/distinct_texts.h"
 #include "domain/events/title.h"
@@ -81,12 +82,8 @@ static enum ica_status check(const struct ica_describe_means *means,
 /* The clusters of the level that is being looked at. */
 struct levels {
     struct ica_describer *describer;
-    const struct ica_model *model;
     const struct ica_representative_scores *scores;
-    enum ica_language language;
-    const struct ica_own_concepts *own_concepts;
-    struct ica_scored_rows scored;
-    const struct ica_run_features *features;
+    struct ica_describe_request request;    /* but for its clustering */
     const struct ica_title_context *titles; /* NULL unless the clusters are events */
     const struct ica_hierarchy *hierarchy;
     struct share *share;
@@ -101,31 +98,20 @@ struct levels {
     struct ica_description *texts;
 };
 
-static void levels_clear(struct levels *levels)
-{
-    free(levels->described);
-    free(levels->rows);
-    free(levels->node_of_merge);
-    free(levels->merged);
-    free(levels->clusters);
-    free(levels->nodes);
-    free(levels->texts);
-}
-
-static enum ica_status levels_init(struct levels *levels, struct ica_error *err)
+static enum ica_status levels_init(struct levels *levels, struct ica_scratch *scratch,
+                                   struct ica_error *err)
 {
     const struct ica_hierarchy *hierarchy = levels->hierarchy;
     size_t n = hierarchy->n;
     size_t most = hierarchy->levels[hierarchy->n_levels - 1];
-    levels->described = ica_array_new(hierarchy->n_nodes, sizeof *levels->described);
-    levels->rows = ica_array_new(n, sizeof *levels->rows);
-    levels->node_of_merge = ica_array_new(n, sizeof *levels->node_of_merge);
-    levels->merged = ica_array_new(2 * n, sizeof *levels->merged);
-    levels->clusters = ica_array_new(most, sizeof *levels->clusters);
-    levels->nodes = ica_array_new(most, sizeof *levels->nodes);
-    levels->texts = ica_array_new(most, sizeof *levels->texts);
-    if (!levels->described || !levels->rows || !levels->node_of_merge || !levels->merged ||
-        !levels->clusters || !levels->nodes || !levels->texts) {
+    levels->described = ica_scratch_array(scratch, hierarchy->n_nodes, sizeof *levels->described);
+    levels->rows = ica_scratch_array(scratch, n, sizeof *levels->rows);
+    levels->node_of_merge = ica_scratch_array(scratch, n, sizeof *levels->node_of_merge);
+    levels->merged = ica_scratch_array(scratch, 2 * n, sizeof *levels->merged);
+    levels->clusters = ica_scratch_array(scratch, most, sizeof *levels->clusters);
+    levels->nodes = ica_scratch_array(scratch, most, sizeof *levels->nodes);
+    levels->texts = ica_scratch_array(scratch, most, sizeof *levels->texts);
+    if (scratch->failed) {
         return ica_error_nomem(err, "the levels' descriptions");
     }
     for (size_t i = 0; i < n; i++) {
@@ -194,15 +180,8 @@ static enum ica_status describe_level(struct levels *levels, size_t n_clusters,
             .n_clusters = n_clusters,
             .clusters = levels->clusters,
         };
-        const struct ica_describe_request request = {
-            .model = levels->model,
-            .features = &levels->features->view,
-            .colours = levels->features->colours,
-            .clustering = &clustering,
-            .language = levels->language,
-            .own_concepts = levels->own_concepts,
-            .scored = levels->scored,
-        };
+        struct ica_describe_request request = levels->request;
+        request.clustering = &clustering;
         const struct ica_monitor monitor = {.step = step, .context = levels->share};
         memset(levels->texts, 0, n_clusters * sizeof *levels->texts);
         status =
@@ -247,7 +226,7 @@ static enum ica_status describe_levels(struct levels *levels, const struct ica_r
 
 static enum ica_status describe_hierarchy(const struct ica_describe_means *means,
                                           const struct ica_representative_scores *scores,
-                                          const struct ica_run_features *features,
+                                          const struct ica_describe_request *request,
                                           const struct ica_title_context *titles,
                                           struct share *share, struct ica_result *result,
                                           struct ica_error *err)
@@ -255,23 +234,22 @@ static enum ica_status describe_hierarchy(const struct ica_describe_means *means
     bool is_fallen_back = means->describer->ops->looks_at_pictures || *result->descriptions[0].note;
     struct levels levels = {
         .describer = is_fallen_back ? means->fallback : means->describer,
-        .model = means->model,
         .scores = scores,
-        .language = means->language,
-        .own_concepts = means->own_concepts,
-        .scored = means->scored,
-        .features = features,
+        .request = *request,
         .titles = titles,
         .hierarchy = &result->clustering.hierarchy,
         .share = share,
         .out = result->node_descriptions,
     };
-    levels.scored.theme_labels = NULL; /* they are those of the chosen level */
-    enum ica_status status = levels_init(&levels, err);
+    levels.request.pictures = NULL;
+    levels.request.joined_captions = false;
+    levels.request.scored.theme_labels = NULL; /* they are those of the chosen level */
+    struct ica_scratch scratch = {0};
+    enum ica_status status = levels_init(&levels, &scratch, err);
     if (!status) {
         status = describe_levels(&levels, result, err);
     }
-    levels_clear(&levels);
+    ica_scratch_clear(&scratch);
     return status;
 }
 
@@ -409,7 +387,7 @@ enum ica_status ica_describe_result(const struct ica_describe_means *means,
     }
     share.done = clustering->n_clusters;
     if (!status && clustering->hierarchy.n_levels > 0) {
-        status = describe_hierarchy(means, others, features, features->captures ? &titles : NULL,
+        status = describe_hierarchy(means, others, &request, features->captures ? &titles : NULL,
                                     &share, result, err);
     }
     ica_title_context_clear(&titles);

@@ -27,11 +27,12 @@ struct word_evidence {
     float *embeddings;
     float *probabilities;
     bool *is_blank;
-    struct ica_cluster *clusters;
     size_t *members;
 };
 
 #define ICA_WORD_EVIDENCE_IMAGES 16
+/* CLIP's temperature as it was trained: at most 100, and there in the published models. */
+#define SCALE 100.0
 
 static size_t n_looked_at(const struct ica_cluster *cluster)
 {
@@ -54,7 +55,9 @@ static enum ica_status reserve(struct word_evidence *evidence,
         ica_scratch_array(memory, n, n_phrases * sizeof *evidence->probabilities);
     evidence->colours = ica_scratch_array(memory, n, sizeof *evidence->colours);
     evidence->is_blank = ica_scratch_array(memory, n, sizeof *evidence->is_blank);
-    evidence->clusters = ica_scratch_array(memory, from->n_clusters, sizeof *evidence->clusters);
+    evidence->clustering = (struct ica_clustering){.n = n, .n_clusters = from->n_clusters};
+    evidence->clustering.clusters =
+        ica_scratch_array(memory, from->n_clusters, sizeof *from->clusters);
     evidence->members = ica_scratch_array(memory, n, sizeof *evidence->members);
     if (memory->failed) {
         return ica_error_nomem(err, "the words");
@@ -67,29 +70,27 @@ static enum ica_status reserve(struct word_evidence *evidence,
         .probabilities = evidence->probabilities,
         .is_blank = evidence->is_blank,
     };
-    evidence->clustering = (struct ica_clustering){
-        .n = n, .n_clusters = from->n_clusters, .clusters = evidence->clusters};
     return ICA_OK;
 }
 
 /* One image's probabilities. An image whose vector is zero fits each phrase as well as another. */
 static void compare(const float *vector, size_t dim, const float *phrases, size_t n_phrases,
-                    double scale, float *unit, float *probabilities)
+                    float *unit, float *probabilities)
 {
     bool has_direction = ica_unit_length(vector, dim, unit);
     for (size_t i = 0; i < n_phrases; i++) {
         double cosine = has_direction ? ica_dot(unit, phrases + i * dim, dim) : 0.0;
-        probabilities[i] = (float)(scale * cosine);
+        probabilities[i] = (float)(SCALE * cosine);
     }
     ica_probabilities_from_logits(probabilities, n_phrases);
 }
 
 /* Look at up to ICA_WORD_EVIDENCE_IMAGES images of each cluster of `request`, evenly spread over
- * its members. `phrases` are n_phrases rows of length 1; `scale` is what the model multiplies a
- * cosine with before the softmax. ICA_ENOMEM. To be cleared whatever is returned. */
+ * its members. `phrases` are n_phrases rows of length 1. ICA_ENOMEM. To be cleared whatever is
+ * returned. */
 static enum ica_status word_evidence_init(struct word_evidence *evidence,
                                           const struct ica_describe_request *request,
-                                          const float *phrases, size_t n_phrases, double scale,
+                                          const float *phrases, size_t n_phrases,
                                           struct ica_error *err)
 {
     const struct ica_features *features = request->features;
@@ -100,7 +101,7 @@ static enum ica_status word_evidence_init(struct word_evidence *evidence,
         unit ? reserve(evidence, request, n_phrases, err) : ica_error_nomem(err, "the words");
     for (size_t c = 0; c < request->clustering->n_clusters && !status; c++) {
         const struct ica_cluster *from = &request->clustering->clusters[c];
-        struct ica_cluster *to = &evidence->clusters[c];
+        struct ica_cluster *to = &evidence->clustering.clusters[c];
         *to = (struct ica_cluster){.members = evidence->members + place,
                                    .n_members = n_looked_at(from)};
         for (size_t i = 0; i < to->n_members; i++, place++) {
@@ -109,7 +110,7 @@ static enum ica_status word_evidence_init(struct word_evidence *evidence,
                    dim * sizeof(float));
             evidence->colours[place] = request->colours[row];
             evidence->is_blank[place] = ica_features_is_blank(features, row);
-            compare(features->embeddings + row * dim, dim, phrases, n_phrases, scale, unit,
+            compare(features->embeddings + row * dim, dim, phrases, n_phrases, unit,
                     evidence->probabilities + place * n_phrases);
             to->members[i] = place;
         }
@@ -118,9 +119,6 @@ static enum ica_status word_evidence_init(struct word_evidence *evidence,
     free(unit);
     return status;
 }
-
-/* CLIP's temperature as it was trained: at most 100, and there in the published models. */
-#define SCALE 100.0
 
 struct zero_shot {
     struct ica_describer base;
@@ -172,7 +170,7 @@ static enum ica_status name_clusters(const struct word_evidence *evidence,
 {
     size_t n = evidence->clustering.n_clusters;
     for (size_t c = 0; c < n; c++) {
-        name_cluster(evidence, phrases, &evidence->clusters[c], &out[c]);
+        name_cluster(evidence, phrases, &evidence->clustering.clusters[c], &out[c]);
         if (!ica_monitor_step(monitor, ICA_STAGE_DESCRIBING, c + 1, n)) {
             return ica_error_set(err, ICA_ECANCELLED, "Captioning was cancelled.");
         }
@@ -227,7 +225,7 @@ static enum ica_status describe(struct ica_describer *self,
         text, config->precomputed, config->cache, {config->parallel, monitor}, ICA_STAGE_PHRASES};
     enum ica_status status = ica_phrase_vectors_get(describer->vectors, &encoder, &vectors, err);
     if (!status) {
-        status = word_evidence_init(&evidence, request, vectors, describer->phrases->n, SCALE, err);
+        status = word_evidence_init(&evidence, request, vectors, describer->phrases->n, err);
     }
     if (!status) {
         status = describer->phrases == describer->config.phrases
