@@ -20,7 +20,8 @@ static struct ica_feature_key facts_key(const struct ica_run_context *context,
                                         const struct ica_file_identity *file)
 {
     struct ica_feature_key key = {0};
-    const uint64_t numbers[] = {file->size_bytes, (uint64_t)file->mtime_ns, context->exact_pixels};
+    const uint64_t numbers[] = {file->size_bytes, (uint64_t)file->mtime_ns,
+                                context->options.exact_pixels};
     struct ica_sha256 hash;
     ica_sha256_init(&hash);
     add_text(&hash, context->engine.features->build);
@@ -53,7 +54,8 @@ bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_fi
     if (!cache->ops->find_facts(cache, &wanted, &found)) {
         return false;
     }
-    const struct ica_cached_image image = {found.sha256, context->exact_pixels, &found.info, cache};
+    const struct ica_cached_image image = {found.sha256, context->options.exact_pixels, &found.info,
+                                           cache};
     found.n_numbers = model->dim + model->n_classes;
     found.numbers = ica_array_new(found.n_numbers, sizeof *found.numbers);
     if (!found.numbers || !ica_cached_image_find(engine->embedder, image, found.numbers)) {

@@ -31,7 +31,6 @@
 
 struct ica_run {
     struct ica_run_context context;
-    struct ica_run_options options;
     const struct ica_monitor *monitor;
     struct ica_run_preview preview;
     struct ica_run_fact_source facts;
@@ -68,15 +67,10 @@ enum ica_status ica_run_open(struct ica_run **out, const struct ica_engine *engi
     }
     run->context.engine = *engine;
     run->context.engine.features = options->has_uploads ? NULL : engine->features;
-    run->context.skips_embedding = options->skips_embedding;
-    run->context.exact_pixels = options->exact_pixels;
-    run->context.miniature_pixels = options->miniature_pixels;
-    run->context.thumbnail_side = options->thumbnail_side;
-    run->context.thumbnails_are_cut = options->thumbnails_are_cut;
+    run->context.options = *options;
     atomic_init(&run->context.thumbnails, (int)options->thumbnails);
     atomic_init(&run->context.feeds_siglip, options->feeds_siglip);
     run->shared_budget = run->first_streamed = SIZE_MAX;
-    run->options = *options;
     run->monitor = monitor;
     run->ids.are_lines = options->ids_are_lines;
     size_t max_cost = options->max_waiting_bytes
@@ -135,7 +129,8 @@ void ica_run_expect(struct ica_run *run, const struct ica_grouping_options *opti
 
 size_t ica_run_keep_pictures(struct ica_run *run, const struct ica_grouping_options *options)
 {
-    size_t budget = run->options.files ? ica_run_scores_budget(&run->context.engine, *options) : 0;
+    size_t budget =
+        run->context.options.files ? ica_run_scores_budget(&run->context.engine, *options) : 0;
     budget = ica_size_min(budget, ICA_AMPLE_BUDGET);
     if (budget > 0 && !run->context.pictures) {
         run->context.pictures = ica_kept_pictures_new(budget);
@@ -191,9 +186,9 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
                               struct ica_media_file *file, struct ica_run_item **out,
                               struct ica_error *err)
 {
-    if (run->n_items >= run->options.max_images) {
+    if (run->n_items >= run->context.options.max_images) {
         return ica_error_set(err, ICA_EINVALID, "Too many images: the limit is %zu.",
-                             run->options.max_images);
+                             run->context.options.max_images);
     }
     if (!ica_array_reserve((void **)&run->items, &run->capacity, run->n_items + 1, ICA_MAX_IMAGES,
                            sizeof(struct ica_run_item *))) {
@@ -209,11 +204,12 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
     if (run->n_items == run->shared_budget) {
         atomic_store(&run->context.feeds_siglip, false);
     }
-    if (run->n_items == ICA_SMALL_RUN && run->context.miniature_pixels) {
+    if (run->n_items == ICA_SMALL_RUN && run->context.options.miniature_pixels) {
         ica_miniature_file_open(&run->context.miniatures);
     }
     item->miniature_file = run->n_items >= ICA_SMALL_RUN ? &run->context.miniatures : NULL;
-    item->miniature_pixels = run->n_items < ICA_MAX_MINIATURES ? run->context.miniature_pixels : 0;
+    item->miniature_pixels =
+        run->n_items < ICA_MAX_MINIATURES ? run->context.options.miniature_pixels : 0;
     item->keeps_picture = run->keeps_pictures && !atomic_load(&run->context.feeds_siglip);
     item->key = run->next_key;
     ica_cache_lookup_apply(item, &run->next_is);
@@ -226,7 +222,7 @@ static enum ica_status append(struct ica_run *run, const char *name, size_t name
 enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err)
 {
     const struct ica_engine *engine = &run->context.engine;
-    if (run->has_loaded_model || run->options.skips_embedding || run->next_is.numbers ||
+    if (run->has_loaded_model || run->context.options.skips_embedding || run->next_is.numbers ||
         !engine->models) {
         return ICA_OK;
     }
@@ -239,10 +235,10 @@ enum ica_status ica_run_load_model(struct ica_run *run, struct ica_error *err)
 
 static enum ica_status submit(struct ica_run *run, struct ica_run_item *item, struct ica_error *err)
 {
-    if (run->options.max_waiting_bytes) {
+    if (run->context.options.max_waiting_bytes) {
         item->task.cost = sizeof *item + item->file.content.capacity;
     }
-    item->task.is_background = run->options.is_background;
+    item->task.is_background = run->context.options.is_background;
     bool queued = false;
     while (!queued) {
         if (!report_embedding(run)) {
@@ -293,7 +289,7 @@ enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t
     if (!ica_cache_lookup(&run->context, file, &run->next_key, &run->next_is)) {
         return ICA_OK;
     }
-    if (run->options.skips_embedding &&
+    if (run->context.options.skips_embedding &&
         ica_blur_is_deferred(&run->next_is.info, &run->next_is.quality)) {
         forget_next(run, true); /* the scores are all that this run is for */
         return ICA_OK;
@@ -501,13 +497,13 @@ static enum ica_status compare_copies(struct ica_run *run, const struct ica_run_
 {
     ica_copies_find_looks(result, features->view.miniatures);
     enum ica_status status = ica_copies_find_unpicked(result, NULL, result->n_images, err);
-    if (status || run->has_known_images || run->options.exact_pixels ||
+    if (status || run->has_known_images || run->context.options.exact_pixels ||
         !features->view.miniatures) {
         return status;
     }
     struct ica_confirmed_copies confirmed = {0};
-    status = ica_copies_confirm(result, &run->context.engine, run->options.files, &confirmed,
-                                run->monitor, err);
+    status = ica_copies_confirm(result, &run->context.engine, run->context.options.files,
+                                &confirmed, run->monitor, err);
     free(confirmed.items);
     return status;
 }
@@ -555,7 +551,7 @@ static enum ica_status group(struct ica_run *run, const struct ica_run_grouping 
         : ica_grouping_has_categories(options)
             ? ica_run_classify(grouping, result, err)
             : ica_run_find_groups(grouping, &result->clustering, err);
-    if (!status && (!run->has_known_images || run->options.rescores_foreign)) {
+    if (!status && (!run->has_known_images || run->context.options.rescores_foreign)) {
         status = ica_run_judge_quality(&features->view, work, result, err);
     }
     status = status ? status : ica_run_apply_flags(result, err);
@@ -599,18 +595,19 @@ static enum ica_status with_scores(struct ica_run *run, const struct ica_groupin
     if (!status && options->clustering.strategy == ICA_STRATEGY_EVENTS) {
         status = ica_run_features_add_captures(features, result, err);
     }
-    ica_run_pictures_init(&pictures, engine, run->options.files, result, run->options.exact_pixels);
+    ica_run_pictures_init(&pictures, engine, run->context.options.files, result,
+                          run->context.options.exact_pixels);
     pictures.kept = run->context.pictures;
     if (!status) {
         status = ica_run_scores_init(&scores, engine, options, features, result,
-                                     run->options.files ? &pictures.base : NULL, run->siglip_store,
-                                     run->monitor, err);
+                                     run->context.options.files ? &pictures.base : NULL,
+                                     run->siglip_store, run->monitor, err);
     }
     scores.kept = run->context.pictures;
     scores.first_streamed = run->first_streamed;
     status = status ? status
-                    : ica_user_vocabulary_embed(options, run->options.vocabularies, &vocabulary,
-                                                &scores, err);
+                    : ica_user_vocabulary_embed(options, run->context.options.vocabularies,
+                                                &vocabulary, &scores, err);
     status = status ? status : visit(context, &scores, err);
     ica_run_scores_clear(&scores);
     ica_phrases_clear(&vocabulary);

@@ -87,21 +87,11 @@ static int by_text(const void *texts, size_t a, size_t b)
     return strcmp(((const char *const *)texts)[a], ((const char *const *)texts)[b]);
 }
 
-/* The indices of the texts in sorted order; NULL when out of memory. */
-static size_t *order_of(const char *const texts[], size_t n, struct ica_scratch *memory)
-{
-    size_t *order = ica_scratch_array(memory, n, sizeof *order);
-    if (order) {
-        ica_index_fill(order, n);
-    }
-    return order && ica_index_sort(order, n, by_text, texts) ? order : NULL;
-}
-
 enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const char *const labels[],
                                         size_t n, struct ica_error *err)
 {
     self->names = ica_scratch_array(&self->memory, ICA_MAX_LEARNT_CLASSES, sizeof *self->names);
-    const size_t *order = order_of(labels, n, &self->memory);
+    const size_t *order = ica_index_order(n, by_text, labels, &self->memory);
     if (!order) {
         return ica_error_nomem(err, "the classes");
     }
@@ -179,7 +169,7 @@ static const char **choose_examples(const struct lesson *lesson, struct ica_run_
                       is_embedded ? "It is in no class." : "It can no longer be read.");
         }
     }
-    const size_t *by_hash = hashes ? order_of(hashes, result->n_images, &scores->scratch) : NULL;
+    const size_t *by_hash = ica_index_order(result->n_images, by_text, hashes, &scores->scratch);
     if (by_hash) {
         drop_copies(result, by_hash, labels, lesson->warnings);
     }

@@ -266,13 +266,9 @@ enum ica_status ica_person_groups_find(struct ica_result *result, const struct i
     struct search search = {.engine = engine, .files = files, .images = result->images};
     struct ica_image_notes *notes = ica_scratch_array(&people.memory, n, sizeof *notes);
     int64_t *numbers = ica_scratch_array(&people.memory, n, sizeof *numbers);
-    search.order = ica_scratch_array(&people.memory, n, sizeof *search.order);
-    for (size_t row = 0; row < n && search.order; row++) {
-        search.order[row] = row;
-    }
     /* Sorted, so that the people do not depend on the order of the files. */
-    if (!notes || !numbers || !search.order ||
-        !ica_index_sort(search.order, n, by_content, result->images)) {
+    search.order = ica_index_order(n, by_content, result->images, &people.memory);
+    if (!search.order) {
         ica_people_clear(&people);
         return ica_error_nomem(err, "the people");
     }

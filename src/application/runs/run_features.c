@@ -60,17 +60,13 @@ void ica_run_vectors_take(struct ica_run_vectors *vectors, struct ica_run_item *
 
 void ica_run_features_clear(struct ica_run_features *features)
 {
-    free(features->colours);
-    free(features->is_blank);
-    ica_scratch_clear(&features->memory);
     for (size_t i = 0; features->miniatures && i < features->view.n; i++) {
         ica_miniature_clear(&features->miniatures[i]);
     }
-    free(features->miniatures);
     for (size_t i = 0; features->siglip && i < features->view.n; i++) {
         free(features->siglip[i]);
     }
-    free(features->siglip);
+    ica_scratch_clear(&features->memory);
     *features = (struct ica_run_features){0};
 }
 
@@ -78,14 +74,14 @@ static enum ica_status init(struct ica_run_features *features, struct ica_run_ve
                             size_t n, const struct ica_run_context *context, struct ica_error *err)
 {
     const struct ica_model *model = &context->engine.embedder->model;
-    features->colours = ica_array_new(n, sizeof *features->colours);
-    features->is_blank = ica_array_new(n, sizeof *features->is_blank);
-    features->siglip = ica_array_new(n, sizeof *features->siglip);
+    features->colours = ica_scratch_array(&features->memory, n, sizeof *features->colours);
+    features->is_blank = ica_scratch_array(&features->memory, n, sizeof *features->is_blank);
+    features->siglip = ica_scratch_array(&features->memory, n, sizeof *features->siglip);
     features->miniatures =
-        context->miniature_pixels ? ica_array_new(n, sizeof *features->miniatures) : NULL;
-    if (!features->colours || !features->is_blank || !features->siglip ||
-        (context->miniature_pixels && !features->miniatures) ||
-        ica_run_vectors_reserve(vectors, n, model, err)) {
+        context->options.miniature_pixels
+            ? ica_scratch_array(&features->memory, n, sizeof *features->miniatures)
+            : NULL;
+    if (features->memory.failed || ica_run_vectors_reserve(vectors, n, model, err)) {
         return ica_error_nomem(err, "the embeddings");
     }
     features->view = (struct ica_features){

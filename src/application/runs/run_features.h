@@ -32,7 +32,7 @@ struct ica_run_features {
     bool *is_blank;
     struct ica_miniature *miniatures; /* NULL if the run makes none */
     struct ica_capture *captures;     /* NULL until they are added */
-    struct ica_scratch memory;        /* holds the captures and their albums */
+    struct ica_scratch memory;        /* holds these arrays, and the captures' albums */
     struct ica_features view;         /* points into the run's vectors */
 };
 

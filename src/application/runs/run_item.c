@@ -31,7 +31,7 @@ static size_t bytes_kept(const struct ica_run_item *item)
 
 static struct ica_cached_image cached_image(const struct ica_run_item *item)
 {
-    return (struct ica_cached_image){item->image.sha256, item->context->exact_pixels,
+    return (struct ica_cached_image){item->image.sha256, item->context->options.exact_pixels,
                                      &item->image.info, item->context->engine.features};
 }
 
@@ -80,11 +80,6 @@ static void embed_with_siglip(struct ica_run_item *item, const struct ica_pixels
     }
 }
 
-static void keep_picture(struct ica_run_item *item, const struct ica_pixels *picture)
-{
-    ica_kept_pictures_offer(item->context->pictures, &item->image, picture);
-}
-
 /* The colours of all that the model sees: each square has its subject near its centre. */
 static void measure_colours(const struct ica_pixels *picture, struct ica_colour_shares *colours)
 {
@@ -110,8 +105,8 @@ static void choose_thumbnail(const struct ica_run_context *context,
                              struct ica_decode_request *request)
 {
     request->foreign_only = atomic_load(&context->thumbnails) == ICA_THUMBNAILS_FOREIGN;
-    request->thumbnail_is_cut = context->thumbnails_are_cut;
-    request->thumbnail_side = ica_wants_thumbnails(context) ? context->thumbnail_side : 0;
+    request->thumbnail_is_cut = context->options.thumbnails_are_cut;
+    request->thumbnail_side = ica_wants_thumbnails(context) ? context->options.thumbnail_side : 0;
 }
 
 /* A file can change and keep its size and time: cached features count only if the hash matches. */
@@ -136,7 +131,7 @@ static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *dec
     const struct ica_engine *engine = &item->context->engine;
     struct ica_decode_request request = {
         .crop = engine->embedder->model.crop,
-        .exact = item->context->exact_pixels,
+        .exact = item->context->options.exact_pixels,
         .miniature_pixels = item->features      ? 0
                             : item->key.text[0] ? ICA_MINIATURE_PIXELS
                                                 : item->miniature_pixels,
@@ -199,8 +194,10 @@ static enum ica_status process(struct ica_run_item *item)
     if (!status && decoded.miniature.samples && item->miniature_pixels) {
         take_miniature(item, &decoded.miniature);
     }
-    if (!status && decoded.second_model.samples) {
-        (item->keeps_picture ? keep_picture : embed_with_siglip)(item, &decoded.second_model);
+    if (!status && decoded.second_model.samples && item->keeps_picture) {
+        ica_kept_pictures_offer(item->context->pictures, &item->image, &decoded.second_model);
+    } else if (!status && decoded.second_model.samples) {
+        embed_with_siglip(item, &decoded.second_model);
     }
     if (status) {
         free(item->features);
@@ -233,9 +230,9 @@ static enum ica_status assess_only(struct ica_run_item *item)
 static void run(void *argument)
 {
     struct ica_run_item *item = argument;
-    item->error.status = atomic_load(&item->context->cancelled) ? ICA_ECANCELLED
-                         : item->context->skips_embedding       ? assess_only(item)
-                                                                : process(item);
+    item->error.status = atomic_load(&item->context->cancelled)   ? ICA_ECANCELLED
+                         : item->context->options.skips_embedding ? assess_only(item)
+                                                                  : process(item);
     count_bytes(item, bytes_kept(item) + item->file.content.capacity);
     atomic_fetch_add(&item->context->n_done, 1);
     atomic_store(&item->is_done, true); /* it may be freed from here on */
@@ -273,7 +270,7 @@ bool ica_run_item_features(const struct ica_run_item *item, struct ica_image_fea
         .numbers = item->features,
     };
     memcpy(out->sha256, item->image.sha256, sizeof out->sha256);
-    return item->features || (item->context->skips_embedding && !item->error.status);
+    return item->features || (item->context->options.skips_embedding && !item->error.status);
 }
 
 void ica_run_item_free(struct ica_run_item *item)
