@@ -15,15 +15,15 @@ struct chunk {
     struct ica_index_summary *summary;
     struct ica_error *model_failure;
     size_t dim;
-    float *vectors; /* ICA_BATCH_FILES x dim */
     /* What is to be written */
     struct ica_index_file entries[ICA_BATCH_FILES];
     size_t n_entries;
     const char *gone[ICA_BATCH_FILES];
     size_t n_gone;
-    struct ica_error *reasons;    /* ICA_BATCH_FILES; of the entries */
-    char *notes[ICA_BATCH_FILES]; /* owned; of the entries */
+    struct ica_error reasons[ICA_BATCH_FILES]; /* of the entries */
+    char *notes[ICA_BATCH_FILES];              /* owned; of the entries */
     struct ica_image_info infos[ICA_BATCH_FILES];
+    float vectors[]; /* ICA_BATCH_FILES x dim */
 };
 
 static void add_entry(struct chunk *chunk, const struct ica_folder_file *file, const char *reason,
@@ -170,23 +170,16 @@ enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64
                                     size_t total, struct ica_index_summary *summary,
                                     struct ica_error *model_failure, struct ica_error *err)
 {
-    enum ica_status status = ICA_OK;
-    struct chunk *chunk = calloc(1, sizeof *chunk);
+    size_t dim = update->engine->embedder->model.dim;
+    struct chunk *chunk = calloc(1, sizeof *chunk + ICA_BATCH_FILES * dim * sizeof(float));
     if (!chunk) {
         return ica_error_nomem(err, "a batch of images");
     }
     chunk->update = update;
     chunk->summary = summary;
     chunk->model_failure = model_failure;
-    chunk->dim = update->engine->embedder->model.dim;
-    chunk->vectors = ica_array_new(ICA_BATCH_FILES * chunk->dim, sizeof *chunk->vectors);
-    chunk->reasons = ica_array_new(ICA_BATCH_FILES, sizeof *chunk->reasons);
-    if (!chunk->vectors || !chunk->reasons) {
-        status = ica_error_nomem(err, "a batch of images");
-    }
-    if (!status) {
-        status = embed(chunk, files, n, done, total, err);
-    }
+    chunk->dim = dim;
+    enum ica_status status = embed(chunk, files, n, done, total, err);
     if (!status) {
         status = ica_image_index_write(update->index, generation, chunk->n_entries, chunk->entries,
                                        chunk->n_gone, chunk->gone, err);
@@ -194,8 +187,6 @@ enum ica_status ica_index_chunk_run(const struct ica_index_update *update, int64
     for (size_t i = 0; i < chunk->n_entries; i++) {
         free(chunk->notes[i]);
     }
-    free(chunk->vectors);
-    free(chunk->reasons);
     free(chunk);
     return status;
 }

@@ -36,14 +36,15 @@ bool ica_index_is_of(const struct ica_index_generation *generation, const struct
            generation->model.dim == model->dim;
 }
 
-static enum ica_status check_generation(const struct ica_index_generation *current,
-                                        const struct ica_model *model, const char *folder,
-                                        struct ica_error *err)
+enum ica_status ica_index_require_current(struct ica_image_index *index, const char *folder,
+                                          const struct ica_model *model,
+                                          struct ica_index_generation *out, struct ica_error *err)
 {
-    if (ica_index_is_of(current, model)) {
-        return ICA_OK;
+    enum ica_status status = ica_index_find_current(index, folder, model, out, err);
+    if (status || ica_index_is_of(out, model)) {
+        return status;
     }
-    if (current->id == 0) {
+    if (out->id == 0) {
         return ica_error_set(err, ICA_ENOTFOUND,
                              "Folder %.200s is not indexed with model %s yet: search without "
                              "--no-update to index it first.",
@@ -53,17 +54,8 @@ static enum ica_status check_generation(const struct ica_index_generation *curre
                          "Folder %.200s is indexed with model %s@%s (weights %.12s), but the "
                          "search uses %s@%s (weights %.12s): embeddings of different models cannot "
                          "be compared. Search without --no-update to re-index it.",
-                         folder, current->model.name, current->model.version,
-                         current->model.weights_sha256, model->name, model->version,
-                         model->weights_sha256);
-}
-
-enum ica_status ica_index_require_current(struct ica_image_index *index, const char *folder,
-                                          const struct ica_model *model,
-                                          struct ica_index_generation *out, struct ica_error *err)
-{
-    enum ica_status status = ica_index_find_current(index, folder, model, out, err);
-    return status ? status : check_generation(out, model, folder, err);
+                         folder, out->model.name, out->model.version, out->model.weights_sha256,
+                         model->name, model->version, model->weights_sha256);
 }
 
 static enum ica_status take_fullest(void *context, const char *folder,

@@ -167,17 +167,11 @@ static enum ica_status complete(struct work *work, struct ica_error *err)
 /* ---- What is damaged --------------------------------------------------------------------------
  */
 
-struct verification {
-    size_t dim;
-    size_t n;
-};
-
 static enum ica_status verify_vector(void *context, const struct ica_index_file *file,
                                      struct ica_error *err)
 {
-    struct verification *verification = context;
-    verification->n++;
-    return ica_is_unit_length(file->vector, verification->dim)
+    const size_t *dim = context;
+    return ica_is_unit_length(file->vector, *dim)
                ? ICA_OK
                : ica_error_set(err, ICA_ECORRUPT, "The embedding of %.200s is damaged.",
                                file->path);
@@ -186,12 +180,12 @@ static enum ica_status verify_vector(void *context, const struct ica_index_file 
 /* Have the index find out what of the generation cannot be read. */
 static enum ica_status verify(const struct work *work, struct ica_error *err)
 {
-    struct verification verification = {.dim = work->current.model.dim};
+    size_t dim = work->current.model.dim;
     if (!work->update->verifies || work->current.id == 0) {
         return ICA_OK;
     }
-    return ica_image_index_vectors(work->update->index, work->current.id, NULL, verify_vector,
-                                   &verification, err);
+    return ica_image_index_vectors(work->update->index, work->current.id, NULL, verify_vector, &dim,
+                                   err);
 }
 
 /* Before anything is embedded in vain. */

@@ -14,12 +14,6 @@
 
 /* ---- Priority queue of paths to embed -------------------------------------------------------- */
 
-static void urgent_paths_init(struct ica_urgent_paths *urgent)
-{
-    *urgent = (struct ica_urgent_paths){0};
-    (void)pthread_mutex_init(&urgent->mutex, NULL);
-}
-
 /* A copy of `path` becomes the most urgent one. */
 static void urgent_paths_add(struct ica_urgent_paths *urgent, const char *path)
 {
@@ -48,14 +42,6 @@ static bool urgent_paths_next(void *context, char path[ICA_MAX_INDEX_PATH])
     return true;
 }
 
-static void urgent_paths_clear(struct ica_urgent_paths *urgent)
-{
-    for (size_t i = 0; i < ICA_MAX_URGENT_PATHS; i++) {
-        free(urgent->ring[i]);
-    }
-    (void)pthread_mutex_destroy(&urgent->mutex);
-}
-
 /* ---- The search ---- */
 
 #define MIN_PACKED_IMAGES 10000 /* fewer are read from the index in 30 ms */
@@ -64,7 +50,7 @@ static void urgent_paths_clear(struct ica_urgent_paths *urgent)
 void ica_library_text_init(struct ica_library_text *text, const struct ica_library_config *config)
 {
     *text = (struct ica_library_text){.config = config};
-    urgent_paths_init(&text->urgent);
+    (void)pthread_mutex_init(&text->urgent.mutex, NULL);
     (void)pthread_rwlock_init(&text->lock, NULL);
 }
 
@@ -215,6 +201,9 @@ enum ica_status ica_library_text_search(struct ica_library_text *text,
 void ica_library_text_clear(struct ica_library_text *text)
 {
     ica_index_view_free(text->packed);
-    urgent_paths_clear(&text->urgent);
+    for (size_t i = 0; i < ICA_MAX_URGENT_PATHS; i++) {
+        free(text->urgent.ring[i]);
+    }
+    (void)pthread_mutex_destroy(&text->urgent.mutex);
     (void)pthread_rwlock_destroy(&text->lock);
 }
