@@ -16,8 +16,9 @@
 #include "domain/clustering/findings.h"
 #include "domain/clustering/hierarchy/hierarchy.h"
 #include "domain/clustering/partition.h"
-#include "domain/clustering/representatives.h"
 #include "domain/features.h"
+
+#define ICA_MAX_REPRESENTATIVES 4
 
 /* One image's cluster and scores. The meaning of `probability` and `outlier_score` depends on the
  * strategy; for HDBSCAN they are its membership strength and GLOSH, and for the others and for

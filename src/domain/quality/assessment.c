@@ -57,10 +57,30 @@ static double blankness(const struct ica_quality_measurements *m)
     return fmax(uniform, pocket);
 }
 
+static double logistic(double x)
+{
+    return 1 / (1 + exp(-x));
+}
+
+/* In [0, 1]; from 0.5 on the image has the fault. */
+static double classify(const struct ica_fault_classifier *classifier, const double features[])
+{
+    double output = classifier->bias;
+    for (size_t h = 0; h < classifier->n_hidden; h++) {
+        const double *unit = classifier->units + h * (classifier->n_features + 2);
+        double sum = unit[1];
+        for (size_t i = 0; i < classifier->n_features; i++) {
+            sum += unit[2 + i] * features[i];
+        }
+        output += unit[0] * (2 * logistic(2 * sum) - 1); /* tanh */
+    }
+    return logistic(output);
+}
+
 /* A clear sky has no edge that could be blurred. */
 static double blurriness(const struct ica_quality_measurements *m)
 {
-    return m->has_focus ? fmin(ica_fault_classify(&ica_blurred_classifier, m->focus),
+    return m->has_focus ? fmin(classify(&ica_blurred_classifier, m->focus),
                                1 - below(m->strongest_edge, VISIBLE_EDGE))
                         : 0;
 }
@@ -85,9 +105,8 @@ enum ica_status ica_quality_assess(const struct ica_pixels *picture,
                     fmin(blank, below(m.brightest_point - 6 * m.grain, VISIBLE_POINT)));
     if (blank < 0.5 && !ica_quality_has(out, ICA_FAULT_BLANK)) {
         ica_quality_set(out, ICA_FAULT_BLURRED, blurriness(&m));
-        ica_quality_set(out, ICA_FAULT_DARK, ica_fault_classify(&ica_dark_classifier, m.tones));
-        ica_quality_set(out, ICA_FAULT_OVEREXPOSED,
-                        ica_fault_classify(&ica_overexposed_classifier, m.tones));
+        ica_quality_set(out, ICA_FAULT_DARK, classify(&ica_dark_classifier, m.tones));
+        ica_quality_set(out, ICA_FAULT_OVEREXPOSED, classify(&ica_overexposed_classifier, m.tones));
     }
     return ICA_OK;
 }

@@ -17,7 +17,4 @@ extern const struct ica_fault_classifier ica_blurred_classifier;     /* input: f
 extern const struct ica_fault_classifier ica_dark_classifier;        /* input: tone features */
 extern const struct ica_fault_classifier ica_overexposed_classifier; /* input: tone features */
 
-/* In [0, 1]; from 0.5 on the image has the fault. */
-double ica_fault_classify(const struct ica_fault_classifier *classifier, const double features[]);
-
 #endif

@@ -5,7 +5,6 @@
 #include <float.h>
 
 #include "domain/vectors/byte_packs.h"
-#include "domain/vectors/product_vectors.h"
 
 static bool everywhere(void)
 {

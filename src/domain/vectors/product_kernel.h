@@ -62,4 +62,9 @@ const struct ica_product_kernel *ica_product_kernel_best(void);
  * their rounding to float. */
 double ica_product_error(size_t depth);
 
+/* The functions for each SIMD instruction set; only some are compiled in. */
+ica_multiply_packs ica_product_avx512, ica_product_avx2, ica_product_neon, ica_product_plain;
+ica_stream_rows ica_stream_avx512, ica_stream_avx2, ica_stream_neon, ica_stream_plain;
+ica_pack_rows ica_pack_avx512, ica_pack_avx2, ica_pack_neon, ica_pack_plain;
+
 #endif

@@ -7,6 +7,4 @@
 #define KERNEL_ROWS    8
 #define KERNEL_VECTORS 3
 
-#include "domain/vectors/product_vectors.h"
-
 #include "domain/vectors/product_body.h"

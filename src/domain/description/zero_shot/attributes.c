@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The attributes of one kind compete, and the winner holds if its lead is clear. SigLIP knows the
  * subject from the background, and the pixels know the exact colour, so both count. */
-#include "domain/description/zero_shot/attributes.h"
-
 #include <math.h>
 
 #include "domain/description/zero_shot/name_scores.h"

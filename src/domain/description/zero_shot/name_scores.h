@@ -7,7 +7,7 @@
 #include "base/error.h"
 #include "base/parallel.h"
 #include "base/scratch.h"
-#include "domain/description/zero_shot/attributes.h"
+#include "domain/description/words/name_tree.h"
 #include "domain/features.h"
 
 #define ICA_MAX_SCORED_NAMES 40
@@ -19,6 +19,12 @@ struct ica_preferred_names {
     size_t n; /* at most INT16_MAX */
     const char *const *texts;
     const float *embeddings; /* SigLIP's, one unit row per text */
+};
+
+/* A bit for each of the tree's attributes. */
+struct ica_attributes {
+    uint64_t clear;     /* at most one of each kind */
+    uint64_t plausible; /* these, and the colours that come close: navy passes for black or blue */
 };
 
 struct ica_name_scores {
@@ -69,6 +75,11 @@ enum ica_status ica_name_scores_compute(const struct ica_scoring *scoring,
 /* The scores of a row by its classes and colours alone, for a model that SigLIP's embeddings cannot
  * be estimated from. */
 struct ica_name_scores ica_name_scores_of_classes(const struct ica_scoring *scoring, size_t row);
+
+/* The colour, pattern, material, setting and view of an image's subject (attributes.c). Without
+ * SigLIP's embedding, only colours are found. */
+struct ica_attributes ica_attributes_find(const struct ica_name_tree *tree, const float *siglip,
+                                          const struct ica_colour_shares *colours);
 
 /* ---- The steps that a group's mean embedding takes too (group_scores.h) ---- */
 
