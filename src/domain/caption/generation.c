@@ -15,10 +15,9 @@
 
 #include <math.h>
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 
 #define NEVER (-1.0e9) /* far below all sums of log-probabilities */
 
@@ -43,24 +42,15 @@ struct search {
     bool *open; /* per caption: it may still get better */
 };
 
-static void search_clear(struct search *search)
+static enum ica_status search_init(struct search *search, struct ica_scratch *scratch,
+                                   struct ica_error *err)
 {
-    free(search->running);
-    free(search->finished);
-    free(search->tokens);
-    free(search->parents);
-    free(search->open);
-}
-
-static enum ica_status search_init(struct search *search, struct ica_error *err)
-{
-    search->running = ica_array_new(search->n_rows, sizeof *search->running);
-    search->finished = ica_array_new(search->n_rows, sizeof *search->finished);
-    search->tokens = ica_array_new(search->n_rows, sizeof *search->tokens);
-    search->parents = ica_array_new(search->n_rows, sizeof *search->parents);
-    search->open = ica_array_new(search->n_captions, sizeof *search->open);
-    if (!search->running || !search->finished || !search->tokens || !search->parents ||
-        !search->open) {
+    search->running = ica_scratch_array(scratch, search->n_rows, sizeof *search->running);
+    search->finished = ica_scratch_array(scratch, search->n_rows, sizeof *search->finished);
+    search->tokens = ica_scratch_array(scratch, search->n_rows, sizeof *search->tokens);
+    search->parents = ica_scratch_array(scratch, search->n_rows, sizeof *search->parents);
+    search->open = ica_scratch_array(scratch, search->n_captions, sizeof *search->open);
+    if (scratch->failed) {
         return ica_error_nomem(err, "the captions");
     }
     for (size_t i = 0; i < search->n_rows; i++) {
@@ -338,9 +328,10 @@ enum ica_status ica_generate(struct ica_token_model *model,
         .n_captions = n_captions,
         .n_rows = n_captions * options->n_beams,
     };
+    struct ica_scratch scratch = {0};
     enum ica_status status = check(model, options, err);
     if (!status) {
-        status = search_init(&search, err);
+        status = search_init(&search, &scratch, err);
     }
     if (!status && options->has_first) {
         status = say_first(&search, err);
@@ -352,6 +343,6 @@ enum ica_status ica_generate(struct ica_token_model *model,
     for (size_t i = 0; i < n_captions && !status; i++) {
         out[i] = greedy ? search.running[i].row : search.finished[i * options->n_beams].row;
     }
-    search_clear(&search);
+    ica_scratch_clear(&scratch);
     return status;
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "domain/clustering/index_sort.h"
 
 #define NOWHERE SIZE_MAX
@@ -26,6 +27,7 @@ struct fold {
     int64_t last_target;
     bool has_followers;
     bool has_themes;
+    struct ica_scratch memory; /* owns the arrays */
 };
 
 /* ---- Majorities ------------------------------------------------------------------------------ */
@@ -138,17 +140,18 @@ static enum ica_status fold_init(struct fold *fold, const struct ica_grouping *f
                                  const struct ica_decision decisions[], size_t n_decisions,
                                  struct ica_error *err)
 {
-    fold->slots = ica_array_new(fold->n, sizeof *fold->slots);
-    fold->positions = ica_array_new(fold->n, sizeof *fold->positions);
-    fold->ids = ica_array_new(found->n_assignments + n_decisions, sizeof *fold->ids);
-    if (!fold->slots || !fold->positions || !fold->ids) {
+    fold->slots = ica_scratch_array(&fold->memory, fold->n, sizeof *fold->slots);
+    fold->positions = ica_scratch_array(&fold->memory, fold->n, sizeof *fold->positions);
+    fold->ids =
+        ica_scratch_array(&fold->memory, found->n_assignments + n_decisions, sizeof *fold->ids);
+    if (fold->memory.failed) {
         return ica_error_nomem(err, "the groups");
     }
     collect_ids(fold, found->assignments, found->n_assignments, decisions, n_decisions);
-    fold->sizes = ica_array_new(fold->n_slots, sizeof *fold->sizes);
-    fold->items = ica_array_new(fold->n_slots, sizeof *fold->items);
-    fold->is_used = ica_array_new(fold->n_slots, sizeof *fold->is_used);
-    if (!fold->sizes || !fold->items || !fold->is_used) {
+    fold->sizes = ica_scratch_array(&fold->memory, fold->n_slots, sizeof *fold->sizes);
+    fold->items = ica_scratch_array(&fold->memory, fold->n_slots, sizeof *fold->items);
+    fold->is_used = ica_scratch_array(&fold->memory, fold->n_slots, sizeof *fold->is_used);
+    if (fold->memory.failed) {
         return ica_error_nomem(err, "the groups");
     }
     for (size_t slot = 0; slot < fold->n_slots; slot++) {
@@ -158,16 +161,6 @@ static enum ica_status fold_init(struct fold *fold, const struct ica_grouping *f
     mark_used(fold, decisions, n_decisions);
     init_themes(fold, found);
     return ICA_OK;
-}
-
-static void fold_clear(struct fold *fold)
-{
-    free(fold->slots);
-    free(fold->positions);
-    free(fold->ids);
-    free(fold->is_used);
-    free(fold->sizes);
-    free(fold->items);
 }
 
 /* ---- Applying decisions ---------------------------------------------------------------------- */
@@ -454,7 +447,7 @@ enum ica_status ica_decided_groups_make(struct ica_decided_groups *out, const in
     }
     out->last_target = fold.last_target;
     out->has_followers = fold.has_followers;
-    fold_clear(&fold);
+    ica_scratch_clear(&fold.memory);
     if (status) {
         ica_decided_groups_clear(out);
     }

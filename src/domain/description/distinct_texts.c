@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
+#include "base/scratch.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
 
@@ -15,22 +15,6 @@ static int compare(const void *context, size_t a, size_t b)
 {
     const struct ica_description *descriptions = context;
     return strcmp(descriptions[a].text, descriptions[b].text);
-}
-
-/* All texts in order, as they are now; NULL when memory is short. */
-static size_t *sort_texts(const struct ica_description *descriptions, size_t n,
-                          struct ica_error *err)
-{
-    size_t *order = ica_array_new(n, sizeof *order);
-    if (order) {
-        ica_index_fill(order, n);
-        if (ica_index_sort(order, n, compare, descriptions)) {
-            return order;
-        }
-    }
-    free(order);
-    ica_error_nomem(err, "the descriptions");
-    return NULL;
 }
 
 /* The end of the run of equal texts that begins at `start`. */
@@ -56,11 +40,10 @@ enum ica_status ica_texts_add_hints(struct ica_description *descriptions,
                                     const struct ica_description *hints, size_t n,
                                     struct ica_error *err)
 {
-    size_t *order = sort_texts(descriptions, n, err);
-    if (!order) {
-        return ICA_ENOMEM;
-    }
-    for (size_t start = 0, end; start < n; start = end) {
+    struct ica_scratch scratch = {0};
+    const size_t *order = ica_index_order(n, compare, descriptions, &scratch);
+    enum ica_status status = order ? ICA_OK : ica_error_nomem(err, "the descriptions");
+    for (size_t start = 0, end; start < n && !status; start = end) {
         end = end_of_run(descriptions, order, start, n);
         bool differ = false;
         for (size_t k = start + 1; k < end; k++) {
@@ -77,8 +60,8 @@ enum ica_status ica_texts_add_hints(struct ica_description *descriptions,
             }
         }
     }
-    free(order);
-    return ICA_OK;
+    ica_scratch_clear(&scratch);
+    return status;
 }
 
 /* The texts as they were when numbering began. */
@@ -110,10 +93,11 @@ static size_t append_number(struct ica_description *description, size_t number,
 enum ica_status ica_texts_number(struct ica_description *descriptions, size_t n,
                                  struct ica_error *err)
 {
-    size_t *order = sort_texts(descriptions, n, err);
-    char(*texts)[ICA_MAX_DESCRIPTION] = order ? ica_array_new(n, ICA_MAX_DESCRIPTION) : NULL;
+    struct ica_scratch scratch = {0};
+    const size_t *order = ica_index_order(n, compare, descriptions, &scratch);
+    char(*texts)[ICA_MAX_DESCRIPTION] = ica_scratch_array(&scratch, n, ICA_MAX_DESCRIPTION);
     if (!texts) {
-        free(order);
+        ica_scratch_clear(&scratch);
         return ica_error_nomem(err, "the descriptions");
     }
     for (size_t i = 0; i < n; i++) {
@@ -127,7 +111,6 @@ enum ica_status ica_texts_number(struct ica_description *descriptions, size_t n,
             number = append_number(&descriptions[order[k]], number, &taken);
         }
     }
-    free(texts);
-    free(order);
+    ica_scratch_clear(&scratch);
     return ICA_OK;
 }

@@ -222,14 +222,10 @@ static int by_cluster(const void *context, size_t a, size_t b)
     return (faces[a].cluster > faces[b].cluster) - (faces[a].cluster < faces[b].cluster);
 }
 
-static enum ica_status restore_clusters(struct grouping *self, size_t order[],
-                                        struct ica_error *err)
+/* `order` has the faces by cluster. */
+static void restore_clusters(struct grouping *self, const size_t order[])
 {
     const struct ica_face *faces = self->faces->items;
-    ica_index_fill(order, self->faces->n);
-    if (!ica_index_sort(order, self->faces->n, by_cluster, faces)) {
-        return ica_error_nomem(err, "the faces");
-    }
     for (size_t i = 0; i < self->faces->n; i++) {
         const struct ica_face *face = &faces[order[i]];
         double year = (double)face->year;
@@ -245,7 +241,6 @@ static enum ica_status restore_clusters(struct grouping *self, size_t order[],
             merge(self, ica_disjoint_sets_root(&self->sets, order[i - 1]), order[i]);
         }
     }
-    return ICA_OK;
 }
 
 enum ica_status ica_faces_group(struct ica_faces *faces, struct ica_work work,
@@ -254,11 +249,13 @@ enum ica_status ica_faces_group(struct ica_faces *faces, struct ica_work work,
     struct ica_scratch scratch = {0};
     struct grouping self = {
         faces, work, .clusters = ica_scratch_array(&scratch, faces->n, sizeof *self.clusters)};
-    size_t *indices = ica_scratch_array(&scratch, faces->n, sizeof *indices);
+    size_t *indices = ica_index_order(faces->n, by_cluster, faces->items, &scratch);
     enum ica_status status = scratch.failed ? ica_error_nomem(err, "the faces")
                                             : ica_disjoint_sets_init(&self.sets, faces->n, err);
-    status = status ? status : restore_clusters(&self, indices, err);
-    status = status ? status : merge_in_rounds(&self, indices, err);
+    if (!status) {
+        restore_clusters(&self, indices);
+        status = merge_in_rounds(&self, indices, err);
+    }
     for (size_t i = 0; i < faces->n && !status; i++) {
         struct cluster *cluster = &self.clusters[ica_disjoint_sets_root(&self.sets, i)];
         cluster->id = cluster->id ? cluster->id : ++faces->last_cluster;

@@ -15,12 +15,8 @@
 
 void ica_concept_graph_clear(struct ica_concept_graph *graph)
 {
-    free(graph->first_edge);
     free(graph->edges);
-    free(graph->keys);
-    free(graph->class_nodes);
-    free(graph->name_nodes);
-    free(graph->sets);
+    ica_scratch_clear(&graph->memory);
 }
 
 static int compare_keys(const void *a, const void *b)
@@ -34,17 +30,6 @@ static const struct ica_concept_key *find_key(const struct ica_concept_graph *gr
 {
     struct ica_concept_key wanted = {.text = text};
     return bsearch(&wanted, graph->keys, graph->n_keys, sizeof *graph->keys, compare_keys);
-}
-
-static enum ica_status check_keys_unique(const struct ica_concept_graph *graph,
-                                         struct ica_error *err)
-{
-    for (size_t i = 1; i < graph->n_keys; i++) {
-        if (strcmp(graph->keys[i - 1].text, graph->keys[i].text) == 0) {
-            return ica_error_set(err, ICA_EMODEL, "Duplicate concept \"%s\".", graph->keys[i].text);
-        }
-    }
-    return ICA_OK;
 }
 
 /* Each class index from 0 on must be there exactly once. */
@@ -61,7 +46,8 @@ static enum ica_status index_classes(struct ica_concept_graph *graph,
         return ica_error_set(err, ICA_EMODEL, "The concept tree has %zu classes.",
                              graph->n_classes);
     }
-    graph->class_nodes = ica_array_new(graph->n_classes, sizeof *graph->class_nodes);
+    graph->class_nodes =
+        ica_scratch_array(&graph->memory, graph->n_classes, sizeof *graph->class_nodes);
     if (!graph->class_nodes) {
         return ica_error_nomem(err, "the concept tree");
     }
@@ -106,7 +92,12 @@ static enum ica_status index_names(struct ica_concept_graph *graph,
             (struct ica_concept_key){.text = names[i].singular, .node = graph->name_nodes[i]};
     }
     qsort(graph->keys, graph->n_keys, sizeof *graph->keys, compare_keys);
-    return check_keys_unique(graph, err);
+    for (size_t i = 1; i < graph->n_keys; i++) {
+        if (strcmp(graph->keys[i - 1].text, graph->keys[i].text) == 0) {
+            return ica_error_set(err, ICA_EMODEL, "Duplicate concept \"%s\".", graph->keys[i].text);
+        }
+    }
+    return ICA_OK;
 }
 
 static enum ica_status add_edge(struct ica_concept_graph *graph, size_t child, size_t parent,
@@ -190,14 +181,15 @@ enum ica_status ica_concept_graph_build(struct ica_concept_graph *graph,
         return status;
     }
     graph->words = (graph->n_classes + 63) / 64;
-    graph->first_edge = ica_array_new(graph->n_nodes, sizeof *graph->first_edge);
-    graph->keys = ica_array_new(graph->n_nodes, sizeof *graph->keys);
-    graph->name_nodes = ica_array_new(n_names, sizeof *graph->name_nodes);
-    graph->sets = ica_array_new(graph->n_nodes * graph->words, sizeof *graph->sets);
-    size_t *stack = ica_array_new(graph->n_nodes, sizeof *stack);
-    if (!graph->first_edge || !graph->keys || !graph->name_nodes || !graph->sets || !stack) {
-        status = ica_error_nomem(err, "the concept tree");
-        goto out;
+    graph->first_edge =
+        ica_scratch_array(&graph->memory, graph->n_nodes, sizeof *graph->first_edge);
+    graph->keys = ica_scratch_array(&graph->memory, graph->n_nodes, sizeof *graph->keys);
+    graph->name_nodes = ica_scratch_array(&graph->memory, n_names, sizeof *graph->name_nodes);
+    graph->sets =
+        ica_scratch_array(&graph->memory, graph->n_nodes * graph->words, sizeof *graph->sets);
+    size_t *stack = ica_scratch_array(&graph->memory, graph->n_nodes, sizeof *stack);
+    if (graph->memory.failed) {
+        return ica_error_nomem(err, "the concept tree");
     }
     memset(graph->first_edge, 0xff, graph->n_nodes * sizeof *graph->first_edge); /* NO_EDGE */
     status = index_names(graph, wordnet, names, n_names, err);
@@ -213,8 +205,6 @@ enum ica_status ica_concept_graph_build(struct ica_concept_graph *graph,
     for (size_t i = 0; !status && i < graph->n_classes; i++) {
         carry_up(graph, i, stack);
     }
-out:
-    free(stack);
     return status;
 }
 

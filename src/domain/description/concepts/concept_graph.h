@@ -3,6 +3,7 @@
 #ifndef ICA_DOMAIN_DESCRIPTION_CONCEPTS_CONCEPT_GRAPH_H
 #define ICA_DOMAIN_DESCRIPTION_CONCEPTS_CONCEPT_GRAPH_H
 
+#include "base/scratch.h"
 #include "domain/description/concepts/taxonomy.h"
 
 struct ica_concept_key {
@@ -32,6 +33,7 @@ struct ica_concept_graph {
     size_t *name_nodes;  /* one per name row */
     uint64_t *sets;      /* n_nodes x words: the classes below each node */
     size_t words;
+    struct ica_scratch memory; /* owns all arrays but `edges` */
 };
 
 /* Build the otherwise all-zero `*graph` from the rows; its keys borrow their texts. Clear it even

@@ -43,11 +43,7 @@ enum ica_status ica_own_name_check(const char *name, struct ica_error *err)
  * their scalar product is the Bhattacharyya coefficient). `view` has room for both. */
 static void view_image(const struct ica_features *features, size_t row, float *view)
 {
-    const float *embedding = features->embeddings + row * features->dim;
-    double length = sqrt(ica_dot(embedding, embedding, features->dim));
-    for (size_t k = 0; k < features->dim; k++) {
-        view[k] = length > 0 ? (float)((double)embedding[k] / length) : 0;
-    }
+    (void)ica_unit_length(features->embeddings + row * features->dim, features->dim, view);
     for (size_t c = 0; c < features->n_classes; c++) {
         view[features->dim + c] =
             CLASS_WEIGHT * sqrtf(features->probabilities[row * features->n_classes + c]);

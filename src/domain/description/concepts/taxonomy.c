@@ -20,22 +20,14 @@ static size_t count_bits(const uint64_t *set, size_t words)
 }
 
 /* Which of two concepts of the same classes is said: lower is better. */
-static unsigned preference(enum ica_concept_level level)
+static int preference(enum ica_concept_level level)
 {
-    switch (level) {
-    case ICA_CONCEPT_BASIC:
-        return 0;
-    case ICA_CONCEPT_BROAD:
-        return 1;
-    case ICA_CONCEPT_FINE:
-        return 2;
-    case ICA_CONCEPT_VAGUE:
-        return 3;
-    case ICA_CONCEPT_BREED:
-        return 4;
-    default:
-        return 5;
-    }
+    static const int ranks[] = {[ICA_CONCEPT_BASIC] = 0,
+                                [ICA_CONCEPT_BROAD] = 1,
+                                [ICA_CONCEPT_FINE] = 2,
+                                [ICA_CONCEPT_VAGUE] = 3,
+                                [ICA_CONCEPT_BREED] = 4};
+    return level == ICA_CONCEPT_UNSET || level > ICA_CONCEPT_VAGUE ? 5 : ranks[level];
 }
 
 /* The rows that may be said, and their place in the graph. */
@@ -57,31 +49,22 @@ static int compare_candidates(const void *context, size_t a, size_t b)
     const struct candidates *candidates = context;
     int order = compare_sets(candidates, a, b);
     return order ? order
-                 : (int)preference(candidates->names[a].level) -
-                       (int)preference(candidates->names[b].level);
+                 : preference(candidates->names[a].level) - preference(candidates->names[b].level);
 }
 
-/* Fill `best` with which rows are said: of those with the same classes, which no evidence can tell
- * apart, the first by preference. */
-static enum ica_status choose_rows(const struct ica_concept_graph *graph,
-                                   const struct ica_name_row *names, size_t n_names, bool *best,
-                                   struct ica_error *err)
+/* Which rows are said: of those with the same classes, which no evidence can tell apart, the first
+ * by preference. NULL if `scratch` fails. */
+static const bool *choose_rows(const struct ica_concept_graph *graph,
+                               const struct ica_name_row *names, size_t n_names,
+                               struct ica_scratch *scratch)
 {
     const struct candidates candidates = {.graph = graph, .names = names};
-    size_t *order = ica_array_new(n_names, sizeof *order);
-    if (!order) {
-        return ica_error_nomem(err, "the concepts");
-    }
-    ica_index_fill(order, n_names);
-    if (!ica_index_sort(order, n_names, compare_candidates, &candidates)) {
-        free(order);
-        return ica_error_nomem(err, "the concepts");
-    }
-    for (size_t k = 0; k < n_names; k++) {
+    const size_t *order = ica_index_order(n_names, compare_candidates, &candidates, scratch);
+    bool *best = ica_scratch_array(scratch, n_names, sizeof *best);
+    for (size_t k = 0; k < n_names && best; k++) {
         best[order[k]] = k == 0 || compare_sets(&candidates, order[k - 1], order[k]) != 0;
     }
-    free(order);
-    return ICA_OK;
+    return best;
 }
 
 static bool copy_name(char to[ICA_MAX_CONCEPT_NAME], const char *from)
@@ -172,21 +155,17 @@ enum ica_status ica_taxonomy_init(struct ica_taxonomy *taxonomy,
                              ICA_MAX_TAXONOMY_ROWS);
     }
     struct ica_concept_graph graph = {0};
-    bool *best = ica_array_new(n_names, sizeof *best);
     enum ica_status status =
-        best ? ica_concept_graph_build(&graph, wordnet, n_wordnet, names, n_names, err)
-             : ica_error_nomem(err, "the concepts");
+        ica_concept_graph_build(&graph, wordnet, n_wordnet, names, n_names, err);
     if (!status) {
-        status = choose_rows(&graph, names, n_names, best, err);
-    }
-    if (!status) {
-        status = collect_concepts(taxonomy, &graph, names, n_names, best, err);
+        const bool *best = choose_rows(&graph, names, n_names, &graph.memory);
+        status = best ? collect_concepts(taxonomy, &graph, names, n_names, best, err)
+                      : ica_error_nomem(err, "the concepts");
     }
     if (status) {
         ica_taxonomy_clear(taxonomy);
     }
     ica_concept_graph_clear(&graph);
-    free(best);
     return status;
 }
 
