@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 /* Of values from 0 to 1, as the sources give them. */
 #define MEAN(r, g, b)                                                                              \
@@ -95,19 +96,10 @@ const struct ica_model_preset *ica_model_preset_find(const char *name)
     return NULL;
 }
 
-static char to_lower(char c)
-{
-    return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
-}
-
 static bool contains(const char *text, const char *part, size_t length)
 {
     for (; *text; text++) {
-        size_t same = 0;
-        while (same < length && text[same] && to_lower(text[same]) == part[same]) {
-            same++;
-        }
-        if (same == length) {
+        if (strncasecmp(text, part, length) == 0) {
             return true;
         }
     }

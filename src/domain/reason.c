@@ -8,6 +8,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -248,23 +249,19 @@ static void set_count(struct writer *writer, const char *name, enum phrase one, 
     set_phrase(writer, name, n == 1 ? one : one + 1);
 }
 
-/* Set {n} to `number`, with the language's decimal separator. */
-static void set_decimal(struct writer *writer, const char *number)
+/* Set {n} to a formatted number, with the language's decimal separator. */
+__attribute__((format(printf, 2, 3))) static void set_decimal(struct writer *writer,
+                                                              const char *format, ...)
 {
     char *text = value(writer, "n");
-    (void)snprintf(text, MAX_VALUE, "%s", number);
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, MAX_VALUE, format, arguments);
+    va_end(arguments);
     char *point = strchr(text, '.');
     if (point) {
         *point = *phrases[DECIMAL_POINT][writer->language];
     }
-}
-
-static void set_percent(struct writer *writer, const char *name, int decimals, double share)
-{
-    char number[32];
-    (void)snprintf(number, sizeof number, "%.*f", decimals, 100 * share);
-    set_decimal(writer, number);
-    set_phrase(writer, name, PERCENT);
 }
 
 /* "12 groups and 5 ungrouped images" */
@@ -299,14 +296,12 @@ static enum phrase explain_hdbscan(struct writer *writer)
 /* Set {because} to the reason for the number of groups. */
 static void set_cause(struct writer *writer, enum phrase best, enum phrase none)
 {
-    char number[32];
     double silhouette = writer->clustering->findings.silhouette;
     if (writer->options->n_clusters > 0) {
         set_count(writer, "because", ONE_ASKED, writer->options->n_clusters);
         return;
     }
-    (void)snprintf(number, sizeof number, "%.2f", silhouette);
-    set_decimal(writer, number);
+    set_decimal(writer, "%.2f", silhouette);
     set_phrase(writer, "because", silhouette > 0 ? best : none);
 }
 
@@ -319,9 +314,7 @@ static enum phrase explain_agglomerative(struct writer *writer)
                                                           : AVERAGE);
     set_cause(writer, BEST_CUT, NO_CUT);
     if (options->n_clusters == 0 && options->distance_threshold >= 0) {
-        char number[32];
-        (void)snprintf(number, sizeof number, "%g", options->distance_threshold);
-        set_decimal(writer, number);
+        set_decimal(writer, "%g", options->distance_threshold);
         set_phrase(writer, "because", THRESHOLD);
     }
     return AGGLOMERATIVE;
@@ -358,7 +351,8 @@ static size_t write_caveat(struct writer *writer, char *out, size_t size)
 {
     const struct ica_neighbour_quality *neighbours = &writer->clustering->neighbours;
     if (neighbours->approximate) {
-        set_percent(writer, "recall", 1, neighbours->recall);
+        set_decimal(writer, "%.1f", 100 * neighbours->recall);
+        set_phrase(writer, "recall", PERCENT);
         return write_phrase(writer,
                             neighbours->recall < TRUSTED_RECALL ? FEW_NEIGHBOURS : MOST_NEIGHBOURS,
                             out, size);

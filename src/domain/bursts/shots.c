@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/order.h"
 #include "base/text.h"
 #include "domain/best_copy.h"
 #include "domain/bursts/frames.h"
@@ -10,9 +11,8 @@
 #include "domain/clustering/index_sort.h"
 #include "domain/image/photo_name.h"
 
-#define NEIGHBOURS  32 /* files that each is compared with, in each order */
-#define UNDATED     INT64_MIN
-#define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
+#define NEIGHBOURS 32 /* files that each is compared with, in each order */
+#define UNDATED    INT64_MIN
 
 struct file {
     const struct ica_collection_image *image;
@@ -70,9 +70,9 @@ static int by_merit(const void *context, size_t a, size_t b)
     const struct file *files = context;
     int order = files[b].is_edit - files[a].is_edit;
     order = order ? order : files[a].is_raw - files[b].is_raw;
-    order = order ? order : ORDER(files[b].pixels, files[a].pixels);
-    order = order ? order : ORDER(files[b].clock_s, files[a].clock_s);
-    return order ? order : ORDER(a, b);
+    order = order ? order : ICA_ORDER(files[b].pixels, files[a].pixels);
+    order = order ? order : ICA_ORDER(files[b].clock_s, files[a].clock_s);
+    return order ? order : ICA_ORDER(a, b);
 }
 
 /* ---- Orders that bring the files of a shot together ---- */
@@ -92,16 +92,16 @@ static int by_path(const void *context, size_t a, size_t b)
 static int by_clock(const void *context, size_t a, size_t b)
 {
     const struct file *files = context;
-    return ORDER(files[a].clock_s, files[b].clock_s);
+    return ICA_ORDER(files[a].clock_s, files[b].clock_s);
 }
 
 /* Originals come first, so that a copy that resembles two of them joins only one. */
 static int by_set(const void *context, size_t a, size_t b)
 {
     const struct file *files = context;
-    int order = ORDER(files[a].set, files[b].set);
+    int order = ICA_ORDER(files[a].set, files[b].set);
     order = order ? order : by_clock(files, b, a);
-    return order ? order : ORDER(files[b].pixels, files[a].pixels);
+    return order ? order : ICA_ORDER(files[b].pixels, files[a].pixels);
 }
 
 struct finder {

@@ -6,21 +6,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/fnv.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/places/photo_place.h"
 
 #define NEAR_DEGREES   (ICA_NEAR_KM / 111.0) /* in latitude; rules out most places cheaply */
 #define FIRST_CAPACITY 64                    /* a power of two */
 
-/* The slot that has the text, or the free one where it belongs. The hash is FNV-1a. */
+/* The slot that has the text, or the free one where it belongs. */
 static struct ica_facet_value *find_slot(const struct ica_facet *facet, const char *text,
                                          size_t length, uint32_t place)
 {
-    uint32_t hash = 2166136261U;
-    for (size_t i = 0; i < length; i++) {
-        hash = (hash ^ (unsigned char)text[i]) * 16777619U;
-    }
-    for (size_t at = hash;; at++) {
+    for (size_t at = (size_t)ica_fnv(text, length);; at++) {
         struct ica_facet_value *slot = &facet->values[at & (facet->capacity - 1)];
         if (!slot->text || (slot->place == place && strncmp(slot->text, text, length) == 0 &&
                             !slot->text[length])) {

@@ -40,8 +40,7 @@ static bool edit_images(struct ica_user_album *album, const struct ica_decision 
 {
     const struct marks members = marks_of(decision->images, decision->n_images, memory);
     int64_t *arriving = ica_scratch_array(memory, members.n, sizeof *arriving);
-    if (memory->failed || !ica_array_reserve((void **)&album->images, &album->capacity,
-                                             album->n + members.n + 1, SIZE_MAX, sizeof(int64_t))) {
+    if (memory->failed || !ICA_RESERVE(album->images, album->capacity, album->n + members.n + 1)) {
         return false;
     }
     bool adds = decision->kind == ICA_DECISION_ALBUM_ADD;

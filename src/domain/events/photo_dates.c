@@ -15,11 +15,9 @@ enum ica_status ica_photo_dates_add(struct ica_photo_dates *self, int64_t id, co
 {
     size_t n = self->n + 1;
     char *copy = ica_text_copy(path);
-    if (!copy ||
-        !ica_array_reserve((void **)&self->ids, &self->capacities[0], n, SIZE_MAX, sizeof id) ||
-        !ica_array_reserve((void **)&self->captures, &self->capacities[1], n, SIZE_MAX,
-                           sizeof *self->captures) ||
-        !ica_array_reserve((void **)&self->paths, &self->capacities[2], n, SIZE_MAX, sizeof copy)) {
+    if (!copy || !ICA_RESERVE(self->ids, self->capacities[0], n) ||
+        !ICA_RESERVE(self->captures, self->capacities[1], n) ||
+        !ICA_RESERVE(self->paths, self->capacities[2], n)) {
         free(copy);
         return ica_error_nomem(err, "the dates of the images");
     }

@@ -3,7 +3,6 @@
 #include "domain/image/format.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/memory.h"
 #include "base/word_list.h"

@@ -60,12 +60,8 @@ void ica_image_ids_clear(struct ica_image_ids *ids)
 static char *numbered(const char *name, size_t number)
 {
     size_t stem = ica_path_stem_length(name);
-    size_t size = strlen(name) + 32;
-    char *text = malloc(size);
-    if (text) {
-        (void)snprintf(text, size, "%.*s (%zu)%s", (int)stem, name, number, name + stem);
-    }
-    return text;
+    char *text;
+    return asprintf(&text, "%.*s (%zu)%s", (int)stem, name, number, name + stem) < 0 ? NULL : text;
 }
 
 /* A copy of `base`, or its first numbered form that is free. Owned; NULL when memory is short. */

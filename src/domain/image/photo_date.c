@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "domain/events/calendar.h"
+
 /* Four digits outside this range are unlikely to be the year of a photo. */
 #define FIRST_YEAR 1800
 #define LAST_YEAR  2199
@@ -46,16 +48,9 @@ static bool parse_number(struct cursor *cursor, int digits, unsigned *out)
 
 static bool is_valid_date(const unsigned parts[N_PARTS])
 {
-    static const unsigned days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    unsigned year = parts[YEAR];
-    unsigned month = parts[MONTH];
-    if (year == 0 || month < 1 || month > 12 || parts[DAY] < 1) {
-        return false;
-    }
-    bool is_leap_day =
-        month == 2 && parts[DAY] == 29 && year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    return (parts[DAY] <= days[month - 1] || is_leap_day) && parts[HOUR] < 24 &&
-           parts[MINUTE] < 60 && parts[SECOND] < 60;
+    return parts[YEAR] > 0 && parts[MONTH] >= 1 && parts[MONTH] <= 12 && parts[DAY] >= 1 &&
+           (int)parts[DAY] <= ica_days_in_month((int)parts[YEAR], (int)parts[MONTH]) &&
+           parts[HOUR] < 24 && parts[MINUTE] < 60 && parts[SECOND] < 60;
 }
 
 /* Zero seconds since the epoch stand for no date. LibRaw writes them in the local time zone, as the

@@ -4,7 +4,6 @@
 
 #include <stdbool.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -137,14 +136,9 @@ bool ica_photo_names_are_serial(const char *a, const char *b)
 
 char *ica_sidecar_path(const char *path, enum ica_sidecar_naming naming)
 {
-    static const char suffix[] = ".xmp";
     size_t length = naming == ICA_SIDECAR_OF_NAME ? ica_path_stem_length(path) : strlen(path);
-    char *sidecar = malloc(length + sizeof suffix);
-    if (sidecar) {
-        memcpy(sidecar, path, length);
-        memcpy(sidecar + length, suffix, sizeof suffix);
-    }
-    return sidecar;
+    char *sidecar;
+    return asprintf(&sidecar, "%.*s.xmp", (int)length, path) < 0 ? NULL : sidecar;
 }
 
 enum ica_sidecar_naming ica_sidecar_naming_of(const char *sidecar)

@@ -112,12 +112,11 @@ void ica_note_lines_add_face(struct ica_note_lines *lines, struct ica_named_face
 
 char *ica_notes_new(const char *title, const char *lines)
 {
-    size_t size = strlen(title) + 1 + strlen(lines) + 1;
-    char *notes = *title || *lines ? malloc(size) : NULL;
-    if (notes) {
-        (void)snprintf(notes, size, "%s\n%s", title, lines);
+    if (!*title && !*lines) {
+        return NULL;
     }
-    return notes;
+    char *notes;
+    return asprintf(&notes, "%s\n%s", title, lines) < 0 ? NULL : notes;
 }
 
 static void copy_lines(struct ica_note_lines *lines, const char *notes, bool with_keywords)

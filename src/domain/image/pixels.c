@@ -13,10 +13,8 @@ enum ica_status ica_pixels_init(struct ica_pixels *pixels, uint32_t width, uint3
         return ica_error_set(err, ICA_EINVALID, "An image needs at least one pixel.");
     }
     size_t size_bytes;
-    if (!ica_size_multiply((size_t)width * (size_t)layout, height, &size_bytes)) {
-        return ica_error_nomem(err, "pixels");
-    }
-    uint8_t *samples = malloc(size_bytes);
+    bool fits = ica_size_multiply((size_t)width * (size_t)layout, height, &size_bytes);
+    uint8_t *samples = fits ? malloc(size_bytes) : NULL;
     if (!samples) {
         return ica_error_nomem(err, "pixels");
     }

@@ -49,12 +49,12 @@ static enum ica_status narrow(const struct ica_pixels *from, const struct ica_ax
     size_t pixel_bytes = (size_t)from->layout;
     struct ica_pixels turned = {0}; /* a band, columns as rows */
     struct ica_pixels scaled = {0}; /* the same, scaled */
-    enum ica_status status;
-    if ((status = ica_pixels_init(&turned, BAND_ROWS, horizontal->inputs, from->layout, err)) ||
-        (status = ica_pixels_init(&scaled, BAND_ROWS, horizontal->outputs, from->layout, err))) {
-        goto out;
+    enum ica_status status =
+        ica_pixels_init(&turned, BAND_ROWS, horizontal->inputs, from->layout, err);
+    if (!status) {
+        status = ica_pixels_init(&scaled, BAND_ROWS, horizontal->outputs, from->layout, err);
     }
-    for (uint32_t top = 0; top < narrowed->height; top += BAND_ROWS) {
+    for (uint32_t top = 0; top < narrowed->height && !status; top += BAND_ROWS) {
         uint32_t left = narrowed->height - top;
         uint32_t rows = left < BAND_ROWS ? left : BAND_ROWS;
         turned.width = rows;
@@ -65,7 +65,6 @@ static enum ica_status narrow(const struct ica_pixels *from, const struct ica_ax
         transpose(scaled.samples, ica_pixels_row_bytes(&scaled), rows, horizontal->outputs,
                   pixel_bytes, ica_pixels_row(narrowed, top));
     }
-out:
     ica_pixels_clear(&scaled);
     ica_pixels_clear(&turned);
     return status;

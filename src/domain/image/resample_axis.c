@@ -120,12 +120,10 @@ enum ica_status ica_axis_init(struct ica_axis *axis, struct ica_axis_part part,
            part.source / part.scaled >> (axis->sum_bits + 1 - MIN_SUM_BITS)) {
         axis->sum_bits++;
     }
-    size_t weights;
     int64_t *values = ica_array_new(axis->taps, sizeof *values);
     axis->first = ica_array_new(part.outputs, sizeof *axis->first);
-    if (ica_size_multiply(part.outputs, (size_t)axis->taps + axis->taps % 2, &weights)) {
-        axis->weights = ica_array_new(weights, sizeof *axis->weights);
-    }
+    axis->weights =
+        ica_array_new(part.outputs, ((size_t)axis->taps + axis->taps % 2) * sizeof *axis->weights);
     enum ica_status status = ICA_OK;
     if (values && axis->first && axis->weights) {
         fill(axis, part, kernel, values);

@@ -82,13 +82,9 @@ static enum ica_status resize(const struct ica_pixels *from, struct part part,
     const struct ica_axis_part rows = {from->height, part.scaled_height, part.top, part.height};
     struct ica_axis horizontal = {0};
     struct ica_axis vertical = {0};
-    enum ica_status status;
-    if ((status = ica_axis_init(&horizontal, columns, filter, err)) ||
-        (status = ica_axis_init(&vertical, rows, filter, err))) {
-        goto out;
-    }
-    status = ica_resample(from, &horizontal, &vertical, to, err);
-out:
+    enum ica_status status = ica_axis_init(&horizontal, columns, filter, err);
+    status = status ? status : ica_axis_init(&vertical, rows, filter, err);
+    status = status ? status : ica_resample(from, &horizontal, &vertical, to, err);
     ica_axis_clear(&vertical);
     ica_axis_clear(&horizontal);
     return status;

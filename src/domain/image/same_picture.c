@@ -375,16 +375,6 @@ unsigned ica_miniature_chroma(const struct ica_miniature *miniature)
     return (unsigned)chroma;
 }
 
-static double mean_light(const struct ica_miniature *miniature)
-{
-    size_t n = (size_t)miniature->width * miniature->height;
-    double sum = 0;
-    for (size_t i = 0; i < n; i++) {
-        sum += miniature->samples[i];
-    }
-    return sum / (double)n;
-}
-
 /* Whether some spot is clearly lighter or darker, as after a retouch. */
 static bool has_changed_spot(const struct ica_miniature *a, const struct ica_miniature *b,
                              const struct warp *warp)
@@ -414,8 +404,8 @@ static bool has_changed_spot(const struct ica_miniature *a, const struct ica_min
 static bool is_unedited(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     struct warp warp = {.scale = {1, 1}, .gain = 1};
-    bool is_same_look = fabs(mean_light(a) - mean_light(b)) < LOOK_LIGHT && align(a, b, &warp) &&
-                        fabs(warp.gain - 1) < LOOK_GAIN;
+    bool is_same_look = fabs(ica_picture_tone(a).mean - ica_picture_tone(b).mean) < LOOK_LIGHT &&
+                        align(a, b, &warp) && fabs(warp.gain - 1) < LOOK_GAIN;
     for (int axis = 0; axis < 2; axis++) {
         is_same_look = is_same_look && fabs(warp.scale[axis] - 1) < LOOK_SCALE &&
                        fabs(warp.shift[axis]) < LOOK_SHIFT;

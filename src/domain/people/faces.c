@@ -26,8 +26,7 @@ enum ica_status ica_faces_add(struct ica_faces *faces, struct ica_face face,
         return ica_error_set(err, ICA_ECORRUPT,
                              "The stored faces are damaged. Turn faces off and on again.");
     }
-    if (!ica_array_reserve((void **)&faces->items, &faces->capacity, faces->n + 1, SIZE_MAX,
-                           sizeof face) ||
+    if (!ICA_RESERVE(faces->items, faces->capacity, faces->n + 1) ||
         (row_bytes && !ica_array_reserve((void **)&faces->vectors, &faces->vector_capacity,
                                          faces->n + 1, SIZE_MAX, row_bytes))) {
         return ica_error_nomem(err, "the faces");

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/text.h"
 #include "domain/events/period.h"
 #include "domain/search/query_words.h"
@@ -77,18 +78,16 @@ static enum ica_status find_dates(struct ica_searched_photos *photos, struct ica
     return status;
 }
 
-#define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
-
 /* Positions break ties, so that the inferred places do not depend on the ids. */
 static int by_date(const void *left, const void *right)
 {
     const struct ica_searched_photo *a = left;
     const struct ica_searched_photo *b = right;
-    int order = ORDER(a->time_s, b->time_s);
-    order = order ? order : ORDER(a->file_order, b->file_order);
-    order = order ? order : ORDER(a->latitude, b->latitude);
-    order = order ? order : ORDER(a->longitude, b->longitude);
-    return order ? order : ORDER(a->id, b->id);
+    int order = ICA_ORDER(a->time_s, b->time_s);
+    order = order ? order : ICA_ORDER(a->file_order, b->file_order);
+    order = order ? order : ICA_ORDER(a->latitude, b->latitude);
+    order = order ? order : ICA_ORDER(a->longitude, b->longitude);
+    return order ? order : ICA_ORDER(a->id, b->id);
 }
 
 static void copy_place(struct ica_searched_photo *to, const struct ica_searched_photo *from)
