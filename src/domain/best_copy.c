@@ -5,7 +5,6 @@
 #include "domain/best_copy.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/memory.h"
 #include "base/text.h"

@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "base/scratch.h"
 
 static int compare_keys(const void *a, const void *b)

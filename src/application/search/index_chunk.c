@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 
-#include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
 #include "domain/stages.h"

@@ -7,9 +7,6 @@
 #include "domain/map/fourier.h"
 
 #include <math.h>
-#include <stdlib.h>
-
-#include "base/memory.h"
 
 #define BAND ICA_FOURIER_BAND /* columns read together: one cache line */
 #define PI   3.14159265358979323846

@@ -8,7 +8,6 @@
 
 #include <stddef.h>
 
-#include "base/error.h"
 #include "base/parallel.h"
 #include "base/scratch.h"
 

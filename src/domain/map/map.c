@@ -5,7 +5,6 @@
  * merged, since they would otherwise be each other's only neighbours. */
 #include "domain/map/map.h"
 
-#include <assert.h>
 #include <math.h>
 #include <stdbool.h>
 #include <stddef.h>

@@ -3,10 +3,7 @@
  * products. */
 #include "domain/vectors/byte_packs.h"
 
-#include <stdlib.h>
 #include <string.h>
-
-#include "base/memory.h"
 
 struct ica_byte_packs ica_byte_packs_new(const struct ica_byte_kernel *kernel, size_t n_packs,
                                          size_t dim, struct ica_scratch *scratch)

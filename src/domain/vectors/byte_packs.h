@@ -11,7 +11,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "base/scratch.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"

@@ -2,7 +2,6 @@
 #include "domain/vectors/row_packs.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/memory.h"

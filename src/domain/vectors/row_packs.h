@@ -10,8 +10,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/parallel.h"
 #include "base/scratch.h"
 #include "domain/vectors/cosine_distance.h"
 #include "domain/vectors/product_kernel.h"

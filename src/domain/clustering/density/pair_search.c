@@ -22,10 +22,8 @@
  * O(n^2 dim) time; memory is the panel's packs and some n edges. */
 #include "domain/clustering/density/pair_search.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/density/pair_task.h"
 

@@ -12,10 +12,8 @@
 #include "domain/clustering/hierarchy/dendrogram.h"
 
 #include <stdbool.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "base/scratch.h"
 #include "domain/clustering/cancellation.h"
 #include "domain/clustering/disjoint_sets.h"

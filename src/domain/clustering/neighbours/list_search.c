@@ -4,7 +4,6 @@
 #include "domain/clustering/neighbours/list_search.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #include "base/memory.h"
 #include "domain/vectors/row_packs.h"

@@ -18,7 +18,6 @@
 
 #include <math.h>
 
-#include "base/memory.h"
 #include "base/random.h"
 #include "base/top_k.h"
 #include "base/vector_units.h"

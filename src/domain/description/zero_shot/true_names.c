@@ -15,7 +15,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "base/memory.h"
 #include "base/top_k.h"
 
 #define MIN_FIT               0.2 /* a member agrees with this support, relative to its best name's */
