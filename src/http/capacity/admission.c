@@ -15,7 +15,7 @@ struct ica_http_admission {
     size_t max;
     uint64_t max_memory;
     pthread_mutex_t mutex; /* guards the members below */
-    struct ica_http_ticket *first;
+    LIST_HEAD(, ica_http_ticket) tickets;
     size_t n;
     bool memory_is_short;
     atomic_long last_warning;
@@ -38,7 +38,8 @@ static void sample_memory(void *context)
 static size_t count_of(const struct ica_http_admission *admission, uint64_t caller)
 {
     size_t n = 0;
-    for (const struct ica_http_ticket *ticket = admission->first; ticket; ticket = ticket->next) {
+    for (const struct ica_http_ticket *ticket = LIST_FIRST(&admission->tickets); ticket;
+         ticket = LIST_NEXT(ticket, link)) {
         n += ticket->caller == caller;
     }
     return n;
@@ -55,12 +56,8 @@ enum ica_http_admission_result ica_http_admission_enter(struct ica_http_admissio
     } else if (count_of(admission, caller) >= admission->max - admission->n) {
         result = ICA_HTTP_OVER_FAIR_SHARE;
     } else {
-        *ticket = (struct ica_http_ticket){
-            .next = admission->first, .caller = caller, .is_admitted = true};
-        if (ticket->next) {
-            ticket->next->previous = ticket;
-        }
-        admission->first = ticket;
+        *ticket = (struct ica_http_ticket){.caller = caller, .is_admitted = true};
+        LIST_INSERT_HEAD(&admission->tickets, ticket, link);
         admission->n++;
     }
     (void)pthread_mutex_unlock(&admission->mutex);
@@ -73,10 +70,7 @@ void ica_http_admission_leave(struct ica_http_admission *admission, struct ica_h
         return;
     }
     (void)pthread_mutex_lock(&admission->mutex);
-    *(ticket->previous ? &ticket->previous->next : &admission->first) = ticket->next;
-    if (ticket->next) {
-        ticket->next->previous = ticket->previous;
-    }
+    LIST_REMOVE(ticket, link);
     admission->n--;
     (void)pthread_mutex_unlock(&admission->mutex);
     ticket->is_admitted = false;

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/queue.h>
 
 #include "base/error.h"
 #include "http/server/upkeep.h"
@@ -16,8 +17,7 @@ struct ica_http_admission;
 
 /* One request; starts all zero. */
 struct ica_http_ticket {
-    struct ica_http_ticket *next;
-    struct ica_http_ticket *previous;
+    LIST_ENTRY(ica_http_ticket) link;
     uint64_t caller;
     bool is_admitted;
 };

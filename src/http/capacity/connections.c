@@ -22,8 +22,7 @@
 #define GRACE_S       1 /* grace period for a new connection's first request */
 
 struct client {
-    struct client *next; /* idle list, from the longest idle to the most recent */
-    struct client *previous;
+    TAILQ_ENTRY(client) link;
     int socket;
     enum { IDLE, BUSY, CLOSING } state; /* only IDLE clients are in the list */
     bool is_new;                        /* there was no request yet */
@@ -36,10 +35,9 @@ struct ica_http_connections {
     pthread_mutex_t mutex; /* guards the members below */
     size_t max;
     size_t max_busy;
-    size_t n;      /* open connections, excluding CLOSING */
-    size_t n_busy; /* connections with a request in progress */
-    struct client *oldest;
-    struct client *newest;
+    size_t n;                  /* open connections, excluding CLOSING */
+    size_t n_busy;             /* connections with a request in progress */
+    TAILQ_HEAD(, client) idle; /* from the longest idle to the most recent */
     bool is_draining;
     atomic_long last_warning; /* rate-limits the warning that slots are scarce */
 };
@@ -50,16 +48,7 @@ static void append(struct ica_http_connections *connections, struct client *clie
 {
     client->state = IDLE;
     client->since = ica_now_s();
-    client->next = NULL;
-    client->previous = connections->newest;
-    *(client->previous ? &client->previous->next : &connections->oldest) = client;
-    connections->newest = client;
-}
-
-static void remove_idle(struct ica_http_connections *connections, struct client *client)
-{
-    *(client->previous ? &client->previous->next : &connections->oldest) = client->next;
-    *(client->next ? &client->next->previous : &connections->newest) = client->previous;
+    TAILQ_INSERT_TAIL(&connections->idle, client, link);
 }
 
 /* Peek at the socket: 1 if there is unread data, 0 at end of stream, otherwise -1. */
@@ -72,7 +61,7 @@ static int peek(const struct client *client)
 /* Close an idle connection. To the client it looks like an idle timeout. */
 static void close_idle(struct ica_http_connections *connections, struct client *client)
 {
-    remove_idle(connections, client);
+    TAILQ_REMOVE(&connections->idle, client, link);
     client->state = CLOSING;
     connections->n--;
     (void)shutdown(client->socket, SHUT_RDWR);
@@ -96,9 +85,9 @@ static void evict_idle(struct ica_http_connections *connections)
     if (connections->n > connections->max_busy) {
         warn_of_few_slots(connections);
     }
-    struct client *client = connections->oldest;
+    struct client *client = TAILQ_FIRST(&connections->idle);
     while (client && connections->n > connections->max_busy) {
-        struct client *next = client->next;
+        struct client *next = TAILQ_NEXT(client, link);
         bool is_fresh = client->is_new && ica_now_s() - client->since <= GRACE_S;
         if (!is_fresh && peek(client) <= 0) {
             close_idle(connections, client);
@@ -112,7 +101,8 @@ static void evict_idle(struct ica_http_connections *connections)
  * request is still answered. */
 static void wake_half_closed(const struct ica_http_connections *connections)
 {
-    for (const struct client *client = connections->oldest; client; client = client->next) {
+    for (const struct client *client = TAILQ_FIRST(&connections->idle); client;
+         client = TAILQ_NEXT(client, link)) {
         if (peek(client) == 0) {
             (void)shutdown(client->socket, SHUT_RD);
         }
@@ -166,7 +156,7 @@ void ica_http_on_connection(void *context, struct MHD_Connection *connection, vo
         start(connections, connection, socket_context);
     } else if (client) {
         if (client->state == IDLE) {
-            remove_idle(connections, client);
+            TAILQ_REMOVE(&connections->idle, client, link);
             connections->n--;
         }
         free(client);
@@ -187,7 +177,7 @@ bool ica_http_connections_begin(struct ica_http_connections *connections,
     struct client *client = client_of(connection);
     (void)pthread_mutex_lock(&connections->mutex);
     if (client && client->state == IDLE) {
-        remove_idle(connections, client);
+        TAILQ_REMOVE(&connections->idle, client, link);
         client->state = BUSY;
         client->is_new = false;
         connections->n_busy++;
@@ -217,8 +207,8 @@ void ica_http_connections_drain(struct ica_http_connections *connections)
 {
     (void)pthread_mutex_lock(&connections->mutex);
     connections->is_draining = true;
-    while (connections->oldest) {
-        close_idle(connections, connections->oldest);
+    while (!TAILQ_EMPTY(&connections->idle)) {
+        close_idle(connections, TAILQ_FIRST(&connections->idle));
     }
     (void)pthread_mutex_unlock(&connections->mutex);
 }
@@ -257,6 +247,7 @@ enum ica_status ica_http_connections_open(struct ica_http_connections **out,
     reserve = reserve < 1 ? 1 : reserve > MAX_RESERVE ? MAX_RESERVE : reserve;
     connections->max_busy = connections->max - reserve;
     (void)pthread_mutex_init(&connections->mutex, NULL);
+    TAILQ_INIT(&connections->idle);
     connections->upkeep = upkeep;
     connections->reminder = (struct ica_http_reminder){.call = on_tick, .context = connections};
     ica_http_upkeep_start(upkeep, &connections->reminder);

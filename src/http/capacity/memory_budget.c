@@ -9,7 +9,7 @@ struct ica_http_memory_budget {
     pthread_mutex_t mutex;
     size_t max_bytes;
     size_t bytes;
-    struct ica_http_share *first;
+    LIST_HEAD(, ica_http_share) shares;
 };
 
 void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
@@ -17,11 +17,7 @@ void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
 {
     (void)pthread_mutex_lock(&budget->mutex);
     share->takes_more = true;
-    share->next = budget->first;
-    if (share->next) {
-        share->next->previous = share;
-    }
-    budget->first = share;
+    LIST_INSERT_HEAD(&budget->shares, share, link);
     (void)pthread_mutex_unlock(&budget->mutex);
 }
 
@@ -29,9 +25,9 @@ void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
 static bool is_largest(const struct ica_http_memory_budget *budget,
                        const struct ica_http_share *share)
 {
-    const struct ica_http_share *other = budget->first;
+    const struct ica_http_share *other = LIST_FIRST(&budget->shares);
     while (other && (!other->takes_more || other->bytes <= share->bytes)) {
-        other = other->next;
+        other = LIST_NEXT(other, link);
     }
     return !other;
 }
@@ -63,10 +59,7 @@ void ica_http_memory_budget_leave(struct ica_http_memory_budget *budget,
 {
     (void)pthread_mutex_lock(&budget->mutex);
     budget->bytes -= share->bytes;
-    *(share->previous ? &share->previous->next : &budget->first) = share->next;
-    if (share->next) {
-        share->next->previous = share->previous;
-    }
+    LIST_REMOVE(share, link);
     (void)pthread_mutex_unlock(&budget->mutex);
 }
 

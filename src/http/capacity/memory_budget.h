@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/queue.h>
 
 #include "base/error.h"
 
@@ -17,8 +18,7 @@ struct ica_http_memory_budget;
 
 /* One request's share of the budget; starts all zero. */
 struct ica_http_share {
-    struct ica_http_share *next;
-    struct ica_http_share *previous;
+    LIST_ENTRY(ica_http_share) link;
     size_t bytes;
     bool takes_more; /* its body is still being received */
 };

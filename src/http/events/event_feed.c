@@ -30,8 +30,7 @@ struct listener {
     uint64_t next_id;
     struct ica_buffer pending;
     double last_output_s; /* time of its last output */
-    struct listener *next;
-    struct listener *previous;
+    LIST_ENTRY(listener) link;
 };
 
 struct ica_http_feed {
@@ -43,7 +42,7 @@ struct ica_http_feed {
     size_t n;
     size_t n_bytes;
     uint64_t first_id; /* id of the oldest event; ids are consecutive */
-    struct listener *first;
+    LIST_HEAD(, listener) listeners;
     uint64_t n_subscribed;
     bool is_over;
 };
@@ -98,7 +97,7 @@ static enum ica_status add(struct ica_http_feed *feed, const char *topic, const 
 /* Wake the listeners of `topic`; NULL = all. */
 static void wake(const struct ica_http_feed *feed, const char *topic)
 {
-    for (const struct listener *one = feed->first; one; one = one->next) {
+    for (struct listener *one = LIST_FIRST(&feed->listeners); one; one = LIST_NEXT(one, link)) {
         if (!topic || strcmp(one->topic, topic) == 0) {
             ica_http_wake_events(one->request);
         }
@@ -176,10 +175,7 @@ static void close_listener(void *context)
     struct listener *listener = context;
     struct ica_http_feed *feed = listener->feed;
     (void)pthread_mutex_lock(&feed->mutex);
-    *(listener->previous ? &listener->previous->next : &feed->first) = listener->next;
-    if (listener->next) {
-        listener->next->previous = listener->previous;
-    }
+    LIST_REMOVE(listener, link);
     (void)pthread_mutex_unlock(&feed->mutex);
     ica_buffer_clear(&listener->pending);
     free(listener);
@@ -192,11 +188,7 @@ static enum ica_status begin(struct listener *listener, const char *last_id)
     struct ica_http_feed *feed = listener->feed;
     uint64_t last;
     listener->serial = ++feed->n_subscribed;
-    listener->next = feed->first;
-    if (feed->first) {
-        feed->first->previous = listener;
-    }
-    feed->first = listener;
+    LIST_INSERT_HEAD(&feed->listeners, listener, link);
     if (last_id) {
         bool is_number = ica_text_parse_uint(last_id, 0, UINT64_MAX - 1, &last);
         listener->next_id = is_number ? last + 1 : 0;
@@ -245,12 +237,13 @@ static struct review *copy_listeners(struct ica_http_feed *feed, size_t *n)
 {
     (void)pthread_mutex_lock(&feed->mutex);
     size_t count = 0;
-    for (const struct listener *one = feed->first; one; one = one->next) {
+    for (struct listener *one = LIST_FIRST(&feed->listeners); one; one = LIST_NEXT(one, link)) {
         count++;
     }
     struct review *copies = ica_array_new(count, sizeof *copies);
     *n = 0;
-    for (const struct listener *one = feed->first; one && copies; one = one->next) {
+    for (struct listener *one = LIST_FIRST(&feed->listeners); one && copies;
+         one = LIST_NEXT(one, link)) {
         copies[*n] = (struct review){.serial = one->serial, .caller = one->request->caller};
         memcpy(copies[(*n)++].topic, one->topic, sizeof one->topic);
     }
@@ -261,7 +254,7 @@ static struct review *copy_listeners(struct ica_http_feed *feed, size_t *n)
 static void disconnect(struct ica_http_feed *feed, uint64_t serial)
 {
     (void)pthread_mutex_lock(&feed->mutex);
-    for (struct listener *one = feed->first; one; one = one->next) {
+    for (struct listener *one = LIST_FIRST(&feed->listeners); one; one = LIST_NEXT(one, link)) {
         if (one->serial == serial) {
             one->is_disconnected = true;
             ica_http_wake_events(one->request);
@@ -291,7 +284,7 @@ static void send_keep_alives(void *context)
     struct ica_http_feed *feed = context;
     (void)pthread_mutex_lock(&feed->mutex);
     double now_s = ica_clock_now_s(feed->clock);
-    for (struct listener *one = feed->first; one; one = one->next) {
+    for (struct listener *one = LIST_FIRST(&feed->listeners); one; one = LIST_NEXT(one, link)) {
         if (one->pending.size == 0 && now_s - one->last_output_s >= ICA_HTTP_SILENCE_S &&
             !ica_buffer_append_text(&one->pending, ICA_HTTP_SIGN_OF_LIFE, NULL)) {
             ica_http_wake_events(one->request);
@@ -328,9 +321,7 @@ void ica_http_feed_close(struct ica_http_feed *feed)
 {
     if (feed) {
         ica_http_upkeep_stop(feed->upkeep, &feed->reminder);
-        while (feed->n > 0) {
-            drop_first(feed);
-        }
+        restart_at(feed, 0);
         (void)pthread_mutex_destroy(&feed->mutex);
         free(feed);
     }

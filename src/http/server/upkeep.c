@@ -36,7 +36,7 @@ struct ica_http_upkeep {
     /* Guarded by the mutex */
     pthread_mutex_t mutex;
     bool is_closing;
-    struct ica_http_reminder *reminders;
+    LIST_HEAD(, ica_http_reminder) reminders;
     struct lingering lingering[MAX_LINGERING];
     size_t n_lingering;
 };
@@ -110,7 +110,8 @@ static void *thread_main(void *argument)
         reap_lingering(upkeep, polled + 1, n);
         if (ica_now_s() - called >= PERIOD_MS / 1e3) {
             called = ica_now_s();
-            for (struct ica_http_reminder *r = upkeep->reminders; r; r = r->next) {
+            for (struct ica_http_reminder *r = LIST_FIRST(&upkeep->reminders); r;
+                 r = LIST_NEXT(r, link)) {
                 r->call(r->context);
             }
         }
@@ -122,22 +123,14 @@ static void *thread_main(void *argument)
 void ica_http_upkeep_start(struct ica_http_upkeep *upkeep, struct ica_http_reminder *reminder)
 {
     (void)pthread_mutex_lock(&upkeep->mutex);
-    reminder->previous = NULL;
-    reminder->next = upkeep->reminders;
-    if (reminder->next) {
-        reminder->next->previous = reminder;
-    }
-    upkeep->reminders = reminder;
+    LIST_INSERT_HEAD(&upkeep->reminders, reminder, link);
     (void)pthread_mutex_unlock(&upkeep->mutex);
 }
 
 void ica_http_upkeep_stop(struct ica_http_upkeep *upkeep, struct ica_http_reminder *reminder)
 {
     (void)pthread_mutex_lock(&upkeep->mutex);
-    *(reminder->previous ? &reminder->previous->next : &upkeep->reminders) = reminder->next;
-    if (reminder->next) {
-        reminder->next->previous = reminder->previous;
-    }
+    LIST_REMOVE(reminder, link);
     (void)pthread_mutex_unlock(&upkeep->mutex);
 }
 

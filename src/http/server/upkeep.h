@@ -4,6 +4,8 @@
 #ifndef ICA_HTTP_SERVER_UPKEEP_H
 #define ICA_HTTP_SERVER_UPKEEP_H
 
+#include <sys/queue.h>
+
 #include "base/error.h"
 
 struct ica_http_upkeep;
@@ -12,8 +14,7 @@ struct ica_http_upkeep;
 struct ica_http_reminder {
     void (*call)(void *context); /* must not block or stop the reminder */
     void *context;
-    struct ica_http_reminder *next; /* internal */
-    struct ica_http_reminder *previous;
+    LIST_ENTRY(ica_http_reminder) link; /* internal */
 };
 
 /* Fails with ICA_ENOMEM, also if the thread cannot be created. */
