@@ -102,8 +102,9 @@ static int set_up(void **state)
     assert_int_equal(ica_memory_embedder_open(&f->service.engine.embedder, SIDE, NULL), ICA_OK);
     assert_int_equal(ica_serial_executor_open(&f->service.engine.executor, NULL), ICA_OK);
     assert_int_equal(ica_http_upkeep_open(&f->service.upkeep, NULL), ICA_OK);
-    assert_int_equal(ica_http_semaphore_open(&f->service.semaphore, 1, NULL), ICA_OK);
-    assert_int_equal(ica_http_memory_budget_open(&f->service.budget, 1 << 20, NULL), ICA_OK);
+    f->shared.semaphore = (struct ica_http_semaphore){.mutex = PTHREAD_MUTEX_INITIALIZER, .n = 1};
+    f->shared.budget =
+        (struct ica_http_memory_budget){.mutex = PTHREAD_MUTEX_INITIALIZER, .max_bytes = 1 << 20};
     assert_int_equal(ica_http_metrics_open(&f->service.metrics, no_routes, NULL), ICA_OK);
     assert_int_equal(sem_init(&f->news, 0, 0), 0);
     atomic_store(&f->client_is_there, true);
@@ -117,8 +118,6 @@ static int tear_down(void **state)
     struct fixture *f = *state;
     (void)sem_destroy(&f->news);
     ica_http_metrics_close(f->service.metrics);
-    ica_http_memory_budget_close(f->service.budget);
-    ica_http_semaphore_close(f->service.semaphore);
     ica_http_upkeep_close(f->service.upkeep);
     ica_executor_destroy(f->service.engine.executor);
     ica_embedder_destroy(f->service.engine.embedder);

@@ -48,11 +48,11 @@ static void pause_ms(long ms)
 static void test_places_are_given_in_the_order_of_asking(void **state)
 {
     (void)state;
-    struct ica_http_semaphore *semaphore;
+    struct ica_http_semaphore *semaphore =
+        &(struct ica_http_semaphore){.mutex = PTHREAD_MUTEX_INITIALIZER, .n = 1};
     struct waiter self = {0};
     struct waiter waiters[N_WAITERS] = {0};
     pthread_t threads[N_WAITERS];
-    assert_int_equal(ica_http_semaphore_open(&semaphore, 1, NULL), ICA_OK);
     assert_true(ica_http_semaphore_acquire(semaphore, goes_on, &self));
     for (int i = 0; i < N_WAITERS; i++) {
         waiters[i].semaphore = semaphore;
@@ -73,7 +73,6 @@ static void test_places_are_given_in_the_order_of_asking(void **state)
     for (int i = 0; i < N_WAITERS; i++) {
         assert_int_equal(atomic_load(&waiters[i].state), wanted[i]);
     }
-    ica_http_semaphore_close(semaphore);
 }
 
 struct work {

@@ -10,7 +10,6 @@
 
 #include "base/log.h"
 #include "base/network_address.h"
-#include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/access/same_origin.h"
 #include "http/access/sessions.h"
@@ -176,7 +175,9 @@ static enum ica_status charge_request(const struct ica_http_request *request, do
     if (*caller->key) {
         return quotas->ops->take(quotas, &quota, wait_s, err);
     }
-    *wait_s = ica_http_address_rates_take(request->service->address_rates, address_of(request));
+    *wait_s =
+        ica_http_address_rates_take(&request->service->shared->address_rates, address_of(request),
+                                    ica_clock_now_s(request->service->engine.clock));
     return ICA_OK;
 }
 

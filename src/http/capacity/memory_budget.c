@@ -2,16 +2,6 @@
 /* One memory budget for the images of all requests. */
 #include "http/capacity/memory_budget.h"
 
-#include <pthread.h>
-#include <stdlib.h>
-
-struct ica_http_memory_budget {
-    pthread_mutex_t mutex;
-    size_t max_bytes;
-    size_t bytes;
-    LIST_HEAD(, ica_http_share) shares;
-};
-
 void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
                                  struct ica_http_share *share)
 {
@@ -45,12 +35,11 @@ bool ica_http_memory_budget_note(struct ica_http_memory_budget *budget,
     return may_continue;
 }
 
-size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget, size_t *max_bytes)
+size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget)
 {
     (void)pthread_mutex_lock(&budget->mutex);
     size_t bytes = budget->bytes;
     (void)pthread_mutex_unlock(&budget->mutex);
-    *max_bytes = budget->max_bytes;
     return bytes;
 }
 
@@ -61,24 +50,4 @@ void ica_http_memory_budget_leave(struct ica_http_memory_budget *budget,
     budget->bytes -= share->bytes;
     LIST_REMOVE(share, link);
     (void)pthread_mutex_unlock(&budget->mutex);
-}
-
-enum ica_status ica_http_memory_budget_open(struct ica_http_memory_budget **out, size_t max_bytes,
-                                            struct ica_error *err)
-{
-    struct ica_http_memory_budget *budget = *out = calloc(1, sizeof *budget);
-    if (!budget) {
-        return ica_error_nomem(err, "the memory of requests");
-    }
-    budget->max_bytes = max_bytes;
-    (void)pthread_mutex_init(&budget->mutex, NULL);
-    return ICA_OK;
-}
-
-void ica_http_memory_budget_close(struct ica_http_memory_budget *budget)
-{
-    if (budget) {
-        (void)pthread_mutex_destroy(&budget->mutex);
-        free(budget);
-    }
 }

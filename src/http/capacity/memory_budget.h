@@ -6,15 +6,20 @@
 #ifndef ICA_HTTP_CAPACITY_MEMORY_BUDGET_H
 #define ICA_HTTP_CAPACITY_MEMORY_BUDGET_H
 
+#include <pthread.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <sys/queue.h>
 
-#include "base/error.h"
-
 #define ICA_HTTP_LITTLE_BYTES ((size_t)8 << 20)
 
-struct ica_http_memory_budget;
+/* Begins as {.mutex = PTHREAD_MUTEX_INITIALIZER, .max_bytes = ...}. */
+struct ica_http_memory_budget {
+    pthread_mutex_t mutex;
+    size_t max_bytes;
+    size_t bytes;
+    LIST_HEAD(, ica_http_share) shares;
+};
 
 /* One request's share of the budget; starts all zero. */
 struct ica_http_share {
@@ -22,10 +27,6 @@ struct ica_http_share {
     size_t bytes;
     bool takes_more; /* its body is still being received */
 };
-
-/* Fails with ICA_ENOMEM. */
-enum ica_status ica_http_memory_budget_open(struct ica_http_memory_budget **out, size_t max_bytes,
-                                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add a request. */
 void ica_http_memory_budget_join(struct ica_http_memory_budget *budget,
@@ -39,10 +40,7 @@ bool ica_http_memory_budget_note(struct ica_http_memory_budget *budget,
 void ica_http_memory_budget_leave(struct ica_http_memory_budget *budget,
                                   struct ica_http_share *share);
 
-/* Total bytes held by all requests. `*max_bytes` gets the budget. */
-size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget, size_t *max_bytes);
-
-/* All requests must have left. */
-void ica_http_memory_budget_close(struct ica_http_memory_budget *budget);
+/* Total bytes held by all requests. */
+size_t ica_http_memory_budget_used(struct ica_http_memory_budget *budget);
 
 #endif

@@ -2,23 +2,13 @@
 /* A fair counting semaphore: waiters get their slots in order of arrival, and can be cancelled. */
 #include "http/capacity/semaphore.h"
 
-#include <pthread.h>
-#include <stdlib.h>
-
 #include "base/deadline.h"
 
 #define POLL_MS 200 /* interval between calls of `goes_on` */
 
-struct waiter {
-    struct waiter *next;
+struct ica_http_waiter {
+    struct ica_http_waiter *next;
     pthread_cond_t turn;
-};
-
-struct ica_http_semaphore {
-    pthread_mutex_t mutex;
-    size_t n;
-    size_t n_taken;
-    struct waiter *first; /* head of the queue; NULL if empty */
 };
 
 /* Wake only the head of the queue: there may be many waiters. */
@@ -29,9 +19,9 @@ static void wake_first(struct ica_http_semaphore *semaphore)
     }
 }
 
-static void dequeue(struct ica_http_semaphore *semaphore, const struct waiter *waiter)
+static void dequeue(struct ica_http_semaphore *semaphore, const struct ica_http_waiter *waiter)
 {
-    struct waiter **at = &semaphore->first;
+    struct ica_http_waiter **at = &semaphore->first;
     while (*at != waiter) {
         at = &(*at)->next;
     }
@@ -42,11 +32,11 @@ static void dequeue(struct ica_http_semaphore *semaphore, const struct waiter *w
 bool ica_http_semaphore_acquire(struct ica_http_semaphore *semaphore,
                                 bool (*goes_on)(void *context), void *context)
 {
-    struct waiter self = {0};
+    struct ica_http_waiter self = {0};
     bool wanted = true;
     (void)ica_condition_init(&self.turn);
     (void)pthread_mutex_lock(&semaphore->mutex);
-    struct waiter **end = &semaphore->first;
+    struct ica_http_waiter **end = &semaphore->first;
     while (*end) {
         end = &(*end)->next;
     }
@@ -83,29 +73,9 @@ size_t ica_http_semaphore_waiting(struct ica_http_semaphore *semaphore)
 {
     size_t n = 0;
     (void)pthread_mutex_lock(&semaphore->mutex);
-    for (const struct waiter *waiter = semaphore->first; waiter; waiter = waiter->next) {
+    for (const struct ica_http_waiter *waiter = semaphore->first; waiter; waiter = waiter->next) {
         n++;
     }
     (void)pthread_mutex_unlock(&semaphore->mutex);
     return n;
-}
-
-enum ica_status ica_http_semaphore_open(struct ica_http_semaphore **out, size_t n,
-                                        struct ica_error *err)
-{
-    struct ica_http_semaphore *semaphore = *out = calloc(1, sizeof *semaphore);
-    if (!semaphore) {
-        return ica_error_nomem(err, "request slots");
-    }
-    semaphore->n = n;
-    (void)pthread_mutex_init(&semaphore->mutex, NULL);
-    return ICA_OK;
-}
-
-void ica_http_semaphore_close(struct ica_http_semaphore *semaphore)
-{
-    if (semaphore) {
-        (void)pthread_mutex_destroy(&semaphore->mutex);
-        free(semaphore);
-    }
 }

@@ -3,16 +3,17 @@
 #ifndef ICA_HTTP_CAPACITY_SEMAPHORE_H
 #define ICA_HTTP_CAPACITY_SEMAPHORE_H
 
+#include <pthread.h>
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/error.h"
-
-struct ica_http_semaphore;
-
-/* `n` slots (> 0). ICA_ENOMEM. */
-enum ica_status ica_http_semaphore_open(struct ica_http_semaphore **out, size_t n,
-                                        struct ica_error *err) ICA_MUST_CHECK;
+/* Begins as {.mutex = PTHREAD_MUTEX_INITIALIZER, .n = ...}. */
+struct ica_http_semaphore {
+    pthread_mutex_t mutex;
+    size_t n; /* slots; > 0 */
+    size_t n_taken;
+    struct ica_http_waiter *first; /* head of the queue; NULL if empty */
+};
 
 /* Change to `n` slots (> 0). Excess slots in use disappear as they are released. */
 void ica_http_semaphore_resize(struct ica_http_semaphore *semaphore, size_t n);
@@ -25,8 +26,5 @@ void ica_http_semaphore_release(struct ica_http_semaphore *semaphore);
 
 /* The number of waiting threads. */
 size_t ica_http_semaphore_waiting(struct ica_http_semaphore *semaphore);
-
-/* All slots must be free. */
-void ica_http_semaphore_close(struct ica_http_semaphore *semaphore);
 
 #endif

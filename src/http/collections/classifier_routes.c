@@ -8,7 +8,6 @@
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/shown_images.h"
 #include "exports/classifier_file.h"
-#include "http/capacity/semaphore.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/failure.h"
 #include "http/request/parameters.h"
@@ -85,7 +84,7 @@ static bool goes_on(void *monitor)
  * store the file meanwhile. */
 static enum ica_status learn_in_turn(struct lookup *self, struct ica_error *err)
 {
-    struct ica_http_semaphore *semaphore = self->request->service->semaphore;
+    struct ica_http_semaphore *semaphore = &self->request->service->shared->semaphore;
     struct ica_monitor monitor = ica_http_client_monitor(self->request);
     if (!ica_http_semaphore_acquire(semaphore, goes_on, &monitor)) {
         return ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.");

@@ -14,7 +14,6 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "http/access/caller.h"
-#include "http/capacity/memory_budget.h"
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
@@ -271,7 +270,7 @@ static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
 {
     const struct timespec pause = {.tv_nsec = POLL_MS * 1000000L};
     struct ica_http_service *service = upload->request->service;
-    while (!ica_http_memory_budget_note(service->budget, &upload->share, bytes, true)) {
+    while (!ica_http_memory_budget_note(&service->shared->budget, &upload->share, bytes, true)) {
         if (atomic_load(&service->shared->closing) ||
             !ica_http_exchange_is_wanted(&upload->request->exchange)) {
             return false;
@@ -403,7 +402,7 @@ void ica_http_images_close(struct ica_http_image_upload *upload)
         return;
     }
     ica_multipart_clear(&upload->parser);
-    ica_http_memory_budget_leave(upload->request->service->budget, &upload->share);
+    ica_http_memory_budget_leave(&upload->request->service->shared->budget, &upload->share);
     ica_http_urls_clear(&upload->urls);
     ica_buffer_clear(&upload->name);
     ica_buffer_clear(&upload->content);
@@ -423,7 +422,7 @@ static enum ica_status open_upload(struct ica_http_request *request, struct ica_
                ica_http_path_part(&request->parts, "id"));
     ica_buffer_init(&upload->name, ICA_MAX_MULTIPART_HEADER_BYTES);
     ica_buffer_init(&upload->content, request->service->config.max_file_bytes);
-    ica_http_memory_budget_join(request->service->budget, &upload->share);
+    ica_http_memory_budget_join(&request->service->shared->budget, &upload->share);
     enum ica_status status = ica_multipart_init(&upload->parser, type, &parts, upload, err);
     if (status) {
         ica_http_images_close(upload);

@@ -12,8 +12,6 @@
 #include "base/memory.h"
 #include "base/process_memory.h"
 #include "base/writer.h"
-#include "http/capacity/memory_budget.h"
-#include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
 #include "http/replies/reply.h"
 #include "http/server/service.h"
@@ -53,7 +51,7 @@ static void write_load(struct ica_writer *text, const struct ica_http_service *s
         {"clips", ica_http_thread_pool_waiting(service->pools[ICA_POOL_CLIPS])},
         {"files", ica_http_thread_pool_waiting(service->pools[ICA_POOL_FILES])},
         {"others", ica_http_thread_pool_waiting(service->pools[ICA_POOL_OTHERS])},
-        {"grouping", ica_http_semaphore_waiting(service->semaphore)},
+        {"grouping", ica_http_semaphore_waiting(&service->shared->semaphore)},
     };
     gauge(text, PREFIX "requests_active", "Requests in progress.",
           (double)atomic_load(&service->shared->n_active));
@@ -108,12 +106,11 @@ static void write_caches(struct ica_writer *text, const struct ica_engine *engin
 
 static void write_memory(struct ica_writer *text, const struct ica_http_service *service)
 {
-    size_t limit;
-    size_t used = ica_http_memory_budget_used(service->budget, &limit);
+    struct ica_http_memory_budget *budget = &service->shared->budget;
     gauge(text, PREFIX "image_memory_bytes", "Memory used by the images of all requests.",
-          (double)used);
+          (double)ica_http_memory_budget_used(budget));
     gauge(text, PREFIX "image_memory_limit_bytes", "Memory limit above which uploads wait.",
-          (double)limit);
+          (double)budget->max_bytes);
     gauge(text, "process_resident_memory_bytes", "Memory in use.", (double)ica_memory_resident());
 }
 

@@ -7,6 +7,9 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "http/access/address_rates.h"
+#include "http/capacity/memory_budget.h"
+#include "http/capacity/semaphore.h"
 #include "http/routes/embedded.h"
 #include "http/server/config.h"
 #include "http/server/upkeep.h"
@@ -32,6 +35,9 @@ enum ica_http_pool {
 /* State that is common to all backends. */
 struct ica_http_shared {
     struct ica_http_limits limits;
+    struct ica_http_address_rates address_rates;
+    struct ica_http_semaphore semaphore;          /* limits concurrent clustering runs */
+    struct ica_http_memory_budget budget;         /* for the images of all requests */
     atomic_size_t json_bytes;                     /* held by the JSON bodies of all requests */
     atomic_bool is_leaving;                       /* shutdown is announced; /readyz fails */
     atomic_bool draining;                         /* no new work is started */
@@ -56,13 +62,10 @@ struct ica_http_service {
     struct ica_http_connections *connections;
     struct ica_http_upkeep *upkeep;
     struct ica_http_thread_pool *pools[ICA_N_POOLS];
-    struct ica_http_admission *admission;  /* admission control for image uploads */
-    struct ica_http_semaphore *semaphore;  /* limits concurrent clustering runs */
-    struct ica_http_memory_budget *budget; /* for the images of all requests */
+    struct ica_http_admission *admission; /* admission control for image uploads */
     size_t max_json_bytes;
     struct ica_http_metrics *metrics;
     struct ica_http_keyring *keyring;
-    struct ica_http_address_rates *address_rates;
     struct ica_http_feed *feed;            /* broadcasts server-sent events */
     struct ica_embedded_file api_document; /* owned; see api_document.h */
     atomic_bool model_fails;               /* the model failed in the last run that used it */

@@ -8,12 +8,9 @@
 #include "base/log.h"
 #include "base/memory.h"
 #include "base/process_memory.h"
-#include "http/access/address_rates.h"
 #include "http/access/keyring.h"
 #include "http/capacity/admission.h"
 #include "http/capacity/connections.h"
-#include "http/capacity/memory_budget.h"
-#include "http/capacity/semaphore.h"
 #include "http/capacity/thread_pool.h"
 #include "http/events/event_feed.h"
 #include "http/events/event_relay.h"
@@ -57,22 +54,16 @@ static void set_limits(struct ica_http_service *service, const struct ica_http_c
     atomic_store(&limits->max_images, config->max_images);
     atomic_store(&limits->max_request_bytes, config->max_request_bytes);
     atomic_store(&limits->max_requests, config->max_requests);
-}
-
-/* Open the API key cache and the per-address rate limiter. */
-static enum ica_status open_access(struct ica_http_service *service, struct ica_error *err)
-{
-    struct ica_clock *clock = service->engine.clock;
-    enum ica_status status = ica_http_keyring_open(&service->keyring, service->config.keys, err);
-    return status ? status
-                  : ica_http_address_rates_open(&service->address_rates,
-                                                service->config.address_rate, clock, err);
+    atomic_store(&service->shared->address_rates.max, config->address_rate);
+    ica_http_semaphore_resize(&service->shared->semaphore, config->max_requests);
 }
 
 static enum ica_status open_parts(struct ica_http_service *service, struct ica_error *err)
 {
     const uint64_t memory = ica_memory_limit();
     service->max_json_bytes = ica_size_min(memory / JSON_MEMORY_SHARE, JSON_MEMORY_BYTES);
+    service->shared->budget.max_bytes =
+        ica_size_min(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES);
     enum ica_status status =
         ica_http_api_document_make(&service->api_document, &service->config, err);
     if (!status) {
@@ -91,19 +82,12 @@ static enum ica_status open_parts(struct ica_http_service *service, struct ica_e
                                     memory - memory / 8, service->upkeep, err);
     }
     if (!status) {
-        status = ica_http_semaphore_open(&service->semaphore, service->config.max_requests, err);
-    }
-    if (!status) {
         status = ica_http_metrics_open(&service->metrics, service->config.routes, err);
     }
     if (!status) {
         status = ica_http_feed_open(&service->feed, service->upkeep, service->engine.clock, err);
     }
-    if (!status) {
-        status = ica_http_memory_budget_open(
-            &service->budget, ica_size_min(memory / IMAGE_MEMORY_SHARE, IMAGE_MEMORY_BYTES), err);
-    }
-    return status ? status : open_access(service, err);
+    return status ? status : ica_http_keyring_open(&service->keyring, service->config.keys, err);
 }
 
 static void renew_claims(void *context)
@@ -166,11 +150,14 @@ enum ica_status ica_http_service_open(struct ica_http_service *service,
     if (status) {
         return status;
     }
-    service->shared = calloc(1, sizeof *service->shared);
+    service->shared = malloc(sizeof *service->shared);
     if (!service->shared) {
         return ica_error_nomem(err, "the HTTP server");
     }
-    (void)pthread_mutex_init(&service->shared->mutex, NULL);
+    *service->shared = (struct ica_http_shared){.mutex = PTHREAD_MUTEX_INITIALIZER,
+                                                .address_rates.mutex = PTHREAD_MUTEX_INITIALIZER,
+                                                .semaphore.mutex = PTHREAD_MUTEX_INITIALIZER,
+                                                .budget.mutex = PTHREAD_MUTEX_INITIALIZER};
     set_config(service, config);
     service->engine = *engine;
     service->json = json;
@@ -184,8 +171,6 @@ enum ica_status ica_http_service_limit(struct ica_http_service *service,
     enum ica_status status = check_config(config, err);
     if (!status) {
         set_limits(service, config);
-        ica_http_semaphore_resize(service->semaphore, config->max_requests);
-        ica_http_address_rates_limit(service->address_rates, config->address_rate);
     }
     return status;
 }
@@ -197,7 +182,6 @@ static void free_shared(struct ica_http_shared *shared)
         free(shared->current);
         shared->current = previous;
     }
-    (void)pthread_mutex_destroy(&shared->mutex);
     free(shared);
 }
 
@@ -211,12 +195,9 @@ void ica_http_service_close(struct ica_http_service *service)
     if (service->shared->heartbeat.call) {
         ica_http_upkeep_stop(service->upkeep, &service->shared->heartbeat);
     }
-    ica_http_address_rates_close(service->address_rates);
     ica_http_keyring_close(service->keyring);
-    ica_http_memory_budget_close(service->budget);
     ica_http_feed_close(service->feed);
     ica_http_metrics_close(service->metrics);
-    ica_http_semaphore_close(service->semaphore);
     ica_http_admission_close(service->admission);
     for (size_t i = 0; i < ICA_N_POOLS; i++) {
         ica_http_thread_pool_close(service->pools[i]);

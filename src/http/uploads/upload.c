@@ -8,7 +8,6 @@
 
 #include "base/log.h"
 #include "domain/stages.h"
-#include "http/capacity/semaphore.h"
 #include "http/uploads/upload_state.h"
 
 #define MAX_BYTES_AHEAD ((size_t)64 << 20) /* of files that no worker has begun */
@@ -28,7 +27,8 @@ static bool note_memory(struct ica_http_upload *upload, bool takes_more)
 {
     size_t bytes =
         upload->file.capacity + upload->fetched_bytes + ica_run_counts(upload->run).bytes;
-    return ica_http_memory_budget_note(upload->service->budget, &upload->share, bytes, takes_more);
+    return ica_http_memory_budget_note(&upload->service->shared->budget, &upload->share, bytes,
+                                       takes_more);
 }
 
 /* What comes after the images were looked at takes memory that grows with their number, and may ask
@@ -37,7 +37,7 @@ static bool wait_for_place(struct ica_http_upload *upload, const char *stage)
 {
     if (!upload->has_place && strcmp(stage, ICA_STAGE_CLUSTERING) == 0) {
         upload->has_place =
-            ica_http_semaphore_acquire(upload->service->semaphore, is_wanted, upload);
+            ica_http_semaphore_acquire(&upload->service->shared->semaphore, is_wanted, upload);
         return upload->has_place;
     }
     return true;
@@ -126,7 +126,7 @@ enum ica_status ica_http_upload_open(struct ica_http_upload **out, struct ica_ht
     ica_http_options_init(&upload->options, &service->config.grouping);
     ica_buffer_init(&upload->name, ICA_MAX_MULTIPART_HEADER_BYTES);
     ica_buffer_init(&upload->file, service->config.max_file_bytes);
-    ica_http_memory_budget_join(service->budget, &upload->share);
+    ica_http_memory_budget_join(&service->shared->budget, &upload->share);
     enum ica_status status =
         ica_multipart_init(&upload->parser, content_type, &ica_http_upload_parts, upload, err);
     if (status) {
@@ -193,7 +193,7 @@ void ica_http_upload_close(struct ica_http_upload *upload)
         return;
     }
     ica_run_close(upload->run);
-    ica_http_memory_budget_leave(upload->service->budget, &upload->share);
+    ica_http_memory_budget_leave(&upload->service->shared->budget, &upload->share);
     ica_file_spool_close(&upload->kept);
     ica_http_urls_clear(&upload->urls);
     ica_multipart_clear(&upload->parser);

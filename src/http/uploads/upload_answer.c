@@ -10,7 +10,6 @@
 
 #include "base/memory.h"
 #include "domain/stages.h"
-#include "http/capacity/semaphore.h"
 #include "http/metrics/metrics.h"
 #include "http/replies/size_text.h"
 #include "http/routes/handlers.h"
@@ -265,7 +264,7 @@ static enum ica_status group(struct ica_http_upload *upload, struct ica_buffer *
     }
     ica_result_clear(&result);
     if (upload->has_place) {
-        ica_http_semaphore_release(upload->service->semaphore);
+        ica_http_semaphore_release(&upload->service->shared->semaphore);
     }
     return status;
 }

@@ -6,7 +6,6 @@
 
 #include "application/runs/learnt_classes.h"
 #include "base/buffer.h"
-#include "http/capacity/memory_budget.h"
 #include "http/replies/problem.h"
 #include "http/server/service.h"
 #include "http/uploads/file_spool.h"
