@@ -14,16 +14,6 @@ struct ica_http_keyring {
     struct ica_access_keys keys;
 };
 
-/* The index of key `id`; `keys->n` if there is none. */
-static size_t index_of(const struct ica_access_keys *keys, const char *id)
-{
-    size_t i = 0;
-    while (i < keys->n && strcmp(keys->items[i].id, id) != 0) {
-        i++;
-    }
-    return i;
-}
-
 static enum ica_status refresh(struct ica_http_keyring *keyring, struct ica_error *err)
 {
     struct ica_key_store *store = keyring->store;
@@ -73,11 +63,10 @@ bool ica_http_keyring_is_empty(struct ica_http_keyring *keyring)
     return is_empty;
 }
 
-bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
-                           struct ica_access_key *out)
+/* End a look-up, for which the mutex is held. `found` may be NULL. */
+static bool copy_and_unlock(struct ica_http_keyring *keyring, const struct ica_access_key *found,
+                            struct ica_access_key *out)
 {
-    (void)pthread_mutex_lock(&keyring->mutex);
-    const struct ica_access_key *found = ica_access_keys_find(&keyring->keys, secret);
     if (found) {
         *out = *found;
     }
@@ -85,32 +74,29 @@ bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
     return found != NULL;
 }
 
+bool ica_http_keyring_find(struct ica_http_keyring *keyring, const char *secret,
+                           struct ica_access_key *out)
+{
+    (void)pthread_mutex_lock(&keyring->mutex);
+    return copy_and_unlock(keyring, ica_access_keys_find(&keyring->keys, secret), out);
+}
+
 bool ica_http_keyring_find_id(struct ica_http_keyring *keyring, const char *id,
                               struct ica_access_key *out)
 {
     (void)pthread_mutex_lock(&keyring->mutex);
-    size_t i = index_of(&keyring->keys, id);
-    bool is_there = i < keyring->keys.n;
-    if (is_there) {
-        *out = keyring->keys.items[i];
-    }
-    (void)pthread_mutex_unlock(&keyring->mutex);
-    return is_there;
+    return copy_and_unlock(keyring, ica_access_keys_find_id(&keyring->keys, id), out);
 }
 
 bool ica_http_keyring_find_hash(struct ica_http_keyring *keyring, const char *sha256,
                                 struct ica_access_key *out)
 {
-    bool is_there = false;
+    const struct ica_access_key *found = NULL;
     (void)pthread_mutex_lock(&keyring->mutex);
-    for (size_t i = 0; i < keyring->keys.n && !is_there; i++) {
-        is_there = strcmp(keyring->keys.items[i].sha256, sha256) == 0;
-        if (is_there) {
-            *out = keyring->keys.items[i];
-        }
+    for (size_t i = 0; i < keyring->keys.n && !found; i++) {
+        found = strcmp(keyring->keys.items[i].sha256, sha256) == 0 ? &keyring->keys.items[i] : NULL;
     }
-    (void)pthread_mutex_unlock(&keyring->mutex);
-    return is_there;
+    return copy_and_unlock(keyring, found, out);
 }
 
 enum ica_status ica_http_keyring_copy(struct ica_http_keyring *keyring, struct ica_access_keys *out,

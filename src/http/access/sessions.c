@@ -8,17 +8,12 @@
 
 #include "base/log.h"
 
-static void hash_token(const char *token, char text[ICA_SHA256_TEXT_SIZE])
-{
-    ica_sha256_of(token, strlen(token), text);
-}
-
 enum ica_status ica_http_sessions_begin(struct ica_login_store *logins, const char *key,
                                         char token[ICA_HTTP_SESSION_SIZE], struct ica_error *err)
 {
     char hash[ICA_SHA256_TEXT_SIZE];
     enum ica_status status = ica_random_secret(token, err);
-    hash_token(token, hash);
+    ica_sha256_of(token, strlen(token), hash);
     return status ? status : logins->ops->add(logins, hash, key, err);
 }
 
@@ -31,7 +26,7 @@ enum ica_status ica_http_sessions_find(struct ica_login_store *logins, const cha
         *key = 0;
         return ICA_OK;
     }
-    hash_token(token, hash);
+    ica_sha256_of(token, strlen(token), hash);
     enum ica_status status = logins->ops->find(logins, hash, key, &error);
     if (status) {
         ica_log(ICA_LOG_WARNING, "http", "%s", error.text);
@@ -43,7 +38,7 @@ enum ica_status ica_http_sessions_end(struct ica_login_store *logins, const char
                                       struct ica_error *err)
 {
     char hash[ICA_SHA256_TEXT_SIZE];
-    hash_token(token, hash);
+    ica_sha256_of(token, strlen(token), hash);
     return logins->ops->remove(logins, hash, err);
 }
 

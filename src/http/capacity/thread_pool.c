@@ -5,8 +5,6 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "base/memory.h"
-
 #define STACK_BYTES ((size_t)1 << 20)
 
 struct ica_http_thread_pool {
@@ -14,13 +12,13 @@ struct ica_http_thread_pool {
     size_t max_jobs;
     pthread_mutex_t mutex; /* guards the members below */
     pthread_cond_t changed;
-    pthread_t *threads;
     size_t n_threads;
     size_t n_jobs;              /* queued or running */
     struct ica_http_job *first; /* head of the queue; NULL if empty */
     struct ica_http_job *last;
     bool is_stopping;
     atomic_bool is_crowded;
+    pthread_t threads[];
 };
 
 static void count(struct ica_http_thread_pool *pool, size_t n_jobs)
@@ -96,17 +94,13 @@ size_t ica_http_thread_pool_waiting(struct ica_http_thread_pool *pool)
 enum ica_status ica_http_thread_pool_open(struct ica_http_thread_pool **out, size_t max_threads,
                                           size_t max_waiting, struct ica_error *err)
 {
-    struct ica_http_thread_pool *pool = *out = calloc(1, sizeof *pool);
-    pthread_t *threads = ica_array_new(max_threads, sizeof *threads);
-    if (!pool || !threads) {
-        free(pool);
-        free(threads);
-        *out = NULL;
+    struct ica_http_thread_pool *pool = *out =
+        calloc(1, sizeof *pool + max_threads * sizeof *pool->threads);
+    if (!pool) {
         return ica_error_nomem(err, "threads for requests");
     }
     pool->max_threads = max_threads;
     pool->max_jobs = max_threads + max_waiting;
-    pool->threads = threads;
     (void)pthread_mutex_init(&pool->mutex, NULL);
     (void)pthread_cond_init(&pool->changed, NULL);
     return ICA_OK;
@@ -132,7 +126,6 @@ void ica_http_thread_pool_close(struct ica_http_thread_pool *pool)
         ica_http_thread_pool_stop(pool);
         (void)pthread_cond_destroy(&pool->changed);
         (void)pthread_mutex_destroy(&pool->mutex);
-        free(pool->threads);
         free(pool);
     }
 }

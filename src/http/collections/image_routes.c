@@ -9,6 +9,7 @@
 #include "application/media/collection_videos.h"
 #include "application/runs/gallery_pictures.h"
 #include "application/runs/grouping_options.h"
+#include "base/fnv.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "exports/file_gate.h"
@@ -357,7 +358,7 @@ static bool find_path_file(struct ica_http_request *request, struct image_file *
 static uint64_t revision_of(const struct ica_collection_image *image)
 {
     uint64_t turn = image->info.facts.traits & ICA_TRAIT_TURNED ? image->info.orientation : 0;
-    return ica_http_content_revision(image->sha256, sizeof image->sha256) + (turn << 16);
+    return ica_fnv(image->sha256, sizeof image->sha256) + (turn << 16);
 }
 
 static bool is_not_modified(struct ica_http_request *request,

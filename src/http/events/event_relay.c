@@ -111,8 +111,7 @@ static unsigned follow_log(void *context, const atomic_bool *stop)
 enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
                                     struct ica_event_log *log, struct ica_error *err)
 {
-    *out = NULL;
-    struct ica_http_relay *relay = calloc(1, sizeof *relay);
+    struct ica_http_relay *relay = *out = calloc(1, sizeof *relay);
     if (!relay) {
         return ica_error_nomem(err, "the event relay");
     }
@@ -121,13 +120,7 @@ enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http
     (void)pthread_mutex_init(&relay->mutex, NULL);
     ica_http_relay_sync(relay);
     relay->is_live = true;
-    enum ica_status status = ica_scheduler_start(&relay->scheduler, follow_log, relay, err);
-    if (status) {
-        ica_http_relay_close(relay);
-        return status;
-    }
-    *out = relay;
-    return ICA_OK;
+    return ica_scheduler_start(&relay->scheduler, follow_log, relay, err);
 }
 
 void ica_http_relay_close(struct ica_http_relay *relay)

@@ -6,7 +6,7 @@
 
 #include "http/server/service.h"
 
-/* Borrows `shared` and `log`. ICA_ENOMEM. */
+/* Borrows `shared` and `log`. Close it even on failure: ICA_ENOMEM. */
 enum ica_status ica_http_relay_open(struct ica_http_relay **out, struct ica_http_shared *shared,
                                     struct ica_event_log *log,
                                     struct ica_error *err) ICA_MUST_CHECK;

@@ -41,67 +41,49 @@ static void gauge(struct ica_writer *text, const char *name, const char *help, d
 static void write_load(struct ica_writer *text, const struct ica_http_service *service)
 {
     static const char name[] = PREFIX "requests_waiting";
-    const struct {
-        const char *queue;
-        size_t n;
-    } queues[] = {
-        {"images", ica_http_thread_pool_waiting(service->pools[ICA_POOL_IMAGES])},
-        {"json", ica_http_thread_pool_waiting(service->pools[ICA_POOL_JSON])},
-        {"long", ica_http_thread_pool_waiting(service->pools[ICA_POOL_LONG])},
-        {"clips", ica_http_thread_pool_waiting(service->pools[ICA_POOL_CLIPS])},
-        {"files", ica_http_thread_pool_waiting(service->pools[ICA_POOL_FILES])},
-        {"others", ica_http_thread_pool_waiting(service->pools[ICA_POOL_OTHERS])},
-        {"grouping", ica_http_semaphore_waiting(&service->shared->semaphore)},
-    };
+    static const struct ica_choice queues[] = {
+        {"images", ICA_POOL_IMAGES}, {"json", ICA_POOL_JSON},   {"long", ICA_POOL_LONG},
+        {"clips", ICA_POOL_CLIPS},   {"files", ICA_POOL_FILES}, {"others", ICA_POOL_OTHERS}};
     gauge(text, PREFIX "requests_active", "Requests in progress.",
           (double)atomic_load(&service->shared->n_active));
     write_header(text, name, "gauge",
                  "Requests waiting for a thread or for their turn to be grouped.");
     for (size_t i = 0; i < ICA_ARRAY_LEN(queues); i++) {
-        ica_write(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].queue, queues[i].n);
+        ica_write(text, "%s{queue=\"%s\"} %zu\n", name, queues[i].name,
+                  ica_http_thread_pool_waiting(service->pools[queues[i].value]));
     }
+    ica_write(text, "%s{queue=\"grouping\"} %zu\n", name,
+              ica_http_semaphore_waiting(&service->shared->semaphore));
 }
 
 static void write_queue(struct ica_writer *text, const struct ica_queue_length *queue)
 {
     static const char name[] = PREFIX "queue_length";
-    const struct {
-        const char *kind;
-        size_t waiting;
-        size_t running;
-    } kinds[] = {
-        {"job", queue->waiting_jobs, queue->running_jobs},
-        {"batch", queue->waiting_batches, queue->running_batches},
-    };
     write_header(text, name, "gauge",
                  "Unfinished jobs and batches of the store; the same on all its servers.");
-    for (size_t i = 0; i < ICA_ARRAY_LEN(kinds); i++) {
-        ica_write(text,
-                  "%s{kind=\"%s\",state=\"waiting\"} %zu\n"
-                  "%s{kind=\"%s\",state=\"running\"} %zu\n",
-                  name, kinds[i].kind, kinds[i].waiting, name, kinds[i].kind, kinds[i].running);
-    }
+    ica_write(text, "%s{kind=\"job\",state=\"waiting\"} %zu\n", name, queue->waiting_jobs);
+    ica_write(text, "%s{kind=\"job\",state=\"running\"} %zu\n", name, queue->running_jobs);
+    ica_write(text, "%s{kind=\"batch\",state=\"waiting\"} %zu\n", name, queue->waiting_batches);
+    ica_write(text, "%s{kind=\"batch\",state=\"running\"} %zu\n", name, queue->running_batches);
+}
+
+/* `counts` is NULL for a cache that is off. */
+static void write_lookups(struct ica_writer *text, const char *cache,
+                          const struct ica_cache_counts *counts)
+{
+    ica_write(text, PREFIX "cache_lookups_total{cache=\"%s\",outcome=\"hit\"} %llu\n", cache,
+              counts ? atomic_load(&counts->n_hits) : 0);
+    ica_write(text, PREFIX "cache_lookups_total{cache=\"%s\",outcome=\"miss\"} %llu\n", cache,
+              counts ? atomic_load(&counts->n_misses) : 0);
 }
 
 static void write_caches(struct ica_writer *text, const struct ica_engine *engine)
 {
-    static const char name[] = PREFIX "cache_lookups_total";
-    const struct {
-        const char *cache;
-        const struct ica_cache_counts *counts;
-    } caches[] = {
-        {"images", engine->features ? &engine->features->counts : NULL},
-        {"descriptions", engine->descriptions ? &engine->descriptions->counts : NULL},
-    };
-    write_header(text, name, "counter", "Lookups in the image and description caches.");
-    for (size_t i = 0; i < ICA_ARRAY_LEN(caches); i++) {
-        const struct ica_cache_counts *counts = caches[i].counts;
-        ica_write(text,
-                  "%s{cache=\"%s\",outcome=\"hit\"} %llu\n"
-                  "%s{cache=\"%s\",outcome=\"miss\"} %llu\n",
-                  name, caches[i].cache, counts ? atomic_load(&counts->n_hits) : 0, name,
-                  caches[i].cache, counts ? atomic_load(&counts->n_misses) : 0);
-    }
+    write_header(text, PREFIX "cache_lookups_total", "counter",
+                 "Lookups in the image and description caches.");
+    write_lookups(text, "images", engine->features ? &engine->features->counts : NULL);
+    write_lookups(text, "descriptions",
+                  engine->descriptions ? &engine->descriptions->counts : NULL);
 }
 
 static void write_memory(struct ica_writer *text, const struct ica_http_service *service)
@@ -186,38 +168,32 @@ struct route_counts {
 struct ica_http_metrics {
     const struct ica_http_route *routes;
     size_t n_routes;
-    struct route_counts *counts; /* owned, n_routes + 1: the last is for unrouted requests */
     atomic_uint_fast64_t n_grouped;
     atomic_uint_fast64_t n_unreadable;
     atomic_uint_fast64_t stage_us[N_STAGES];
+    struct route_counts counts[]; /* n_routes + 1: the last is for unrouted requests */
 };
 
 enum ica_status ica_http_metrics_open(struct ica_http_metrics **out,
                                       const struct ica_http_route *routes, struct ica_error *err)
 {
-    struct ica_http_metrics *metrics = calloc(1, sizeof *metrics);
-    *out = metrics;
-    if (metrics) {
-        metrics->routes = routes;
-        while (routes[metrics->n_routes].method) {
-            metrics->n_routes++;
-        }
-        metrics->counts = ica_array_new(metrics->n_routes + 1, sizeof *metrics->counts);
+    size_t n = 0;
+    while (routes[n].method) {
+        n++;
     }
-    if (!metrics || !metrics->counts) {
-        ica_http_metrics_close(metrics);
-        *out = NULL;
+    struct ica_http_metrics *metrics = *out =
+        calloc(1, sizeof *metrics + (n + 1) * sizeof *metrics->counts);
+    if (!metrics) {
         return ica_error_nomem(err, "the metrics");
     }
+    metrics->routes = routes;
+    metrics->n_routes = n;
     return ICA_OK;
 }
 
 void ica_http_metrics_close(struct ica_http_metrics *metrics)
 {
-    if (metrics) {
-        free(metrics->counts);
-        free(metrics);
-    }
+    free(metrics);
 }
 
 /* ---- Counting -------------------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/fnv.h"
 #include "http/request/validators.h"
 #include "http/uploads/upload_answer.h"
 
@@ -43,8 +44,7 @@ enum MHD_Result ica_http_reply_known_value(struct ica_http_request *request, jso
     struct ica_buffer body;
     return write_text(json, &body)
                ? MHD_NO
-               : reply_unless_known(request, &body,
-                                    ica_http_content_revision(body.data, body.size));
+               : reply_unless_known(request, &body, ica_fnv(body.data, body.size));
 }
 
 enum MHD_Result ica_http_reply_revised_value(struct ica_http_request *request, json_t *json,

@@ -181,11 +181,7 @@ static void keep_answer(struct ica_http_request *request, const struct ica_buffe
 enum MHD_Result ica_http_reply_json(struct ica_http_request *request, struct ica_buffer *body)
 {
     keep_answer(request, body);
-    struct MHD_Response *response =
-        new_response(request, body->data, body->size, "application/json; charset=utf-8");
-    ica_buffer_init(body, body->max_bytes);
-    return ica_http_reply(request, request->reply_status ? request->reply_status : MHD_HTTP_OK,
-                          response);
+    return ica_http_reply_text(request, body, "application/json; charset=utf-8");
 }
 
 enum MHD_Result ica_http_reply_text(struct ica_http_request *request, struct ica_buffer *body,
@@ -193,7 +189,8 @@ enum MHD_Result ica_http_reply_text(struct ica_http_request *request, struct ica
 {
     struct MHD_Response *response = new_response(request, body->data, body->size, media_type);
     ica_buffer_init(body, body->max_bytes);
-    return ica_http_reply(request, MHD_HTTP_OK, response);
+    return ica_http_reply(request, request->reply_status ? request->reply_status : MHD_HTTP_OK,
+                          response);
 }
 
 /* What a client needs to know beside the problem itself. */

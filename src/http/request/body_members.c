@@ -51,82 +51,69 @@ void ica_http_members_require(struct ica_http_members *members, const char *name
     }
 }
 
-/* Refuse the request with `error` if `status` is a failure. True on success. */
-static bool check_status(struct ica_http_members *members, const char *name, enum ica_status status,
-                         const struct ica_error *error)
+/* Refuse the request with `members->error` if `status` is a failure. True on success. */
+static bool check_status(struct ica_http_members *members, const char *name, enum ica_status status)
 {
     if (status) {
-        refuse(members, name, error->text);
+        refuse(members, name, members->error.text);
     }
     return !status;
 }
 
-#define DOCUMENT(error) (&(const struct ica_json_document){.err = (error)})
+#define DOCUMENT(members) (&(const struct ica_json_document){.err = &(members)->error})
 
 bool ica_http_member_text(struct ica_http_members *members, const char *name, char *out,
                           size_t size)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(members, name,
-                        ica_member_text(DOCUMENT(&error), members->object, name, out, size),
-                        &error);
+                        ica_member_text(DOCUMENT(members), members->object, name, out, size));
 }
 
 bool ica_http_member_size(struct ica_http_members *members, const char *name, uint64_t min,
                           uint64_t max, uint64_t *out)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(members, name,
-                        ica_member_size(DOCUMENT(&error), members->object, name, min, max, out),
-                        &error);
+                        ica_member_size(DOCUMENT(members), members->object, name, min, max, out));
 }
 
 bool ica_http_member_real(struct ica_http_members *members, const char *name, double min,
                           double max, double *out)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(members, name,
-                        ica_member_real(DOCUMENT(&error), members->object, name, min, max, out),
-                        &error);
+                        ica_member_real(DOCUMENT(members), members->object, name, min, max, out));
 }
 
 bool ica_http_member_flag(struct ica_http_members *members, const char *name, bool *out)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(members, name,
-                        ica_member_bool(DOCUMENT(&error), members->object, name, out), &error);
+                        ica_member_bool(DOCUMENT(members), members->object, name, out));
 }
 
 bool ica_http_member_word(struct ica_http_members *members, const char *name,
                           const struct ica_choice *choices, int *out)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(
                members, name,
-               ica_member_word(DOCUMENT(&error), members->object, name, choices, true, out),
-               &error);
+               ica_member_word(DOCUMENT(members), members->object, name, choices, true, out));
 }
 
 bool ica_http_member_sizes(struct ica_http_members *members, const char *name, uint64_t min,
                            uint64_t max, size_t max_n, uint64_t out[], size_t *n)
 {
-    struct ica_error error;
     return look_up_member(members, name) &&
            check_status(
                members, name,
-               ica_member_sizes(DOCUMENT(&error), members->object, name, min, max, max_n, out, n),
-               &error);
+               ica_member_sizes(DOCUMENT(members), members->object, name, min, max, max_n, out, n));
 }
 
 void ica_http_member_refuse(struct ica_http_members *members, const char *name, const char *wanted)
 {
-    struct ica_error error;
-    (void)check_status(members, name, ica_member_wrong(DOCUMENT(&error), name, wanted), &error);
+    (void)check_status(members, name, ica_member_wrong(DOCUMENT(members), name, wanted));
 }
 
 const json_t *ica_http_member_object(struct ica_http_members *members, const char *name)
@@ -154,14 +141,12 @@ const json_t *ica_http_member_list(struct ica_http_members *members, const char 
 static void refuse_unknown(struct ica_http_members *members, const char *name)
 {
     char text[ICA_MAX_ERROR_TEXT];
-    size_t used = (size_t)snprintf(text, sizeof text, "Unknown field \"%.*s\"; expected one of ",
-                                   (int)ica_text_cut(name, MAX_SHOWN), name);
-    for (size_t i = 0; i < members->n_names && used < sizeof text; i++) {
-        used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", i ? ", " : "",
-                                 members->names[i]);
-    }
-    if (used < sizeof text) {
-        (void)snprintf(text + used, sizeof text - used, ".");
+    (void)snprintf(text, sizeof text, "Unknown field \"%.*s\"; expected one of ",
+                   (int)ica_text_cut(name, MAX_SHOWN), name);
+    for (size_t i = 0; i < members->n_names; i++) {
+        size_t used = strlen(text);
+        (void)snprintf(text + used, sizeof text - used, "%s%s", members->names[i],
+                       i + 1 < members->n_names ? ", " : ".");
     }
     refuse(members, name, text);
 }

@@ -5,9 +5,11 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/sha256.h"
+#include "support/json/json_building.h"
 
 #define CHECK_DIGITS    16
 #define MAX_CURSOR_SIZE (CHECK_DIGITS + 2 * ICA_MAX_HTTP_POSITION)
@@ -26,14 +28,8 @@ static void make_cursor(const char *list, const char *position, char cursor[MAX_
     }
 }
 
-static int digit(char c)
-{
-    static const char digits[] = "0123456789abcdef";
-    const char *found = c ? strchr(digits, c) : NULL;
-    return found ? (int)(found - digits) : -1;
-}
-
-/* Decode the cursor's position. False if it is malformed. */
+/* Decode the cursor's position. False if its length is wrong; other damage shows when the position
+ * is encoded again. */
 static bool read_position(const char *cursor, char position[ICA_MAX_HTTP_POSITION])
 {
     size_t size = strlen(cursor);
@@ -42,11 +38,7 @@ static bool read_position(const char *cursor, char position[ICA_MAX_HTTP_POSITIO
     }
     size_t n = 0;
     for (const char *c = cursor + CHECK_DIGITS; *c; c += 2) {
-        int value = digit(c[0]) * 16 + digit(c[1]);
-        if (digit(c[0]) < 0 || digit(c[1]) < 0 || value == 0) {
-            return false;
-        }
-        position[n++] = (char)value;
+        position[n++] = (char)strtoul((const char[]){c[0], c[1], 0}, NULL, 16);
     }
     position[n] = 0;
     return true;
@@ -80,9 +72,6 @@ json_t *ica_http_page_end(json_t *answer, const char *list, const char *position
     if (position) {
         make_cursor(list, position, cursor);
     }
-    if (json_object_set_new(answer, "next", position ? json_string(cursor) : json_null())) {
-        json_decref(answer);
-        return NULL;
-    }
+    ica_json_set(&answer, "next", position ? json_string(cursor) : json_null());
     return answer;
 }

@@ -29,13 +29,10 @@ static size_t find_option(const struct reader *reader, const char *name)
 static void refuse_unknown(struct reader *reader, const char *name)
 {
     char text[ICA_MAX_ERROR_TEXT] = "Unknown parameter; expected one of ";
-    size_t used = strlen(text);
-    for (size_t i = 0; i < reader->n && used < sizeof text; i++) {
-        used += (size_t)snprintf(text + used, sizeof text - used, "%s%s", i ? ", " : "",
-                                 reader->table[i].name);
-    }
-    if (used < sizeof text) {
-        (void)snprintf(text + used, sizeof text - used, ".");
+    for (size_t i = 0; i < reader->n; i++) {
+        size_t used = strlen(text);
+        (void)snprintf(text + used, sizeof text - used, "%s%s", reader->table[i].name,
+                       i + 1 < reader->n ? ", " : ".");
     }
     ica_http_refuse_field(reader->request, name, text);
 }

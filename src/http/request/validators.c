@@ -7,8 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/fnv.h"
-
 #define MAX_ETAG_AGE 10000 /* revisions */
 
 static void format_etag(uint64_t revision, char out[ICA_HTTP_ETAG_SIZE])
@@ -106,9 +104,4 @@ bool ica_http_check_if_match(struct ica_http_request *request, uint64_t revision
         return false;
     }
     return true;
-}
-
-uint64_t ica_http_content_revision(const void *bytes, size_t size)
-{
-    return ica_fnv(bytes, size);
 }

@@ -37,7 +37,4 @@ bool ica_http_matches_any(struct ica_http_request *request);
 /* Refuse with 412 because of a concurrent change. */
 void ica_http_refuse_precondition(struct ica_http_request *request);
 
-/* A hash that serves as the revision of unversioned content. */
-uint64_t ica_http_content_revision(const void *bytes, size_t size);
-
 #endif

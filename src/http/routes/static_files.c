@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/fnv.h"
 #include "http/request/validators.h"
 #include "http/uploads/header_value.h"
 
@@ -83,8 +84,7 @@ enum MHD_Result ica_static_file_reply(struct ica_http_request *request,
 {
     bool packed = file->gzip.size && accepts_gzip(request);
     const struct ica_embedded_bytes *content = packed ? &file->gzip : &file->plain;
-    bool unchanged =
-        ica_http_is_known(request, ica_http_content_revision(content->bytes, content->size));
+    bool unchanged = ica_http_is_known(request, ica_fnv(content->bytes, content->size));
     /* Also where it is unchanged: then the library sends no body, and tells the length of this one
      * or none. It does not write to a persistent buffer, though its prototype says so. */
     struct MHD_Response *response = MHD_create_response_from_buffer(

@@ -243,11 +243,6 @@ enum MHD_Result ica_http_on_request(void *context, struct MHD_Connection *connec
     return request->answered_early ? finish(request) : MHD_YES;
 }
 
-static int socket_of(struct MHD_Connection *connection)
-{
-    return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)->connect_fd;
-}
-
 static void log_request(const struct ica_http_request *request, unsigned status, size_t bytes,
                         double duration_s, bool complete)
 {
@@ -302,7 +297,7 @@ void ica_http_on_completed(void *context, struct MHD_Connection *connection, voi
     log_request(request, status, answered ? request->reply_bytes : 0, duration_s, complete);
     trace_request(request, status, duration_s);
     if (request->answered_early && complete) {
-        ica_http_upkeep_linger(service->upkeep, socket_of(connection));
+        ica_http_upkeep_linger(service->upkeep, request->exchange.socket);
     }
     release(request);
 }

@@ -52,21 +52,14 @@ static unsigned measure(void *context, const atomic_bool *stop)
 enum ica_status ica_http_store_monitor_open(struct ica_http_store_monitor **out,
                                             struct ica_http_shared *shared, struct ica_error *err)
 {
-    struct ica_http_store_monitor *monitor = calloc(1, sizeof *monitor);
-    *out = NULL;
+    struct ica_http_store_monitor *monitor = *out = calloc(1, sizeof *monitor);
     if (!monitor) {
         return ica_error_nomem(err, "the store monitor");
     }
     monitor->shared = shared;
     (void)pthread_mutex_init(&monitor->mutex, NULL);
     (void)measure(monitor, NULL); /* for the first scrape */
-    enum ica_status status = ica_scheduler_start(&monitor->scheduler, measure, monitor, err);
-    if (status) {
-        ica_http_store_monitor_close(monitor);
-        return status;
-    }
-    *out = monitor;
-    return ICA_OK;
+    return ica_scheduler_start(&monitor->scheduler, measure, monitor, err);
 }
 
 struct ica_http_store_state ica_http_store_state(const struct ica_http_service *service)

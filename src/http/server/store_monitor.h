@@ -13,7 +13,7 @@ struct ica_http_store_state {
     struct ica_queue_length queue;
 };
 
-/* Borrows `shared`, whose services have jobs. ICA_ENOMEM. */
+/* Borrows `shared`, whose services have jobs. Close it even on failure: ICA_ENOMEM. */
 enum ica_status ica_http_store_monitor_open(struct ica_http_store_monitor **out,
                                             struct ica_http_shared *shared,
                                             struct ica_error *err) ICA_MUST_CHECK;
