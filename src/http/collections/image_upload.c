@@ -17,7 +17,6 @@
 #include "http/collections/collection_json.h"
 #include "http/collections/collection_request.h"
 #include "http/replies/json_reply.h"
-#include "http/replies/size_text.h"
 #include "http/routes/handlers.h"
 #include "http/uploads/multipart.h"
 #include "http/uploads/url_list.h"

@@ -2,8 +2,10 @@
 /* Why a request is refused, as RFC 9457 has it. */
 #include "http/replies/problem.h"
 
+#include <inttypes.h>
 #include <jansson.h>
 #include <microhttpd.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,4 +25,17 @@ char *ica_http_problem_text(const struct ica_http_problem *problem)
     char *document = json ? json_dumps(json, JSON_COMPACT) : NULL;
     json_decref(json);
     return document;
+}
+
+struct ica_size_text ica_size_text(uint64_t size_bytes)
+{
+    static const char *const units[] = {"bytes", "KiB", "MiB", "GiB"};
+    unsigned unit = 0;
+    while (unit < 3 && size_bytes && size_bytes % 1024 == 0) {
+        size_bytes /= 1024;
+        unit++;
+    }
+    struct ica_size_text out;
+    (void)snprintf(out.text, sizeof out.text, "%" PRIu64 " %s", size_bytes, units[unit]);
+    return out;
 }

@@ -22,4 +22,12 @@ struct ica_http_problem {
 /* The problem as one line of JSON, to be freed; NULL when memory is short. */
 char *ica_http_problem_text(const struct ica_http_problem *problem);
 
+/* A size in words, for the messages about limits. */
+struct ica_size_text {
+    char text[32];
+};
+
+/* "32 MiB" where the size is a multiple of a unit, else "1234567 bytes". */
+struct ica_size_text ica_size_text(uint64_t size_bytes);
+
 #endif

@@ -8,7 +8,6 @@
 
 #include "base/buffer.h"
 #include "http/replies/reply.h"
-#include "http/replies/size_text.h"
 #include "http/uploads/header_value.h"
 
 /* ---- Estimating the memory for parsing, without allocating any ------------------------------- */

@@ -5,7 +5,6 @@
 
 #include "http/access/caller.h"
 #include "http/events/event_stream.h"
-#include "http/replies/size_text.h"
 #include "http/routes/handlers.h"
 #include "http/uploads/upload_answer.h"
 

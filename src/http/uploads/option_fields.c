@@ -106,6 +106,26 @@ static bool is_group_sizes(const struct ica_option *field)
     return field->offset == offsetof(struct ica_http_options, groups);
 }
 
+/* False unless `text` is 1 to ICA_MAX_GIVEN_GROUPS positive numbers with commas between them. */
+static bool parse_group_sizes(const char *text, struct ica_group_sizes *out)
+{
+    struct ica_group_sizes groups = {0};
+    do {
+        size_t size = 0;
+        while (*text >= '0' && *text <= '9' && size <= ICA_MAX_IMAGES) {
+            size = 10 * size + (size_t)(*text++ - '0');
+        }
+        if (size == 0 || size > ICA_MAX_IMAGES || groups.n == ICA_MAX_GIVEN_GROUPS ||
+            (*text && *text != ',')) {
+            return false;
+        }
+        groups.sizes[groups.n++] = size;
+        groups.n_files += size;
+    } while (*text++);
+    *out = groups;
+    return true;
+}
+
 static bool parse(const struct ica_option *field, const char *value,
                   const struct ica_engine *engine, struct ica_http_options *options)
 {
@@ -114,7 +134,7 @@ static bool parse(const struct ica_option *field, const char *value,
         return options->embedder != NULL;
     }
     if (is_group_sizes(field)) {
-        return ica_group_sizes_parse(value, &options->groups);
+        return parse_group_sizes(value, &options->groups);
     }
     return (!is_describer(field) || has_describer(engine, value)) &&
            ica_option_parse(field, value, (char *)options + field->offset);

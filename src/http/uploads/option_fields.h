@@ -9,10 +9,18 @@
 #include "application/runs/cluster_images.h"
 #include "base/error.h"
 #include "base/option.h"
-#include "http/uploads/group_sizes.h"
 #include "http/uploads/header_value.h"
 
 #define ICA_MAX_HTTP_OPTION_BYTES ICA_MAX_OPTION_LIST
+#define ICA_MAX_GIVEN_GROUPS      100
+
+/* The field `group_sizes`: "3,2" puts the first three files in one group, the next two in another.
+ */
+struct ica_group_sizes {
+    size_t n;       /* 0: no groups given, so cluster the files */
+    size_t n_files; /* sum of `sizes` */
+    size_t sizes[ICA_MAX_GIVEN_GROUPS];
+};
 
 struct ica_http_options {
     struct ica_grouping_options grouping; /* must be first, for the option offsets */

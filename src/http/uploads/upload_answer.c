@@ -11,7 +11,6 @@
 #include "base/memory.h"
 #include "domain/stages.h"
 #include "http/metrics/metrics.h"
-#include "http/replies/size_text.h"
 #include "http/routes/handlers.h"
 #include "http/uploads/upload.h"
 #include "http/uploads/upload_state.h"
@@ -231,7 +230,13 @@ static enum ica_status describe_given_groups(struct ica_http_upload *upload,
                              "The field \"group_sizes\" adds up to %zu, but %zu images were sent.",
                              groups->n_files, n_files);
     }
-    int32_t *of_files = ica_group_sizes_expand(groups);
+    int32_t *of_files = ica_array_new(n_files, sizeof *of_files);
+    size_t file = 0;
+    for (size_t g = 0; g < groups->n && of_files; g++) {
+        for (size_t i = 0; i < groups->sizes[g]; i++) {
+            of_files[file++] = (int32_t)g;
+        }
+    }
     enum ica_status status = of_files ? ica_run_finish_groups(upload->run, of_files, groups->n,
                                                               NULL, grouping, result, err)
                                       : ica_error_nomem(err, "the groups");

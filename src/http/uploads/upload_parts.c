@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "domain/collection/settings_text.h"
 #include "domain/dataset/class_list.h"
-#include "http/replies/size_text.h"
 #include "http/uploads/upload_state.h"
 
 #define FIELD     "files"
