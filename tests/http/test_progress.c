@@ -17,7 +17,7 @@ struct fixture {
 
 static void begin(struct fixture *f)
 {
-    ica_http_progress_init(&f->progress, BEGAN_S);
+    f->progress = (struct ica_http_progress){.began_s = BEGAN_S};
     ica_buffer_init(&f->out, ICA_MAX_HTTP_PROGRESS_BYTES);
 }
 

@@ -42,16 +42,6 @@ struct batch {
 #define MAX_WAIT_S  5           /* how long an image waits for its batch to fill */
 #define MAX_STALL_S (12 * 3600) /* half the age at which unreferenced files are deleted */
 
-/* Start an empty batch. The caller must clear it. */
-static void batch_init(struct batch *batch, struct ica_collections *collections, const char *id)
-{
-    *batch = (struct batch){.collections = collections,
-                            .id = id,
-                            .images = json_array(),
-                            .taken = json_array(),
-                            .errors = json_array()};
-}
-
 static void free_names(struct batch *batch)
 {
     for (size_t i = 0; i < batch->n; i++) {
@@ -222,12 +212,6 @@ static enum ica_status note_too_large(struct ica_http_image_upload *upload, cons
     return batch_refuse(&upload->batch, given, error.text, err);
 }
 
-static enum ica_status store_image(struct ica_http_image_upload *upload, const char *name,
-                                   struct ica_error *err)
-{
-    return batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
-}
-
 static enum ica_status store_sidecar(struct ica_http_image_upload *upload, struct ica_error *err)
 {
     struct ica_blob_store *blobs = ica_http_stores(upload->request)->blobs;
@@ -254,7 +238,9 @@ static enum ica_status part_end(void *context, struct ica_error *err)
     }
     const char *name = upload->name.size ? ica_buffer_text(&upload->name) : UNNAMED;
     enum ica_status status =
-        upload->is_too_large ? note_too_large(upload, name, err) : store_image(upload, name, err);
+        upload->is_too_large
+            ? note_too_large(upload, name, err)
+            : batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
     upload->sidecar = (struct ica_sent_sidecar){0};
     return status;
 }
@@ -265,8 +251,9 @@ static const struct ica_multipart_events parts = {
 /* ---- The body -------------------------------------------------------------------------------- */
 
 /* Report `bytes` as held, and wait until the budget allows more. False if the client is gone. */
-static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
+static bool wait_for_memory(void *context, size_t bytes)
 {
+    struct ica_http_image_upload *upload = context;
     const struct timespec pause = {.tv_nsec = POLL_MS * 1000000L};
     struct ica_http_service *service = upload->request->service;
     while (!ica_http_memory_budget_note(&service->shared->budget, &upload->share, bytes, true)) {
@@ -277,11 +264,6 @@ static bool wait_for_memory(struct ica_http_image_upload *upload, size_t bytes)
         (void)nanosleep(&pause, NULL);
     }
     return true;
-}
-
-static bool should_continue(void *context, size_t bytes)
-{
-    return wait_for_memory(context, bytes);
 }
 
 /* The URL's query string may contain a secret, so it is not stored. */
@@ -298,7 +280,8 @@ static enum ica_status on_fetched(void *context, const char *url, struct ica_buf
         return batch_refuse(&upload->batch, name, failure->text, err);
     }
     ica_buffer_move(&upload->content, content);
-    enum ica_status status = store_image(upload, name, err);
+    enum ica_status status =
+        batch_add(&upload->batch, name, &upload->content, &upload->sidecar, err);
     return status ? status : batch_flush_if_due(&upload->batch, err);
 }
 
@@ -310,7 +293,7 @@ static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct
         .n_urls = upload->urls.n,
         .max_bytes = config->max_file_bytes,
         .context = upload,
-        .may_go_on = should_continue,
+        .may_go_on = wait_for_memory,
         .take = on_fetched,
     };
     upload->sidecar = (struct ica_sent_sidecar){0}; /* no image came after it */
@@ -417,8 +400,11 @@ static enum ica_status open_upload(struct ica_http_request *request, struct ica_
         return ica_error_nomem(err, "an upload");
     }
     upload->request = request;
-    batch_init(&upload->batch, request->service->config.collections,
-               ica_http_path_part(&request->parts, "id"));
+    upload->batch = (struct batch){.collections = request->service->config.collections,
+                                   .id = ica_http_path_part(&request->parts, "id"),
+                                   .images = json_array(),
+                                   .taken = json_array(),
+                                   .errors = json_array()};
     ica_buffer_init(&upload->name, ICA_MAX_MULTIPART_HEADER_BYTES);
     ica_buffer_init(&upload->content, request->service->config.max_file_bytes);
     ica_http_memory_budget_join(&request->service->shared->budget, &upload->share);
@@ -434,19 +420,10 @@ static enum ica_status open_upload(struct ica_http_request *request, struct ica_
 /* The headers can be read only here; the body is read by another thread. */
 void ica_http_images_begin(struct ica_http_request *request)
 {
-    const char *type = ica_http_header(request, MHD_HTTP_HEADER_CONTENT_TYPE);
-    const struct ica_slice value = {type ? type : "", type ? strlen(type) : 0};
-    uint64_t limit = request->service->shared->limits.max_request_bytes;
+    struct ica_slice type;
     struct ica_error error = {0};
-    if (!ica_http_has_collections(request)) {
-        return;
-    }
-    if (!ica_slice_is(ica_header_type(value), "multipart/form-data")) {
-        ica_http_refuse(request, MHD_HTTP_UNSUPPORTED_MEDIA_TYPE, 0,
-                        "Send the images as multipart/form-data, in parts named \"files\".");
-    } else if (ica_http_announced_bytes(request) > limit) {
-        ica_http_refuse_size(request);
-    } else if (open_upload(request, value, &error)) {
+    if (ica_http_has_collections(request) && ica_http_form_type(request, &type) &&
+        open_upload(request, type, &error)) {
         ica_http_refuse(request, (unsigned)ica_status_http(error.status), 0, error.text);
     }
 }

@@ -205,7 +205,7 @@ enum ica_status ica_http_stream_open(struct ica_http_stream **out, struct ica_ht
     stream->wake_context = context;
     stream->reminder = (struct ica_http_reminder){.call = show_life, .context = stream};
     stream->spoke_s = now_s(stream);
-    ica_http_progress_init(&stream->progress, began_s);
+    stream->progress.began_s = began_s;
     ica_buffer_init(&stream->events, ICA_MAX_HTTP_PROGRESS_BYTES);
     ica_buffer_init(&stream->preview.text, ICA_MAX_HTTP_ANSWER_BYTES);
     ica_buffer_init(&stream->result.text, ICA_MAX_HTTP_ANSWER_BYTES);

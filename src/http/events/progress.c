@@ -11,11 +11,6 @@
 #define PAUSE_S      0.1 /* between events */
 #define SHOW_SPEED_S 0.5 /* before, a rate says little */
 
-void ica_http_progress_init(struct ica_http_progress *progress, double began_s)
-{
-    *progress = (struct ica_http_progress){.began_s = began_s};
-}
-
 /* Seconds until the stage is over, at the speed so far: "1.5", or "null". */
 static void format_left(const struct ica_http_progress *progress, size_t done, double now_s,
                         char *text, size_t size)

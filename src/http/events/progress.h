@@ -12,6 +12,7 @@
 /* Room for the final event of every stage, plus one intermediate event. */
 #define ICA_MAX_HTTP_PROGRESS_BYTES 2048
 
+/* Begins as {.began_s = ...}. */
 struct ica_http_progress {
     double began_s;    /* arrival time of the request */
     double written_s;  /* time of the last event */
@@ -21,9 +22,6 @@ struct ica_http_progress {
     size_t done;
     size_t total;
 };
-
-/* Begin with a request that came at `began_s`. */
-void ica_http_progress_init(struct ica_http_progress *progress, double began_s);
 
 /* Record a step and append the events due at `now_s` to `out`: the final event of a finished stage,
  * and one for this step if the previous event is old enough and the reader has emptied `out`. */

@@ -8,7 +8,7 @@
 #include "http/routes/handlers.h"
 #include "http/uploads/upload_answer.h"
 
-void ica_http_refuse_size(struct ica_http_request *request)
+static void refuse_size(struct ica_http_request *request)
 {
     uint64_t limit = request->service->shared->limits.max_request_bytes;
     struct ica_error error = {0};
@@ -44,16 +44,23 @@ static enum ica_status count_image(void *context, struct ica_error *err)
     return ica_http_caller_take_image(context, err);
 }
 
-static void begin(struct ica_http_request *request, struct ica_http_form form)
+bool ica_http_form_type(struct ica_http_request *request, struct ica_slice *type)
 {
-    const struct ica_slice type = header_value(request, MHD_HTTP_HEADER_CONTENT_TYPE);
-    if (!ica_slice_is(ica_header_type(type), "multipart/form-data")) {
+    *type = header_value(request, MHD_HTTP_HEADER_CONTENT_TYPE);
+    if (!ica_slice_is(ica_header_type(*type), "multipart/form-data")) {
         ica_http_refuse(request, MHD_HTTP_UNSUPPORTED_MEDIA_TYPE, 0,
                         "Send the images as multipart/form-data, in parts named \"files\".");
-        return;
+    } else if (ica_http_announced_bytes(request) >
+               request->service->shared->limits.max_request_bytes) {
+        refuse_size(request);
     }
-    if (ica_http_announced_bytes(request) > request->service->shared->limits.max_request_bytes) {
-        ica_http_refuse_size(request);
+    return !request->problem.status;
+}
+
+static void begin(struct ica_http_request *request, struct ica_http_form form)
+{
+    struct ica_slice type;
+    if (!ica_http_form_type(request, &type)) {
         return;
     }
     const struct ica_http_client client = {
@@ -96,7 +103,7 @@ static bool read_body(struct ica_http_request *request)
     while (!status && ica_http_exchange_next(&request->exchange, &bytes, &size)) {
         received += size;
         if (received > limit) {
-            ica_http_refuse_size(request); /* the size was not announced */
+            refuse_size(request); /* the size was not announced */
             return false;
         }
         status = ica_http_upload_feed(request->upload, bytes, size, &error);

@@ -5,6 +5,7 @@
 #define ICA_HTTP_ROUTES_HANDLERS_H
 
 #include "http/replies/reply.h"
+#include "http/uploads/header_value.h"
 
 /* ---- Grouping and embedding uploaded images: routes/cluster_routes.c ------------------------- */
 
@@ -20,8 +21,8 @@ void ica_http_embed_begin(struct ica_http_request *request);
 /* Receive the body, and reply with the result or with a stream of events. */
 enum MHD_Result ica_http_cluster_reply(struct ica_http_request *request);
 
-/* Refuse a request that is larger than the service takes. */
-void ica_http_refuse_size(struct ica_http_request *request);
+/* Get the Content-Type of an upload. False if it is refused: it is no form, or too large. */
+bool ica_http_form_type(struct ica_http_request *request, struct ica_slice *type);
 
 /* ---- Server information and health checks: routes/info_routes.c ------------------------------ */
 

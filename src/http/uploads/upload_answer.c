@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "base/memory.h"
+#include "base/writer.h"
 #include "domain/stages.h"
 #include "http/metrics/metrics.h"
 #include "http/routes/handlers.h"
@@ -18,26 +19,20 @@
 
 /* ---- Images given by URL --------------------------------------------------------------------- */
 
-struct fetch_state {
-    struct ica_http_upload *upload;
-    uint64_t taken_bytes;
-};
-
 static bool should_continue(void *context, size_t bytes)
 {
-    struct fetch_state *fetch_state = context;
-    fetch_state->upload->fetched_bytes = bytes;
-    return ica_http_upload_wait_for_memory(fetch_state->upload, NULL) == ICA_OK;
+    struct ica_http_upload *upload = context;
+    upload->fetched_bytes = bytes;
+    return ica_http_upload_wait_for_memory(upload, NULL) == ICA_OK;
 }
 
 static enum ica_status on_fetched(void *context, const char *url, struct ica_buffer *content,
                                   const struct ica_error *failure, struct ica_error *err)
 {
-    struct fetch_state *fetch_state = context;
-    struct ica_http_upload *upload = fetch_state->upload;
+    struct ica_http_upload *upload = context;
     uint64_t limit = upload->service->shared->limits.max_request_bytes;
-    fetch_state->taken_bytes += content->size;
-    if (fetch_state->taken_bytes > limit) {
+    upload->taken_bytes += content->size;
+    if (upload->taken_bytes > limit) {
         upload->limit = limit;
         return ica_error_set(err, ICA_ETOOLARGE,
                              "The total size of the images exceeds the limit of %s.",
@@ -57,12 +52,11 @@ static enum ica_status on_fetched(void *context, const char *url, struct ica_buf
  * run's error. */
 static enum ica_status fetch_urls(struct ica_http_upload *upload, struct ica_error *err)
 {
-    struct fetch_state fetch_state = {.upload = upload};
     const struct ica_fetch fetch = {
         .urls = upload->urls.urls,
         .n_urls = upload->urls.n,
         .max_bytes = upload->service->config.max_file_bytes,
-        .context = &fetch_state,
+        .context = upload,
         .may_go_on = should_continue,
         .take = on_fetched,
     };
@@ -85,43 +79,35 @@ struct writer {
 };
 
 /* Append `before`, then `value`, taking ownership of it. NULL is treated as out of memory. */
-static enum ica_status write_value(struct ica_buffer *answer, const char *before, json_t *value,
-                                   struct ica_error *err)
+static void write_value(struct ica_writer *answer, const char *before, json_t *value)
 {
     char *text = value ? json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY) : NULL;
-    enum ica_status status = text ? ica_buffer_printf(answer, err, "%s%s", before, text)
-                                  : ica_error_nomem(err, "the answer");
+    ICA_WRITE_WITH(answer, text ? ICA_OK : ica_error_nomem(answer->err, "the answer"));
+    ica_write(answer, "%s%s", before, text ? text : "");
     free(text);
     json_decref(value);
-    return status;
-}
-
-static enum ica_status write_vector(struct ica_buffer *answer, const float *vector, size_t dim,
-                                    struct ica_error *err)
-{
-    enum ica_status status = ica_buffer_append_text(answer, ",\"embedding\":", err);
-    for (size_t i = 0; i < dim && !status; i++) { /* nine digits round-trip a float */
-        status = ica_buffer_printf(answer, err, "%c%.9g", i ? ',' : '[', (double)vector[i]);
-    }
-    return status ? status : ica_buffer_append_text(answer, "]", err);
 }
 
 static enum ica_status write_image(void *context, const struct ica_run_finding *finding,
                                    struct ica_error *err)
 {
     struct writer *writer = context;
-    enum ica_status status = write_value(
-        writer->answer, finding->file ? ",{\"id\":" : "{\"id\":", json_string(finding->id), err);
-    if (!status && finding->features) {
+    struct ica_writer *out = ICA_WRITER(writer->answer, err);
+    write_value(out, finding->file ? ",{\"id\":" : "{\"id\":", json_string(finding->id));
+    if (finding->features) {
         writer->n_embedded++;
-        status = write_vector(writer->answer, finding->features->numbers, writer->dim, err);
-    } else if (!status) {
+        ica_write_text(out, ",\"embedding\":");
+        for (size_t i = 0; i < writer->dim; i++) { /* nine digits round-trip a float */
+            ica_write(out, "%c%.9g", i ? ',' : '[', (double)finding->features->numbers[i]);
+        }
+        ica_write_text(out, "]");
+    } else {
         writer->first_failure =
             writer->first_failure.status ? writer->first_failure : *finding->failure;
-        status =
-            write_value(writer->answer, ",\"error\":", json_string(finding->failure->text), err);
+        write_value(out, ",\"error\":", json_string(finding->failure->text));
     }
-    return status ? status : ica_buffer_append_text(writer->answer, "}", err);
+    ica_write_text(out, "}");
+    return out->status;
 }
 
 /* Wait for the embeddings and append them as the answer. Fails with ICA_EINVALID (no images),
@@ -136,18 +122,16 @@ static enum ica_status write_embeddings(struct ica_http_upload *upload, struct i
     if (ica_run_counts(upload->run).received == 0) {
         return ica_error_set(err, ICA_EINVALID, "No image was given: add at least one file.");
     }
-    enum ica_status status = write_value(answer, "{\"model\":", ica_json_model(model), err);
-    if (!status) {
-        status = ica_buffer_append_text(answer, ",\"images\":[", err);
-    }
-    if (!status) {
-        status = ica_run_embed(upload->run, write_image, &writer, err);
-    }
-    if (!status && writer.n_embedded == 0) {
+    struct ica_writer *out = ICA_WRITER(answer, err);
+    write_value(out, "{\"model\":", ica_json_model(model));
+    ica_write_text(out, ",\"images\":[");
+    ICA_WRITE_WITH(out, ica_run_embed(upload->run, write_image, &writer, err));
+    if (!out->status && writer.n_embedded == 0) {
         return ica_error_set(err, writer.first_failure.status, "No image could be read: %s",
                              writer.first_failure.text);
     }
-    return status ? status : ica_buffer_append_text(answer, "]}\n", err);
+    ica_write_text(out, "]}\n");
+    return out->status;
 }
 
 /* ---- Groups as the answer -------------------------------------------------------------------- */

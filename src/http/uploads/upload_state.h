@@ -39,6 +39,7 @@ struct ica_http_upload {
     bool keeps_all_files; /* the describer needs the pixels; else only HEIC and AVIF are spooled */
     struct ica_http_urls urls; /* images to download */
     size_t fetched_bytes;      /* bytes of downloads in flight */
+    uint64_t taken_bytes;      /* bytes of finished downloads */
     /* The limit or field that caused the last failure */
     uint64_t limit;
     char field[ICA_MAX_HTTP_FIELD];

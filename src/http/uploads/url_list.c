@@ -23,10 +23,8 @@ enum ica_status ica_http_urls_add(struct ica_http_urls *urls, const struct ica_h
         return ica_error_set(err, ICA_EINVALID, "An image URL must have 1 to %d bytes.",
                              ICA_MAX_URL);
     }
-    void *array = urls->urls;
-    bool has_room =
-        ica_array_reserve(&array, &urls->capacity, urls->n + 1, ICA_MAX_IMAGES, sizeof *urls->urls);
-    urls->urls = array;
+    bool has_room = ica_array_reserve((void **)&urls->urls, &urls->capacity, urls->n + 1,
+                                      ICA_MAX_IMAGES, sizeof *urls->urls);
     char *copy = has_room ? ica_text_copy_utf8(ica_buffer_text(url), url->size) : NULL;
     if (!copy) {
         return ica_error_nomem(err, "an address");
