@@ -14,9 +14,6 @@
 #include "http/routes/handlers.h"
 #include "http/uploads/upload.h"
 
-static const struct ica_option grouping_option = {
-    .name = "grouping", .type = ICA_OPTION_NUMBER, .fallback = "0", .max = 1000000};
-
 struct lookup {
     struct ica_http_request *request;
     struct ica_collection collection;
@@ -101,7 +98,7 @@ static bool find_file(struct ica_http_request *request, struct ica_buffer *out)
 {
     struct lookup self = {.request = request};
     struct ica_error error = {0};
-    if (!ica_http_parameters_read(request, &grouping_option, 1, &self.grouping) ||
+    if (!ica_http_parameters_read(request, &ica_http_grouping_option, 1, &self.grouping) ||
         !ica_http_find_collection(request, &self.collection)) {
         return false;
     }

@@ -236,7 +236,10 @@ bool ica_http_may_change_collection(struct ica_http_request *request,
 }
 
 const struct ica_option ica_http_hidden_option = {
-    .name = "hidden", .type = ICA_OPTION_CHOICE, .fallback = "false", .choices = ica_http_truths};
+    .name = "hidden", .type = ICA_OPTION_CHOICE, .choices = ica_http_truths};
+
+const struct ica_option ica_http_grouping_option = {
+    .name = "grouping", .type = ICA_OPTION_NUMBER, .max = 1000000};
 
 bool ica_http_sees_people(const struct ica_http_request *request,
                           struct ica_collection_queries *queries)

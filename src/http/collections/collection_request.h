@@ -84,6 +84,9 @@ bool ica_http_may_change_collection(struct ica_http_request *request,
 /* `hidden=true`, by which a client asks to see hidden images. It is read into an int. */
 extern const struct ica_option ica_http_hidden_option;
 
+/* `grouping=2`, for routes without a table of parameters. It is read into a uint64_t. */
+extern const struct ica_option ica_http_grouping_option;
+
 /* Whether the caller may see the people of the collection: its owner, or anyone if they are shared.
  * False if the store fails. */
 bool ica_http_sees_people(const struct ica_http_request *request,

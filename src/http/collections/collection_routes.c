@@ -102,7 +102,7 @@ static json_t *visible_count_json(const struct ica_http_request *request, const 
 }
 
 static const struct ica_option covers_option = {
-    .name = "covers", .type = ICA_OPTION_NUMBER, .fallback = "0", .min = 0, .max = 20};
+    .name = "covers", .type = ICA_OPTION_NUMBER, .max = 20};
 
 enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
 {

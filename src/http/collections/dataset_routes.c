@@ -34,8 +34,8 @@ static const struct ica_option options[] = {
     {.name = "format", .type = ICA_OPTION_CHOICE, INTO(format), .fallback = "json", .choices = formats},
     {.name = "rows", .type = ICA_OPTION_CHOICE, INTO(rows), .fallback = "kept", .choices = row_names},
     {.name = "split", .type = ICA_OPTION_TEXT, INTO(split)},
-    {.name = "drop_leaks", .type = ICA_OPTION_CHOICE, INTO(drop_leaks), .fallback = "false", .choices = ica_http_truths},
-    {.name = "drop_duplicates", .type = ICA_OPTION_CHOICE, INTO(drop_duplicates), .fallback = "false", .choices = ica_http_truths},
+    {.name = "drop_leaks", .type = ICA_OPTION_CHOICE, INTO(drop_leaks), .choices = ica_http_truths},
+    {.name = "drop_duplicates", .type = ICA_OPTION_CHOICE, INTO(drop_duplicates), .choices = ica_http_truths},
 };
 /* clang-format on */
 

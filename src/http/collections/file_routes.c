@@ -36,16 +36,16 @@ struct parameters {
 
 /* clang-format off */
 static const struct ica_option list_options[] = {
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .max = 1000000},
-    {.name = "all", .type = ICA_OPTION_CHOICE, INTO(all), .fallback = "false", .choices = ica_http_truths},
-    {.name = "theme_folders", .type = ICA_OPTION_CHOICE, INTO(theme_folders), .fallback = "false", .choices = ica_http_truths},
-    {.name = "skip_screenshots", .type = ICA_OPTION_CHOICE, INTO(skip_screenshots), .fallback = "false", .choices = ica_http_truths},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
+    {.name = "all", .type = ICA_OPTION_CHOICE, INTO(all), .choices = ica_http_truths},
+    {.name = "theme_folders", .type = ICA_OPTION_CHOICE, INTO(theme_folders), .choices = ica_http_truths},
+    {.name = "skip_screenshots", .type = ICA_OPTION_CHOICE, INTO(skip_screenshots), .choices = ica_http_truths},
 };
 static const struct ica_option content_options[] = {
-    {.name = "image", .type = ICA_OPTION_NUMBER, INTO(image), .fallback = "0", .max = INT32_MAX},
+    {.name = "image", .type = ICA_OPTION_NUMBER, INTO(image), .max = INT32_MAX},
     {.name = "key", .type = ICA_OPTION_TEXT, INTO(key)},
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .max = 1000000},
-    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(all), .fallback = "false", .choices = ica_http_truths},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
+    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(all), .choices = ica_http_truths},
 };
 /* clang-format on */
 

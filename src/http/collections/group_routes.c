@@ -35,12 +35,10 @@ struct groups_parameters {
 /* clang-format off */
 static const struct ica_option groups_options[] = {
     ICA_HTTP_PAGE_OPTIONS(struct groups_parameters, page, "100", 1000),
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping),
-     .fallback = "0", .min = 0, .max = 1000000},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
     {.name = "members", .type = ICA_OPTION_NUMBER, INTO(members),
-     .fallback = "12", .min = 0, .max = ICA_MAX_COLLECTION_IMAGES},
-    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(hidden),
-     .fallback = "false", .choices = ica_http_truths},
+     .fallback = "12", .max = ICA_MAX_COLLECTION_IMAGES},
+    {.name = "hidden", .type = ICA_OPTION_CHOICE, INTO(hidden), .choices = ica_http_truths},
     {.name = "theme", .type = ICA_OPTION_TEXT, INTO(theme)},
 };
 /* clang-format on */
@@ -164,9 +162,6 @@ enum MHD_Result ica_http_groups_reply(struct ica_http_request *request)
 
 /* ---- GET /v1/collections/{id}/groups/{group} ------------------------------------------------- */
 
-static const struct ica_option grouping_option = {
-    .name = "grouping", .type = ICA_OPTION_NUMBER, .fallback = "0", .min = 0, .max = 1000000};
-
 enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
 {
     struct groups_parameters whole = {.page.limit = 1, .members = SIZE_MAX};
@@ -174,7 +169,7 @@ enum MHD_Result ica_http_group_reply(struct ica_http_request *request)
     struct ica_error error = {0};
     int64_t id = ica_http_path_number(request, "group");
     struct ica_collection_queries *queries =
-        ica_http_parameter_read(request, &grouping_option, &whole.grouping) &&
+        ica_http_parameter_read(request, &ica_http_grouping_option, &whole.grouping) &&
                 ica_http_parameter_read(request, &ica_http_hidden_option, &whole.hidden)
             ? ica_http_open_grouping(request, whole.grouping, &grouping)
             : NULL;
@@ -206,7 +201,7 @@ static struct ica_collection_queries *open_grouping(struct ica_http_request *req
                                                     struct ica_found_grouping *grouping)
 {
     uint64_t wanted = 0;
-    return ica_http_parameter_read(request, &grouping_option, &wanted)
+    return ica_http_parameter_read(request, &ica_http_grouping_option, &wanted)
                ? ica_http_open_grouping(request, wanted, grouping)
                : NULL;
 }

@@ -27,7 +27,7 @@ struct labels_parameters {
 
 /* clang-format off */
 static const struct ica_option labels_options[] = {
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .min = 0, .max = MAX_GROUPING},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = MAX_GROUPING},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "100", .min = 1, .max = 10000},
 };
 /* clang-format on */
@@ -144,8 +144,8 @@ struct comparison_parameters {
 
 /* clang-format off */
 static const struct ica_option comparison_options[] = {
-    {.name = "before", .type = ICA_OPTION_NUMBER, INTO(before), .fallback = "0", .min = 0, .max = MAX_GROUPING},
-    {.name = "after", .type = ICA_OPTION_NUMBER, INTO(after), .fallback = "0", .min = 0, .max = MAX_GROUPING},
+    {.name = "before", .type = ICA_OPTION_NUMBER, INTO(before), .max = MAX_GROUPING},
+    {.name = "after", .type = ICA_OPTION_NUMBER, INTO(after), .max = MAX_GROUPING},
 };
 /* clang-format on */
 
@@ -242,16 +242,13 @@ static enum ica_status append_place(void *context, const struct ica_map_place *p
     return list->places ? ICA_OK : ica_error_nomem(err, "the map");
 }
 
-static const struct ica_option map_option = {
-    .name = "grouping", .type = ICA_OPTION_NUMBER, .fallback = "0", .min = 0, .max = MAX_GROUPING};
-
 enum MHD_Result ica_http_map_reply(struct ica_http_request *request)
 {
     struct ica_error error = {0};
     uint64_t wanted = 0;
     struct ica_found_grouping grouping;
     struct ica_collection_queries *queries =
-        ica_http_parameters_read(request, &map_option, 1, &wanted)
+        ica_http_parameters_read(request, &ica_http_grouping_option, 1, &wanted)
             ? ica_http_open_grouping(request, wanted, &grouping)
             : NULL;
     if (!queries || ica_http_close_if_unchanged(request, queries)) {

@@ -109,7 +109,6 @@ static const struct ica_option faces_options[] = {
     {.name = "person",
      .type = ICA_OPTION_NUMBER,
      .offset = offsetof(struct faces_parameters, person),
-     .fallback = "0",
      .max = 1e15},
     {.name = "images",
      .type = ICA_OPTION_TEXT,

@@ -19,8 +19,8 @@ struct parameters {
 
 /* clang-format off */
 static const struct ica_option options[] = {
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .min = 0, .max = 1000000},
-    {.name = "group", .type = ICA_OPTION_NUMBER, INTO(group), .min = 0, .max = 1e15},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
+    {.name = "group", .type = ICA_OPTION_NUMBER, INTO(group), .max = 1e15},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = 1000},
 };
 /* clang-format on */

@@ -186,7 +186,7 @@ static enum MHD_Result reply_hits(struct ica_http_request *request, const char *
 /* clang-format off */
 static const struct ica_option search_options[] = {
     /* A search by embedding uses only the first row; its other parameters are in the body. */
-    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
+    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .max = ICA_MAX_SEARCH_OFFSET},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "20", .min = 1, .max = MAX_HITS},
     {.name = "threshold", .type = ICA_OPTION_REAL, INTO(query.threshold), .fallback = "-1", .min = -1, .max = 1},
     {.name = "text", .type = ICA_OPTION_TEXT, INTO(query.words)},
@@ -300,10 +300,10 @@ struct outlier_parameters {
 
 /* clang-format off */
 static const struct ica_option outlier_options[] = {
-    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .fallback = "0", .min = 0, .max = 1000000},
+    {.name = "grouping", .type = ICA_OPTION_NUMBER, INTO(grouping), .max = 1000000},
     {.name = "images", .type = ICA_OPTION_TEXT, INTO(images)},
     {.name = "limit", .type = ICA_OPTION_NUMBER, INTO(limit), .fallback = "100", .min = 1, .max = MAX_HITS},
-    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(threshold), .fallback = "0", .min = 0, .max = 1},
+    {.name = "threshold", .type = ICA_OPTION_REAL, INTO(threshold), .max = 1},
 };
 /* clang-format on */
 

@@ -14,10 +14,10 @@
 /* Choices for a boolean parameter, which is stored as an int. */
 extern const struct ica_choice ica_http_truths[];
 
-/* Fill `out`, the struct that the `n` rows describe, with the defaults and then the request's
- * values. False if the request is refused because a parameter is unknown, repeated or invalid; the
- * problem names it. Strings are non-empty, may hold arbitrary bytes, and live as long as the
- * request. */
+/* Fill `out`, the struct that the `n` rows describe, with the rows' defaults, if any, and then the
+ * request's values. False if the request is refused because a parameter is unknown, repeated or
+ * invalid; the problem names it. Strings are non-empty, may hold arbitrary bytes, and live as long
+ * as the request. */
 bool ica_http_parameters_read(struct ica_http_request *request, const struct ica_option table[],
                               size_t n, void *out);
 

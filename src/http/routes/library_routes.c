@@ -119,8 +119,7 @@ static const struct ica_option for_words[] = {
      .fallback = "en", .choices = ica_languages},
     {.name = "weaker", .type = ICA_OPTION_CHOICE, INTO(reach),
      .fallback = "false", .choices = ica_search_reaches},
-    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset),
-     .fallback = "0", .min = 0, .max = ICA_MAX_SEARCH_OFFSET},
+    {.name = "offset", .type = ICA_OPTION_NUMBER, INTO(offset), .max = ICA_MAX_SEARCH_OFFSET},
     LIMIT_AND_THRESHOLD,
 };
 
