@@ -15,6 +15,11 @@
 #include "domain/file_names/file_names.h"
 #include "exports/moves/photo_moves.h"
 
+bool ica_verb_is(const struct ica_collection_command *command, const char *name)
+{
+    return strcmp(command->verb, name) == 0;
+}
+
 enum ica_status ica_collection_require_local(const struct ica_collection_command *command,
                                              const char *what, struct ica_error *err)
 {

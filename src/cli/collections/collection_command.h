@@ -12,9 +12,7 @@ struct ica_collection_command {
     struct ica_program *program;
     const struct ica_settings *settings;
     struct ica_collection_tools tools;
-    const struct ica_report *const *reports;
-    const struct ica_sidecar *sidecar;
-    const struct ica_group_list *group_list;
+    const char *verb; /* the subcommand's name */
     char *const *arguments;
     size_t n_arguments;
     /* The first argument's collection and the index of --grouping in it, once they are loaded. */
@@ -25,6 +23,9 @@ struct ica_collection_command {
 
 typedef enum ica_status ica_collection_verb(struct ica_collection_command *command,
                                             struct ica_error *err);
+
+/* For a function that serves several subcommands. */
+bool ica_verb_is(const struct ica_collection_command *command, const char *name);
 
 /* Find a collection by name, folder or id. Fails with ICA_ENOTFOUND or ICA_EINVALID (ambiguous). */
 enum ica_status ica_collection_find(const struct ica_collection_command *command, const char *name,

@@ -64,9 +64,8 @@ ica_collection_verb ica_collections_update_verb;
 ica_collection_verb ica_collections_relocate_verb;
 ica_collection_verb ica_collections_regroup_verb;
 ica_collection_verb ica_collections_remove_verb;
-ica_collection_verb ica_collections_backup_verb;
+ica_collection_verb ica_collections_backup_verb; /* also restore */
 ica_collection_verb ica_collections_migrate_verb;
-ica_collection_verb ica_collections_restore_verb;
 ica_collection_verb ica_collections_show_verb;
 ica_collection_verb ica_collections_albums_verb;
 ica_collection_verb ica_collections_duplicates_verb;
@@ -77,13 +76,9 @@ ica_collection_verb ica_collections_search_verb;
 ica_collection_verb ica_collections_issues_verb;
 ica_collection_verb ica_collections_outliers_verb;
 ica_collection_verb ica_collections_labels_verb;
-ica_collection_verb ica_collections_set_date_verb;
-ica_collection_verb ica_collections_set_place_verb;
-ica_collection_verb ica_collections_relabel_verb;
-ica_collection_verb ica_collections_exclude_verb;
-ica_collection_verb ica_collections_include_verb;
-ica_collection_verb ica_collections_leaks_verb;
-ica_collection_verb ica_collections_changes_verb;
+ica_collection_verb ica_collections_set_verb;     /* set-date, set-place */
+ica_collection_verb ica_collections_correct_verb; /* relabel, exclude, include */
+ica_collection_verb ica_collections_changes_verb; /* also leaks */
 ica_collection_verb ica_collections_export_verb;
 ica_collection_verb ica_collections_review_verb;
 ica_collection_verb ica_collections_answer_verb;
@@ -92,17 +87,13 @@ ica_collection_verb ica_collections_groupings_verb;
 ica_collection_verb ica_collections_compare_verb;
 ica_collection_verb ica_collections_sidecars_verb;
 ica_collection_verb ica_collections_import_verb;
-ica_collection_verb ica_collections_rename_verb;
+ica_collection_verb ica_collections_rename_verb; /* also rename-theme, set-theme */
 ica_collection_verb ica_collections_merge_verb;
-ica_collection_verb ica_collections_move_verb;
-ica_collection_verb ica_collections_split_verb;
+ica_collection_verb ica_collections_move_verb; /* also split */
 ica_collection_verb ica_collections_themes_verb;
-ica_collection_verb ica_collections_rename_theme_verb;
-ica_collection_verb ica_collections_set_theme_verb;
 ica_collection_verb ica_collections_share_verb;
 ica_collection_verb ica_collections_unshare_verb;
 ica_collection_verb ica_collections_transfer_verb;
-ica_collection_verb ica_collections_undo_verb;
-ica_collection_verb ica_collections_redo_verb;
+ica_collection_verb ica_collections_undo_verb; /* also redo */
 
 #endif

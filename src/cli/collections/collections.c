@@ -46,13 +46,13 @@ static const struct verb verbs[] = {
     {"issues", ica_collections_issues_verb, 0, 1, 1, "a collection"},
     {"outliers", ica_collections_outliers_verb, MODELS, 1, 1, "a collection"},
     {"labels", ica_collections_labels_verb, MODELS | LOCAL | SNAPSHOT, 1, 1, "a collection"},
-    {"relabel", ica_collections_relabel_verb, NO_LIST | SNAPSHOT, 3, SIZE_MAX,
+    {"relabel", ica_collections_correct_verb, NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a class and images"},
-    {"exclude", ica_collections_exclude_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
+    {"exclude", ica_collections_correct_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
      "a collection and images"},
-    {"include", ica_collections_include_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
+    {"include", ica_collections_correct_verb, NO_LIST | SNAPSHOT, 2, SIZE_MAX,
      "a collection and images"},
-    {"leaks", ica_collections_leaks_verb, MODELS | LOCAL, 1, 1, "a collection"},
+    {"leaks", ica_collections_changes_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"changes", ica_collections_changes_verb, MODELS | LOCAL, 1, 1, "a collection"},
     {"export", ica_collections_export_verb, MODELS | LOCAL | REPORTS, 1, 1, "a collection"},
     {"review", ica_collections_review_verb, MODELS | LOCAL | CLASSES, 1, 1, "a collection"},
@@ -71,26 +71,24 @@ static const struct verb verbs[] = {
      "a collection and its groups"},
     {"move", ica_collections_move_verb, MODELS | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a group and images"},
-    {"split", ica_collections_split_verb, MODELS | SNAPSHOT, 2, SIZE_MAX,
-     "a collection and images"},
+    {"split", ica_collections_move_verb, MODELS | SNAPSHOT, 2, SIZE_MAX, "a collection and images"},
     {"themes", ica_collections_themes_verb, SNAPSHOT, 1, 1, "a collection"},
-    {"rename-theme", ica_collections_rename_theme_verb, SNAPSHOT, 3, 3,
+    {"rename-theme", ica_collections_rename_verb, SNAPSHOT, 3, 3,
      "a collection, a theme and its new name"},
-    {"set-theme", ica_collections_set_theme_verb, SNAPSHOT, 3, 3,
-     "a collection, a group and a theme"},
-    {"set-date", ica_collections_set_date_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
+    {"set-theme", ica_collections_rename_verb, SNAPSHOT, 3, 3, "a collection, a group and a theme"},
+    {"set-date", ica_collections_set_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a date or a shift, and images"},
-    {"set-place", ica_collections_set_place_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
+    {"set-place", ica_collections_set_verb, MODELS | NO_LIST | SNAPSHOT, 3, SIZE_MAX,
      "a collection, a place and images"},
     {"share", ica_collections_share_verb, 0, 1, 2, "a collection and a key"},
     {"unshare", ica_collections_unshare_verb, 0, 2, 2, "a collection and a key"},
     {"transfer", ica_collections_transfer_verb, 0, 2, 2, "a collection and a key"},
     {"undo", ica_collections_undo_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
-    {"redo", ica_collections_redo_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
+    {"redo", ica_collections_undo_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
     {"regroup", ica_collections_regroup_verb, MODELS | SNAPSHOT, 1, 1, "a collection"},
     {"remove", ica_collections_remove_verb, NO_LIST, 1, 1, "a collection"},
     {"backup", ica_collections_backup_verb, LOCAL | CLOSED | NO_LIST, 1, 1, "a folder"},
-    {"restore", ica_collections_restore_verb, LOCAL | CLOSED | NO_LIST, 1, 1,
+    {"restore", ica_collections_backup_verb, LOCAL | CLOSED | NO_LIST, 1, 1,
      "the folder of a backup"},
     {"migrate", ica_collections_migrate_verb, LOCAL | CLOSED | NO_LIST, 2, 2,
      "a source and a target, each a folder or a postgres:// URL"},
@@ -109,13 +107,12 @@ static const struct verb *find_verb(const char *name)
 enum ica_status ica_command_collections(struct ica_program *program,
                                         const struct ica_settings *settings, struct ica_error *err)
 {
-    const struct verb *verb = find_verb(settings->n_paths > 0 ? settings->paths[0] : "list");
+    const char *name = settings->n_paths > 0 ? settings->paths[0] : "list";
+    const struct verb *verb = find_verb(name);
     struct ica_collection_command command = {
         .program = program,
         .settings = settings,
-        .reports = program->reports,
-        .sidecar = program->sidecar,
-        .group_list = program->group_list,
+        .verb = name,
         .arguments = settings->n_paths > 0 ? settings->paths + 1 : NULL,
         .n_arguments = settings->n_paths > 0 ? settings->n_paths - 1 : 0,
     };
@@ -123,7 +120,7 @@ enum ica_status ica_command_collections(struct ica_program *program,
         return ica_error_set(
             err, ICA_EINVALID,
             "Unknown subcommand \"%.40s\". `image-cluster-ai collections --help` lists them.",
-            settings->paths[0]);
+            name);
     }
     if (command.n_arguments < verb->min_arguments || command.n_arguments > verb->max_arguments) {
         return ica_error_set(err, ICA_EINVALID, "collections %s takes %s.", verb->name,

@@ -25,32 +25,23 @@ static void print_summary(const char *action, const struct ica_backup_summary *s
     }
 }
 
-static enum ica_status copy(const struct ica_collection_command *command, bool is_restore,
-                            struct ica_error *err)
+enum ica_status ica_collections_backup_verb(struct ica_collection_command *command,
+                                            struct ica_error *err)
 {
+    const bool is_restore = ica_verb_is(command, "restore");
     const struct ica_settings *settings = command->settings;
     const struct ica_backup_request request = {command->arguments[0], settings->force,
                                                &ica_interrupt_monitor};
     struct ica_backup_summary summary = {0};
     enum ica_status status =
-        command->program->copy_collections(settings, is_restore, &request, &summary, err);
+        is_restore ? ICA_OK : ica_output_check(command->arguments[0], ICA_OUTPUT_FOLDER, err);
+    status =
+        status ? status
+               : command->program->copy_collections(settings, is_restore, &request, &summary, err);
     if (summary.is_written && !settings->quiet) {
         print_summary(is_restore ? "Restored" : "Backed up", &summary);
     }
     return status;
-}
-
-enum ica_status ica_collections_backup_verb(struct ica_collection_command *command,
-                                            struct ica_error *err)
-{
-    enum ica_status status = ica_output_check(command->arguments[0], ICA_OUTPUT_FOLDER, err);
-    return status ? status : copy(command, false, err);
-}
-
-enum ica_status ica_collections_restore_verb(struct ica_collection_command *command,
-                                             struct ica_error *err)
-{
-    return copy(command, true, err);
 }
 
 static void print_migration(const struct ica_migration_summary *summary)

@@ -197,7 +197,8 @@ static enum ica_status print(const struct plan *plan, struct ica_error *err)
     }
     struct ica_writer *text = ICA_OUTPUT(err);
     if (strcmp(settings->format, "coco") == 0 || strcmp(settings->format, "fiftyone") == 0) {
-        const struct ica_report *report = ica_report_find(plan->command->reports, settings->format);
+        const struct ica_report *report =
+            ica_report_find(plan->command->program->reports, settings->format);
         return ica_console_finish_data(
             text, ica_dataset_export_report(&plan->dataset, &plan->query, report,
                                             plan->command->snapshot->collection.folder,
@@ -298,11 +299,5 @@ enum ica_status ica_collections_export_verb(struct ica_collection_command *comma
 enum ica_status ica_collections_changes_verb(struct ica_collection_command *command,
                                              struct ica_error *err)
 {
-    return run(command, ICA_ROWS_CHANGES, err);
-}
-
-enum ica_status ica_collections_leaks_verb(struct ica_collection_command *command,
-                                           struct ica_error *err)
-{
-    return run(command, ICA_ROWS_LEAKS, err);
+    return run(command, ica_verb_is(command, "leaks") ? ICA_ROWS_LEAKS : ICA_ROWS_CHANGES, err);
 }

@@ -61,32 +61,16 @@ static enum ica_status apply(const struct ica_collection_command *command, struc
     return status;
 }
 
-/* The second argument is a group, unless the edit is about a `theme`; the third is the text. */
-static enum ica_status set_text(const struct ica_collection_command *command,
-                                enum ica_decision_kind kind, const char *theme,
-                                struct ica_error *err)
-{
-    struct ica_edit edit = {.kind = kind, .theme = theme, .text = command->arguments[2]};
-    enum ica_status status = theme ? ICA_OK : find_group(command, 1, &edit.group, err);
-    return status ? status : apply(command, &edit, err);
-}
-
+/* `rename`, `set-theme` and `rename-theme`: a group or a theme, then the text. */
 enum ica_status ica_collections_rename_verb(struct ica_collection_command *command,
                                             struct ica_error *err)
 {
-    return set_text(command, ICA_DECISION_NAME, NULL, err);
-}
-
-enum ica_status ica_collections_rename_theme_verb(struct ica_collection_command *command,
-                                                  struct ica_error *err)
-{
-    return set_text(command, ICA_DECISION_THEME, command->arguments[1], err);
-}
-
-enum ica_status ica_collections_set_theme_verb(struct ica_collection_command *command,
-                                               struct ica_error *err)
-{
-    return set_text(command, ICA_DECISION_THEME, NULL, err);
+    enum ica_decision_kind kind =
+        ica_verb_is(command, "rename") ? ICA_DECISION_NAME : ICA_DECISION_THEME;
+    const char *theme = ica_verb_is(command, "rename-theme") ? command->arguments[1] : NULL;
+    struct ica_edit edit = {.kind = kind, .theme = theme, .text = command->arguments[2]};
+    enum ica_status status = theme ? ICA_OK : find_group(command, 1, &edit.group, err);
+    return status ? status : apply(command, &edit, err);
 }
 
 enum ica_status ica_collections_merge_verb(struct ica_collection_command *command,
@@ -108,11 +92,11 @@ enum ica_status ica_collections_merge_verb(struct ica_collection_command *comman
     return status;
 }
 
-/* Move the images named by the arguments from `first` on into the second argument's group, or into
- * a new group. */
-static enum ica_status move_to_group(const struct ica_collection_command *command, size_t first,
-                                     struct ica_error *err)
+/* `move` takes a group before the images; `split` makes a new one. */
+enum ica_status ica_collections_move_verb(struct ica_collection_command *command,
+                                          struct ica_error *err)
 {
+    size_t first = ica_verb_is(command, "move") ? 2 : 1;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
     if (!images) {
@@ -126,18 +110,6 @@ static enum ica_status move_to_group(const struct ica_collection_command *comman
     status = status ? status : apply(command, &edit, err);
     free(images);
     return status;
-}
-
-enum ica_status ica_collections_move_verb(struct ica_collection_command *command,
-                                          struct ica_error *err)
-{
-    return move_to_group(command, 2, err);
-}
-
-enum ica_status ica_collections_split_verb(struct ica_collection_command *command,
-                                           struct ica_error *err)
-{
-    return move_to_group(command, 1, err);
 }
 
 /* ---- Dataset corrections ---- */
@@ -158,20 +130,20 @@ static void report_new_class(const struct ica_snapshot *snapshot, const char *na
     ica_dataset_clear(&dataset);
 }
 
-enum correction { RELABEL, EXCLUDE, INCLUDE };
-
-static enum ica_status correct(const struct ica_collection_command *command,
-                               enum correction correction, struct ica_error *err)
+/* `relabel`, `exclude` and `include`. */
+enum ica_status ica_collections_correct_verb(struct ica_collection_command *command,
+                                             struct ica_error *err)
 {
-    static const char *const done[] = {
-        [RELABEL] = "labelled", [EXCLUDE] = "excluded", [INCLUDE] = "included"};
+    const bool relabels = ica_verb_is(command, "relabel");
+    const bool includes = ica_verb_is(command, "include");
+    const char *done = includes ? "included" : "excluded";
     struct ica_collection_client *client = command->tools.client;
     const struct ica_snapshot *snapshot = command->snapshot;
-    size_t first = correction == RELABEL ? 2 : 1;
+    size_t first = relabels ? 2 : 1;
     size_t n = command->n_arguments - first;
     int64_t *images = ica_array_new(n, sizeof *images);
     char text[ICA_MAX_DECISION_TEXT] = "";
-    if (correction == RELABEL) {
+    if (relabels) {
         (void)snprintf(text, sizeof text, ICA_CLASS_PREFIX "%s", command->arguments[1]);
     }
     enum ica_status status = images
@@ -179,41 +151,22 @@ static enum ica_status correct(const struct ica_collection_command *command,
                                  : ica_error_nomem(err, "the images");
     if (!status) {
         n = ica_numbers_sort_unique(images, n);
-        const struct ica_edit edit = {.kind = correction == RELABEL ? ICA_DECISION_LABEL
-                                                                    : ICA_DECISION_CULL,
+        const struct ica_edit edit = {.kind = relabels ? ICA_DECISION_LABEL : ICA_DECISION_CULL,
                                       .images = images,
                                       .n_images = n,
-                                      .instead = correction == INCLUDE ? images : NULL,
+                                      .instead = includes ? images : NULL,
                                       .text = text};
         status = client->ops->edit(client, snapshot->collection.id, snapshot->collection.revision,
                                    &edit, err);
     }
     if (!status && !command->settings->quiet) {
-        ica_complain("%zu image%s %s", n, ica_plural(n), done[correction]);
-        if (correction == RELABEL) {
+        ica_complain("%zu image%s %s", n, ica_plural(n), relabels ? "labelled" : done);
+        if (relabels) {
             report_new_class(snapshot, command->arguments[1]);
         }
     }
     free(images);
     return status;
-}
-
-enum ica_status ica_collections_relabel_verb(struct ica_collection_command *command,
-                                             struct ica_error *err)
-{
-    return correct(command, RELABEL, err);
-}
-
-enum ica_status ica_collections_exclude_verb(struct ica_collection_command *command,
-                                             struct ica_error *err)
-{
-    return correct(command, EXCLUDE, err);
-}
-
-enum ica_status ica_collections_include_verb(struct ica_collection_command *command,
-                                             struct ica_error *err)
-{
-    return correct(command, INCLUDE, err);
 }
 
 /* ---- Dates and places ---- */
@@ -254,9 +207,12 @@ static void report_date(const struct ica_snapshot_images *images, const struct i
                  n < edit->n_images ? "; the others have no full date to shift" : "");
 }
 
-static enum ica_status set_date_or_place(const struct ica_collection_command *command,
-                                         enum ica_decision_kind kind, struct ica_error *err)
+/* `set-date` and `set-place`. */
+enum ica_status ica_collections_set_verb(struct ica_collection_command *command,
+                                         struct ica_error *err)
 {
+    enum ica_decision_kind kind =
+        ica_verb_is(command, "set-date") ? ICA_DECISION_DATE : ICA_DECISION_PLACE;
     struct ica_collection_client *client = command->tools.client;
     const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_number_list images = {0};
@@ -280,18 +236,6 @@ static enum ica_status set_date_or_place(const struct ica_collection_command *co
     }
     free(images.items);
     return status;
-}
-
-enum ica_status ica_collections_set_date_verb(struct ica_collection_command *command,
-                                              struct ica_error *err)
-{
-    return set_date_or_place(command, ICA_DECISION_DATE, err);
-}
-
-enum ica_status ica_collections_set_place_verb(struct ica_collection_command *command,
-                                               struct ica_error *err)
-{
-    return set_date_or_place(command, ICA_DECISION_PLACE, err);
 }
 
 /* ---- Undo ------------------------------------------------------------------------------------ */
@@ -327,9 +271,10 @@ static const char *unseen_change(const struct ica_decision *decision)
     }
 }
 
-static enum ica_status undo_or_redo(const struct ica_collection_command *command, bool redoes,
-                                    struct ica_error *err)
+enum ica_status ica_collections_undo_verb(struct ica_collection_command *command,
+                                          struct ica_error *err)
 {
+    const bool redoes = ica_verb_is(command, "redo");
     struct ica_collection_client *client = command->tools.client;
     const struct ica_snapshot *snapshot = command->snapshot;
     struct ica_snapshot *now = NULL;
@@ -365,16 +310,4 @@ static enum ica_status undo_or_redo(const struct ica_collection_command *command
     }
     ica_snapshot_release(now);
     return status;
-}
-
-enum ica_status ica_collections_undo_verb(struct ica_collection_command *command,
-                                          struct ica_error *err)
-{
-    return undo_or_redo(command, false, err);
-}
-
-enum ica_status ica_collections_redo_verb(struct ica_collection_command *command,
-                                          struct ica_error *err)
-{
-    return undo_or_redo(command, true, err);
 }

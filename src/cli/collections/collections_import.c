@@ -369,7 +369,7 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
         command->settings->path_column, command->settings->label_column, visit, &listing, &warning};
     enum ica_status status = image_names_init(&listing.names, snapshot, false, err);
     status = status ? status : ica_text_file_read(path, &text, err);
-    status = status ? status : command->group_list->read(&text, &reading, err);
+    status = status ? status : command->program->group_list->read(&text, &reading, err);
     status = status ? status : summarize(&listing, err);
     if (!status && *warning.text) {
         ica_complain("%s", warning.text);

@@ -454,7 +454,7 @@ static enum ica_status write_result(const struct ica_collection_command *command
     enum ica_status status = ica_collection_check_copies(command, err);
     if (!status) {
         bool has_classes = ica_grouping_classes_from(snapshot->groupings->items[grouping].settings);
-        status = ica_output_prepare(&output, command->reports, settings, has_classes, err);
+        status = ica_output_prepare(&output, command->program->reports, settings, has_classes, err);
     }
     output.folder = snapshot->collection.folder;
     if (!status) {

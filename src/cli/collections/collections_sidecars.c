@@ -155,7 +155,7 @@ static enum ica_status sources_read_photo(const struct ica_collection_command *c
         /* A codec leaves out a packet that does not fit; the writer says if it is too large. */
         ica_buffer_init(&sources->embedded, photo.size + ICA_MAX_SIDECAR_BYTES);
         command->program->find_xmp(photo.data, photo.size, &sources->embedded);
-        status = command->sidecar->from_iptc(photo.data, photo.size, &sources->iptc, err);
+        status = command->program->sidecar->from_iptc(photo.data, photo.size, &sources->iptc, err);
     }
     ica_buffer_clear(&photo);
     return status;
@@ -295,8 +295,8 @@ static enum ica_status compose(const struct exporter *exporter,
         .info = &image->info,
     };
     if (!status || status == ICA_ENOTFOUND) {
-        status = exporter->command->sidecar->write(ica_path_name(image->path), base->data,
-                                                   base->size, &change, out, err);
+        status = exporter->command->program->sidecar->write(ica_path_name(image->path), base->data,
+                                                            base->size, &change, out, err);
     }
     ica_buffer_clear(&earlier);
     return status;

@@ -213,7 +213,7 @@ static enum ica_status write_page(struct gallery *self, const char *title, struc
     const char *name = is_folder(self->command->settings->gallery) ? "index.html" : "";
     struct ica_buffer page = {.max_bytes = SIZE_MAX};
     enum ica_status status =
-        ica_report_find(self->command->reports, "html")->write_photos(&photos, &page, err);
+        ica_report_find(self->command->program->reports, "html")->write_photos(&photos, &page, err);
     status = status ? status : save(self, name, &page, err);
     ica_buffer_clear(&page);
     return status;
