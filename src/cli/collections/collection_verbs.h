@@ -5,6 +5,7 @@
 
 #include "application/collections/collection_result.h"
 #include "cli/collections/collection_command.h"
+#include "domain/people/people.h"
 
 /* Print a snapshot's groups according to --format. If `before` is not NULL, print only those that
  * changed since that snapshot. */
@@ -56,6 +57,33 @@ enum ica_status ica_collection_load_keys(const struct ica_collection_command *co
 const char *ica_collection_key_name(const struct ica_access_keys *keys, const char *id,
                                     const char *remote_name);
 
+/* ---- Faces and people, of local collections only (collections_people.c) ---- */
+
+/* Check that --faces can be obeyed before anything changes. `on` downloads missing models. */
+enum ica_status ica_collection_prepare_faces(const struct ica_collection_command *command,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
+/* Obey --faces, once that is prepared. */
+enum ica_status ica_collection_switch_faces(const struct ica_collection_command *command,
+                                            const char *id, struct ica_error *err) ICA_MUST_CHECK;
+
+/* Whether faces are on, and the people. `out` is NULL, or starts all zero and is to be cleared
+ * whatever is returned. */
+enum ica_status ica_collection_read_people(const struct ica_collection_command *command,
+                                           const char *id, bool *is_on, struct ica_people *out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Fill the empty `out` with the images of the person with that name or number. */
+enum ica_status ica_collection_person_images(const struct ica_collection_command *command,
+                                             const char *id, const char *name,
+                                             struct ica_number_list *out,
+                                             struct ica_error *err) ICA_MUST_CHECK;
+
+/* Print the people as they are now. The snapshot gives the paths of their covers. */
+enum ica_status ica_collection_print_people(const struct ica_collection_command *command,
+                                            const struct ica_snapshot *snapshot,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
 /* ---- Verbs ----------------------------------------------------------------------------------- */
 
 ica_collection_verb ica_collections_list_verb;
@@ -68,6 +96,7 @@ ica_collection_verb ica_collections_backup_verb; /* also restore */
 ica_collection_verb ica_collections_migrate_verb;
 ica_collection_verb ica_collections_show_verb;
 ica_collection_verb ica_collections_albums_verb;
+ica_collection_verb ica_collections_people_verb;
 ica_collection_verb ica_collections_duplicates_verb;
 ica_collection_verb ica_collections_bursts_verb;
 ica_collection_verb ica_collections_clean_up_verb;

@@ -4,7 +4,6 @@
 
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/collections_people.h"
 #include "cli/commands.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"

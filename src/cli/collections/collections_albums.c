@@ -7,7 +7,6 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/collections_people.h"
 #include "cli/collections/export_check.h"
 #include "cli/collections/photo_gallery.h"
 #include "cli/console.h"

@@ -7,7 +7,6 @@
 #include "application/collections/lookups.h"
 #include "base/memory.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/listing.h"
 #include "domain/collection/decision.h"

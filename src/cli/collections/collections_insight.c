@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `collections search`, and `collections labels`, which lists images that may be mislabelled. */
-#include <stdlib.h>
 
 #include "application/collections/derived/folder_labels.h"
 #include "application/collections/derived/outliers.h"
@@ -63,7 +62,6 @@ static json_t *hits_json(const struct ica_snapshot *snapshot,
                          const struct ica_collection_hits *hits)
 {
     json_t *results = json_array();
-    json_t *unknown = json_array();
     for (size_t i = 0; i < hits->n; i++) {
         size_t found = ica_snapshot_find_image(snapshot, hits->items[i].image);
         if (found != SIZE_MAX) {
@@ -75,9 +73,7 @@ static json_t *hits_json(const struct ica_snapshot *snapshot,
                           hits->lines ? hits->lines[i] : NULL));
         }
     }
-    for (size_t i = 0; i < hits->n_unknown_words; i++) {
-        (void)json_array_append_new(unknown, json_string(hits->unknown_words[i]));
-    }
+    json_t *unknown = ica_json_words(hits->unknown_words, hits->n_unknown_words);
     json_t *answer = json_pack("{s:o, s:o, s:I, s:b, s:b}", "results", results, "unknown_words",
                                unknown, "pending", (json_int_t)hits->n_pending, "has_more",
                                hits->has_more, "has_weaker", hits->has_weaker);

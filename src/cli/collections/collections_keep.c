@@ -9,7 +9,6 @@
 #include "application/media/collection_videos.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/listing.h"
@@ -200,15 +199,10 @@ enum ica_status ica_collections_update_verb(struct ica_collection_command *comma
 
 /* ---- add, regroup, remove -------------------------------------------------------------------- */
 
-/* The last component of a path: "/home/anna/Pictures/" -> "Pictures". */
-static const char *name_from_folder(char *path)
+/* The last component of a canonical path: "/home/anna/Pictures" -> "Pictures". */
+static const char *name_from_folder(const char *path)
 {
-    size_t end = strlen(path);
-    while (end > 1 && path[end - 1] == '/') {
-        path[--end] = 0;
-    }
-    const char *slash = strrchr(path, '/');
-    return slash && slash[1] ? slash + 1 : path;
+    return path[1] ? ica_path_name(path) : path;
 }
 
 struct wanted_name {

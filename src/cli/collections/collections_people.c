@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Turns faces on and off, and lists, exports and corrects the people of a collection. */
-#include "cli/collections/collections_people.h"
 
 #include <stdlib.h>
 #include <string.h>

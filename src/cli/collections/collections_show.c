@@ -102,11 +102,6 @@ static void append_group(struct ica_writer *out, const struct ica_snapshot *snap
     ica_write_text(out, "\n");
 }
 
-static bool is_unreadable(const struct ica_collection_image *image)
-{
-    return image->problem != NULL;
-}
-
 /* "12 images in 1 group, 2 in none; 1 file cannot be read" */
 static void append_tally(struct ica_writer *out, const struct ica_snapshot *snapshot,
                          const struct ica_decided_groups *groups)
@@ -114,11 +109,11 @@ static void append_tally(struct ica_writer *out, const struct ica_snapshot *snap
     size_t n_unreadable = 0;
     size_t n_grouped = 0;
     for (size_t i = 0; i < snapshot->images->n; i++) {
-        n_unreadable += is_unreadable(&snapshot->images->items[i]);
+        n_unreadable += snapshot->images->items[i].problem != NULL;
     }
     for (size_t g = 0; g < groups->n_groups; g++) {
         for (size_t m = 0; m < groups->items[g].n_members; m++) {
-            n_grouped += !is_unreadable(&snapshot->images->items[groups->items[g].members[m]]);
+            n_grouped += !snapshot->images->items[groups->items[g].members[m]].problem;
         }
     }
     size_t n = snapshot->images->n - n_unreadable;
@@ -137,7 +132,7 @@ static void report_unreadable(const struct ica_snapshot *snapshot,
     size_t n = 0;
     for (size_t i = 0; i < snapshot->images->n && !settings->quiet; i++) {
         const struct ica_collection_image *image = &snapshot->images->items[i];
-        if (is_unreadable(image) && n++ < MAX_REPORTED_FILES) {
+        if (image->problem && n++ < MAX_REPORTED_FILES) {
             ica_complain("%s: %s", image->path, image->problem);
         }
     }

@@ -16,7 +16,6 @@
 #include "base/scratch.h"
 #include "base/text.h"
 #include "cli/collections/collection_verbs.h"
-#include "cli/collections/collections_people.h"
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/output_file.h"
