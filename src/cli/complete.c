@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "base/writer.h"
 #include "cli/command_table.h"
 #include "cli/option.h"
@@ -64,15 +65,14 @@ static struct line read_line(char *const words[], size_t n)
 }
 
 /* Append "--name=value<tab>explanation" if it completes the last word. */
-static void add_candidate(const struct line *line, const char *candidate, size_t length,
-                          const char *explanation, struct ica_writer *out)
+static void add_candidate(const struct line *line, const char *candidate, const char *explanation,
+                          struct ica_writer *out)
 {
     const char *begin = line->last + line->prefix_length;
-    if (strlen(begin) > length || strncmp(candidate, begin, strlen(begin)) != 0) {
-        return;
+    if (ica_text_starts_with(candidate, begin)) {
+        ica_write(out, "%.*s%s%s%.*s\n", (int)line->prefix_length, line->last, candidate,
+                  *explanation ? "\t" : "", MAX_EXPLANATION, explanation);
     }
-    ica_write(out, "%.*s%.*s%s%.*s\n", (int)line->prefix_length, line->last, (int)length, candidate,
-              *explanation ? "\t" : "", MAX_EXPLANATION, explanation);
 }
 
 static void complete_values(const struct line *line, struct ica_writer *out)
@@ -81,22 +81,16 @@ static void complete_values(const struct line *line, struct ica_writer *out)
     const char *argument = option->argument ? option->argument : "";
     if (strcmp(option->name, "model") == 0) {
         ica_write_text(out, ICA_COMPLETE_MODELS "\n");
-        return;
-    }
-    if (strcmp(option->name, "format") == 0 && !option->choices) {
+    } else if (strcmp(option->name, "format") == 0 && !option->choices) {
         ica_write(out, ICA_COMPLETE_FORMATS "%s\n", ica_command_name(line->command));
-        return;
-    }
-    if (strncmp(argument, "FILE", 4) == 0 || strcmp(argument, "PATH") == 0) {
+    } else if (strncmp(argument, "FILE", 4) == 0 || strcmp(argument, "PATH") == 0) {
         ica_write_text(out, ICA_COMPLETE_FILES "\n");
-        return;
-    }
-    if (strcmp(argument, "DIR") == 0) {
+    } else if (strcmp(argument, "DIR") == 0) {
         ica_write_text(out, ICA_COMPLETE_FOLDERS "\n");
-        return;
-    }
-    for (const struct ica_choice *c = option->choices; c && c->name; c++) {
-        add_candidate(line, c->name, strlen(c->name), "", out);
+    } else {
+        for (const struct ica_choice *c = option->choices; c && c->name; c++) {
+            add_candidate(line, c->name, "", out);
+        }
     }
 }
 
@@ -120,7 +114,7 @@ static void complete_flags(const struct line *line, struct ica_writer *out)
         (void)snprintf(flag, sizeof flag, "--%s", option->name);
         summarize_help(option->help, help);
         if (ica_option_is_for(option, line->command)) {
-            add_candidate(line, flag, strlen(flag), help, out);
+            add_candidate(line, flag, help, out);
         }
     }
 }
@@ -130,7 +124,7 @@ static void complete_commands(const struct line *line, struct ica_writer *out)
     for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
         const struct ica_command_info *info = &ica_commands[c];
         if (info->summary) {
-            add_candidate(line, info->name, strlen(info->name), info->summary, out);
+            add_candidate(line, info->name, info->summary, out);
         }
     }
 }
@@ -138,7 +132,7 @@ static void complete_commands(const struct line *line, struct ica_writer *out)
 static void complete_subcommands(const struct line *line, struct ica_writer *out)
 {
     for (const struct ica_command_info *s = ica_commands[line->command].subcommands; s->name; s++) {
-        add_candidate(line, s->name, strlen(s->name), s->summary, out);
+        add_candidate(line, s->name, s->summary, out);
     }
 }
 

@@ -141,13 +141,10 @@ static void start_line(struct table *table, const char *style, const char *count
     ica_write(table->out, "%*s", (int)(COUNT_COLUMNS - ica_size_min(strlen(count), COUNT_COLUMNS)),
               "");
     write_styled(table, style, count, MAX_LABEL);
-    ica_write(table->out, "%*s", (int)(GAP), "");
+    ica_write(table->out, "%*s", GAP, "");
     write_styled(table, style, theme, table->theme_columns);
-    ica_write(
-        table->out, "%*s",
-        (int)(table->theme_columns - ica_size_min(ica_text_columns(theme), table->theme_columns)),
-        "");
-    ica_write(table->out, "%*s", (int)(GAP), "");
+    size_t used = ica_size_min(ica_text_columns(theme), table->theme_columns);
+    ica_write(table->out, "%*s", (int)(table->theme_columns - used + GAP), "");
 }
 
 static void write_theme(struct table *table, const struct ica_contents_entry groups[], size_t n,

@@ -171,13 +171,6 @@ static void append_group(const char *group, enum ica_command command, struct ica
     }
 }
 
-static void append_all_options(enum ica_command command, struct ica_writer *out)
-{
-    for (const char *const *group = ica_help_groups; *group; group++) {
-        append_group(*group, command, out);
-    }
-}
-
 static const struct ica_command_info *info_of(struct ica_help_topic topic)
 {
     return topic.subcommand ? topic.subcommand : &ica_commands[topic.command];
@@ -271,21 +264,16 @@ static void append_overview(struct ica_writer *out)
     ica_write_text(out, overview);
 }
 
-static void write_program_help(struct ica_writer *out)
-{
-    append_overview(out);
-    ica_write_text(out, sources_text);
-    ica_write_text(out, exit_codes_text);
-    ica_write_text(out, "\nRun `image-cluster-ai --help-all` for every command and option.\n");
-}
-
 enum ica_status ica_help_write(struct ica_help_topic topic, struct ica_buffer *buffer,
                                struct ica_error *err)
 {
     struct ica_writer *out = ICA_WRITER(buffer, err);
     const struct ica_command_info *info = info_of(topic);
     if (!info->summary) {
-        write_program_help(out);
+        append_overview(out);
+        ica_write_text(out, sources_text);
+        ica_write_text(out, exit_codes_text);
+        ica_write_text(out, "\nRun `image-cluster-ai --help-all` for every command and option.\n");
         return out->status;
     }
     ica_help_describe(topic, out);
@@ -308,16 +296,6 @@ static void describe_tree(struct ica_help_topic topic, struct ica_writer *out)
     }
 }
 
-static void describe_program(struct ica_writer *out)
-{
-    append_overview(out);
-    for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
-        if (ica_commands[c].summary) {
-            describe_tree((struct ica_help_topic){.command = (enum ica_command)c}, out);
-        }
-    }
-}
-
 enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffer *buffer,
                                    struct ica_error *err)
 {
@@ -326,9 +304,16 @@ enum ica_status ica_help_write_all(struct ica_help_topic topic, struct ica_buffe
     if (command) {
         describe_tree(topic, out);
     } else {
-        describe_program(out);
+        append_overview(out);
+        for (int c = ICA_COMMAND_UNSET + 1; c < ICA_COMMAND_COUNT; c++) {
+            if (ica_commands[c].summary) {
+                describe_tree((struct ica_help_topic){.command = (enum ica_command)c}, out);
+            }
+        }
     }
-    append_all_options(command, out);
+    for (const char *const *group = ica_help_groups; *group; group++) {
+        append_group(*group, command, out);
+    }
     ica_help_notes(out);
     return out->status;
 }
