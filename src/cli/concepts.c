@@ -108,24 +108,15 @@ static enum ica_status add(struct ica_program *program, const struct ica_setting
 /* ---- list and remove --------------------------------------------------------------------------
  */
 
-static void append_concept(const struct ica_own_concept *concept, struct ica_writer *out)
+/* Write the line of the table, and return the row for JSON and CSV. */
+static json_t *list_concept(const struct ica_own_concept *concept, struct ica_writer *out)
 {
     ica_write_cell(out, concept->name, NAME_COLUMNS);
     ica_write(out, "  %8zu  %9.3f  %s\n", concept->n_examples, concept->threshold,
               concept->model_name);
-}
-
-static json_t *concept_rows(const struct ica_own_concepts *all)
-{
-    json_t *rows = json_array();
-    for (size_t i = 0; i < all->n; i++) {
-        const struct ica_own_concept *concept = &all->items[i];
-        ica_json_add(&rows, json_pack("{s:o, s:I, s:f, s:o}", "name", ica_json_text(concept->name),
-                                      "examples", (json_int_t) concept->n_examples, "threshold",
-                                      (double)concept->threshold, "model",
-                                      ica_json_text(concept->model_name)));
-    }
-    return rows;
+    return json_pack("{s:o, s:I, s:f, s:o}", "name", ica_json_text(concept->name), "examples",
+                     (json_int_t) concept->n_examples, "threshold", (double)concept->threshold,
+                     "model", ica_json_text(concept->model_name));
 }
 
 static enum ica_status list(struct ica_concept_store *store, const struct ica_settings *settings,
@@ -141,10 +132,10 @@ static enum ica_status list(struct ica_concept_store *store, const struct ica_se
         ica_write(table, "%-*s  %8s  %9s  %s\n", NAME_COLUMNS, "concept", "examples", "threshold",
                   "model");
     }
+    json_t *rows = json_array();
     for (size_t i = 0; i < all.n; i++) {
-        append_concept(&all.items[i], table);
+        ica_json_add(&rows, list_concept(&all.items[i], table));
     }
-    json_t *rows = concept_rows(&all);
     ica_own_concepts_clear(&all);
     return ica_listing_finish(settings, table, rows, "concepts", "name,examples,threshold,model");
 }

@@ -45,7 +45,13 @@ static const char *limit_text(uint64_t limit, char text[24])
     return limit ? text : "any";
 }
 
-static void append_key(const struct ica_access_key *key, struct ica_writer *out)
+static json_t *limit_json(uint64_t limit)
+{
+    return limit ? json_integer((json_int_t)limit) : json_null();
+}
+
+/* Write the line of the table, and return the row for JSON and CSV. */
+static json_t *list_key(const struct ica_access_key *key, struct ica_writer *out)
 {
     char requests[24];
     char images[24];
@@ -59,26 +65,10 @@ static void append_key(const struct ica_access_key *key, struct ica_writer *out)
     ica_write(out, "  %-16s  %-6s  %12s  %10s  %s\n", key->id,
               ica_choice_name(ica_rights_names, (int)key->rights),
               limit_text(key->max_requests, requests), limit_text(key->max_images, images), day);
-}
-
-static json_t *limit_json(uint64_t limit)
-{
-    return limit ? json_integer((json_int_t)limit) : json_null();
-}
-
-static json_t *key_rows(const struct ica_access_keys *keys)
-{
-    json_t *rows = json_array();
-    for (size_t i = 0; i < keys->n; i++) {
-        const struct ica_access_key *key = &keys->items[i];
-        ica_json_add(&rows,
-                     json_pack("{s:s, s:o, s:s, s:o, s:o, s:o}", "id", key->id, "name",
-                               ica_json_text(key->name), "rights",
-                               ica_choice_name(ica_rights_names, (int)key->rights), "rate",
-                               limit_json(key->max_requests), "quota", limit_json(key->max_images),
-                               "created_at", ica_json_time(key->created_s)));
-    }
-    return rows;
+    return json_pack(
+        "{s:s, s:o, s:s, s:o, s:o, s:o}", "id", key->id, "name", ica_json_text(key->name), "rights",
+        ica_choice_name(ica_rights_names, (int)key->rights), "rate", limit_json(key->max_requests),
+        "quota", limit_json(key->max_images), "created_at", ica_json_time(key->created_s));
 }
 
 static enum ica_status list(struct ica_key_store *store, const struct ica_settings *settings,
@@ -94,10 +84,10 @@ static enum ica_status list(struct ica_key_store *store, const struct ica_settin
         ica_write(table, "%-*s  %-16s  %-6s  %12s  %10s  %s\n", NAME_COLUMNS, "name", "id",
                   "rights", "requests/min", "images/day", "created");
     }
+    json_t *rows = json_array();
     for (size_t i = 0; i < keys.n; i++) {
-        append_key(&keys.items[i], table);
+        ica_json_add(&rows, list_key(&keys.items[i], table));
     }
-    json_t *rows = key_rows(&keys);
     ica_access_keys_clear(&keys);
     return ica_listing_finish(settings, table, rows, "keys",
                               "id,name,rights,rate,quota,created_at");

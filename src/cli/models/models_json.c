@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Models for programs. */
-#include "cli/models/models_json.h"
 
 #include <jansson.h>
 #include <stdlib.h>
@@ -9,6 +8,7 @@
 #include "base/path_bytes.h"
 #include "base/text.h"
 #include "cli/listing.h"
+#include "cli/models/models_command.h"
 
 /* `object` with a path, exact bytes included where it is no UTF-8; NULL, and `object` released,
  * when memory is short. */
@@ -16,15 +16,12 @@ static json_t *with_path(json_t *object, const char *key, const char *path)
 {
     char *shown = ica_text_copy_exact(path, strlen(path));
     char *bytes = NULL;
-    bool failed = !object || !shown || ica_path_bytes(shown, path, strlen(path), &bytes, NULL) ||
-                  json_object_set_new(object, key, json_string(shown)) ||
-                  (bytes && json_object_set_new(object, "path_bytes", json_string(bytes)));
+    bool failed = !shown || ica_path_bytes(shown, path, strlen(path), &bytes, NULL);
+    ica_json_merge_into(&object,
+                        failed ? NULL : json_pack("{s:s, s:s*}", key, shown, "path_bytes", bytes));
     free(shown);
     free(bytes);
-    if (failed) {
-        json_decref(object);
-    }
-    return failed ? NULL : object;
+    return object;
 }
 
 /* What is not in the manifest. */

@@ -7,7 +7,7 @@
 #include "cli/console.h"
 #include "cli/interrupt.h"
 #include "cli/models/byte_progress.h"
-#include "cli/models/models_verbs.h"
+#include "cli/models/models_command.h"
 
 /* ---- verify -----------------------------------------------------------------------------------
  */

@@ -1,21 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `models list`: which there are, as a table, JSON or CSV. */
+/* `models list` and `models devices`: which there are, as a table, JSON or CSV. */
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/console.h"
 #include "cli/listing.h"
 #include "cli/models/byte_progress.h"
-#include "cli/models/models_json.h"
-#include "cli/models/models_verbs.h"
+#include "cli/models/models_command.h"
 
 #define CHOICE_COLUMNS 19
-
-static void append_problem(const struct ica_catalogue_entry *entry, struct ica_writer *out)
-{
-    ica_write_text(out, "    ");
-    ica_write_line(out, entry->problem, SIZE_MAX);
-}
 
 /* What comes out of a model: numbers and classes, or captions. */
 static void describe_output(const struct ica_catalogue_entry *entry, char *text, size_t size)
@@ -48,7 +41,8 @@ static void append_model(const struct ica_models_command *command,
     ica_write_cut(out, model->licence, SIZE_MAX);
     ica_write_text(out, entry->package.is_untested ? "  (untested)\n" : "\n");
     if (entry->problem) {
-        append_problem(entry, out);
+        ica_write_text(out, "    ");
+        ica_write_line(out, entry->problem, SIZE_MAX);
     }
 }
 
@@ -154,4 +148,23 @@ enum ica_status ica_models_list(struct ica_models_command *command, const char *
         append_table(command, text);
     }
     return ica_console_finish(text, ICA_OK);
+}
+
+enum ica_status ica_models_devices(struct ica_models_command *command, const char *argument,
+                                   struct ica_error *err)
+{
+    (void)argument;
+    struct ica_device devices[ICA_MAX_DEVICES];
+    size_t n = 0;
+    json_t *rows = json_array();
+    struct ica_writer *text = ICA_OUTPUT(err);
+    ICA_WRITE_WITH(text, ica_inference_devices(command->models.tools.engine, devices, &n, err));
+    ica_write(text, "%-10s %s\n", "device", "description");
+    for (size_t i = 0; i < n && !text->status; i++) {
+        ica_write(text, "%-10s ", devices[i].name);
+        ica_write_line(text, devices[i].title, SIZE_MAX);
+        ica_json_add(&rows, json_pack("{s:s, s:o}", "name", devices[i].name, "title",
+                                      ica_json_text(devices[i].title)));
+    }
+    return ica_listing_finish(command->settings, text, rows, "devices", "name,title");
 }

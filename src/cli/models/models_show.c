@@ -4,8 +4,7 @@
 
 #include "cli/console.h"
 #include "cli/models/byte_progress.h"
-#include "cli/models/models_json.h"
-#include "cli/models/models_verbs.h"
+#include "cli/models/models_command.h"
 
 /* "licence:      Apache-2.0"; nothing where there is no text. */
 static void append_line(struct ica_writer *out, const char *label, const char *text)
@@ -19,27 +18,20 @@ static void append_line(struct ica_writer *out, const char *label, const char *t
 
 static void append_identity(const struct ica_catalogue_entry *entry, struct ica_writer *out)
 {
-    const struct {
-        const char *label;
-        const char *text;
-    } lines[] = {
-        {"name:", entry->model.name},
-        {"title:", entry->package.title},
-        {"good for:", entry->package.use},
-        {"version:", entry->model.version},
-        {"licence:", entry->model.licence},
-        {"source:", entry->package.source},
-        {"installed:", ica_models_state(entry)},
-        {"untested:", entry->package.is_untested ? ICA_UNTESTED_TEXT : ""},
-        {"outdated:", entry->is_outdated ? "`models verify` rebuilds it with faster graphs" : ""},
-        {"problem:", entry->problem ? entry->problem : ""},
-        {"folder:", entry->folder},
-        {"manifest:", entry->manifest_path},
-        {"preset:", entry->package.preset},
-    };
-    for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
-        append_line(out, lines[i].label, lines[i].text);
-    }
+    append_line(out, "name:", entry->model.name);
+    append_line(out, "title:", entry->package.title);
+    append_line(out, "good for:", entry->package.use);
+    append_line(out, "version:", entry->model.version);
+    append_line(out, "licence:", entry->model.licence);
+    append_line(out, "source:", entry->package.source);
+    append_line(out, "installed:", ica_models_state(entry));
+    append_line(out, "untested:", entry->package.is_untested ? ICA_UNTESTED_TEXT : "");
+    append_line(out, "outdated:",
+                entry->is_outdated ? "`models verify` rebuilds it with faster graphs" : "");
+    append_line(out, "problem:", entry->problem ? entry->problem : "");
+    append_line(out, "folder:", entry->folder);
+    append_line(out, "manifest:", entry->manifest_path);
+    append_line(out, "preset:", entry->package.preset);
     if (entry->package.is_unverified) {
         append_line(
             out, "unverified:",

@@ -74,34 +74,24 @@ static enum ica_status list(struct ica_image_index *index, const struct ica_sett
 /* ---- update -----------------------------------------------------------------------------------
  */
 
-static enum ica_status update_all(struct ica_program *program, const struct ica_settings *settings,
-                                  struct ica_image_index *index, struct ica_index_folders *folders,
-                                  struct ica_error *err)
-{
-    struct ica_models models;
-    const char *model = NULL;
-    struct ica_engine engine;
-    enum ica_status status = program->open_models(program, settings, false, &models, err);
-    if (!status) {
-        status = ica_search_model_choose(&models, index, folders->items[0]->path, settings->model,
-                                         false, &model, err);
-    }
-    if (!status) {
-        status = program->open_search(program, settings, model, &engine, err);
-    }
-    return status ? status : ica_index_folders_update(folders, settings, true, index, &engine, err);
-}
-
 static enum ica_status update(struct ica_program *program, const struct ica_settings *settings,
                               struct ica_image_index *index, struct ica_error *err)
 {
     struct ica_index_folders folders = {0};
+    struct ica_models models;
+    const char *model = NULL;
+    struct ica_engine engine;
     ica_interrupt_watch();
     enum ica_status status = ica_index_folders_open(
         &folders, program, settings, settings->paths + 1, settings->n_paths - 1, err);
+    status = status ? status : program->open_models(program, settings, false, &models, err);
     if (!status) {
-        status = update_all(program, settings, index, &folders, err);
+        status = ica_search_model_choose(&models, index, folders.items[0]->path, settings->model,
+                                         false, &model, err);
     }
+    status = status ? status : program->open_search(program, settings, model, &engine, err);
+    status =
+        status ? status : ica_index_folders_update(&folders, settings, true, index, &engine, err);
     ica_index_folders_clear(&folders);
     return status;
 }
@@ -128,16 +118,6 @@ static enum ica_status remove_folder(const struct ica_settings *settings,
                                given, model ? " with model " : "", model ? model : "");
 }
 
-static enum ica_status remove_all(const struct ica_settings *settings,
-                                  struct ica_image_index *index, struct ica_error *err)
-{
-    enum ica_status status = ICA_OK;
-    for (size_t i = 1; i < settings->n_paths && !status; i++) {
-        status = remove_folder(settings, index, settings->paths[i], err);
-    }
-    return status;
-}
-
 enum ica_status ica_command_index(struct ica_program *program, const struct ica_settings *settings,
                                   struct ica_error *err)
 {
@@ -152,10 +132,11 @@ enum ica_status ica_command_index(struct ica_program *program, const struct ica_
     enum ica_status status =
         ica_format_check(settings, verb, is_list ? ICA_LISTING_FORMATS : ICA_TABLE_ONLY, err);
     status = status ? status : program->open_index(program, settings, &index, err);
-    if (status) {
-        return status;
+    if (!status && !is_remove) {
+        return is_list ? list(index, settings, err) : update(program, settings, index, err);
     }
-    return is_list     ? list(index, settings, err)
-           : is_update ? update(program, settings, index, err)
-                       : remove_all(settings, index, err);
+    for (size_t i = 1; i < settings->n_paths && !status; i++) {
+        status = remove_folder(settings, index, settings->paths[i], err);
+    }
+    return status;
 }

@@ -151,18 +151,14 @@ static enum ica_status write_hits(struct job *job, struct ica_search_output *out
     return status;
 }
 
-static enum ica_status update(struct job *job, struct ica_error *err)
-{
-    return job->settings->no_update ? ICA_OK
-                                    : ica_index_folders_update(&job->folders, job->settings, false,
-                                                               job->index, &job->engine, err);
-}
-
 /* An index that cannot be written is searched as it is. */
 static enum ica_status update_and_ask(struct job *job, struct ica_error *err)
 {
     struct ica_error reason = {0};
-    enum ica_status status = update(job, &reason);
+    enum ica_status status = job->settings->no_update
+                                 ? ICA_OK
+                                 : ica_index_folders_update(&job->folders, job->settings, false,
+                                                            job->index, &job->engine, &reason);
     bool goes_on = status == ICA_EDENIED && job->index->is_read_only;
     if (!status || goes_on) {
         status = ask(job, goes_on ? NULL : &reason);

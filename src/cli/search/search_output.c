@@ -234,21 +234,16 @@ static enum ica_status write_gallery(const struct ica_search_output *output,
     return status ? ica_error_prefix(err, status, "--gallery %.200s: ", path) : ICA_OK;
 }
 
-static enum ica_status fill_folder(const struct ica_search_output *output,
-                                   struct ica_progress *progress, struct ica_error *err)
-{
-    const struct ica_folders folders = ica_folders_wanted(output->settings, progress);
-    return *folders.path
-               ? ica_folder_fill(&folders, (const char *const *)output->paths, output->n, err)
-               : ICA_OK;
-}
-
 static enum ica_status write_all(const struct ica_search_output *output,
                                  const struct ica_search_answer *answer,
                                  struct ica_progress *progress, struct ica_error *err)
 {
     struct ica_error not_filled = {0};
-    enum ica_status filled = fill_folder(output, progress, &not_filled);
+    const struct ica_folders folders = ica_folders_wanted(output->settings, progress);
+    enum ica_status filled =
+        *folders.path
+            ? ica_folder_fill(&folders, (const char *const *)output->paths, output->n, &not_filled)
+            : ICA_OK;
     enum ica_status status = filled;
     ica_progress_erase(progress);
     if (status != ICA_ECANCELLED) {
