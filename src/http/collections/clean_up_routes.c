@@ -53,20 +53,17 @@ static enum MHD_Result finish(struct job *job, struct ica_http_request *request,
     return ica_http_reply_outcome(request, body, status, &job->error);
 }
 
-static enum MHD_Result reply_summary(struct ica_http_request *request, const char *id)
-{
-    struct job job;
-    struct ica_clean_up_summary summary;
-    enum ica_status status = start(&job, request, id, true);
-    status = status ? status : ica_clean_up_summarize(&job.plan, &summary, &job.error);
-    return finish(&job, request, status, status ? NULL : ica_json_clean_up_summary(&summary));
-}
-
 enum MHD_Result ica_http_clean_up_reply(struct ica_http_request *request)
 {
     struct ica_collection collection;
-    return ica_http_find_collection(request, &collection) ? reply_summary(request, collection.id)
-                                                          : ica_http_reply_problem(request);
+    if (!ica_http_find_collection(request, &collection)) {
+        return ica_http_reply_problem(request);
+    }
+    struct job job;
+    struct ica_clean_up_summary summary;
+    enum ica_status status = start(&job, request, collection.id, true);
+    status = status ? status : ica_clean_up_summarize(&job.plan, &summary, &job.error);
+    return finish(&job, request, status, status ? NULL : ica_json_clean_up_summary(&summary));
 }
 
 enum MHD_Result ica_http_clean_up_accept_reply(struct ica_http_request *request)

@@ -48,8 +48,11 @@ void ica_http_review_streams(struct ica_http_service *service)
 /* ---- GET /v1/jobs/{job}/events, GET /v1/collections/{id}/events ------------------------------ */
 
 /* The client may name an event that another server has sent and this one has not yet read. */
-static enum MHD_Result reply_events(struct ica_http_request *request, const char *topic)
+static enum MHD_Result reply_events(struct ica_http_request *request, const char *kind,
+                                    const char *id)
 {
+    char topic[ICA_MAX_FEED_TOPIC];
+    (void)snprintf(topic, sizeof topic, "%s/%s", kind, id);
     ica_http_relay_sync(request->service->shared->relay);
     ica_http_release_backend(request);
     return ica_http_feed_reply(request->service->feed, request, topic);
@@ -57,22 +60,15 @@ static enum MHD_Result reply_events(struct ica_http_request *request, const char
 
 enum MHD_Result ica_http_job_events_reply(struct ica_http_request *request)
 {
-    char topic[ICA_MAX_FEED_TOPIC];
     struct ica_job job;
-    if (!ica_http_find_job(request, &job)) {
-        return ica_http_reply_problem(request);
-    }
-    (void)snprintf(topic, sizeof topic, "jobs/%s", job.id);
-    return reply_events(request, topic);
+    return ica_http_find_job(request, &job) ? reply_events(request, "jobs", job.id)
+                                            : ica_http_reply_problem(request);
 }
 
 enum MHD_Result ica_http_collection_events_reply(struct ica_http_request *request)
 {
-    char topic[ICA_MAX_FEED_TOPIC];
     struct ica_collection collection;
-    if (!ica_http_find_collection(request, &collection)) {
-        return ica_http_reply_problem(request);
-    }
-    (void)snprintf(topic, sizeof topic, "collections/%s", collection.id);
-    return reply_events(request, topic);
+    return ica_http_find_collection(request, &collection)
+               ? reply_events(request, "collections", collection.id)
+               : ica_http_reply_problem(request);
 }

@@ -134,15 +134,6 @@ enum MHD_Result ica_http_collections_reply(struct ica_http_request *request)
 
 /* ---- POST /v1/collections -------------------------------------------------------------------- */
 
-/* Reply 202 with the queued job. */
-static enum MHD_Result reply_job(struct ica_http_request *request, const struct ica_job *job)
-{
-    char location[64];
-    (void)snprintf(location, sizeof location, "/v1/jobs/%s", job->id);
-    return ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location,
-                               ica_http_job_json(request->service, job));
-}
-
 /* Only admins may name folders on the server; other callers' requests are refused. */
 static bool may_open_folders(struct ica_http_request *request)
 {
@@ -171,10 +162,8 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
     (void)ica_http_member_text(&members, "name", name, sizeof name);
     (void)ica_http_member_text(&members, "folder", folder, sizeof folder);
     ica_http_member_settings(&members, &settings);
-    if (!ica_http_members_end(&members) || !ica_http_has_collections(request)) {
-        return ica_http_reply_problem(request);
-    }
-    if (*folder && !may_open_folders(request)) {
+    if (!ica_http_members_end(&members) || !ica_http_has_collections(request) ||
+        (*folder && !may_open_folders(request))) {
         return ica_http_reply_problem(request);
     }
     char path[PATH_MAX];
@@ -218,16 +207,6 @@ static enum ica_status append_model(void *list, const char *name, const char *ve
     return json_array_append_new(list, model) ? ica_error_nomem(err, "the answer") : ICA_OK;
 }
 
-static enum ica_status add_models(const struct ica_http_request *request, const char *id,
-                                  json_t *json, struct ica_error *err)
-{
-    struct ica_vector_store *vectors = ica_http_stores(request)->store->vectors;
-    json_t *models = json_array();
-    enum ica_status status = vectors->ops->models(vectors, id, append_model, models, err);
-    (void)json_object_set_new(json, "models", models);
-    return status;
-}
-
 static enum ica_status add_background(const struct ica_collections_config *config, const char *id,
                                       json_t *json, struct ica_error *err)
 {
@@ -267,7 +246,11 @@ enum MHD_Result ica_http_collection_reply(struct ica_http_request *request)
                               json_pack("{s:b, s:b, s:I}", "enabled", (int)collection->has_videos,
                                         "available", (int)ica_engine_reads_videos(config->engine),
                                         "skipped", (json_int_t)n_skipped));
-    status = status ? status : add_models(request, queries->reader.collection.id, json, &error);
+    struct ica_vector_store *vectors = config->store->vectors;
+    json_t *models = json_array();
+    status = status ? status
+                    : vectors->ops->models(vectors, collection->id, append_model, models, &error);
+    (void)json_object_set_new(json, "models", models);
     status = status ? status : add_background(config, queries->reader.collection.id, json, &error);
     if (status) {
         return ica_http_reply_queried(request, queries, json, status, &error);
@@ -340,7 +323,11 @@ enum MHD_Result ica_http_collection_update_reply(struct ica_http_request *reques
     if (!ica_http_members_end(&members) || !ica_http_knows_collection(request, id)) {
         return ica_http_reply_problem(request);
     }
-    return ica_jobs_request(request->service->config.jobs, id, forgets_missing, &job, &error)
-               ? ica_http_reply_failure(request, &error)
-               : reply_job(request, &job);
+    if (ica_jobs_request(request->service->config.jobs, id, forgets_missing, &job, &error)) {
+        return ica_http_reply_failure(request, &error);
+    }
+    char location[64];
+    (void)snprintf(location, sizeof location, "/v1/jobs/%s", job.id);
+    return ica_http_reply_made(request, MHD_HTTP_ACCEPTED, location,
+                               ica_http_job_json(request->service, &job));
 }

@@ -361,12 +361,6 @@ static uint64_t revision_of(const struct ica_collection_image *image)
     return ica_fnv(image->sha256, sizeof image->sha256) + (turn << 16);
 }
 
-static bool is_not_modified(struct ica_http_request *request,
-                            const struct ica_collection_image *image)
-{
-    return ica_http_is_known(request, revision_of(image));
-}
-
 /* Reply with a file's bytes, which are moved out. */
 static enum MHD_Result reply_bytes(struct ica_http_request *request, struct ica_buffer *bytes,
                                    const char *type)
@@ -450,7 +444,7 @@ enum MHD_Result ica_http_preview_reply(struct ica_http_request *request)
         }
         ica_buffer_clear(&larger);
     }
-    bool is_unchanged = is_not_modified(request, &file.image);
+    bool is_unchanged = ica_http_is_known(request, revision_of(&file.image));
     struct ica_blob_store *blobs = ica_http_stores(request)->blobs;
     status = status ? status : ica_preview_resolve(blobs, &jpeg, &error);
     if (status || jpeg.size == 0) {
@@ -500,7 +494,7 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
         return reply_rendered(request, &file, ICA_MAX_PICTURE_SIDE);
     }
     const char *type = media_type(of->info.format);
-    if (is_not_modified(request, of)) {
+    if (ica_http_is_known(request, revision_of(of))) {
         return ica_http_reply_unchanged_size(request, of->size_bytes);
     }
     if (ica_gate_read_original(&file.gate, of, &media, &error)) {
@@ -556,7 +550,7 @@ static enum MHD_Result reply_converted(struct ica_http_request *request, bool is
     if (!find_video(request, &file)) {
         return ica_http_reply_problem(request);
     }
-    if (is_not_modified(request, &file.image)) {
+    if (ica_http_is_known(request, revision_of(&file.image))) {
         return ica_http_reply_unchanged(request);
     }
     if (is_clip ? ica_collection_video_clip(file.gate.collections, &file.collection, &file.image,
@@ -632,7 +626,7 @@ enum MHD_Result ica_http_portrait_reply(struct ica_http_request *request)
         return ica_http_reply_refusal(request, MHD_HTTP_NOT_FOUND,
                                       "Face not found in this collection.");
     }
-    if (!status && is_not_modified(request, &file.image)) {
+    if (!status && ica_http_is_known(request, revision_of(&file.image))) {
         return ica_http_reply_unchanged(request);
     }
     struct ica_buffer jpeg = {.max_bytes = SIZE_MAX};
