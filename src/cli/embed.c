@@ -67,12 +67,6 @@ static enum ica_status visit(void *context, const struct ica_run_finding *findin
     return print_line(line, err);
 }
 
-/* Lines come as soon as they are known. */
-static enum ica_status print_ready(void *context, struct ica_run *run, struct ica_error *err)
-{
-    return ica_run_embed_ready(run, visit, context, err);
-}
-
 static enum ica_status run(struct job *job, struct ica_error *err)
 {
     const struct ica_run_options options = {
@@ -104,7 +98,7 @@ enum ica_status ica_command_embed(struct ica_program *program, const struct ica_
 {
     struct job job = {
         .settings = settings,
-        .feed = {.every_name = true, .after_file = print_ready, .after_file_context = &job},
+        .feed = {.every_name = true, .visit = visit, .context = &job},
     };
     ica_interrupt_watch();
     enum ica_status status =

@@ -248,8 +248,8 @@ enum ica_status ica_feed_run(struct ica_feed *feed, const struct ica_engine *eng
     for (size_t i = 0; i < feed->found.n_items && !status; i++) {
         status = ica_interrupted() ? ica_error_set(err, ICA_ECANCELLED, "The work was cancelled.")
                                    : add_file(feed, engine, run, &feed->found.items[i], err);
-        if (!status && feed->after_file) {
-            status = feed->after_file(feed->after_file_context, run, err);
+        if (!status && feed->visit) {
+            status = ica_run_embed_ready(run, feed->visit, feed->context, err);
         }
     }
     return status || feed->n_names > 0 ? status : nothing_found(feed, err);

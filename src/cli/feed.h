@@ -17,9 +17,9 @@ struct ica_feed {
     struct ica_file_source files; /* rereads the paths in `names` */
     const struct ica_settings *settings;
     bool every_name; /* input: list a file under each of its names, even if repeated */
-    /* Input: optional callback after each file; an error stops the feed. */
-    enum ica_status (*after_file)(void *context, struct ica_run *run, struct ica_error *err);
-    void *after_file_context;
+    /* Input: if set, gets each file as soon as the run is done with it; an error stops the feed. */
+    ica_run_visit *visit;
+    void *context;
     /* Input: gets the scan's progress and may cancel it. NULL: only Ctrl-C cancels. */
     const struct ica_monitor *monitor;
     /* Input: if set, the photos in folders that Takeout marks as locked or binned are skipped. */

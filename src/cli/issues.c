@@ -46,12 +46,6 @@ static enum ica_status visit(void *context, const struct ica_run_finding *findin
     return ICA_OK;
 }
 
-/* Finished files are freed as the run goes. */
-static enum ica_status visit_ready(void *context, struct ica_run *run, struct ica_error *err)
-{
-    return ica_run_embed_ready(run, visit, context, err);
-}
-
 static enum ica_status check_files(struct job *job, struct ica_error *err)
 {
     const struct ica_run_options options = {.max_images = (size_t)job->settings->max_images,
@@ -91,8 +85,7 @@ static void keep_flagged(struct job *job)
 enum ica_status ica_command_issues(struct ica_program *program, const struct ica_settings *settings,
                                    struct ica_error *err)
 {
-    struct job job = {.settings = settings,
-                      .feed = {.after_file = visit_ready, .after_file_context = &job}};
+    struct job job = {.settings = settings, .feed = {.visit = visit, .context = &job}};
     ica_interrupt_watch();
     enum ica_status status = ica_quality_list_check(settings, &job.flags, err);
     if (!status && job.flags == 1U << ICA_FAULT_FOREIGN) {
