@@ -40,7 +40,7 @@ static enum ica_status open_in_folder(struct program *program, const struct ica_
 {
     char path[ICA_MAX_PATH];
     struct ica_store_folder *folder = &program->store_folder;
-    enum ica_status status = ica_path_collections(path, settings->collections, err);
+    enum ica_status status = ica_path_of(path, ICA_DATA_COLLECTIONS, settings->collections, err);
     if (!status) {
         status = ica_store_folder_open(folder, path, ICA_STORE_USE, err);
     }
@@ -156,7 +156,7 @@ enum ica_status ica_program_copy_collections(const struct ica_settings *settings
                              "backup and restore only work on a store in a folder. For PostgreSQL, "
                              "use pg_dump and pg_restore, and copy the files of --blobs.");
     }
-    enum ica_status status = ica_path_collections(folder, settings->collections, err);
+    enum ica_status status = ica_path_of(folder, ICA_DATA_COLLECTIONS, settings->collections, err);
     return status ? status
                   : (is_restore ? ica_sqlite_restore : ica_sqlite_back_up)(&store, request, summary,
                                                                            err);

@@ -179,7 +179,7 @@ enum ica_status ica_program_open_concepts(struct ica_program *self,
 {
     struct program *program = (struct program *)self;
     char path[ICA_MAX_PATH];
-    enum ica_status status = ica_path_own_concepts(path, settings->own_concepts, err);
+    enum ica_status status = ica_path_of(path, ICA_DATA_CONCEPTS, settings->own_concepts, err);
     if (!status) {
         status = ica_concept_file_open(&program->own_concepts, path, err);
     }

@@ -29,7 +29,7 @@ static enum ica_status open_in_file(struct ica_key_store **out, const struct ica
                                     struct ica_error *err)
 {
     char path[ICA_MAX_PATH];
-    enum ica_status status = ica_path_keys(path, settings->keys, err);
+    enum ica_status status = ica_path_of(path, ICA_DATA_KEYS, settings->keys, err);
     return status ? status : ica_key_file_open(out, path, err);
 }
 

@@ -92,7 +92,7 @@ static enum ica_status open_keys(struct store *store, const struct ica_settings 
         return ica_open_database_keys(&store->parts.keys, store->pool, err);
     }
     char path[ICA_MAX_PATH];
-    enum ica_status status = ica_path_keys(path, settings->keys, err);
+    enum ica_status status = ica_path_of(path, ICA_DATA_KEYS, settings->keys, err);
     return status ? status : ica_key_file_open(&store->parts.keys, path, err);
 }
 

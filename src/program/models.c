@@ -38,7 +38,7 @@ static enum ica_status open_store(struct program *program, const struct ica_sett
                                   struct ica_error *err)
 {
     char folder[ICA_MAX_PATH];
-    enum ica_status status = ica_path_model_store(folder, settings->models_dir, err);
+    enum ica_status status = ica_path_of(folder, ICA_DATA_MODELS, settings->models_dir, err);
     if (status == ICA_EINVALID && settings->command != ICA_COMMAND_MODELS &&
         !*settings->models_dir) {
         return ICA_OK;

@@ -47,11 +47,20 @@ enum ica_status ica_path_concepts(char path[ICA_MAX_PATH], const char *wanted_da
     return status ? status : ica_path_join(path, data_dir, "concepts", err);
 }
 
-/* `wanted`, or `name` among the user's data if that is ""; `option` is what else the user can give.
- */
-static enum ica_status find_user_data(char path[ICA_MAX_PATH], const char *wanted, const char *name,
-                                      const char *option, struct ica_error *err)
+enum ica_status ica_path_of(char path[ICA_MAX_PATH], enum ica_user_data which, const char *wanted,
+                            struct ica_error *err)
 {
+    static const struct {
+        const char *name;
+        const char *option; /* what else the user can give */
+    } kinds[] = {
+        [ICA_DATA_CONCEPTS] = {"own-concepts.json", "--own-concepts FILE"},
+        [ICA_DATA_MODELS] = {"models", "--models-dir DIR"},
+        [ICA_DATA_INDEX] = {"index.db", "--index FILE"},
+        [ICA_DATA_COLLECTIONS] = {"collections", "--collections DIR"},
+        [ICA_DATA_KEYS] = {"keys.json", "--keys FILE"},
+    };
+    const char *name = kinds[which].name;
     char data[ICA_MAX_PATH];
     char folder[ICA_MAX_PATH];
     if (*wanted) {
@@ -59,38 +68,10 @@ static enum ica_status find_user_data(char path[ICA_MAX_PATH], const char *wante
     }
     if (!ica_user_folder_find(ICA_USER_DATA, data, sizeof data)) {
         return ica_error_set(err, ICA_EINVALID, "No home directory to store %s in. Use %s.", name,
-                             option);
+                             kinds[which].option);
     }
     enum ica_status status = ica_path_join(folder, data, PROGRAM, err);
     return status ? status : ica_path_join(path, folder, name, err);
-}
-
-enum ica_status ica_path_own_concepts(char path[ICA_MAX_PATH], const char *wanted,
-                                      struct ica_error *err)
-{
-    return find_user_data(path, wanted, "own-concepts.json", "--own-concepts FILE", err);
-}
-
-enum ica_status ica_path_model_store(char path[ICA_MAX_PATH], const char *wanted,
-                                     struct ica_error *err)
-{
-    return find_user_data(path, wanted, "models", "--models-dir DIR", err);
-}
-
-enum ica_status ica_path_index(char path[ICA_MAX_PATH], const char *wanted, struct ica_error *err)
-{
-    return find_user_data(path, wanted, "index.db", "--index FILE", err);
-}
-
-enum ica_status ica_path_collections(char path[ICA_MAX_PATH], const char *wanted,
-                                     struct ica_error *err)
-{
-    return find_user_data(path, wanted, "collections", "--collections DIR", err);
-}
-
-enum ica_status ica_path_keys(char path[ICA_MAX_PATH], const char *wanted, struct ica_error *err)
-{
-    return find_user_data(path, wanted, "keys.json", "--keys FILE", err);
 }
 
 static bool find_cache_dir(char path[ICA_MAX_PATH], const char *wanted)

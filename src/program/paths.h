@@ -21,27 +21,19 @@ enum ica_status ica_path_data_dir(char path[ICA_MAX_PATH], const char *wanted,
 enum ica_status ica_path_concepts(char path[ICA_MAX_PATH], const char *wanted_data_dir,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* The file of user-taught concepts: `wanted`, or if that is "", the default in the user's data
- * folder. Fails with ICA_EINVALID if there is no such folder. */
-enum ica_status ica_path_own_concepts(char path[ICA_MAX_PATH], const char *wanted,
-                                      struct ica_error *err) ICA_MUST_CHECK;
+/* The files and folders that are among the user's data by default. */
+enum ica_user_data {
+    ICA_DATA_CONCEPTS,
+    ICA_DATA_MODELS,
+    ICA_DATA_INDEX,
+    ICA_DATA_COLLECTIONS,
+    ICA_DATA_KEYS,
+};
 
-/* The model store: `wanted`, or if that is "", the default in the user's data folder. Fails with
- * ICA_EINVALID if there is no such folder. */
-enum ica_status ica_path_model_store(char path[ICA_MAX_PATH], const char *wanted,
-                                     struct ica_error *err) ICA_MUST_CHECK;
-
-/* The search index file; resolved like ica_path_model_store(). */
-enum ica_status ica_path_index(char path[ICA_MAX_PATH], const char *wanted,
-                               struct ica_error *err) ICA_MUST_CHECK;
-
-/* The collections folder; resolved like ica_path_model_store(). */
-enum ica_status ica_path_collections(char path[ICA_MAX_PATH], const char *wanted,
-                                     struct ica_error *err) ICA_MUST_CHECK;
-
-/* The API key file; resolved like ica_path_model_store(). */
-enum ica_status ica_path_keys(char path[ICA_MAX_PATH], const char *wanted,
-                              struct ica_error *err) ICA_MUST_CHECK;
+/* `wanted`, or if that is "", the default in the user's data folder. Fails with ICA_EINVALID if
+ * there is no such folder. */
+enum ica_status ica_path_of(char path[ICA_MAX_PATH], enum ica_user_data which, const char *wanted,
+                            struct ica_error *err) ICA_MUST_CHECK;
 
 /* The folder for compiled models: `wanted`, or the user's cache folder if that is ""; created if
  * missing. "" if none is available, which costs a few tenths of a second per start. */

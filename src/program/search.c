@@ -19,7 +19,7 @@ enum ica_status ica_program_open_index(struct ica_program *self,
 {
     struct program *program = (struct program *)self;
     char path[ICA_MAX_PATH];
-    enum ica_status status = ica_path_index(path, settings->index, err);
+    enum ica_status status = ica_path_of(path, ICA_DATA_INDEX, settings->index, err);
     if (!status) {
         status = ica_sqlite_index_open(&program->index, path, err);
     }

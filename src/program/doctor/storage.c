@@ -59,7 +59,7 @@ static void check_index(const struct ica_settings *settings, struct ica_checkup 
 {
     char path[ICA_MAX_PATH];
     struct ica_error err = {0};
-    if (ica_path_index(path, settings->index, NULL)) {
+    if (ica_path_of(path, ICA_DATA_INDEX, settings->index, NULL)) {
         return;
     }
     check_location("index", path, "--index", checkup);
@@ -95,7 +95,7 @@ static void check_collections(const struct ica_settings *settings, struct ica_ch
         ica_check_database(settings->collections, settings->blobs, checkup);
         return;
     }
-    if (ica_path_collections(folder, settings->collections, NULL)) {
+    if (ica_path_of(folder, ICA_DATA_COLLECTIONS, settings->collections, NULL)) {
         return;
     }
     check_location("collections", folder, "--collections", checkup);
@@ -148,7 +148,7 @@ void ica_check_storage(const struct ica_settings *settings, struct ica_checkup *
     struct ica_error err = {0};
     /* A server on PostgreSQL often has a read-only root, with its models in the container image. */
     const bool is_stateless = ica_is_database_url(settings->collections);
-    if (ica_path_model_store(store, settings->models_dir, &err)) {
+    if (ica_path_of(store, ICA_DATA_MODELS, settings->models_dir, &err)) {
         ica_checkup_add(checkup, "user", ICA_CHECK_NOTE,
                         "This user has no home directory. Set HOME or XDG_DATA_HOME, or give each "
                         "storage location as an option.");
