@@ -99,6 +99,7 @@ static enum ica_status blob_markers_find(struct ica_blob_store *markers,
                                    : ica_error_set(err, ICA_ENOTFOUND, "No marker was found.");
 }
 
+/* ICA_ECONFLICT if another database has left a marker. */
 static enum ica_status refuse_others(struct ica_blob_store *markers, const char *markers_path,
                                      const struct marker *own, struct ica_error *err)
 {
@@ -111,16 +112,6 @@ static enum ica_status refuse_others(struct ica_blob_store *markers, const char 
                                "same files. If that copy is gone for good, delete its marker "
                                "%.250s/%.2s/%s*",
                                markers_path, search.other, search.other);
-}
-
-/* ICA_ECONFLICT if another database has left a marker. Writes nothing. */
-static enum ica_status blob_markers_check(struct ica_blob_store *markers, const char *markers_path,
-                                          const struct ica_database *database,
-                                          struct ica_error *err)
-{
-    struct marker own;
-    enum ica_status status = make_marker(database, &own, err);
-    return status ? status : refuse_others(markers, markers_path, &own, err);
 }
 
 /* ---- The guarded store ---- */
@@ -389,11 +380,13 @@ enum ica_status ica_program_check_clean_up(const struct ica_blobs_request *reque
 {
     char id[ICA_RANDOM_ID_SIZE];
     char path[ICA_MAX_PATH];
+    struct marker own;
     struct ica_blob_store *markers = NULL;
     enum ica_status status = ica_sql_blob_store_id(request->database, id, err);
     status = status ? status : write_path(request->place, id, MARKER, path, err);
     status = status ? status : open_part(request->place, id, MARKER, &markers, err);
-    status = status ? status : blob_markers_check(markers, path, request->database, err);
+    status = status ? status : make_marker(request->database, &own, err);
+    status = status ? status : refuse_others(markers, path, &own, err);
     ica_blob_store_destroy(markers);
     return status;
 }

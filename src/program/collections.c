@@ -67,8 +67,8 @@ static enum ica_status open_in_database(struct program *program,
 {
     enum ica_status status = ica_check_database_url(settings->collections, err);
     status = status ? status
-                    : ica_open_sized_database(&program->database, settings->collections,
-                                              settings->database_connections, err);
+                    : ica_open_database(&program->database, settings->collections,
+                                        settings->database_connections, err);
     if (!status) {
         status = ica_open_database_collections(&program->collection_store, program->database, err);
     }

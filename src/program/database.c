@@ -43,8 +43,8 @@ enum ica_status ica_check_database_url(const char *url, struct ica_error *err)
 #endif
 }
 
-enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *url,
-                                        size_t n_connections, struct ica_error *err)
+enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, size_t n_connections,
+                                  struct ica_error *err)
 {
     *out = NULL;
     enum ica_status status = ica_check_database_url(url, err);
@@ -57,11 +57,6 @@ enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *u
     (void)n_connections;
 #endif
     return status;
-}
-
-enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, struct ica_error *err)
-{
-    return ica_open_sized_database(out, url, 0, err);
 }
 
 #ifdef ICA_WITH_POSTGRES
@@ -89,7 +84,7 @@ enum ica_status ica_open_existing_database(struct ica_sql_pool **out, const char
 #ifdef ICA_WITH_POSTGRES
     status = status ? status : require_current_format(url, err);
 #endif
-    return status ? status : ica_open_database(out, url, err);
+    return status ? status : ica_open_database(out, url, 0, err);
 }
 
 enum ica_status ica_open_database_collections(struct ica_collection_store **out,

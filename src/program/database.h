@@ -15,13 +15,10 @@ bool ica_is_database_url(const char *location);
 /* ICA_EINVALID unless it is a PostgreSQL URL and the program was built with libpq. */
 enum ica_status ica_check_database_url(const char *url, struct ica_error *err) ICA_MUST_CHECK;
 
-/* Connect, and create or upgrade the tables. The caller releases the pool. */
-enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url,
+/* Connect, and create or upgrade the tables. The caller releases the pool, which has
+ * `n_connections`; 0 means the default. */
+enum ica_status ica_open_database(struct ica_sql_pool **out, const char *url, size_t n_connections,
                                   struct ica_error *err) ICA_MUST_CHECK;
-
-/* Like ica_open_database(), with a pool of `n_connections`; 0 means the default. */
-enum ica_status ica_open_sized_database(struct ica_sql_pool **out, const char *url,
-                                        size_t n_connections, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Connect without writing anything. Fails with ICA_ENOTFOUND (no tables) or ICA_EUNAVAILABLE (they
  * need an upgrade). */

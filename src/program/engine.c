@@ -15,6 +15,43 @@ size_t ica_program_n_threads(const struct ica_settings *settings)
     return settings->threads ? (size_t)settings->threads : ica_thread_executor_default_workers();
 }
 
+/* Of the installed models with a classifier the one that knows most: the one that sees most pixels.
+ */
+static struct ica_embedder *find_classifier(struct ica_model_set *models)
+{
+    struct ica_embedder *best = NULL;
+    struct ica_embedder *model;
+    for (size_t i = 0; (model = ica_model_set_at(models, i)); i++) {
+        if (model->model.n_classes > 0 &&
+            (!best || model->model.crop.size > best->model.crop.size)) {
+            best = model;
+        }
+    }
+    return best;
+}
+
+/* The ports of every engine, as far as they are open. */
+static struct ica_engine engine_of(struct program *program)
+{
+    return (struct ica_engine){
+        .decoder = program->decoder,
+        .videos = &ica_ffmpeg_reader,
+        .sidecar = &ica_xmp_sidecar,
+        .embedder = program->embedder,
+        .models = program->models,
+        .executor = program->executor,
+        .clock = &ica_system_clock,
+        .encoder = &ica_jpeg_encoder,
+        .describers = program->describers,
+        .descriptions = program->descriptions,
+        .own_concepts = program->own_concepts,
+        .features = program->features,
+        .vocabulary = program->vocabulary,
+        .analysers = program->analysers,
+        .siglip = program->siglip,
+    };
+}
+
 enum ica_status ica_program_open_engine(struct ica_program *self,
                                         const struct ica_settings *settings, struct ica_engine *out,
                                         struct ica_error *err)
@@ -56,28 +93,41 @@ enum ica_status ica_program_open_engine(struct ica_program *self,
         status = ica_program_open_cascade(program, err);
     }
     if (!status) {
-        *out = (struct ica_engine){
-            .decoder = program->decoder,
-            .videos = &ica_ffmpeg_reader,
-            .sidecar = &ica_xmp_sidecar,
-            .embedder = program->embedder,
-            .models = program->models,
-            .executor = program->executor,
-            .clock = &ica_system_clock,
-            .encoder = &ica_jpeg_encoder,
-            .describers = program->describers,
-            .classifier = ica_program_find_classifier(program->models),
-            .descriptions = program->descriptions,
-            .own_concepts = program->own_concepts,
-            .features = program->features,
-            .vocabulary = program->vocabulary,
-            .text_vectors = program->word_vectors,
-            .name_cache = program->cache,
-            .analysers = program->analysers,
-            .siglip = program->siglip,
-            .is_server = stays,
-        };
+        *out = engine_of(program);
+        out->classifier = find_classifier(program->models);
+        out->text_vectors = program->word_vectors;
+        out->name_cache = program->cache;
+        out->is_server = stays;
     }
+    return status;
+}
+
+enum ica_status ica_program_open_search(struct ica_program *self,
+                                        const struct ica_settings *settings, const char *model,
+                                        struct ica_engine *out, struct ica_error *err)
+{
+    struct program *program = (struct program *)self;
+    size_t n_threads = ica_program_n_threads(settings);
+    enum ica_status status = ica_thread_executor_open(&program->executor, n_threads, err);
+    if (!status) {
+        status = ica_program_open_decoder(program, settings, n_threads, err);
+    }
+    if (!status) {
+        status = ica_program_open_model_set(program, settings, n_threads, err);
+    }
+    if (!status) {
+        status = ica_program_open_analysers(program, settings, n_threads, err);
+    }
+    if (!status) {
+        status = ica_program_find_model(program, model, &program->embedder, err);
+    }
+    if (!status) {
+        status = ica_program_open_vocabulary(program, settings, err);
+    }
+    if (!status) {
+        ica_program_open_features(program, settings);
+    }
+    *out = engine_of(program);
     return status;
 }
 

@@ -19,7 +19,7 @@ static enum ica_status open_in_database(struct ica_key_store **out,
                 "%.200s is ignored: with PostgreSQL, the keys are in the database", settings->keys);
     }
     enum ica_status status =
-        ica_open_sized_database(&pool, settings->collections, settings->database_connections, err);
+        ica_open_database(&pool, settings->collections, settings->database_connections, err);
     status = status ? status : ica_open_database_keys(out, pool, err);
     ica_pool_release(pool);
     return status;

@@ -62,8 +62,8 @@ static enum ica_status open_database(struct store *store, const char *location, 
     if (!ica_is_database_url(location)) {
         return open_folder(store, location, is_source, err);
     }
-    enum ica_status status =
-        (is_source ? ica_open_existing_database : ica_open_database)(&store->pool, location, err);
+    enum ica_status status = is_source ? ica_open_existing_database(&store->pool, location, err)
+                                       : ica_open_database(&store->pool, location, 0, err);
     return status ? status
                   : ica_pool_take(store->pool, ICA_CONNECTION_WRITE, &store->parts.database, err);
 }

@@ -24,15 +24,6 @@
 #define FAIL_FAST_PROBE_S     5
 #define FAIL_FAST_SILENCE_S   15
 
-/* The weights beside the program; those of the store come before them. */
-static enum ica_status find_weights(char weights[ICA_MAX_PATH], const struct ica_settings *settings,
-                                    struct ica_error *err)
-{
-    char data_dir[ICA_MAX_PATH];
-    enum ica_status status = ica_path_data_dir(data_dir, settings->data_dir, err);
-    return status ? status : ica_path_join(weights, data_dir, "weights", err);
-}
-
 /* Who has no home can do without a store, unless it is what the command is about. */
 static enum ica_status open_store(struct program *program, const struct ica_settings *settings,
                                   struct ica_error *err)
@@ -73,8 +64,8 @@ enum ica_status ica_program_open_catalogue(struct program *program,
     if (!status) {
         status = ica_path_join(manifests, data_dir, "models", err);
     }
-    if (!status) {
-        status = find_weights(weights, settings, err);
+    if (!status) { /* the store's weights come before these */
+        status = ica_path_join(weights, data_dir, "weights", err);
     }
     if (!status) {
         status = open_store(program, settings, err);
@@ -132,21 +123,6 @@ enum ica_status ica_program_open_models(struct ica_program *self,
     return status;
 }
 
-/* Of the installed models with a classifier the one that knows most: the one that sees most pixels.
- */
-struct ica_embedder *ica_program_find_classifier(struct ica_model_set *models)
-{
-    struct ica_embedder *best = NULL;
-    struct ica_embedder *model;
-    for (size_t i = 0; (model = ica_model_set_at(models, i)); i++) {
-        if (model->model.n_classes > 0 &&
-            (!best || model->model.crop.size > best->model.crop.size)) {
-            best = model;
-        }
-    }
-    return best;
-}
-
 enum ica_status ica_program_open_inference(struct program *program, struct ica_error *err)
 {
     return program->inference
@@ -180,10 +156,9 @@ enum ica_status ica_program_open_model_set(struct program *program,
     if (!status) {
         status = ica_program_open_inference(program, err);
     }
-    if (status) {
-        return status;
+    if (!status) {
+        status = read_learnt_tables(program, settings, err);
     }
-    status = read_learnt_tables(program, settings, err);
     if (status) {
         return status;
     }

@@ -62,7 +62,7 @@ static enum ica_status open_state_in_database(struct program *program,
 {
     struct ica_sql_pool *pool;
     enum ica_status status =
-        ica_open_sized_database(&pool, settings->collections, settings->database_connections, err);
+        ica_open_database(&pool, settings->collections, settings->database_connections, err);
     status = status ? status : ica_open_database_events(&program->events, pool, err);
     status = status ? status : ica_sql_server_state_open(&program->server_state, pool, NULL, err);
     ica_pool_release(pool);
@@ -102,20 +102,14 @@ static enum ica_status open_fetcher(struct program *program, const struct ica_se
     return status ? ica_error_prefix(err, status, "--url-hosts: ") : ICA_OK;
 }
 
-static enum ica_status open_parts(struct program *program, const struct ica_settings *settings,
-                                  struct ica_error *err)
+enum ica_status ica_program_open_server(struct program *program,
+                                        const struct ica_settings *settings, struct ica_error *err)
 {
     enum ica_status status = open_fetcher(program, settings, err);
     status = status ? status : ica_program_open_tracer(program, err);
     status = status ? status : ica_backend_open_first(program, settings, err);
     status = status ? status : open_shared_state(program, settings, err);
-    return status ? status : open_keys(program, settings, err);
-}
-
-enum ica_status ica_program_open_server(struct program *program,
-                                        const struct ica_settings *settings, struct ica_error *err)
-{
-    enum ica_status status = open_parts(program, settings, err);
+    status = status ? status : open_keys(program, settings, err);
     if (status) {
         return status;
     }

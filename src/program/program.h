@@ -222,8 +222,4 @@ enum ica_status ica_program_open_server(struct program *program,
 /* Whether another process has installed SigLIP since the catalogue was read. */
 bool ica_program_siglip_has_arrived(const struct program *program);
 
-/* The installed classifier with the largest input size, taken to be the best; NULL if there is
- * none. */
-struct ica_embedder *ica_program_find_classifier(struct ica_model_set *models);
-
 #endif

@@ -11,8 +11,6 @@
 #include "cli/folders.h"
 #include "program/program.h"
 
-static struct ica_describer *const no_describers[] = {NULL};
-
 enum ica_status ica_program_open_index(struct ica_program *self,
                                        const struct ica_settings *settings,
                                        struct ica_image_index **out, struct ica_error *err)
@@ -24,48 +22,6 @@ enum ica_status ica_program_open_index(struct ica_program *self,
         status = ica_sqlite_index_open(&program->index, path, err);
     }
     *out = program->index;
-    return status;
-}
-
-enum ica_status ica_program_open_search(struct ica_program *self,
-                                        const struct ica_settings *settings, const char *model,
-                                        struct ica_engine *out, struct ica_error *err)
-{
-    struct program *program = (struct program *)self;
-    size_t n_threads = ica_program_n_threads(settings);
-    enum ica_status status = ica_thread_executor_open(&program->executor, n_threads, err);
-    if (!status) {
-        status = ica_program_open_decoder(program, settings, n_threads, err);
-    }
-    if (!status) {
-        status = ica_program_open_model_set(program, settings, n_threads, err);
-    }
-    if (!status) {
-        status = ica_program_open_analysers(program, settings, n_threads, err);
-    }
-    if (!status) {
-        status = ica_program_find_model(program, model, &program->embedder, err);
-    }
-    if (!status) {
-        status = ica_program_open_vocabulary(program, settings, err);
-    }
-    if (!status) {
-        ica_program_open_features(program, settings);
-    }
-    *out = (struct ica_engine){
-        .decoder = program->decoder,
-        .videos = &ica_ffmpeg_reader,
-        .sidecar = &ica_xmp_sidecar,
-        .embedder = program->embedder,
-        .models = program->models,
-        .executor = program->executor,
-        .clock = &ica_system_clock,
-        .encoder = &ica_jpeg_encoder,
-        .describers = no_describers,
-        .features = program->features,
-        .vocabulary = program->vocabulary,
-        .analysers = program->analysers,
-    };
     return status;
 }
 

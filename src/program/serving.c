@@ -29,26 +29,20 @@ static void print_addresses(const struct ica_settings *settings,
     (void)fflush(stdout);
 }
 
-static bool refresh_keys(const struct program *program)
+/* Whether `status` is a success; else `error` is logged after `failure`. */
+static bool is_reloaded(enum ica_status status, const char *failure, const struct ica_error *error)
 {
-    struct ica_error error = {0};
-    enum ica_status status = ica_http_server_refresh_keys(program->server, &error);
     if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "could not reload the API keys, keeping the old ones: %s",
-                error.text);
+        ica_log(ICA_LOG_ERROR, "serve", "could not reload %s: %s", failure, error->text);
     }
     return !status;
 }
 
-static bool refresh_certificate(const struct program *program)
+static bool refresh_keys(const struct program *program)
 {
     struct ica_error error = {0};
-    enum ica_status status = ica_http_server_refresh_certificate(program->server, &error);
-    if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "could not reload the certificate, keeping the old one: %s",
-                error.text);
-    }
-    return !status;
+    return is_reloaded(ica_http_server_refresh_keys(program->server, &error),
+                       "the API keys, keeping the old ones", &error);
 }
 
 /* Read the config file again; of what it says, limits on requests count from now on. */
@@ -62,19 +56,17 @@ static bool refresh_limits(const struct program *program)
         const struct ica_http_config config = ica_program_server_config(program, &settings);
         status = ica_http_server_limit(program->server, &config, &error);
     }
-    if (status) {
-        ica_log(ICA_LOG_ERROR, "serve", "could not reload the limits, keeping the old ones: %s",
-                error.text);
-    }
     ica_settings_clear(&settings);
-    return !status;
+    return is_reloaded(status, "the limits, keeping the old ones", &error);
 }
 
 /* On SIGHUP. Each part that has a mistake stays as it was. */
 static void reload(const struct program *program)
 {
+    struct ica_error error = {0};
     bool is_whole = refresh_keys(program);
-    is_whole &= refresh_certificate(program);
+    is_whole &= is_reloaded(ica_http_server_refresh_certificate(program->server, &error),
+                            "the certificate, keeping the old one", &error);
     is_whole &= refresh_limits(program);
     if (is_whole) {
         ica_log(ICA_LOG_INFO, "serve", "reloaded keys, certificate and limits");

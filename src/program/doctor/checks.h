@@ -6,13 +6,6 @@
 
 #include "program/program.h"
 
-/* Processors and memory. */
-void ica_check_machine(struct ica_checkup *checkup);
-
-/* The inference engine and the active model: verifies its files' hashes and embeds a test image. */
-void ica_check_models(struct program *program, const struct ica_settings *settings,
-                      struct ica_checkup *checkup);
-
 /* Image formats, helper programs and the sandbox, in which a test image is decoded. */
 void ica_check_decoders(const struct ica_settings *settings, struct ica_checkup *checkup);
 
@@ -35,9 +28,5 @@ void ica_check_bucket(const char *url, struct ica_checkup *checkup);
 void ica_check_blobs_of_folder(const char *folder, const char *place, struct ica_checkup *checkup);
 void ica_check_blobs_of_database(struct ica_sql_pool *pool, const char *place,
                                  struct ica_checkup *checkup);
-
-/* Ports, keys and certificates. */
-void ica_check_network(struct program *program, const struct ica_settings *settings,
-                       struct ica_checkup *checkup);
 
 #endif

@@ -63,7 +63,7 @@ void ica_check_database(const char *url, const char *blobs, struct ica_checkup *
     }
     struct ica_sql_pool *pool = NULL;
     if (!status && info.format == ica_postgres_newest_format() &&
-        !ica_open_database(&pool, url, NULL)) {
+        !ica_open_database(&pool, url, 0, NULL)) {
         ica_check_blobs_of_database(pool, blobs, checkup);
     } else if (!status && !*blobs) {
         ica_checkup_add(checkup, "blobs", ICA_CHECK_NOTE,

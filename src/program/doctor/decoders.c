@@ -47,19 +47,6 @@ static void check_helpers(struct ica_checkup *checkup)
     }
 }
 
-/* Generate a small test JPEG in memory. */
-static enum ica_status make_jpeg(struct ica_buffer *jpeg, struct ica_error *err)
-{
-    struct ica_pixels picture = {0};
-    ica_buffer_init(jpeg, MAX_JPEG_BYTES);
-    enum ica_status status = ica_proof_picture(SIDE, &picture, err);
-    if (!status) {
-        status = ica_jpeg_encoder.encode(&picture, jpeg, err);
-    }
-    ica_pixels_clear(&picture);
-    return status;
-}
-
 /* Decode a test image in the sandbox. `*closed` is set if the decoder is fully isolated. */
 static enum ica_status try_sandbox(bool *closed, struct ica_error *err)
 {
@@ -69,10 +56,13 @@ static enum ica_status try_sandbox(bool *closed, struct ica_error *err)
         .n_workers = 1,
         .max_seconds = MAX_SECONDS,
     };
-    struct ica_buffer jpeg;
+    struct ica_pixels picture = {0};
+    struct ica_buffer jpeg = {.max_bytes = MAX_JPEG_BYTES};
     struct ica_decoder *decoder = NULL;
     struct ica_decoded decoded = {0};
-    enum ica_status status = make_jpeg(&jpeg, err);
+    enum ica_status status = ica_proof_picture(SIDE, &picture, err);
+    status = status ? status : ica_jpeg_encoder.encode(&picture, &jpeg, err);
+    ica_pixels_clear(&picture);
     if (!status) {
         status = ica_sandboxed_decoder_open(&decoder, closed, &config, err);
     }

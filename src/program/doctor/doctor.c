@@ -49,12 +49,6 @@ static void check_memory(struct ica_checkup *checkup)
     }
 }
 
-void ica_check_machine(struct ica_checkup *checkup)
-{
-    check_processors(checkup);
-    check_memory(checkup);
-}
-
 /* ---- Inference engine and default model ------------------------------------------------------ */
 
 static void check_engine(struct program *program, struct ica_checkup *checkup)
@@ -126,8 +120,8 @@ static void check_faces(struct program *program, const struct ica_settings *sett
                     status ? err.text : "the models are installed and load");
 }
 
-void ica_check_models(struct program *program, const struct ica_settings *settings,
-                      struct ica_checkup *checkup)
+static void check_models(struct program *program, const struct ica_settings *settings,
+                         struct ica_checkup *checkup)
 {
     check_engine(program, checkup);
     check_default(program, settings, checkup);
@@ -205,25 +199,20 @@ static void check_ca_bundle(struct ica_checkup *checkup)
     }
 }
 
-void ica_check_network(struct program *program, const struct ica_settings *settings,
-                       struct ica_checkup *checkup)
-{
-    check_port(settings, settings->port, "--port", checkup);
-    check_port(settings, settings->web_port, "--web-port", checkup);
-    check_keys(program, settings, checkup);
-    check_ca_bundle(checkup);
-}
-
 /* ---- All checks ---- */
 
 void ica_program_examine(struct ica_program *self, const struct ica_settings *settings,
                          struct ica_checkup *checkup)
 {
     struct program *program = (struct program *)self;
-    ica_check_machine(checkup);
-    ica_check_models(program, settings, checkup);
+    check_processors(checkup);
+    check_memory(checkup);
+    check_models(program, settings, checkup);
     ica_check_decoders(settings, checkup);
     ica_check_tools(checkup);
     ica_check_storage(settings, checkup);
-    ica_check_network(program, settings, checkup);
+    check_port(settings, settings->port, "--port", checkup);
+    check_port(settings, settings->web_port, "--web-port", checkup);
+    check_keys(program, settings, checkup);
+    check_ca_bundle(checkup);
 }
