@@ -11,24 +11,48 @@
 #include "adapters/stores/vector_files/precomputed_vectors.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/describing/describers.h"
+#include "base/text.h"
 #include "base/text_file.h"
-#include "cli/openai_texts.h"
+#include "cli/secret.h"
 #include "program/program.h"
 
 #define OPENAI_FIRST_WAIT_MS 500
+#define MAX_PROMPT_BYTES     ((size_t)16 << 10)
 #define MAX_PHRASE_FILE      ((size_t)4 << 20)
+
+/* Error messages do not quote the prompt. */
+static enum ica_status read_prompt(const char *path, struct ica_buffer *prompt,
+                                   struct ica_error *err)
+{
+    enum ica_status status = ica_text_file_read(path, prompt, err);
+    while (!status && prompt->size > 0 && strchr(" \t\r\n", prompt->data[prompt->size - 1])) {
+        prompt->data[--prompt->size] = 0;
+    }
+    if (!status &&
+        (prompt->size == 0 || !ica_text_is_utf8(ica_buffer_text(prompt), prompt->size))) {
+        status = ica_error_set(err, ICA_EINVALID, "The file is empty or not valid UTF-8.");
+    }
+    return status ? ica_error_prefix(err, status, "--openai-prompt %.200s: ", path) : ICA_OK;
+}
 
 static enum ica_status open_openai(struct ica_describer **out, const struct ica_settings *settings,
                                    struct ica_error *err)
 {
-    struct ica_openai_texts texts;
-    enum ica_status status = ica_openai_texts_read(settings, &texts, err);
+    const struct ica_secret_source source = {.option = "--openai-key-file",
+                                             .file = settings->openai_key_file,
+                                             .variable = "OPENAI_API_KEY"};
+    struct ica_buffer key;
+    struct ica_buffer prompt = {.max_bytes = MAX_PROMPT_BYTES};
+    enum ica_status status = ica_secret_read(&source, &key, err);
+    if (!status && *settings->openai_prompt) {
+        status = read_prompt(settings->openai_prompt, &prompt, err);
+    }
     if (!status) {
         const struct ica_openai_config config = {
             .url = settings->openai_url,
             .model = settings->openai_model,
-            .key = ica_buffer_text(&texts.key),
-            .prompt = ica_buffer_text(&texts.prompt),
+            .key = ica_buffer_text(&key),
+            .prompt = ica_buffer_text(&prompt),
             .encoder = &ica_jpeg_encoder,
             .clock = &ica_system_clock,
             .n_images = (size_t)settings->openai_images,
@@ -42,7 +66,8 @@ static enum ica_status open_openai(struct ica_describer **out, const struct ica_
         status = ica_openai_describer_open(out, &config, err);
         status = status ? ica_error_prefix(err, status, "--openai-url: ") : ICA_OK;
     }
-    ica_openai_texts_clear(&texts);
+    ica_secret_clear(&key);
+    ica_buffer_clear(&prompt);
     return status;
 }
 
