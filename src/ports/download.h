@@ -42,21 +42,6 @@ struct ica_downloader {
     const struct ica_downloader_ops *ops;
 };
 
-static inline enum ica_status ica_download_fetch(struct ica_downloader *self,
-                                                 const struct ica_download *download,
-                                                 struct ica_model_file *file, struct ica_error *err)
-{
-    return self->ops->fetch(self, download, file, err);
-}
-
-static inline enum ica_status ica_download_describe(struct ica_downloader *self,
-                                                    struct ica_model_file *file,
-                                                    const struct ica_monitor *monitor,
-                                                    struct ica_error *err)
-{
-    return self->ops->describe(self, file, monitor, err);
-}
-
 static inline void ica_downloader_destroy(struct ica_downloader *self)
 {
     if (self) {

@@ -45,12 +45,6 @@ struct ica_fetcher {
     const struct ica_fetcher_ops *ops;
 };
 
-static inline enum ica_status
-ica_fetcher_fetch(struct ica_fetcher *self, const struct ica_fetch *fetch, struct ica_error *err)
-{
-    return self->ops->fetch(self, fetch, err);
-}
-
 static inline void ica_fetcher_destroy(struct ica_fetcher *self)
 {
     if (self) {

@@ -46,18 +46,4 @@ struct ica_graph_reader {
                            struct ica_error *err);
 };
 
-static inline enum ica_status ica_graph_files_list(struct ica_graph_reader *self, const char *path,
-                                                   struct ica_graph_files *out,
-                                                   struct ica_error *err)
-{
-    return self->list(self, path, out, err);
-}
-
-static inline enum ica_status ica_graph_files_cut(struct ica_graph_reader *self, const char *path,
-                                                  const struct ica_graph_part *part,
-                                                  const char *out, struct ica_error *err)
-{
-    return self->cut(self, path, part, out, err);
-}
-
 #endif

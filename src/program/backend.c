@@ -142,7 +142,7 @@ static enum ica_status switch_to(struct program *program, const char *model, str
 static void save_default(const struct program *parts, const char *name)
 {
     struct ica_error error = {0};
-    if (ica_model_store_save_default(parts->store, name, &error)) {
+    if (parts->store->ops->save_default(parts->store, name, &error)) {
         ica_log(ICA_LOG_WARNING, "serve", "%s is only used until the server stops: %s", name,
                 error.text);
     }

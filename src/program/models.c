@@ -203,7 +203,7 @@ static enum ica_status name_model(const struct program *program,
                                    settings->model);
     }
     if (program->store) {
-        enum ica_status status = ica_model_store_load_default(program->store, name, err);
+        enum ica_status status = program->store->ops->load_default(program->store, name, err);
         if (status) {
             return status;
         }

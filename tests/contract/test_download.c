@@ -156,7 +156,7 @@ static enum ica_status fetch(struct fixture *it, struct ica_model_file *file,
     const struct ica_download download = {
         .path = it->path, .max_bytes = 1000000, .monitor = monitor};
     it->err = (struct ica_error){0};
-    return ica_download_fetch(it->downloader, &download, file, &it->err);
+    return it->downloader->ops->fetch(it->downloader, &download, file, &it->err);
 }
 
 static void assert_whole(const struct fixture *it)
@@ -320,7 +320,8 @@ static void test_limit(void **state)
     struct fixture *it = *state;
     struct ica_model_file file = make_file(it, "file");
     const struct ica_download download = {.path = it->path, .max_bytes = N_BYTES - 1};
-    assert_int_equal(ica_download_fetch(it->downloader, &download, &file, &it->err), ICA_ETOOLARGE);
+    assert_int_equal(it->downloader->ops->fetch(it->downloader, &download, &file, &it->err),
+                     ICA_ETOOLARGE);
     assert_non_null(strstr(it->err.text, "--max-model-size"));
     assert_int_equal(part_size(it), 0);
 }

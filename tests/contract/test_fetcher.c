@@ -135,7 +135,7 @@ static enum ica_status fetch_urls(struct fixture *it, const char *hosts, char *u
     struct ica_fetcher *fetcher;
     it->found[0] = 0;
     assert_int_equal(ica_curl_fetcher_open(&fetcher, &config, NULL), ICA_OK);
-    enum ica_status status = ica_fetcher_fetch(fetcher, &wanted, NULL);
+    enum ica_status status = fetcher->ops->fetch(fetcher, &wanted, NULL);
     ica_fetcher_destroy(fetcher);
     return status;
 }

@@ -21,7 +21,7 @@ static struct ica_error err;
 static enum ica_status list(const char *path)
 {
     err = (struct ica_error){0};
-    return ica_graph_files_list(&ica_onnx_graph_reader, path, &files, &err);
+    return ica_onnx_graph_reader.list(&ica_onnx_graph_reader, path, &files, &err);
 }
 
 static enum ica_status scan(const void *bytes, size_t size, struct ica_onnx_summary *summary)

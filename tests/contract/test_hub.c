@@ -138,7 +138,7 @@ static enum ica_status describe(struct fixture *it, const char *name)
 {
     struct ica_downloader *downloader = open_downloader();
     choose(it, name, "");
-    enum ica_status status = ica_download_describe(downloader, &it->file, NULL, &it->err);
+    enum ica_status status = downloader->ops->describe(downloader, &it->file, NULL, &it->err);
     ica_downloader_destroy(downloader);
     return status;
 }
@@ -147,7 +147,7 @@ static enum ica_status fetch_chosen(struct fixture *it, const struct ica_monitor
 {
     const struct ica_download download = {.path = "file", .max_bytes = 100, .monitor = monitor};
     struct ica_downloader *downloader = open_downloader();
-    enum ica_status status = ica_download_fetch(downloader, &download, &it->file, &it->err);
+    enum ica_status status = downloader->ops->fetch(downloader, &download, &it->file, &it->err);
     ica_downloader_destroy(downloader);
     return status;
 }
@@ -382,7 +382,8 @@ static void test_retry_after_is_obeyed_and_can_be_cancelled(void **state)
     assert_int_equal(test_http_server_count(it->storage), 0);
     struct ica_downloader *downloader = open_downloader();
     it->n_busy = 1;
-    assert_int_equal(ica_download_describe(downloader, &it->file, &monitor, NULL), ICA_ECANCELLED);
+    assert_int_equal(downloader->ops->describe(downloader, &it->file, &monitor, NULL),
+                     ICA_ECANCELLED);
     ica_downloader_destroy(downloader);
 }
 

@@ -93,19 +93,19 @@ static enum ica_status put_model(struct fixture *it, const char *name)
                                         .files = {{.name = "g.onnx", .url = "https://x/g"}}};
     it->err = (struct ica_error){0};
     enum ica_status status =
-        ica_model_store_begin(it->store, name, ICA_STAGING_NEW, &staging, &it->err);
+        it->store->ops->begin(it->store, name, ICA_STAGING_NEW, &staging, &it->err);
     if (status) {
         return status;
     }
     status =
-        ica_model_store_put(it->store, staging, it->file_path, &package.files[0], NULL, &it->err);
+        it->store->ops->put(it->store, staging, it->file_path, &package.files[0], NULL, &it->err);
     if (!status) {
         assert_string_equal(package.files[0].sha256, ABC);
         assert_int_equal(package.files[0].size_bytes, 3);
         memcpy(model.weights_sha256, ABC, sizeof ABC);
-        status = ica_model_store_commit(it->store, staging, &model, &package, &it->err);
+        status = it->store->ops->commit(it->store, staging, &model, &package, &it->err);
     }
-    ica_model_store_end(it->store, staging);
+    it->store->ops->end(it->store, staging);
     return status;
 }
 
@@ -160,8 +160,8 @@ static void test_nothing_is_seen_before_it_is_whole(void **state)
     pid_t child = fork();
     if (child == 0) {
         struct ica_model_file file = {.name = "g.onnx"};
-        if (!ica_model_store_begin(it->store, "half", ICA_STAGING_NEW, &staging, NULL) &&
-            !ica_model_store_put(it->store, staging, it->file_path, &file, NULL, NULL)) {
+        if (!it->store->ops->begin(it->store, "half", ICA_STAGING_NEW, &staging, NULL) &&
+            !it->store->ops->put(it->store, staging, it->file_path, &file, NULL, NULL)) {
             (void)raise(SIGKILL);
         }
         _exit(1);
@@ -183,17 +183,16 @@ static void test_one_writer_at_a_time(void **state)
     struct fixture *it = *state;
     struct ica_staging *staging;
     struct ica_model_store *other;
-    assert_int_equal(ica_model_store_begin(it->store, "a", ICA_STAGING_NEW, &staging, NULL),
+    assert_int_equal(it->store->ops->begin(it->store, "a", ICA_STAGING_NEW, &staging, NULL),
                      ICA_OK);
     assert_int_equal(ica_file_model_store_open(&other, it->store_path, NULL), ICA_OK);
     struct ica_staging *second;
-    assert_int_equal(ica_model_store_begin(other, "b", ICA_STAGING_NEW, &second, &it->err),
-                     ICA_EBUSY);
+    assert_int_equal(other->ops->begin(other, "b", ICA_STAGING_NEW, &second, &it->err), ICA_EBUSY);
     assert_non_null(strstr(it->err.text, "Another"));
-    assert_int_equal(ica_model_store_remove(other, "a", NULL), ICA_ENOTFOUND);
-    ica_model_store_end(it->store, staging);
-    assert_int_equal(ica_model_store_begin(other, "b", ICA_STAGING_NEW, &second, NULL), ICA_OK);
-    ica_model_store_end(other, second);
+    assert_int_equal(other->ops->remove(other, "a", NULL), ICA_ENOTFOUND);
+    it->store->ops->end(it->store, staging);
+    assert_int_equal(other->ops->begin(other, "b", ICA_STAGING_NEW, &second, NULL), ICA_OK);
+    other->ops->end(other, second);
     ica_model_store_destroy(other);
 }
 
@@ -203,21 +202,21 @@ static void test_files_that_cannot_be_put(void **state)
     struct ica_staging *staging;
     struct ica_model_file file = {.name = "g.onnx"};
     struct ica_model_file manifest = {.name = "manifest.json"};
-    assert_int_equal(ica_model_store_begin(it->store, "a", ICA_STAGING_NEW, &staging, NULL),
+    assert_int_equal(it->store->ops->begin(it->store, "a", ICA_STAGING_NEW, &staging, NULL),
                      ICA_OK);
-    assert_int_equal(ica_model_store_put(it->store, staging, "/nowhere/g", &file, NULL, &it->err),
+    assert_int_equal(it->store->ops->put(it->store, staging, "/nowhere/g", &file, NULL, &it->err),
                      ICA_ENOTFOUND);
     assert_non_null(strstr(it->err.text, "/nowhere/g"));
-    assert_int_equal(ica_model_store_put(it->store, staging, "/tmp", &file, NULL, &it->err),
+    assert_int_equal(it->store->ops->put(it->store, staging, "/tmp", &file, NULL, &it->err),
                      ICA_EINVALID);
-    assert_int_equal(ica_model_store_put(it->store, staging, it->file_path, &file, NULL, NULL),
+    assert_int_equal(it->store->ops->put(it->store, staging, it->file_path, &file, NULL, NULL),
                      ICA_OK);
-    assert_int_equal(ica_model_store_put(it->store, staging, it->file_path, &file, NULL, &it->err),
+    assert_int_equal(it->store->ops->put(it->store, staging, it->file_path, &file, NULL, &it->err),
                      ICA_EINVALID);
     assert_int_equal(
-        ica_model_store_put(it->store, staging, it->file_path, &manifest, NULL, &it->err),
+        it->store->ops->put(it->store, staging, it->file_path, &manifest, NULL, &it->err),
         ICA_EINVALID);
-    ica_model_store_end(it->store, staging);
+    it->store->ops->end(it->store, staging);
 }
 
 /* As on a full disk: the message names the file, and nothing is left. */
@@ -256,9 +255,9 @@ static void test_cancelled(void **state)
     struct fixture *it = *state;
     const struct ica_monitor monitor = {.step = stop};
     struct ica_model_file file = {0};
-    assert_int_equal(ica_model_store_hash(it->store, it->file_path, &file, &monitor, NULL),
+    assert_int_equal(it->store->ops->hash(it->store, it->file_path, &file, &monitor, NULL),
                      ICA_ECANCELLED);
-    assert_int_equal(ica_model_store_hash(it->store, it->file_path, &file, NULL, NULL), ICA_OK);
+    assert_int_equal(it->store->ops->hash(it->store, it->file_path, &file, NULL, NULL), ICA_OK);
     assert_string_equal(file.sha256, ABC);
 }
 
@@ -313,10 +312,10 @@ static void test_removing(void **state)
     struct fixture *it = *state;
     struct stat info;
     assert_int_equal(put_model(it, "mine"), ICA_OK);
-    assert_int_equal(ica_model_store_remove(it->store, "..", &it->err), ICA_ENOTFOUND);
-    assert_int_equal(ica_model_store_remove(it->store, "yours", &it->err), ICA_ENOTFOUND);
-    assert_int_equal(ica_model_store_remove(it->store, "mine", &it->err), ICA_OK);
-    assert_int_equal(ica_model_store_remove(it->store, "mine", &it->err), ICA_ENOTFOUND);
+    assert_int_equal(it->store->ops->remove(it->store, "..", &it->err), ICA_ENOTFOUND);
+    assert_int_equal(it->store->ops->remove(it->store, "yours", &it->err), ICA_ENOTFOUND);
+    assert_int_equal(it->store->ops->remove(it->store, "mine", &it->err), ICA_OK);
+    assert_int_equal(it->store->ops->remove(it->store, "mine", &it->err), ICA_ENOTFOUND);
     assert_int_equal(stat(it->file_path, &info), 0);
     assert_int_equal(put_model(it, "mine"), ICA_OK);
 }
@@ -326,17 +325,17 @@ static void test_default(void **state)
     struct fixture *it = *state;
     char name[ICA_MAX_MODEL_NAME];
     char path[256];
-    assert_int_equal(ica_model_store_load_default(it->store, name, NULL), ICA_OK);
+    assert_int_equal(it->store->ops->load_default(it->store, name, NULL), ICA_OK);
     assert_string_equal(name, "");
-    assert_int_equal(ica_model_store_save_default(it->store, "mine", &it->err), ICA_OK);
-    assert_int_equal(ica_model_store_load_default(it->store, name, NULL), ICA_OK);
+    assert_int_equal(it->store->ops->save_default(it->store, "mine", &it->err), ICA_OK);
+    assert_int_equal(it->store->ops->load_default(it->store, name, NULL), ICA_OK);
     assert_string_equal(name, "mine");
     (void)snprintf(path, sizeof path, "%s/default", it->store_path);
     assert_int_equal(ica_file_replace(path, "../x\n", 5, NULL), ICA_OK);
-    assert_int_equal(ica_model_store_load_default(it->store, name, &it->err), ICA_EINVALID);
+    assert_int_equal(it->store->ops->load_default(it->store, name, &it->err), ICA_EINVALID);
     assert_string_equal(name, "");
-    assert_int_equal(ica_model_store_save_default(it->store, "", NULL), ICA_OK);
-    assert_int_equal(ica_model_store_load_default(it->store, name, NULL), ICA_OK);
+    assert_int_equal(it->store->ops->save_default(it->store, "", NULL), ICA_OK);
+    assert_int_equal(it->store->ops->load_default(it->store, name, NULL), ICA_OK);
 }
 
 int main(void)

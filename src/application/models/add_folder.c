@@ -70,7 +70,7 @@ static enum ica_status put_file(const struct ica_model_tools *tools, struct ica_
     const struct ica_model_file expected = *file;
     char *path = ica_file_path(folder, file->name);
     enum ica_status status =
-        path ? ica_model_store_put(tools->store, staging, path, file, monitor, err)
+        path ? tools->store->ops->put(tools->store, staging, path, file, monitor, err)
              : ica_error_nomem(err, "a path");
     if (status == ICA_ENOTFOUND && file->is_optional) {
         status = ICA_OK;
@@ -92,7 +92,8 @@ enum ica_status ica_add_folder(const struct ica_model_tools *tools,
     struct ica_staging *staging = NULL;
     enum ica_status status = read_manifest(tools, request, model, package, err);
     if (!status) {
-        status = ica_model_store_begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
+        status =
+            tools->store->ops->begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
     }
     if (status) {
         return status;
@@ -103,7 +104,7 @@ enum ica_status ica_add_folder(const struct ica_model_tools *tools,
     if (!status) {
         status = ica_install_model(tools, staging, NULL, monitor, model, package, err);
     }
-    ica_model_store_end(tools->store, staging);
+    tools->store->ops->end(tools->store, staging);
     return status;
 }
 
@@ -120,7 +121,7 @@ static enum ica_status put_files(const struct ica_model_tools *tools, struct ica
         const char *advice = wanted.files[i].advice;
         (void)snprintf(file->name, sizeof file->name, "%s", wanted.files[i].name);
         char *path = ica_file_path(folder, file->name);
-        status = path ? ica_model_store_put(tools->store, staging, path, file, monitor, err)
+        status = path ? tools->store->ops->put(tools->store, staging, path, file, monitor, err)
                       : ica_error_nomem(err, "a path");
         free(path);
         package->n_files += !status;
@@ -145,7 +146,8 @@ enum ica_status ica_add_checkpoint(const struct ica_model_tools *tools,
     enum ica_status status = tools->checkpoints->identify(folder, &kind, err);
     status = status ? status : ica_name_checkpoint(request, model, package, &preset, err);
     if (!status) {
-        status = ica_model_store_begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
+        status =
+            tools->store->ops->begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
     }
     if (status) {
         return status;
@@ -154,6 +156,6 @@ enum ica_status ica_add_checkpoint(const struct ica_model_tools *tools,
     if (!status) {
         status = ica_install_model(tools, staging, preset, monitor, model, package, err);
     }
-    ica_model_store_end(tools->store, staging);
+    tools->store->ops->end(tools->store, staging);
     return status;
 }

@@ -160,8 +160,9 @@ static enum ica_status put_file(const struct adding *adding, const char *path, b
     struct ica_model_file *file = &package->files[package->n_files];
     *file = (struct ica_model_file){0};
     (void)snprintf(file->name, sizeof file->name, "%s", name);
-    enum ica_status status = ica_model_store_put(adding->tools->store, adding->staging, path, file,
-                                                 adding->monitor, adding->err);
+    struct ica_model_store *store = adding->tools->store;
+    enum ica_status status =
+        store->ops->put(store, adding->staging, path, file, adding->monitor, adding->err);
     package->n_files += !status;
     return status;
 }
@@ -171,7 +172,8 @@ static enum ica_status put_graph(const struct adding *adding, const char *path, 
                                  bool is_second)
 {
     struct ica_graph_files files;
-    enum ica_status status = ica_graph_files_list(adding->tools->graphs, path, &files, adding->err);
+    struct ica_graph_reader *graphs = adding->tools->graphs;
+    enum ica_status status = graphs->list(graphs, path, &files, adding->err);
     if (!status) {
         status = put_file(adding, path, false);
     }
@@ -219,7 +221,7 @@ static enum ica_status check_request(const struct ica_model_tools *tools,
             err, ICA_EINVALID,
             "A text encoder needs both --text FILE.onnx and --tokenizer FILE.json.");
     }
-    return ica_graph_files_list(tools->graphs, request->graph, &files, err);
+    return tools->graphs->list(tools->graphs, request->graph, &files, err);
 }
 
 enum ica_status ica_add_model(const struct ica_model_tools *tools,
@@ -239,7 +241,8 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
         status = fill_identity(request, *request->name ? request->name : name, model, package, err);
     }
     if (!status) {
-        status = ica_model_store_begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
+        status =
+            tools->store->ops->begin(tools->store, model->name, ICA_STAGING_NEW, &staging, err);
     }
     if (status) {
         return status;
@@ -256,6 +259,6 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
     if (!status) {
         status = ica_install_model(tools, staging, preset, monitor, model, package, err);
     }
-    ica_model_store_end(tools->store, staging);
+    tools->store->ops->end(tools->store, staging);
     return status;
 }

@@ -33,7 +33,7 @@ enum ica_status ica_convert_checkpoint(const struct ica_model_tools *tools,
     enum ica_status status = tools->checkpoints->convert(conversion, model, package, err);
     for (size_t i = n_before; i < package->n_files && !status; i++) {
         char *path = ica_file_path(conversion->folder, package->files[i].name);
-        status = path ? ica_model_store_hash(tools->store, path, &package->files[i], NULL, err)
+        status = path ? tools->store->ops->hash(tools->store, path, &package->files[i], NULL, err)
                       : ica_error_nomem(err, "a path");
         free(path);
     }
@@ -48,8 +48,8 @@ static enum ica_status drop_int8(const struct ica_model_tools *tools, struct ica
     package->int8_graph[0] = 0;
     package->int8_text_graph[0] = 0;
     while (!status && package->files[package->n_files - 1].is_optional) {
-        status = ica_model_store_drop(tools->store, staging,
-                                      package->files[--package->n_files].name, err);
+        status = tools->store->ops->drop(tools->store, staging,
+                                         package->files[--package->n_files].name, err);
     }
     return status;
 }

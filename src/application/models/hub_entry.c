@@ -60,7 +60,7 @@ static enum ica_status fetch(const struct lookup *lookup, struct ica_model_file 
     char *path = ica_file_path(lookup->staging->folder, file->name);
     const struct ica_download download = {path, MAX_SMALL_BYTES, lookup->monitor};
     enum ica_status status =
-        path ? ica_download_fetch(tools->downloader, &download, file, lookup->err)
+        path ? tools->downloader->ops->fetch(tools->downloader, &download, file, lookup->err)
              : ica_error_nomem(lookup->err, "a path");
     if (!status && kind) {
         status = tools->checkpoints->identify(lookup->staging->folder, kind, lookup->err);
@@ -77,8 +77,9 @@ static enum ica_status add_file(struct lookup *lookup, const char *name, const c
     *file = (struct ica_model_file){0};
     (void)snprintf(file->name, sizeof file->name, "%s", name);
     (void)snprintf(file->url, sizeof file->url, "%s%s", lookup->base_url, name);
+    struct ica_downloader *downloader = lookup->tools->downloader;
     enum ica_status status =
-        ica_download_describe(lookup->tools->downloader, file, lookup->monitor, lookup->err);
+        downloader->ops->describe(downloader, file, lookup->monitor, lookup->err);
     if (status == ICA_ENOTFOUND && !kind) {
         return advice ? ica_error_set(lookup->err, status, "%s has no %s. %s", lookup->repository,
                                       name, advice)
@@ -122,14 +123,14 @@ enum ica_status ica_hub_entry(const struct ica_model_tools *tools,
     enum ica_status status = parse(&lookup, request->graph);
     status = status ? status : ica_name_checkpoint(&named, &entry->model, package, &preset, err);
     if (!status) {
-        status = ica_model_store_begin(tools->store, entry->model.name, ICA_STAGING_NEW,
-                                       &lookup.staging, err);
+        status = tools->store->ops->begin(tools->store, entry->model.name, ICA_STAGING_NEW,
+                                          &lookup.staging, err);
     }
     if (status) {
         return status;
     }
     (void)snprintf(package->source, sizeof package->source, HUB "%s", lookup.repository);
     status = add_files(&lookup, &entry->model);
-    ica_model_store_end(tools->store, lookup.staging);
+    tools->store->ops->end(tools->store, lookup.staging);
     return status;
 }

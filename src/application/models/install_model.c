@@ -38,8 +38,8 @@ enum ica_status ica_model_copy_text(const char *option, const char *text, char *
 static enum ica_status check_files(const struct installation *installation, const char *path,
                                    struct ica_graph_files *files)
 {
-    enum ica_status status =
-        ica_graph_files_list(installation->tools->graphs, path, files, installation->err);
+    struct ica_graph_reader *graphs = installation->tools->graphs;
+    enum ica_status status = graphs->list(graphs, path, files, installation->err);
     for (size_t i = 0; i < files->n_names && !status; i++) {
         if (!ica_model_package_find(installation->package, files->names[i])) {
             status = ica_error_set(installation->err, ICA_EINVALID,
@@ -168,12 +168,12 @@ static enum ica_status install(const struct installation *installation, struct i
                                 installation->package, installation->err);
     }
     if (!status && *whole) {
-        status = ica_model_store_drop(store, staging, whole, installation->err);
+        status = store->ops->drop(store, staging, whole, installation->err);
     }
     if (!status) {
         installation->package->is_complete = true;
-        status = ica_model_store_commit(store, staging, installation->model, installation->package,
-                                        installation->err);
+        status = store->ops->commit(store, staging, installation->model, installation->package,
+                                    installation->err);
     }
     return status;
 }

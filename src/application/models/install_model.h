@@ -121,7 +121,7 @@ enum ica_status ica_check_int8(const struct ica_model_tools *tools, struct ica_s
  * the graph must have the same. `preset` is needed if the model has a graph but does not name its
  * input. A package without a graph is a checkpoint: `monitor` follows its conversion. Fails with
  * ICA_EMODEL, ICA_EINVALID (the graph needs a file that the package does not have), and the
- * statuses of ica_model_store_commit(). */
+ * statuses of the store's `commit`. */
 enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ica_staging *staging,
                                   const struct ica_model_preset *preset,
                                   const struct ica_monitor *monitor, struct ica_model *model,

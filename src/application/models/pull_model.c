@@ -60,7 +60,7 @@ static enum ica_status bring_file(const struct ica_model_tools *tools,
         return ica_error_nomem(err, "a path");
     }
     enum ica_status status =
-        ica_model_store_hash(tools->store, path, &found, request->monitor, err);
+        tools->store->ops->hash(tools->store, path, &found, request->monitor, err);
     if (status == ICA_OK && ica_model_file_is_as_promised(&promised, &found)) {
         *file = found;
     } else if (status == ICA_ECANCELLED) {
@@ -72,7 +72,7 @@ static enum ica_status bring_file(const struct ica_model_tools *tools,
         if (request->begin_file) {
             request->begin_file(request->context, file);
         }
-        status = ica_download_fetch(tools->downloader, &download, file, err);
+        status = tools->downloader->ops->fetch(tools->downloader, &download, file, err);
     }
     free(path);
     if (!status && !promised.sha256[0] &&
@@ -104,7 +104,7 @@ static enum ica_status make_model(const struct ica_model_tools *tools,
         package ? find_preset(request->entry, &preset, err) : ica_error_nomem(err, "a model");
     if (!status) {
         *package = request->entry->package;
-        status = ica_model_store_begin(tools->store, model.name, kind, &staging, err);
+        status = tools->store->ops->begin(tools->store, model.name, kind, &staging, err);
     }
     if (status) {
         free(package);
@@ -116,7 +116,7 @@ static enum ica_status make_model(const struct ica_model_tools *tools,
     if (!status) {
         status = ica_install_model(tools, staging, preset, request->monitor, &model, package, err);
     }
-    ica_model_store_end(tools->store, staging);
+    tools->store->ops->end(tools->store, staging);
     free(package);
     return status;
 }
@@ -138,7 +138,7 @@ static enum ica_status read_placed(const struct ica_model_tools *tools,
     const struct ica_model_file promised = *file;
     char *path = ica_file_path(folder, file->name);
     enum ica_status status =
-        path ? ica_model_store_hash(tools->store, path, file, request->monitor, err)
+        path ? tools->store->ops->hash(tools->store, path, file, request->monitor, err)
              : ica_error_nomem(err, "a path");
     free(path);
     if (!status && !ica_model_file_is_as_promised(&promised, file)) {
@@ -179,7 +179,7 @@ static enum ica_status copy_checkpoint(const struct ica_model_tools *tools,
             struct ica_model_file *copy = &package->files[package->n_files++];
             char *path = ica_file_path(entry->folder, file->name);
             *copy = *file;
-            status = path ? ica_model_store_put(tools->store, staging, path, copy, monitor, err)
+            status = path ? tools->store->ops->put(tools->store, staging, path, copy, monitor, err)
                           : ica_error_nomem(err, "a path");
             free(path);
         }
@@ -198,14 +198,14 @@ enum ica_status ica_rebuild_model(const struct ica_model_tools *tools,
         return ica_error_nomem(err, "a model");
     }
     enum ica_status status =
-        ica_model_store_begin(tools->store, model.name, ICA_STAGING_REPLACEMENT, &staging, err);
+        tools->store->ops->begin(tools->store, model.name, ICA_STAGING_REPLACEMENT, &staging, err);
     if (!status) {
         status = copy_checkpoint(tools, entry, staging, monitor, package, err);
         package->merges_tokens = true;
         status = status ? status
                         : ica_install_model(tools, staging, ica_model_preset_find(package->preset),
                                             monitor, &model, package, err);
-        ica_model_store_end(tools->store, staging);
+        tools->store->ops->end(tools->store, staging);
     }
     free(package);
     return status;
@@ -222,8 +222,8 @@ enum ica_status ica_verify_file(struct ica_model_store *store,
     const struct ica_model_file *promised = &entry->package.files[i];
     char *path = ica_file_path(entry->folder, promised->name);
     *found = *promised;
-    enum ica_status status = path ? ica_model_store_hash(store, path, found, monitor, err)
-                                  : ica_error_nomem(err, "a path");
+    enum ica_status status =
+        path ? store->ops->hash(store, path, found, monitor, err) : ica_error_nomem(err, "a path");
     free(path);
     if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
         return status;

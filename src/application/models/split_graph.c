@@ -27,11 +27,10 @@ static enum ica_status cut_graph(const struct ica_model_tools *tools, const char
     char *path = ica_file_path(folder, part->name);
     *file = (struct ica_model_file){0};
     (void)snprintf(file->name, sizeof file->name, "%s", part->name);
-    enum ica_status status = path
-                                 ? ica_graph_files_cut(tools->graphs, graph, &part->part, path, err)
-                                 : ica_error_nomem(err, "a path");
+    enum ica_status status = path ? tools->graphs->cut(tools->graphs, graph, &part->part, path, err)
+                                  : ica_error_nomem(err, "a path");
     if (!status) {
-        status = ica_model_store_hash(tools->store, path, file, NULL, err);
+        status = tools->store->ops->hash(tools->store, path, file, NULL, err);
     }
     free(path);
     return status;

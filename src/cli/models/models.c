@@ -31,9 +31,9 @@ static const struct verb {
 /* A default that cannot be read hinders nobody who sets another. */
 static void find_default(struct ica_models_command *command)
 {
+    struct ica_model_store *store = command->models.tools.store;
     struct ica_error failure = {0};
-    if (ica_model_store_load_default(command->models.tools.store, command->default_name,
-                                     &failure)) {
+    if (store->ops->load_default(store, command->default_name, &failure)) {
         ica_complain("%s", failure.text);
     }
     if (!command->default_name[0]) {

@@ -181,9 +181,9 @@ enum ica_status ica_models_remove(struct ica_models_command *command, const char
                              "models default NAME` first, or give --force.",
                              name);
     }
-    enum ica_status status = ica_model_store_remove(store, name, err);
+    enum ica_status status = store->ops->remove(store, name, err);
     if (!status && is_default) {
-        status = ica_model_store_save_default(store, "", err);
+        status = store->ops->save_default(store, "", err);
     }
     return status ? status : ica_say(err, "Removed %s\n", name);
 }
@@ -210,7 +210,8 @@ enum ica_status ica_models_default(struct ica_models_command *command, const cha
                                "The model %s is not installed: pull or add it first.", name);
     }
     if (!status) {
-        status = ica_model_store_save_default(command->models.tools.store, name, err);
+        struct ica_model_store *store = command->models.tools.store;
+        status = store->ops->save_default(store, name, err);
     }
     return status ? status : ica_say(err, "The default is now %s\n", name);
 }

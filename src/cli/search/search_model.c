@@ -76,7 +76,7 @@ enum ica_status ica_search_model_choose(const struct ica_models *models,
         return ICA_OK;
     }
     if (models->tools.store) {
-        status = ica_model_store_load_default(models->tools.store, choice.preferred, err);
+        status = models->tools.store->ops->load_default(models->tools.store, choice.preferred, err);
     }
     if (!choice.preferred[0]) {
         (void)snprintf(choice.preferred, sizeof choice.preferred, "%s", ICA_DEFAULT_MODEL);

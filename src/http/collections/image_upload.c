@@ -297,7 +297,7 @@ static enum ica_status fetch_images(struct ica_http_image_upload *upload, struct
         .take = on_fetched,
     };
     upload->sidecar = (struct ica_sent_sidecar){0}; /* no image came after it */
-    return fetch.n_urls ? ica_fetcher_fetch(config->fetcher, &fetch, err) : ICA_OK;
+    return fetch.n_urls ? config->fetcher->ops->fetch(config->fetcher, &fetch, err) : ICA_OK;
 }
 
 static enum ica_status read_body(struct ica_http_image_upload *upload, struct ica_error *err)

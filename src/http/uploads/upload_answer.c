@@ -63,7 +63,8 @@ static enum ica_status fetch_urls(struct ica_http_upload *upload, struct ica_err
     if (fetch.n_urls == 0) {
         return ICA_OK;
     }
-    enum ica_status status = ica_fetcher_fetch(upload->service->config.fetcher, &fetch, err);
+    struct ica_fetcher *fetcher = upload->service->config.fetcher;
+    enum ica_status status = fetcher->ops->fetch(fetcher, &fetch, err);
     upload->fetched_bytes = 0;
     upload->share.takes_more = false;
     return status;
