@@ -8,35 +8,8 @@
 
 #include "application/models/install_model.h"
 #include "base/file_io.h"
-#include "base/memory.h"
 
 /* ---- Folders with a manifest ---- */
-
-/* Override the manifest's values with those of the request. */
-static enum ica_status apply_overrides(const struct ica_add_request *request,
-                                       struct ica_model *model, struct ica_model_package *package,
-                                       struct ica_error *err)
-{
-    const struct {
-        const char *option;
-        const char *text;
-        char *out;
-        size_t size;
-    } texts[] = {
-        {"--name", request->name, model->name, sizeof model->name},
-        {"--model-version", request->version, model->version, sizeof model->version},
-        {"--licence", request->licence, model->licence, sizeof model->licence},
-        {"--title", request->title, package->title, sizeof package->title},
-    };
-    enum ica_status status = ICA_OK;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(texts) && !status; i++) {
-        if (*texts[i].text) {
-            status = ica_model_copy_text(texts[i].option, texts[i].text, texts[i].out,
-                                         texts[i].size, err);
-        }
-    }
-    return status;
-}
 
 static enum ica_status read_manifest(const struct ica_model_tools *tools,
                                      const struct ica_add_request *request, struct ica_model *model,
@@ -50,7 +23,7 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
     if (request->known) {
         *model = request->known->model;
         *package = request->known->package;
-        return apply_overrides(request, model, package, err);
+        return ica_add_request_apply(request, model, package, err);
     }
     enum ica_status status = tools->read_folder(request->graph, model, package, err);
     if (!status && !model->input.name[0]) {
@@ -59,7 +32,7 @@ static enum ica_status read_manifest(const struct ica_model_tools *tools,
                              "graph file instead.",
                              request->graph);
     }
-    return status ? status : apply_overrides(request, model, package, err);
+    return status ? status : ica_add_request_apply(request, model, package, err);
 }
 
 /* Copy a file, and verify it against the manifest. */

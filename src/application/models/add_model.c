@@ -7,6 +7,7 @@
 
 #include "application/models/install_model.h"
 #include "base/file_io.h"
+#include "base/memory.h"
 #include "base/text.h"
 #include "domain/model_preset.h"
 
@@ -86,34 +87,54 @@ static void make_name(const char *path, bool is_file, char name[ICA_MAX_MODEL_NA
     name[used] = 0;
 }
 
-static enum ica_status copy_text(const char *option, const char *text, const char *fallback,
-                                 char *out, size_t size, struct ica_error *err)
+static bool is_clean(const char *text)
 {
-    return ica_model_copy_text(option, *text ? text : fallback, out, size, err);
+    while ((unsigned char)*text >= ' ' && *text != 0x7F) {
+        text++;
+    }
+    return !*text;
 }
 
+enum ica_status ica_add_request_apply(const struct ica_add_request *request,
+                                      struct ica_model *model, struct ica_model_package *package,
+                                      struct ica_error *err)
+{
+    const struct {
+        const char *option;
+        const char *text;
+        char *out;
+        size_t size;
+    } texts[] = {
+        {"--name", request->name, model->name, sizeof model->name},
+        {"--model-version", request->version, model->version, sizeof model->version},
+        {"--licence", request->licence, model->licence, sizeof model->licence},
+        {"--title", request->title, package->title, sizeof package->title},
+        {"--output", request->output, model->embedding_output, sizeof model->embedding_output},
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(texts); i++) {
+        if (strlen(texts[i].text) >= texts[i].size || !is_clean(texts[i].text)) {
+            return ica_error_set(err, ICA_EINVALID,
+                                 "%s must have at most %zu bytes and no control characters.",
+                                 texts[i].option, texts[i].size - 1);
+        }
+        if (*texts[i].text) {
+            (void)snprintf(texts[i].out, texts[i].size, "%s", texts[i].text);
+        }
+    }
+    return ICA_OK;
+}
+
+/* `name` is used unless the request has one. */
 static enum ica_status fill_identity(const struct ica_add_request *request, const char *name,
                                      struct ica_model *model, struct ica_model_package *package,
                                      struct ica_error *err)
 {
-    enum ica_status status = copy_text("--name", name, "", model->name, sizeof model->name, err);
-    if (!status) {
-        status = copy_text("--model-version", request->version, "1", model->version,
-                           sizeof model->version, err);
-    }
-    if (!status) {
-        status = copy_text("--licence", request->licence, "unknown", model->licence,
-                           sizeof model->licence, err);
-    }
-    if (!status) {
-        status =
-            copy_text("--title", request->title, name, package->title, sizeof package->title, err);
-    }
-    if (!status) {
-        status = copy_text("--output", request->output, "", model->embedding_output,
-                           sizeof model->embedding_output, err);
-    }
-    return status;
+    (void)snprintf(model->name, sizeof model->name, "%s", name);
+    (void)snprintf(model->version, sizeof model->version, "1");
+    (void)snprintf(model->licence, sizeof model->licence, "unknown");
+    (void)snprintf(package->title, sizeof package->title, "%s",
+                   *request->name ? request->name : name);
+    return ica_add_request_apply(request, model, package, err);
 }
 
 enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struct ica_model *model,
@@ -132,9 +153,7 @@ enum ica_status ica_name_checkpoint(const struct ica_add_request *request, struc
     (void)snprintf(package->preset, sizeof package->preset, "%s", request->preset);
     *preset = NULL;
     enum ica_status status = *request->preset ? choose_preset(request, preset, err) : ICA_OK;
-    return status
-               ? status
-               : fill_identity(request, *request->name ? request->name : name, model, package, err);
+    return status ? status : fill_identity(request, name, model, package, err);
 }
 
 /* ---- Files ------------------------------------------------------------------------------------
@@ -238,7 +257,7 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
         status = choose_preset(request, &preset, err);
     }
     if (!status) {
-        status = fill_identity(request, *request->name ? request->name : name, model, package, err);
+        status = fill_identity(request, name, model, package, err);
     }
     if (!status) {
         status =

@@ -33,6 +33,12 @@ enum ica_status ica_add_model(const struct ica_model_tools *tools,
                               struct ica_model_package *package,
                               struct ica_error *err) ICA_MUST_CHECK;
 
+/* Copy the texts that the request gives for the manifest. ICA_EINVALID (one is too long, or has
+ * control characters): the message names its option. */
+enum ica_status ica_add_request_apply(const struct ica_add_request *request,
+                                      struct ica_model *model, struct ica_model_package *package,
+                                      struct ica_error *err) ICA_MUST_CHECK;
+
 /* Fill the all-zero `model` and `package` of a checkpoint from the request: by default it is named
  * after the last part of `request->graph`. `*preset` is NULL unless one was asked for. Fails with
  * ICA_EINVALID. */

@@ -19,20 +19,6 @@ struct installation {
     struct ica_error *err;
 };
 
-enum ica_status ica_model_copy_text(const char *option, const char *text, char *out, size_t size,
-                                    struct ica_error *err)
-{
-    int length = snprintf(out, size, "%s", text);
-    bool is_clean = length >= 0 && (size_t)length < size;
-    for (const char *c = out; is_clean && *c; c++) {
-        is_clean = (unsigned char)*c >= ' ' && *c != 0x7F;
-    }
-    return is_clean ? ICA_OK
-                    : ica_error_set(err, ICA_EINVALID,
-                                    "%s must have at most %zu bytes and no control characters.",
-                                    option, size - 1);
-}
-
 /* Files with external data must belong to the package too: otherwise a change to them would go
  * unnoticed. */
 static enum ica_status check_files(const struct installation *installation, const char *path,

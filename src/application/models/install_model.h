@@ -128,9 +128,4 @@ enum ica_status ica_install_model(const struct ica_model_tools *tools, struct ic
                                   struct ica_model_package *package,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Copy a text that a manifest is to hold. ICA_EINVALID (too long, or with control characters): the
- * message names the option that it came from. */
-enum ica_status ica_model_copy_text(const char *option, const char *text, char *out, size_t size,
-                                    struct ica_error *err) ICA_MUST_CHECK;
-
 #endif
