@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A captioner that loads its model on first use. It is an entry (resident) of the LRU model cache,
  * which unloads it when it is idle or memory is needed. */
-#include "application/models/lazy_captioner.h"
+#include "application/models/lazy_embedder.h"
 
 #include <stddef.h>
 #include <stdlib.h>
@@ -70,10 +70,9 @@ static uint64_t model_bytes(const struct ica_captioner_config *config)
                : ica_model_package_bytes(package);
 }
 
-enum ica_status ica_lazy_captioner_open(struct ica_captioner **out, struct ica_residents *residents,
-                                        ica_open_captioner *open,
-                                        const struct ica_captioner_config *config,
-                                        struct ica_error *err)
+enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open_captioner *open,
+                                             const struct ica_captioner_config *config,
+                                             struct ica_captioner **out, struct ica_error *err)
 {
     struct ica_captioner *probe = NULL;
     *out = NULL;
@@ -92,11 +91,11 @@ enum ica_status ica_lazy_captioner_open(struct ica_captioner **out, struct ica_r
                          .bytes = model_bytes(config),
                          .load = load,
                          .unload = unload},
-            .residents = residents,
+            .residents = set->residents,
             .open = open,
             .config = *config,
         };
-        ica_residents_join(residents, &lazy->resident);
+        ica_residents_join(set->residents, &lazy->resident);
         *out = &lazy->base;
     }
     ica_captioner_destroy(probe);

@@ -76,9 +76,9 @@ static enum ica_status load(struct ica_resident *resident, struct ica_error *err
 {
     struct ica_lazy_embedder *embedder = of_resident(resident);
     struct ica_network_config config =
-        network_config(embedder->config, embedder->entry, embedder->entry->graph_path);
+        network_config(&embedder->set->config, embedder->entry, embedder->entry->graph_path);
     config.int8_graph_path = embedder->entry->int8_graph_path;
-    return ica_network_embedder_open(&embedder->loaded, embedder->config->engine,
+    return ica_network_embedder_open(&embedder->loaded, embedder->set->config.engine,
                                      &embedder->entry->model, &config, err);
 }
 
@@ -96,7 +96,7 @@ static enum ica_status embed_one(struct ica_lazy_embedder *embedder, const struc
     const struct ica_model *model = &embedder->base.model;
     enum ica_status status = ica_embedder_embed(embedder->loaded, 1, image, vector, logits, err);
     if (!status && logits && model->n_everyday) {
-        ica_everyday_classes_add(embedder->config->everyday, vector, logits,
+        ica_everyday_classes_add(embedder->set->config.everyday, vector, logits,
                                  model->n_classes - model->n_everyday);
     }
     return status;
@@ -106,7 +106,8 @@ static enum ica_status embed(struct ica_embedder *self, size_t n, const struct i
                              float *vectors, float *logits, struct ica_error *err)
 {
     struct ica_lazy_embedder *embedder = (struct ica_lazy_embedder *)self;
-    enum ica_status status = ica_residents_acquire(embedder->residents, &embedder->resident, err);
+    enum ica_status status =
+        ica_residents_acquire(embedder->set->residents, &embedder->resident, err);
     if (status) {
         return status;
     }
@@ -115,7 +116,7 @@ static enum ica_status embed(struct ica_embedder *self, size_t n, const struct i
         status = embed_one(embedder, &images[i], vectors + i * self->model.dim,
                            logits ? logits + i * self->model.n_classes : NULL, err);
     }
-    ica_residents_release(embedder->residents, &embedder->resident);
+    ica_residents_release(embedder->set->residents, &embedder->resident);
     return status;
 }
 
@@ -145,15 +146,14 @@ static void add_everyday_classes(struct ica_model *model, const struct ica_weigh
     }
 }
 
-void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_residents *residents,
-                            const struct ica_model_set_config *config,
+void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, const struct ica_model_set *set,
                             const struct ica_catalogue_entry *entry)
 {
+    const struct ica_model_set_config *config = &set->config;
     const struct ica_model_package *package = &entry->package;
     *embedder = (struct ica_lazy_embedder){
         .base = {.ops = &lazy_ops, .model = entry->model},
-        .residents = residents,
-        .config = config,
+        .set = set,
         .entry = entry,
         .resident = {.name = entry->model.name, .load = load, .unload = unload},
     };
@@ -164,12 +164,7 @@ void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_resid
     embedder->recipe = make_recipe(config, package, &embedder->base.model, package->graph,
                                    package->int8_graph, entry->int8_graph_path);
     embedder->resident.bytes = embedder->recipe.network_bytes;
-    ica_residents_join(residents, &embedder->resident);
-}
-
-void ica_lazy_embedder_close(struct ica_lazy_embedder *embedder)
-{
-    ica_residents_leave(embedder->residents, &embedder->resident);
+    ica_residents_join(set->residents, &embedder->resident);
 }
 
 /* ---- Words ------------------------------------------------------------------------------------
@@ -186,13 +181,13 @@ static enum ica_status load_text(struct ica_resident *resident, struct ica_error
     struct ica_lazy_text_embedder *embedder = of_text_resident(resident);
     const struct ica_catalogue_entry *entry = embedder->entry;
     struct ica_network_config config =
-        network_config(embedder->config, entry, entry->text_graph_path);
+        network_config(&embedder->set->config, entry, entry->text_graph_path);
     config.int8_graph_path = entry->int8_text_graph_path;
     struct ica_tokenizer *tokenizer = NULL;
-    enum ica_status status = embedder->config->open_tokenizer(&tokenizer, entry->tokenizer_path,
-                                                              &entry->model.text, err);
+    enum ica_status status = embedder->set->config.open_tokenizer(&tokenizer, entry->tokenizer_path,
+                                                                  &entry->model.text, err);
     return status ? status
-                  : ica_network_text_embedder_open(&embedder->loaded, embedder->config->engine,
+                  : ica_network_text_embedder_open(&embedder->loaded, embedder->set->config.engine,
                                                    tokenizer, &entry->model, &config, err);
 }
 
@@ -207,11 +202,12 @@ static enum ica_status embed_text(struct ica_text_embedder *self, size_t n,
                                   const char *const texts[], float *vectors, struct ica_error *err)
 {
     struct ica_lazy_text_embedder *embedder = (struct ica_lazy_text_embedder *)self;
-    enum ica_status status = ica_residents_acquire(embedder->residents, &embedder->resident, err);
+    enum ica_status status =
+        ica_residents_acquire(embedder->set->residents, &embedder->resident, err);
     if (!status) {
         ica_log(ICA_LOG_DEBUG, "models", "%s embeds a text", self->model.name);
         status = ica_text_embedder_embed(embedder->loaded, n, texts, vectors, err);
-        ica_residents_release(embedder->residents, &embedder->resident);
+        ica_residents_release(embedder->set->residents, &embedder->resident);
     }
     return status;
 }
@@ -233,24 +229,18 @@ static const struct ica_text_embedder_ops lazy_text_ops = {
 };
 
 void ica_lazy_text_embedder_open(struct ica_lazy_text_embedder *embedder,
-                                 struct ica_residents *residents,
-                                 const struct ica_model_set_config *config,
+                                 const struct ica_model_set *set,
                                  const struct ica_catalogue_entry *entry)
 {
     *embedder = (struct ica_lazy_text_embedder){
         .base = {.ops = &lazy_text_ops, .model = entry->model},
-        .residents = residents,
-        .config = config,
+        .set = set,
         .entry = entry,
-        .recipe = make_recipe(config, &entry->package, &entry->model, entry->package.text_graph,
-                              entry->package.int8_text_graph, entry->int8_text_graph_path),
+        .recipe =
+            make_recipe(&set->config, &entry->package, &entry->model, entry->package.text_graph,
+                        entry->package.int8_text_graph, entry->int8_text_graph_path),
         .resident = {.name = entry->model.name, .load = load_text, .unload = unload_text},
     };
     embedder->resident.bytes = embedder->recipe.network_bytes;
-    ica_residents_join(residents, &embedder->resident);
-}
-
-void ica_lazy_text_embedder_close(struct ica_lazy_text_embedder *embedder)
-{
-    ica_residents_leave(embedder->residents, &embedder->resident);
+    ica_residents_join(set->residents, &embedder->resident);
 }

@@ -11,8 +11,7 @@ struct ica_lazy_embedder {
     struct ica_embedder base;
     struct ica_recipe recipe;
     struct ica_resident resident;
-    struct ica_residents *residents;
-    const struct ica_model_set_config *config;
+    const struct ica_model_set *set;
     const struct ica_catalogue_entry *entry;
     struct ica_embedder *loaded; /* set while the network is in memory */
 };
@@ -21,26 +20,27 @@ struct ica_lazy_text_embedder {
     struct ica_text_embedder base;
     struct ica_recipe recipe;
     struct ica_resident resident;
-    struct ica_residents *residents;
-    const struct ica_model_set_config *config;
+    const struct ica_model_set *set;
     const struct ica_catalogue_entry *entry;
     struct ica_text_embedder *loaded; /* set while the network is in memory */
 };
 
-/* Initialise the all-zero `*embedder` as a proxy for the model of `entry`, and register it with
- * `residents`. Arguments are borrowed until it is closed. */
-void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, struct ica_residents *residents,
-                            const struct ica_model_set_config *config,
-                            const struct ica_catalogue_entry *entry);
+struct ica_model_set {
+    struct ica_model_set_config config;
+    struct ica_residents *residents;
+    size_t n;
+    struct ica_lazy_embedder *images;     /* one per installed model */
+    struct ica_lazy_text_embedder *texts; /* likewise; those without a tower are all zero */
+};
 
-void ica_lazy_embedder_close(struct ica_lazy_embedder *embedder);
+/* Initialise the all-zero `*embedder` as a proxy for the model of `entry`, and register it with
+ * the residents of `set`. Arguments are borrowed until it leaves them. */
+void ica_lazy_embedder_open(struct ica_lazy_embedder *embedder, const struct ica_model_set *set,
+                            const struct ica_catalogue_entry *entry);
 
 /* Like ica_lazy_embedder_open(), for the text encoder. */
 void ica_lazy_text_embedder_open(struct ica_lazy_text_embedder *embedder,
-                                 struct ica_residents *residents,
-                                 const struct ica_model_set_config *config,
+                                 const struct ica_model_set *set,
                                  const struct ica_catalogue_entry *entry);
-
-void ica_lazy_text_embedder_close(struct ica_lazy_text_embedder *embedder);
 
 #endif

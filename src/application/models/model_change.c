@@ -57,14 +57,6 @@ static void begin_file(void *context, const struct ica_model_file *file)
     }
 }
 
-/* No user is present to confirm an unknown hash, and offered models have known ones. */
-static bool trust(void *context, const struct ica_model_file *file)
-{
-    (void)context;
-    (void)file;
-    return false;
-}
-
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct ica_model_change *change = context;
@@ -86,7 +78,7 @@ static void *run_download(void *context)
         .entry = change->entry,
         .max_bytes = ICA_MAX_MODEL_FILE_BYTES,
         .begin_file = begin_file,
-        .trust = trust,
+        .trust = NULL, /* no user is present, and offered models have known hashes */
         .context = change,
         .monitor = &monitor,
     };

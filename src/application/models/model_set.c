@@ -4,17 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/models/lazy_captioner.h"
 #include "application/models/lazy_embedder.h"
 #include "base/memory.h"
-
-struct ica_model_set {
-    struct ica_model_set_config config;
-    struct ica_residents *residents;
-    size_t n;
-    struct ica_lazy_embedder *images;     /* one per installed model */
-    struct ica_lazy_text_embedder *texts; /* likewise; those without a tower are all zero */
-};
 
 static bool has_text(const struct ica_catalogue_entry *entry)
 {
@@ -29,9 +20,9 @@ static void join_all(struct ica_model_set *set)
         if (!ica_catalogue_can_embed(entry)) {
             continue;
         }
-        ica_lazy_embedder_open(&set->images[set->n], set->residents, &set->config, entry);
+        ica_lazy_embedder_open(&set->images[set->n], set, entry);
         if (has_text(entry)) {
-            ica_lazy_text_embedder_open(&set->texts[set->n], set->residents, &set->config, entry);
+            ica_lazy_text_embedder_open(&set->texts[set->n], set, entry);
         }
         set->n++;
     }
@@ -111,13 +102,6 @@ const struct ica_model *ica_model_set_captioner_at(const struct ica_model_set *s
     return NULL;
 }
 
-enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open_captioner *open,
-                                             const struct ica_captioner_config *config,
-                                             struct ica_captioner **out, struct ica_error *err)
-{
-    return ica_lazy_captioner_open(out, set->residents, open, config, err);
-}
-
 const struct ica_weight_rows *ica_model_set_everyday(const struct ica_model_set *set)
 {
     return set->config.everyday;
@@ -162,9 +146,9 @@ void ica_model_set_close(struct ica_model_set *set)
         return;
     }
     for (size_t i = 0; i < set->n; i++) {
-        ica_lazy_embedder_close(&set->images[i]);
+        ica_residents_leave(set->residents, &set->images[i].resident);
         if (set->texts[i].base.ops) {
-            ica_lazy_text_embedder_close(&set->texts[i]);
+            ica_residents_leave(set->residents, &set->texts[i].resident);
         }
     }
     ica_residents_close(set->residents);

@@ -68,8 +68,9 @@ struct ica_embedder *ica_model_set_at(struct ica_model_set *set, size_t index);
 /* The `index`-th installed captioning model; NULL after the last. These are not embedders. */
 const struct ica_model *ica_model_set_captioner_at(const struct ica_model_set *set, size_t index);
 
-/* Open a captioner that shares the set's memory limit and idle time (lazy_captioner.h). Destroy it
- * before the set is closed. */
+/* Open a captioner that shares the set's memory limit and idle time. `open` checks the model, but
+ * nothing is loaded before the first caption, which can also fail with ICA_ETOOLARGE. What `config`
+ * points to must outlive the captioner. Destroy it before the set is closed. */
 enum ica_status ica_model_set_open_captioner(struct ica_model_set *set, ica_open_captioner *open,
                                              const struct ica_captioner_config *config,
                                              struct ica_captioner **out,

@@ -28,11 +28,6 @@ static void scratch_clear(struct scratch *scratch)
     free(scratch->input);
 }
 
-static size_t count_samples(const struct ica_model *model)
-{
-    return (size_t)model->crop.size * model->crop.size * ICA_PIXELS_RGB;
-}
-
 static enum ica_status scratch_init(struct scratch *scratch, const struct ica_model *model,
                                     size_t n_tokens, struct ica_error *err)
 {
@@ -40,7 +35,8 @@ static enum ica_status scratch_init(struct scratch *scratch, const struct ica_mo
     bool is_pooled = model->pooling != ICA_POOLING_NONE;
     *scratch = (struct scratch){0};
     if (model->input.is_float) {
-        scratch->input = ica_array_new(count_samples(model), sizeof *scratch->input);
+        scratch->input = ica_array_new((size_t)model->crop.size * model->crop.size * ICA_PIXELS_RGB,
+                                       sizeof *scratch->input);
     }
     if (is_pooled && ica_size_multiply(n_tokens, model->dim, &n_numbers)) {
         scratch->tokens = ica_array_new(n_numbers, sizeof *scratch->tokens);

@@ -116,13 +116,6 @@ static enum ica_status self_test(struct network_text_embedder *embedder, struct 
     return status;
 }
 
-static enum ica_status check(const struct ica_model *model, struct ica_error *err)
-{
-    bool is_whole = *model->text.input && *model->text.output && model->text.context >= 2 &&
-                    model->text.context <= ICA_MAX_CONTEXT;
-    return is_whole ? ICA_OK : ica_error_set(err, ICA_EINVALID, "The model has no text encoder.");
-}
-
 enum ica_status
 ica_network_text_embedder_open(struct ica_text_embedder **out, struct ica_inference *engine,
                                struct ica_tokenizer *tokenizer, const struct ica_model *model,
@@ -137,10 +130,11 @@ ica_network_text_embedder_open(struct ica_text_embedder **out, struct ica_infere
     embedder->base.ops = &network_ops;
     embedder->base.model = *model;
     embedder->tokenizer = tokenizer;
-    enum ica_status status = check(model, err);
-    if (!status) {
-        status = ica_finite_network_open(&embedder->network, engine, config, err);
-    }
+    bool is_whole = *model->text.input && *model->text.output && model->text.context >= 2 &&
+                    model->text.context <= ICA_MAX_CONTEXT;
+    enum ica_status status =
+        is_whole ? ica_finite_network_open(&embedder->network, engine, config, err)
+                 : ica_error_set(err, ICA_EINVALID, "The model has no text encoder.");
     if (!status) {
         status = self_test(embedder, err);
     }
