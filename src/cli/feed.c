@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "application/ingest/image_content.h"
+#include "application/ingest/batch_embedder.h"
 #include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "base/memory.h"

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "application/ingest/image_content.h"
 #include "application/media/media_file.h"
 #include "base/file_io.h"
 #include "ports/codec.h"
@@ -19,6 +18,25 @@ struct embedding {
     size_t n_in_run;
     struct ica_read_ahead ahead;
 };
+
+bool ica_is_no_image(const struct ica_engine *engine, const uint8_t *head, size_t size,
+                     struct ica_error *why)
+{
+    struct ica_error error = {0};
+    struct ica_decoded decoded = {0};
+    const struct ica_decode_request request = {
+        .bytes = head,
+        .size_bytes = size,
+        .header_only = true,
+        .crop = engine->embedder->model.crop,
+    };
+    bool other = ica_decoder_decode(engine->decoder, &request, &decoded, &error) == ICA_EFORMAT;
+    ica_decoded_clear(&decoded);
+    if (other && why) {
+        *why = error;
+    }
+    return other;
+}
 
 bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_folder *folder,
                           const struct ica_folder_file *file, const struct ica_format **format)

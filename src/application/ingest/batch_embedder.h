@@ -74,6 +74,11 @@ struct ica_batch {
 enum ica_status ica_batch_embed(const struct ica_batch *batch,
                                 struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether the decoder does not recognise the file that starts with `head` (ICA_CODEC_SNIFF_BYTES
+ * are enough). If so, `why`, which may be NULL, gets the error. */
+bool ica_is_no_image(const struct ica_engine *engine, const uint8_t *head, size_t size,
+                     struct ica_error *why);
+
 /* Whether a file without an image suffix has no image content either. `*format` is then what it is
  * instead, or NULL; `format` may be NULL. */
 bool ica_file_is_no_image(const struct ica_engine *engine, struct ica_image_folder *folder,
