@@ -30,18 +30,18 @@ static enum ica_status read_source(struct ica_file_source *self, size_t file,
     return ica_original_files_read(files, files->images[file], out, err);
 }
 
-enum ica_status ica_original_files_decode(const struct ica_original_files *files,
-                                          const struct ica_collection_image *image,
-                                          struct ica_decode_request request,
-                                          struct ica_decoded *out, struct ica_error *err)
+bool ica_original_files_read_metadata(const struct ica_original_files *files,
+                                      const struct ica_collection_image *image,
+                                      struct ica_decoded *out)
 {
     const struct ica_engine *engine = files->config->engine;
+    const struct ica_decode_request request = {.metadata_only = true,
+                                               .crop = engine->embedder->model.crop};
     struct ica_media_file media;
-    request.crop = engine->embedder->model.crop;
-    enum ica_status status = ica_original_files_read(files, image, &media, err);
-    status = status ? status : ica_media_decode(engine, &media, request, out, err);
+    bool is_read = !ica_original_files_read(files, image, &media, NULL) &&
+                   !ica_media_decode(engine, &media, request, out, NULL);
     ica_media_clear(&media);
-    return status;
+    return is_read;
 }
 
 enum ica_status ica_original_files_read_indexed(const struct ica_original_files *files,

@@ -37,13 +37,11 @@ enum ica_status ica_original_files_read(const struct ica_original_files *files,
                                         struct ica_media_file *out,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
-/* Read an image's file and decode it. The request gets the model's crop. `out` starts
- * all zero, and is to be cleared whatever is returned. */
-enum ica_status ica_original_files_decode(const struct ica_original_files *files,
-                                          const struct ica_collection_image *image,
-                                          struct ica_decode_request request,
-                                          struct ica_decoded *out,
-                                          struct ica_error *err) ICA_MUST_CHECK;
+/* Read the metadata and notes in an image's file; false on failure. `out` starts all zero, and is
+ * to be cleared whatever is returned. */
+bool ica_original_files_read_metadata(const struct ica_original_files *files,
+                                      const struct ica_collection_image *image,
+                                      struct ica_decoded *out);
 
 /* Like ica_original_files_read(), but ICA_ENOTFOUND unless the file still has
  * the bytes that were indexed. */

@@ -170,11 +170,7 @@ void ica_grouping_import_close(struct ica_grouping_import *self)
     if (!self) {
         return;
     }
-    for (size_t i = 0; i < self->snapshot->images->n && self->groups && self->texts; i++) {
-        free(self->groups[i]);
-        free(self->texts[i]);
-    }
-    free(self->groups);
-    free(self->texts);
+    ica_texts_free(self->groups, self->snapshot->images->n);
+    ica_texts_free(self->texts, self->snapshot->images->n);
     free(self);
 }

@@ -14,6 +14,7 @@
 #include "application/ingest/scheduler.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/writer.h"
 #include "domain/stages.h"
 
 /* ---- Serialised tasks ----
@@ -46,27 +47,19 @@ static bool task_is_shareable(const struct ica_image_task *task)
 
 /* ---- Encoding ---- */
 
-struct writer {
-    struct ica_buffer *out;
-    enum ica_status status; /* the first failure */
-    struct ica_error *err;
-};
-
-static void put_text(struct writer *writer, const char *text)
+static void put_text(struct ica_writer *writer, const char *text)
 {
-    if (!writer->status) {
-        writer->status = ica_buffer_append(writer->out, text, strlen(text) + 1, writer->err);
-    }
+    ica_write_bytes(writer, text, strlen(text) + 1);
 }
 
-static void put_number(struct writer *writer, int64_t number)
+static void put_number(struct ica_writer *writer, int64_t number)
 {
     char text[24];
     (void)snprintf(text, sizeof text, "%" PRId64, number);
     put_text(writer, text);
 }
 
-static void put_file(struct writer *writer, const struct ica_folder_file *file)
+static void put_file(struct ica_writer *writer, const struct ica_folder_file *file)
 {
     put_text(writer, file ? file->path : "");
     if (file) {
@@ -80,7 +73,7 @@ static void put_file(struct writer *writer, const struct ica_folder_file *file)
 }
 
 /* Write only the fields that embedding does not replace. */
-static void put_image(struct writer *writer, const struct ica_collection_image *image)
+static void put_image(struct ica_writer *writer, const struct ica_collection_image *image)
 {
     put_number(writer, image ? image->number : 0);
     if (image) {
@@ -98,7 +91,7 @@ static void put_image(struct writer *writer, const struct ica_collection_image *
 static enum ica_status batch_tasks_encode(const struct ica_image_task tasks[], size_t n,
                                           struct ica_buffer *out, struct ica_error *err)
 {
-    struct writer writer = {.out = out, .err = err};
+    struct ica_writer writer = {.buffer = out, .err = err};
     for (const struct ica_image_task *task = tasks; task < tasks + n; task++) {
         put_image(&writer, task->known);
         put_file(&writer, task->file);

@@ -108,10 +108,7 @@ enum ica_status ica_media_hash(const struct ica_media_file *media, char out[ICA_
     if (media->path) {
         return ica_file_fingerprint(media->fd, media->file_bytes, out, err);
     }
-    struct ica_sha256 hash;
-    ica_sha256_init(&hash);
-    ica_sha256_add(&hash, ica_buffer_text(&media->content), media->content.size);
-    ica_sha256_text(&hash, out);
+    ica_sha256_of(ica_buffer_text(&media->content), media->content.size, out);
     return ICA_OK;
 }
 

@@ -163,9 +163,7 @@ static unsigned own_traits(const struct ica_original_files *files,
     if (image->facts_stamp == ICA_OUTDATED_FACTS) {
         struct ica_decoded decoded = {0};
         bool is_read =
-            !*image->sidecar.sha256 &&
-            !ica_original_files_decode(
-                files, image, (struct ica_decode_request){.metadata_only = true}, &decoded, NULL);
+            !*image->sidecar.sha256 && ica_original_files_read_metadata(files, image, &decoded);
         traits |= is_read ? decoded.info.facts.traits : ICA_TRAIT_EDITED;
         ica_decoded_clear(&decoded);
     }

@@ -15,8 +15,9 @@ enum ica_status ica_copies_compare_content(struct ica_result *result,
                                            const struct ica_monitor *monitor,
                                            struct ica_error *err) ICA_MUST_CHECK;
 
-/* Like ica_original_files_decode(), and sets `*unseen` (enum ica_unseen_content). False on failure,
- * or if the file has changed since the last update. */
+/* Decode an image's file with the model's crop into the all-zero `out`, and set `*unseen` (enum
+ * ica_unseen_content). False on failure, or if the file has changed since the last update. Clear
+ * `out` in any case. */
 bool ica_copy_decode(const struct ica_original_files *files,
                      const struct ica_collection_image *image, struct ica_decode_request request,
                      struct ica_decoded *out, unsigned *unseen);

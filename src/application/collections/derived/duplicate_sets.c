@@ -152,30 +152,20 @@ static enum ica_status refresh_for(struct finder *finder, const char *settings,
 
 /* ---- For an update ---- */
 
-struct settings_list {
-    char **items;
-    size_t n;
-    size_t capacity;
-};
-
-static enum ica_status add_settings(void *context, const struct ica_grouping_summary *summary,
+/* Append the settings, with their final 0, to the buffer. */
+static enum ica_status add_settings(void *buffer, const struct ica_grouping_summary *summary,
                                     struct ica_error *err)
 {
-    struct settings_list *list = context;
-    char *copy = strdup(summary->grouping.settings);
-    if (!copy || !ICA_RESERVE(list->items, list->capacity, list->n + 1)) {
-        free(copy);
-        return ica_error_nomem(err, "the groupings");
-    }
-    list->items[list->n++] = copy;
-    return ICA_OK;
+    const char *settings = summary->grouping.settings;
+    enum ica_status status = ica_buffer_append(buffer, settings, strlen(settings) + 1, NULL);
+    return status ? ica_error_nomem(err, "the groupings") : ICA_OK;
 }
 
 enum ica_status ica_duplicate_sets_refresh(struct ica_collections *collections, const char *id,
                                            const struct ica_monitor *monitor, struct ica_error *err)
 {
     struct ica_collection_queries *queries;
-    struct settings_list settings = {0};
+    struct ica_buffer settings = {.max_bytes = SIZE_MAX};
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
     if (status) {
         return status;
@@ -183,14 +173,14 @@ enum ica_status ica_duplicate_sets_refresh(struct ica_collections *collections, 
     const struct ica_collection collection = queries->reader.collection;
     status = queries->ops->groupings(queries, add_settings, &settings, err);
     ica_collection_queries_close(queries);
-    for (size_t i = 0; i < settings.n; i++) {
+    const char *texts = ica_buffer_text(&settings);
+    for (size_t at = 0; at < settings.size && !status; at += strlen(texts + at) + 1) {
         struct finder finder = {
             .collections = collections, .collection = &collection, .monitor = monitor};
-        status = status ? status : refresh_for(&finder, settings.items[i], err);
+        status = refresh_for(&finder, texts + at, err);
         finder_clear(&finder);
-        free(settings.items[i]);
     }
-    free(settings.items);
+    ica_buffer_clear(&settings);
     return status;
 }
 

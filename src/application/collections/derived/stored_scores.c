@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/writer.h"
 
 struct header {
     char strategy[sizeof((struct ica_clustering *)0)->strategy];
@@ -53,47 +54,38 @@ struct ica_derived_result ica_stored_scores_of(struct ica_collections *collectio
     return stored;
 }
 
-static bool write_bytes(struct ica_buffer *out, const void *bytes, size_t size)
+static void write_images(struct ica_writer *out, const struct ica_result *result)
 {
-    return ica_buffer_append(out, bytes, size, NULL) == ICA_OK;
-}
-
-static bool write_images(struct ica_buffer *out, const struct ica_result *result)
-{
-    bool ok = true;
-    for (size_t i = 0; i < result->n_images && ok; i++) {
+    for (size_t i = 0; i < result->n_images; i++) {
         struct image_record record = {.membership = result->clustering.memberships[i],
                                       .look = result->images[i].copy.look,
                                       .chroma = result->images[i].copy.chroma};
         for (; result->tags && record.n_tags < result->tags[i].n; record.n_tags++) {
             record.certainties[record.n_tags] = result->tags[i].items[record.n_tags].certainty;
         }
-        ok = write_bytes(out, &record, sizeof record);
-        for (size_t t = 0; t < record.n_tags && ok; t++) {
+        ica_write_bytes(out, &record, sizeof record);
+        for (size_t t = 0; t < record.n_tags; t++) {
             const char *name = result->tags[i].items[t].name;
-            ok = write_bytes(out, name, strlen(name) + 1);
+            ica_write_bytes(out, name, strlen(name) + 1);
         }
     }
-    return ok;
 }
 
-static bool write_groups(struct ica_buffer *out, const struct ica_result *result)
+static void write_groups(struct ica_writer *out, const struct ica_result *result)
 {
     const struct ica_clustering *clustering = &result->clustering;
-    bool ok = true;
-    for (size_t c = 0; c < clustering->n_clusters && ok; c++) {
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
         struct ica_cluster cluster = clustering->clusters[c];
         cluster.members = NULL;
-        ok = write_bytes(out, &cluster, sizeof cluster) &&
-             write_bytes(out, &result->descriptions[c], sizeof *result->descriptions) &&
-             write_bytes(out, clustering->clusters[c].members, cluster.n_members * sizeof(size_t));
+        ica_write_bytes(out, &cluster, sizeof cluster);
+        ica_write_bytes(out, &result->descriptions[c], sizeof *result->descriptions);
+        ica_write_bytes(out, clustering->clusters[c].members, cluster.n_members * sizeof(size_t));
     }
-    for (size_t s = 0; s < clustering->near_duplicates.n_sets && ok; s++) {
+    for (size_t s = 0; s < clustering->near_duplicates.n_sets; s++) {
         const struct ica_duplicate_set *set = &clustering->near_duplicates.sets[s];
-        ok = write_bytes(out, &set->n_members, sizeof(size_t)) &&
-             write_bytes(out, set->members, set->n_members * sizeof(size_t));
+        ica_write_bytes(out, &set->n_members, sizeof(size_t));
+        ica_write_bytes(out, set->members, set->n_members * sizeof(size_t));
     }
-    return ok;
 }
 
 void ica_stored_scores_save(const struct ica_derived_result *stored,
@@ -108,11 +100,14 @@ void ica_stored_scores_save(const struct ica_derived_result *stored,
     struct ica_buffer out = {.max_bytes = SIZE_MAX};
     memcpy(header.strategy, clustering->strategy, sizeof clustering->strategy);
     memcpy(header.describer, result->describer, sizeof header.describer);
-    bool ok = write_bytes(&out, &header, sizeof header) && write_groups(&out, result) &&
-              write_images(&out, result);
+    struct ica_writer writer = {.buffer = &out};
+    ica_write_bytes(&writer, &header, sizeof header);
+    write_groups(&writer, result);
+    write_images(&writer, result);
     char checksum[ICA_SHA256_TEXT_SIZE];
     ica_sha256_of(out.data, out.size, checksum);
-    if (ok && write_bytes(&out, checksum, sizeof checksum)) {
+    ica_write_bytes(&writer, checksum, sizeof checksum);
+    if (!writer.status) {
         ica_derived_result_save(stored, 1, out.data, out.size);
     }
     ica_buffer_clear(&out);

@@ -49,9 +49,7 @@ static enum ica_status read_listing(struct listing *self, struct ica_collections
         status = status ? status : ica_vocabulary_get_name_tree(vocabulary, &self->tree, err);
     }
     ica_collection_queries_close(queries);
-    if (self->moved.n > 0) {
-        self->moved.n = ica_numbers_sort_unique(self->moved.items, self->moved.n);
-    }
+    self->moved.n = ica_numbers_sort_unique(self->moved.items, self->moved.n);
     return status;
 }
 

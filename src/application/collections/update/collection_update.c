@@ -225,14 +225,6 @@ static enum ica_status count_newly_private(void *context, const struct ica_colle
     return ICA_OK;
 }
 
-static void update_clear(struct update *update)
-{
-    ica_image_work_clear(&update->work);
-    ica_snapshot_images_release(update->images);
-    ica_folder_files_clear(&update->files);
-    ica_image_folder_destroy(update->folder);
-}
-
 static enum ica_status update_images(struct update *update, struct ica_error *err)
 {
     enum ica_status status = find_work(update, err);
@@ -247,7 +239,10 @@ static enum ica_status update_images(struct update *update, struct ica_error *er
         status = store->ops->images(store, update->collection.id, NULL, count_newly_private, update,
                                     err);
     }
-    update_clear(update);
+    ica_image_work_clear(&update->work);
+    ica_snapshot_images_release(update->images);
+    ica_folder_files_clear(&update->files);
+    ica_image_folder_destroy(update->folder);
     return status;
 }
 

@@ -268,8 +268,7 @@ static bool read_file_metadata(const struct chunk *chunk, struct slot *slot)
                                              .folder = chunk->intake->folder};
     struct ica_collection_image *image = &slot->entry->image;
     struct ica_decoded decoded = {0};
-    bool is_read = !ica_original_files_decode(
-        &files, image, (struct ica_decode_request){.metadata_only = true}, &decoded, NULL);
+    bool is_read = ica_original_files_read_metadata(&files, image, &decoded);
     if (is_read) {
         memcpy(image->info.taken_at, decoded.info.taken_at, sizeof image->info.taken_at);
         image->info.facts = decoded.info.facts;

@@ -78,8 +78,6 @@ static size_t common_suffix_length(const struct ica_claim *claim)
     return n == i && n == k ? SIZE_MAX : n;
 }
 
-#define ORDER(a, b) (((a) > (b)) - ((a) < (b)))
-
 /* Unless the bytes are equal, an image that was present until now ranks before one that was already
  * gone. */
 static int rank(const struct ica_claim *claim)
@@ -92,11 +90,11 @@ static int by_strength(const void *a, const void *b)
 {
     const struct ica_claim *x = a;
     const struct ica_claim *y = b;
-    int order = ORDER(rank(x), rank(y));
-    order = order ? order : ORDER(x->distance, y->distance);
-    order = order ? order : ORDER(x->image->is_gone, y->image->is_gone);
-    order = order ? order : ORDER(common_suffix_length(y), common_suffix_length(x));
-    order = order ? order : ORDER(x->task, y->task);
+    int order = ICA_ORDER(rank(x), rank(y));
+    order = order ? order : ICA_ORDER(x->distance, y->distance);
+    order = order ? order : ICA_ORDER(x->image->is_gone, y->image->is_gone);
+    order = order ? order : ICA_ORDER(common_suffix_length(y), common_suffix_length(x));
+    order = order ? order : ICA_ORDER(x->task, y->task);
     return order ? order : strcmp(x->image->path, y->image->path);
 }
 
@@ -128,7 +126,7 @@ static void grant_claims(struct matching *matching)
 static int compare_content(const struct ica_collection_image *image, uint64_t size,
                            const char *sha256)
 {
-    return image->size_bytes != size ? ORDER(image->size_bytes, size)
+    return image->size_bytes != size ? ICA_ORDER(image->size_bytes, size)
                                      : strcmp(image->sha256, sha256);
 }
 

@@ -82,13 +82,6 @@ static enum ica_status assess_all(const struct ica_original_files *files,
                : store->ops->change(store, snapshot->collection.id, 0, &end, NULL, err);
 }
 
-static enum ica_status add_number(void *context, const struct ica_collection_image *image,
-                                  const struct ica_assignment *assignment, struct ica_error *err)
-{
-    (void)assignment;
-    return ica_number_list_add(context, image->number, err);
-}
-
 enum ica_status ica_quality_load_unmeasured(struct ica_collections *collections, const char *id,
                                             struct ica_snapshot **out, struct ica_error *err)
 {
@@ -97,7 +90,7 @@ enum ica_status ica_quality_load_unmeasured(struct ica_collections *collections,
     struct ica_collection_queries *queries = NULL;
     struct ica_number_list numbers = {0};
     enum ica_status status = ica_collections_query(collections, id, &queries, err);
-    status = status ? status : queries->ops->images(queries, &query, add_number, &numbers, err);
+    status = status ? status : ica_lookup_images(queries, &query, &numbers, err);
     if (!status && numbers.n > 0) {
         status = ica_snapshot_load_images(out, queries, numbers.items, numbers.n, err);
     }
