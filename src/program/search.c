@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The index of embedded images, what searches it, and what keeps a folder in it. */
-#include "adapters/codecs/jpeg/jpeg_codec.h"
-#include "adapters/decoding/ffmpeg/ffmpeg_reader.h"
 #include "adapters/metadata/takeout/takeout_json.h"
 #include "adapters/metadata/xmp/xmp_sidecar.h"
 #include "adapters/stores/sqlite/index/sqlite_index.h"
 #include "adapters/system/folder/walked_folder.h"
-#include "adapters/system/system_clock/system_clock.h"
-#include "adapters/system/threads/thread_executor.h"
 #include "cli/folders.h"
 #include "program/program.h"
 

@@ -11,7 +11,6 @@
 #include "application/collections/derived/duplicate_sets.h"
 #include "application/media/collection_videos.h"
 #include "application/runs/gallery_pictures.h"
-#include "base/file_io.h"
 #include "cli/cluster_output.h"
 #include "cli/console.h"
 #include "cli/folders.h"

@@ -4,7 +4,6 @@
 #include "application/collections/update/grouping_adoption.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "application/collections/grouping_settings.h"
 #include "application/collections/update/grouping_steps.h"
