@@ -161,7 +161,7 @@ class Killed(FaultTest):
 
 class Disks(FaultTest):
     def test_full(self):
-        disk = self.mount("6m")
+        disk = self.mount("12m")  # without the ballast, room for the log of 4 MB and its checkpoint
         ballast = disk / "ballast"
         kept, refused = {}, 0
         with self.serve(*NEVER) as server:
