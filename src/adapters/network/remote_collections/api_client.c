@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/memory.h"
 #include "base/text.h"
 #include "support/curl/defaults.h"
 
@@ -37,21 +38,22 @@ static size_t receive(char *bytes, size_t unit, size_t count, void *context)
     return ica_buffer_append(context, bytes, unit * count, NULL) ? 0 : unit * count;
 }
 
+/* NULL if memory is short: a request must never go out without one of its headers. */
 static struct curl_slist *make_headers(const struct ica_api_client *client,
                                        const struct request *request)
 {
     char match[64];
+    (void)snprintf(match, sizeof match, "If-Match: \"%016llx\"",
+                   (unsigned long long)request->revision);
+    const char *const lines[] = {client->authorization,
+                                 request->body ? "Content-Type: application/json" : NULL,
+                                 request->revision ? match : NULL};
     struct curl_slist *headers = curl_slist_append(NULL, "Expect:");
-    if (client->authorization) {
-        headers = curl_slist_append(headers, client->authorization);
-    }
-    if (request->body) {
-        headers = curl_slist_append(headers, "Content-Type: application/json");
-    }
-    if (request->revision) {
-        (void)snprintf(match, sizeof match, "If-Match: \"%016llx\"",
-                       (unsigned long long)request->revision);
-        headers = curl_slist_append(headers, match);
+    for (size_t i = 0; i < ICA_ARRAY_LEN(lines) && headers; i++) {
+        if (lines[i] && !curl_slist_append(headers, lines[i])) {
+            curl_slist_free_all(headers);
+            headers = NULL;
+        }
     }
     return headers;
 }
@@ -115,8 +117,8 @@ static enum ica_status perform(struct ica_api_client *client, const struct reque
     char *url = NULL;
     char *body = request->body ? json_dumps(request->body, JSON_COMPACT) : NULL;
     struct curl_slist *headers = make_headers(client, request);
-    if (asprintf(&url, "%s%s", client->url, request->path) < 0 || !headers ||
-        (request->body && !body)) {
+    if (!headers || (request->body && !body) ||
+        asprintf(&url, "%s%s", client->url, request->path) < 0) {
         free(body);
         curl_slist_free_all(headers);
         return ica_error_nomem(err, "a request");
