@@ -15,7 +15,7 @@ struct ica_models_command {
     char default_name[ICA_MAX_MODEL_NAME]; /* the model used without --model */
 };
 
-/* Find a catalogue entry. Fails with ICA_ENOTFOUND and suggests similar names. */
+/* Find a catalogue entry. Fails with ICA_ENOTFOUND. */
 enum ica_status ica_models_find(const struct ica_models_command *command, const char *name,
                                 const struct ica_catalogue_entry **out,
                                 struct ica_error *err) ICA_MUST_CHECK;

@@ -10,32 +10,10 @@
 #include "base/error.h"
 #include "http/server/service.h"
 #include "http/uploads/header_value.h"
+#include "http/uploads/upload_client.h"
 
 struct ica_http_upload;
 struct ica_learnt_classes;
-
-/* How an endpoint treats its form. */
-struct ica_http_form {
-    /* accept option fields and give the full answer; else ignore all parts but files */
-    bool has_options;
-    bool has_events;  /* reply with progress events, and so read ahead of the workers, within bounds
-                       */
-    bool has_vectors; /* reply with embeddings instead of groups */
-};
-
-/* Callbacks about the client that waits for the answer. */
-struct ica_http_client {
-    bool (*is_there)(void *context); /* whether it is still connected; called from any thread */
-    /* Called for each image received; an error ends the upload. May be NULL. */
-    enum ica_status (*count_image)(void *context, struct ica_error *err);
-    void *context;
-};
-
-/* Gets the preview that a form has asked for: JSON like the answer's, borrowed for the call. */
-struct ica_http_preview_sink {
-    enum ica_status (*take)(void *context, const struct ica_buffer *json, struct ica_error *err);
-    void *context;
-};
 
 /* Prepare for a body with this Content-Type, without any slow work. The run is cancelled if the
  * client leaves or the service closes. Fails with ICA_EINVALID (no boundary) or ICA_ENOMEM. */

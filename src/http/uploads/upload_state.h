@@ -11,7 +11,7 @@
 #include "http/uploads/file_spool.h"
 #include "http/uploads/multipart.h"
 #include "http/uploads/option_fields.h"
-#include "http/uploads/upload.h"
+#include "http/uploads/upload_client.h"
 #include "http/uploads/url_list.h"
 
 /* The kind of a multipart part. */

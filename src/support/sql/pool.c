@@ -26,6 +26,7 @@ struct ica_cursor ica_pool_cursor(struct ica_sql_pool *pool, const struct ica_sq
     struct ica_cursor cursor = {.err = err, .pool = pool};
     cursor.status = ica_pool_take(pool, ICA_CONNECTION_READ, &cursor.database, err);
     if (!cursor.status) {
+        cursor.give_back = pool->ops->give_back;
         cursor.status = ica_sql_prepare(cursor.database, sql, &cursor.row, err);
     }
     return cursor;

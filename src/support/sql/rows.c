@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#include "support/sql/pool.h"
-
 enum ica_status ica_sql_prepare(const struct ica_database *database, const struct ica_sql *sql,
                                 struct ica_statement **out, struct ica_error *err)
 {
@@ -125,8 +123,10 @@ void ica_cursor_enqueue(struct ica_cursor *cursor, int first, const struct ica_v
 enum ica_status ica_cursor_close(struct ica_cursor *cursor)
 {
     ica_statement_free(cursor->row);
-    return cursor->pool ? ica_pool_give_back(cursor->pool, cursor->database, cursor->status)
-                        : cursor->status;
+    if (cursor->give_back) {
+        cursor->give_back(cursor->pool, cursor->database);
+    }
+    return cursor->status;
 }
 
 const char *ica_row_text(struct ica_statement *row, int column)

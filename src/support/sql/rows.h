@@ -66,8 +66,10 @@ struct ica_cursor {
     const struct ica_database *database;
     struct ica_statement *row;
     struct ica_error *err;
-    enum ica_status status;    /* the first failure, which the loop may set too; it ends the loop */
-    struct ica_sql_pool *pool; /* NULL unless the connection is borrowed: see ica_pool_cursor() */
+    enum ica_status status; /* the first failure, which the loop may set too; it ends the loop */
+    /* Both are NULL unless the connection is borrowed: see ica_pool_cursor(). */
+    struct ica_sql_pool *pool;
+    void (*give_back)(struct ica_sql_pool *pool, const struct ica_database *database);
 };
 
 struct ica_cursor ica_cursor_open(const struct ica_database *database, const struct ica_sql *sql,
