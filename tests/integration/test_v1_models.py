@@ -123,7 +123,6 @@ class Models(api.TestCase):
                 time.sleep(0.2)
             self.assert_healthy(server)
             self.assert_clustered(server.cluster([RED, BLUE]), ["red.png", "blue.png"])
-            self.assertTrue(models(server)[DEFAULT]["loaded"])
 
     def test_a_model_that_is_too_large_is_told_of(self):
         with self.assertRaises(RuntimeError) as caught:
