@@ -15,6 +15,12 @@ void ica_texts_free(char **texts, size_t n);
 
 bool ica_text_starts_with(const char *text, const char *start);
 
+/* The ending of a regular noun after the count `n`. */
+static inline const char *ica_plural(size_t n)
+{
+    return n == 1 ? "" : "s";
+}
+
 /* Owned copy of the `size` bytes at `bytes` as valid UTF-8: each invalid byte and each control
  * character (below U+0020, U+007F) becomes U+FFFD. NULL when memory is short. */
 char *ica_text_copy_utf8(const char *bytes, size_t size);

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "base/text.h"
 #include "base/writer.h"
 
 #define ICA_CONSOLE_BOLD  "\033[1m"
@@ -44,12 +45,6 @@ void ica_write_wrapped(struct ica_writer *out, const char *words, int indent, si
 
 /* Print "image-cluster-ai: ..." on stderr, sanitised as by ica_console_append(). */
 void ica_complain(const char *format, ...) __attribute__((format(printf, 1, 2)));
-
-/* The ending of a regular noun after the count `n`. */
-static inline const char *ica_plural(size_t n)
-{
-    return n == 1 ? "" : "s";
-}
 
 /* Report the words that a text search did not understand, if there are any. */
 void ica_warn_of_unknown_words(char *const words[], size_t n);

@@ -21,8 +21,8 @@
 /* The vectors of one model. */
 struct of_model {
     struct ica_model model;
+    float *rows; /* owned */
     struct of_model *next;
-    float rows[];
 };
 
 struct ica_phrase_vectors {
@@ -158,13 +158,16 @@ static enum ica_status add(struct ica_phrase_vectors *vectors,
                            const struct ica_phrase_encoder *encoder, struct of_model **out,
                            struct ica_error *err)
 {
-    size_t size = vectors->phrases->n * encoder->text->model.dim * sizeof(float);
-    struct of_model *of = calloc(1, sizeof *of + size);
-    if (!of) {
-        return ica_error_nomem(err, "the phrases");
+    struct of_model *of = calloc(1, sizeof *of);
+    size_t count = 0;
+    if (of && ica_size_multiply(vectors->phrases->n, encoder->text->model.dim, &count)) {
+        of->rows = ica_array_new(count, sizeof *of->rows);
     }
-    enum ica_status status = ica_phrases_embed(vectors->phrases, encoder, of->rows, err);
+    enum ica_status status = of && of->rows
+                                 ? ica_phrases_embed(vectors->phrases, encoder, of->rows, err)
+                                 : ica_error_nomem(err, "the phrases");
     if (status) {
+        free(of ? of->rows : NULL);
         free(of);
         return status;
     }
@@ -201,6 +204,7 @@ void ica_phrase_vectors_close(struct ica_phrase_vectors *vectors)
     while (vectors->first) {
         struct of_model *of = vectors->first;
         vectors->first = of->next;
+        free(of->rows);
         free(of);
     }
     (void)pthread_mutex_destroy(&vectors->mutex);

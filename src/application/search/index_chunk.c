@@ -19,8 +19,8 @@ struct chunk {
     size_t n_entries;
     const char *gone[ICA_BATCH_FILES];
     size_t n_gone;
-    struct ica_error reasons[ICA_BATCH_FILES]; /* of the entries */
-    char *notes[ICA_BATCH_FILES];              /* owned; of the entries */
+    struct ica_error reasons[ICA_BATCH_FILES];
+    char *notes[ICA_BATCH_FILES]; /* owned */
     struct ica_image_info infos[ICA_BATCH_FILES];
     float vectors[]; /* ICA_BATCH_FILES x dim */
 };

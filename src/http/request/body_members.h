@@ -30,7 +30,7 @@ struct ica_http_members {
     const char *names[ICA_MAX_HTTP_MEMBERS]; /* members read so far */
     size_t n_names;
     bool is_refused;
-    struct ica_error error; /* of the member that was checked last */
+    struct ica_error error; /* why the last check of a member failed */
 };
 
 /* A reader for `request->json`. A request without JSON has no members. */

@@ -11,7 +11,7 @@ struct ica_captioning_model;
 struct ica_captioning_ops {
     const char *architecture; /* its name in manifests and options */
     bool takes_floats;        /* input is normalised as the manifest says; otherwise raw pixels */
-    size_t size;              /* of its struct, which begins with struct ica_captioning_model */
+    size_t size;              /* bytes to allocate for a model, its base included */
 
     /* Load the long-lived state into `self`, of which only the base is set. It is closed after a
      * failure too: ICA_ENOTFOUND, ICA_EMODEL, ICA_EINVALID (a damaged vocabulary) or ICA_ENOMEM. */

@@ -371,7 +371,7 @@ static enum ica_status ask(struct run *run, struct slot *slot, struct ica_error 
         char note[ICA_MAX_NOTE];
         (void)snprintf(note, sizeof note,
                        "The limit of %zu request%s to the captioning server was reached.",
-                       run->n_requests, run->n_requests == 1 ? "" : "s");
+                       run->n_requests, ica_plural(run->n_requests));
         stop(run, note);
         return ICA_OK;
     }

@@ -184,14 +184,13 @@ void ica_caption_failure_say(const struct ica_caption_failure *failure,
         break;
     case ICA_CAPTION_LOADING:
         SAY("was still loading its model after %u second%s.", host, timeout_s,
-            timeout_s == 1 ? "" : "s");
+            ica_plural(timeout_s));
         break;
     case ICA_CAPTION_REFUSED:
         SAY("did not accept the connection%s.", host, times);
         break;
     case ICA_CAPTION_TIMED_OUT:
-        SAY("did not respond within %u second%s%s.", host, timeout_s, timeout_s == 1 ? "" : "s",
-            times);
+        SAY("did not respond within %u second%s%s.", host, timeout_s, ica_plural(timeout_s), times);
         break;
     case ICA_CAPTION_BROKEN:
         SAY("closed the connection before the response was complete%s.", host, times);

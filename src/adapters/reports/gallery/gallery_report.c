@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "adapters/reports/gallery/page.h"
+#include "base/text.h"
 #include "domain/places/photo_place.h"
 #include "domain/quality/quality.h"
 #include "domain/themes/contents.h"
@@ -25,12 +26,6 @@ struct page {
     size_t n_groups; /* clusters before the unclustered ones */
     struct ica_contents contents;
 };
-
-/* What follows the noun in "1 image" and "12 images". */
-static const char *plural(size_t n)
-{
-    return n == 1 ? "" : "s";
-}
 
 static void image(struct page *page, size_t i)
 {
@@ -124,7 +119,7 @@ static void group(struct page *page, size_t c, bool is_open)
     ica_page_write(&page->base, "<div class=\"title\"><h2>");
     group_name(page, c);
     ica_page_write(&page->base, "</h2><p>%zu image%s", cluster->n_members,
-                   plural(cluster->n_members));
+                   ica_plural(cluster->n_members));
     evidence(page, &page->result->descriptions[c]);
     ica_page_write(&page->base, "</p></div></div>\n");
     if (cluster->n_members > n_shown) {
@@ -171,7 +166,7 @@ static void unclustered(struct page *page, size_t t)
     ica_page_write(&page->base, is_other
                                     ? " id=\"none\"><div class=\"title\"><h2>Other photos</h2><p>"
                                     : "><div class=\"title\"><h2>Single photos</h2><p>");
-    ica_page_write(&page->base, "%zu image%s", n_alone, plural(n_alone));
+    ica_page_write(&page->base, "%zu image%s", n_alone, ica_plural(n_alone));
     ica_page_write(&page->base, strcmp(clustering->strategy, "person") == 0
                                     ? " without these people"
                                     : " unlike the others");
@@ -209,9 +204,9 @@ static void theme_title(struct page *page, size_t t)
     size_t n_groups = theme->n_clusters;
     size_t n_images = theme->n_images + count_unclustered(page, t);
     ica_page_write(&page->base, "<h2>%s</h2><p>%zu image%s", theme->name, n_images,
-                   plural(n_images));
+                   ica_plural(n_images));
     if (n_groups > 1) {
-        ica_page_write(&page->base, " in %zu group%s", n_groups, plural(n_groups));
+        ica_page_write(&page->base, " in %zu group%s", n_groups, ica_plural(n_groups));
     }
     ica_page_write(&page->base, "</p>");
 }
@@ -290,7 +285,7 @@ static void errors(struct page *page)
     ica_page_write(&page->base,
                    "<section class=\"wide\"><div class=\"title\"><h2>%zu file%s could not be "
                    "read</h2></div><ul>\n",
-                   result->n_errors, plural(result->n_errors));
+                   result->n_errors, ica_plural(result->n_errors));
     for (size_t e = 0; e < result->n_errors && !page->base.out->status; e++) {
         ica_page_write(&page->base, "<li><bdi>%s</bdi>: %s</li>\n", result->errors[e].id,
                        result->errors[e].reason);
@@ -305,10 +300,10 @@ static void begin(struct page *page, size_t n_images)
     char themes[48] = "";
     char title[128];
     if (n_themes > 0) {
-        (void)snprintf(themes, sizeof themes, "%zu theme%s and ", n_themes, plural(n_themes));
+        (void)snprintf(themes, sizeof themes, "%zu theme%s and ", n_themes, ica_plural(n_themes));
     }
-    (void)snprintf(title, sizeof title, "%zu image%s in %s%zu group%s", n_images, plural(n_images),
-                   themes, page->n_groups, plural(page->n_groups));
+    (void)snprintf(title, sizeof title, "%zu image%s in %s%zu group%s", n_images,
+                   ica_plural(n_images), themes, page->n_groups, ica_plural(page->n_groups));
     ica_page_begin(&page->base, ICA_LANGUAGE_EN, title);
 }
 

@@ -18,7 +18,7 @@ struct ica_json_source {
     const struct ica_result *result;
     const struct ica_report_options *options;
     struct ica_contents contents;
-    const struct ica_capture *captures; /* of ica_result_captures() */
+    const struct ica_capture *captures; /* when and where each image was taken */
 };
 
 /* {"name", "image_ids", "description", ...} of cluster `c`. */

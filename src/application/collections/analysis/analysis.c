@@ -7,6 +7,7 @@
 #include "application/collections/collection_images.h"
 #include "base/log.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "domain/vectors/dot.h"
 
 #define SAME_THING_COSINE 0.4 /* about where two faces are grouped */
@@ -148,7 +149,7 @@ void ica_analysis_failures_report(struct ica_analysis_failures *failed, const ch
     if (failed->first.status) {
         ica_log(ICA_LOG_WARNING, "collections",
                 "%zu image%s could not be searched for %s, and will be tried again. %s",
-                failed->images.n, failed->images.n == 1 ? "" : "s", name, failed->first.text);
+                failed->images.n, ica_plural(failed->images.n), name, failed->first.text);
     }
     free(failed->images.items);
 }

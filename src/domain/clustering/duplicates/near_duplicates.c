@@ -160,7 +160,8 @@ static enum ica_status collect_sets(struct finder *f, struct ica_near_duplicates
     size_t n = f->sets.n;
     enum ica_status status = ICA_ENOMEM;
     struct ica_scratch scratch = {0};
-    size_t *numbers = ica_scratch_array(&scratch, n, sizeof *numbers); /* of each row's set */
+    size_t *numbers =
+        ica_scratch_array(&scratch, n, sizeof *numbers); /* the set that each row is in */
     f->begins = ica_scratch_array(&scratch, n + 1, sizeof *f->begins);
     f->by_set = ica_scratch_array(&scratch, n, sizeof *f->by_set);
     f->closeness = ica_scratch_array(&scratch, n, sizeof *f->closeness);
