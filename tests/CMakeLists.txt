@@ -35,7 +35,7 @@ if(ICA_SANITIZE)
 endif()
 
 # The thread sanitizer finds nothing where there is one thread.
-set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.h|served\\.h|inference\\.h|engines\\.h|sqlite_index\\.h")
+set(ICA_HAS_THREADS "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.h|served\\.h|inference\\.h|sqlite_index\\.h")
 # These compare long computations with reference results. Shorter tests run the same threads.
 set(ICA_ONLY_COMPARES "/test_(growth_reference|parity)\\.c$")
 
@@ -126,8 +126,6 @@ add_custom_command(OUTPUT ${ICA_TEST_FLORENCE}/manifest.json
   COMMAND Python3::Interpreter -B ${florence_tool} ${ICA_TEST_FLORENCE}
   DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/setup/onnx_file.py)
 add_custom_target(tiny_florence DEPENDS ${ICA_TEST_FLORENCE}/manifest.json)
-file(GLOB kernels ${PROJECT_SOURCE_DIR}/src/adapters/inference/int8/kernels_*.c)
-target_sources(contract_int8 PRIVATE ${kernels}) # with the sanitizers
 add_dependencies(contract_florence tiny_florence)
 target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
 
@@ -279,9 +277,9 @@ if(NOT ICA_SANITIZE)
   list(POP_BACK lower_sets)
   foreach(isa IN LISTS lower_sets)
     ica_integration_test(int8/${isa} test_checkpoints.py -k TokenMerging -k those_of_transformers)
-    add_test(NAME contract/int8/${isa} COMMAND contract_int8)
-    set_tests_properties(contract/int8/${isa} PROPERTIES TIMEOUT 600 LABELS contract ENVIRONMENT "${ICA_TEST_ENVIRONMENT}")
-    set_property(TEST integration/int8/${isa} contract/int8/${isa} APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa})
+    ica_integration_test(int8/${isa}/default_model test_embed.py -k quantized_model)
+    set_property(TEST integration/int8/${isa} integration/int8/${isa}/default_model
+      APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa})
   endforeach()
 endif()
 # Collection tests again: with two servers and a worker on one store (collection_server.py), and with

@@ -79,7 +79,8 @@ struct ica_network_config {
      * NULL = hashes unknown. */
     const struct ica_model_package *package;
     const char *folder;
-    const char *device; /* one of ica_inference_devices() */
+    /* One of ica_inference_devices(), "gpu" (the first GPU) or "auto" (that, else the CPU). */
+    const char *device;
     enum ica_precision precision;
     size_t n_streams; /* concurrent runs; > 0 */
     size_t n_threads; /* total over all streams; > 0 */
@@ -129,8 +130,6 @@ struct ica_device {
 struct ica_inference;
 
 struct ica_inference_ops {
-    const char *name; /* lower case: "openvino" */
-
     /* Fill `devices` with at most ICA_MAX_DEVICES and `*n_devices`. ICA_EUNAVAILABLE. */
     enum ica_status (*devices)(struct ica_inference *self, struct ica_device devices[],
                                size_t *n_devices, struct ica_error *err);

@@ -6,6 +6,7 @@
 
 #include "adapters/describers/captioning/network_captioner.h"
 #include "adapters/describers/concepts/weight_table.h"
+#include "adapters/inference/openvino/openvino_inference.h"
 #include "adapters/model_formats/checkpoint/checkpoint_converter.h"
 #include "adapters/model_formats/manifest/file_model_store.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
@@ -13,7 +14,6 @@
 #include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "adapters/network/download/curl_downloader.h"
 #include "adapters/system/system_clock/system_clock.h"
-#include "program/engines/engines.h"
 #include "program/program.h"
 
 #define DOWNLOAD_CONNECT_S    20
@@ -125,9 +125,7 @@ enum ica_status ica_program_open_models(struct ica_program *self,
 
 enum ica_status ica_program_open_inference(struct program *program, struct ica_error *err)
 {
-    return program->inference
-               ? ICA_OK
-               : ica_engines_open(&program->inference, ica_engines, ica_n_engines, err);
+    return program->inference ? ICA_OK : ica_openvino_inference_open(&program->inference, err);
 }
 
 /* What was learnt on top of models: the default model's everyday classes, and SigLIP's metric. */

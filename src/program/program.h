@@ -34,7 +34,7 @@ struct program {
     struct ica_executor *executor;
     struct ica_colour *colour; /* NULL: sandboxed decoders have their own */
     struct ica_decoder *decoder;
-    struct ica_inference *inference; /* all engines as one */
+    struct ica_inference *inference;
     char cache_dir[ICA_MAX_PATH];    /* for compiled models; "" if there is none */
     struct ica_weight_rows everyday; /* extra classes for the default model */
     struct ica_weight_rows metric;   /* the metric that `auto` applies to SigLIP embeddings */
@@ -128,7 +128,7 @@ void ica_program_close_engine(struct program *program);
 
 /* ---- Parts of the engine, in the order in which they are opened ------------------------------ */
 
-/* Open the combined inference engines, unless they are open. */
+/* Open the inference engine, unless it is open. */
 enum ica_status ica_program_open_inference(struct program *program, struct ica_error *err);
 
 /* Open the model catalogue, unless it is open. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The contract of the inference port, for each registered engine on each of its devices. The graphs
- * come from tools/fixtures/make_test_graphs.py. */
+/* The contract of the inference port, on each device. The graphs come from
+ * tools/fixtures/make_test_graphs.py. */
 #include "ports/inference.h"
 
 #include <ctype.h>
@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/inference/openvino/openvino_inference.h"
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "program/engines/engines.h"
 #include "support/cmocka_all.h"
 
 #define GRAPHS    ICA_TEST_DATA "/graphs/"
@@ -20,8 +20,6 @@
 #define MAX_ROWS  5
 #define N_STREAMS 3
 #define TOLERANCE 1e-3
-
-static ica_open_inference *tried; /* the engine under test */
 
 struct fixture {
     struct ica_inference *engine;
@@ -34,7 +32,7 @@ static int set_up(void **state)
 {
     struct fixture *fixture = calloc(1, sizeof *fixture);
     assert_non_null(fixture);
-    assert_int_equal(tried(&fixture->engine, NULL), ICA_OK);
+    assert_int_equal(ica_openvino_inference_open(&fixture->engine, NULL), ICA_OK);
     assert_int_equal(ica_inference_devices(fixture->engine, fixture->devices, &fixture->n_devices,
                                            &fixture->err),
                      ICA_OK);
@@ -289,19 +287,47 @@ static void test_files_have_their_hashes(void **state)
     assert_non_null(strstr(fixture->err.text, "no-image.onnx"));
 }
 
+static void test_devices_are_chosen_by_name(void **state)
+{
+    static const struct ica_device list[] = {
+        {.name = "cpu"}, {.name = "npu"}, {.name = "gpu.0"}, {.name = "gpu.1"}, {.name = "gpu"}};
+    static const struct {
+        size_t n_devices;
+        const char *wanted;
+        const char *chosen;
+    } cases[] = {
+        {2, "auto", "cpu"},  {4, "auto", "gpu.0"},  {5, "auto", "gpu"},
+        {4, "gpu", "gpu.0"}, {4, "gpu.1", "gpu.1"}, {4, "cpu", "cpu"},
+        {4, "npu", "npu"},   {2, "gpu", NULL},      {4, "tpu", NULL},
+    };
+    (void)state;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(cases); i++) {
+        const char *chosen = NULL;
+        struct ica_error err = {0};
+        assert_int_equal(
+            ica_openvino_choose_device(list, cases[i].n_devices, cases[i].wanted, &chosen, &err),
+            cases[i].chosen ? ICA_OK : ICA_EINVALID);
+        if (cases[i].chosen) {
+            assert_string_equal(chosen, cases[i].chosen);
+        } else {
+            assert_non_null(strstr(err.text, "Available: cpu, npu"));
+        }
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(test_devices_have_names),    TEST(test_a_graph_says_what_it_takes),
-        TEST(test_any_number_of_rows),    TEST(test_runs_side_by_side),
-        TEST(test_shapes_are_measured),   TEST(test_tensors_that_do_not_fit),
-        TEST(test_what_cannot_be_opened), TEST(test_files_have_their_hashes),
+        TEST(test_devices_have_names),
+        TEST(test_a_graph_says_what_it_takes),
+        TEST(test_any_number_of_rows),
+        TEST(test_runs_side_by_side),
+        TEST(test_shapes_are_measured),
+        TEST(test_tensors_that_do_not_fit),
+        TEST(test_what_cannot_be_opened),
+        TEST(test_files_have_their_hashes),
+        cmocka_unit_test(test_devices_are_chosen_by_name),
     };
-    int n_failed = 0;
-    for (size_t i = 0; i < ica_n_engines; i++) {
-        tried = ica_engines[i];
-        n_failed += cmocka_run_group_tests(tests, NULL, NULL);
-    }
-    return n_failed;
+    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Vectors of models of known families equal PyTorch's, from the picture on: resizing, normalising,
- * the graph, with each registered engine. The models are tiny and their weights random
- * (tools/export_models.py --tiny). */
+ * the graph. The models are tiny and their weights random (tools/export_models.py --tiny). */
 #include "support/cmocka_all.h"
 
 #include <jansson.h>
@@ -10,17 +9,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "adapters/inference/openvino/openvino_inference.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "application/models/network_embedder.h"
 #include "domain/vectors/dot.h"
-#include "program/engines/engines.h"
 
 #define MIN_COSINE_F32  0.9999
 #define MIN_COSINE_BF16 0.999
 #define MAX_DIM         64
 #define N_STREAMS       2
-
-static ica_open_inference *tried; /* the engine whose turn it is */
 
 struct fixture {
     struct ica_model_catalogue *catalogue;
@@ -34,7 +31,7 @@ static int set_up(void **state)
     *state = fixture;
     if (ica_manifest_catalogue_open(&fixture->catalogue, ICA_MODELS_DIR, ICA_TEST_DATA "/models",
                                     "/nowhere", &err) ||
-        tried(&fixture->engine, &err)) {
+        ica_openvino_inference_open(&fixture->engine, &err)) {
         print_message("%s\n", err.text);
         return 1;
     }
@@ -234,10 +231,5 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_siglip, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_bfloat16, set_up, tear_down),
     };
-    int n_failed = 0;
-    for (size_t i = 0; i < ica_n_engines; i++) {
-        tried = ica_engines[i];
-        n_failed += cmocka_run_group_tests(tests, NULL, NULL);
-    }
-    return n_failed;
+    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -24,7 +24,7 @@ DEBUGGED = "ICA_TEST_DEBUG" in os.environ  # each server waits until a debugger 
 # about what the model sees, nor about words.
 SMALL_MODEL = ("--models-dir", os.path.normpath(os.path.join(PROGRAM, "..", "..", "tests", "models")),
                "--model", "convnet-tiny", "--describer", "none")
-# Another small one, which made the stored examples. It runs on OpenVINO, and so takes longer to load.
+# Another small one, which made the stored examples.
 ONNX_MODEL = ("--models-dir", os.path.normpath(os.path.join(HERE, "..", "data", "models")),
               "--model", "dinov2-tiny", "--describer", "none")
 SANITIZER_REPORT = re.compile(r"(ERROR|WARNING): \w+Sanitizer|: runtime error: ")

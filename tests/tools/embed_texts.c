@@ -4,11 +4,11 @@
  *     embed_texts STORE MODEL f32|int8 TEXT... */
 #include <jansson.h>
 
+#include "adapters/inference/openvino/openvino_inference.h"
 #include "adapters/model_formats/manifest/manifest_catalogue.h"
 #include "adapters/model_formats/tokenizer_json/tokenizer_json.h"
 #include "adapters/system/system_clock/system_clock.h"
 #include "application/models/model_set.h"
-#include "program/engines/engines.h"
 
 static struct ica_error error;
 
@@ -59,7 +59,7 @@ int main(int argc, char **argv)
         .precision = strcmp(argv[3], "int8") == 0 ? ICA_PRECISION_INT8 : ICA_PRECISION_F32,
         .n_streams = 1,
     };
-    check(ica_engines_open(&config.engine, ica_engines, ica_n_engines, &error));
+    check(ica_openvino_inference_open(&config.engine, &error));
     check(ica_model_set_open(&models, &config, &error));
     check(ica_tokenizer_json_open(&tokenizer, entry->tokenizer_path, &entry->model.text, &error));
     for (int i = 4; i < argc; i++) {

@@ -61,22 +61,40 @@ static enum ica_status devices(struct ica_inference *self, struct ica_device lis
     return ICA_OK;
 }
 
-/* OpenVINO's name of a device. */
-static enum ica_status find_device(struct ica_inference *self, const char *name,
-                                   char out[sizeof((struct ica_device *)0)->name],
-                                   struct ica_error *err)
+static const struct ica_device *find_device(const struct ica_device list[], size_t n,
+                                            const char *name)
 {
-    struct ica_device list[ICA_MAX_DEVICES];
-    size_t n = 0;
-    enum ica_status status = devices(self, list, &n, err);
     for (size_t i = 0; i < n; i++) {
         if (strcmp(list[i].name, name) == 0) {
-            copy_case(out, sizeof list->name, name, toupper);
-            return ICA_OK;
+            return &list[i];
         }
     }
-    return status ? status
-                  : ica_error_set(err, ICA_EINVALID, "OpenVINO device \"%.40s\" not found.", name);
+    return NULL;
+}
+
+enum ica_status ica_openvino_choose_device(const struct ica_device list[], size_t n,
+                                           const char *wanted, const char **out,
+                                           struct ica_error *err)
+{
+    bool is_auto = strcmp(wanted, "auto") == 0;
+    const struct ica_device *found = find_device(list, n, is_auto ? "gpu" : wanted);
+    if (!found && (is_auto || strcmp(wanted, "gpu") == 0)) {
+        found = find_device(list, n, "gpu.0");
+    }
+    if (!found && is_auto) {
+        found = find_device(list, n, "cpu");
+    }
+    if (found) {
+        *out = found->name;
+        return ICA_OK;
+    }
+    char names[ICA_MAX_DEVICES * (sizeof list->name + 2)] = "";
+    for (size_t i = 0; i < n; i++) {
+        size_t used = strlen(names);
+        (void)snprintf(names + used, sizeof names - used, "%s%s", i ? ", " : "", list[i].name);
+    }
+    return ica_error_set(err, ICA_EINVALID, "Device \"%.40s\" not found. Available: %s.", wanted,
+                         names);
 }
 
 /* ---- Graphs -----------------------------------------------------------------------------------
@@ -106,21 +124,19 @@ static enum ica_status inspect(struct ica_inference *self, const char *path,
     return status;
 }
 
-/* Which graph to open, and in what precision. */
-static struct ica_network_config choose_form(const struct ica_network_config *config)
+/* Choose which graph to open, and in what precision. */
+static void choose_form(struct ica_network_config *config)
 {
-    struct ica_network_config chosen = *config;
     if (ica_precision_prefers_int8(config->precision, config->device)) {
-        chosen.precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
-        chosen.graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
+        config->precision = config->int8_graph_path ? ICA_PRECISION_INT8 : ICA_PRECISION_AUTO;
+        config->graph_path = config->int8_graph_path ? config->int8_graph_path : config->graph_path;
     }
 #ifdef __aarch64__
     /* OpenVINO would choose float16, which can overflow and is untested with SigLIP. */
-    if (chosen.precision == ICA_PRECISION_AUTO) {
-        chosen.precision = ICA_PRECISION_F32;
+    if (config->precision == ICA_PRECISION_AUTO) {
+        config->precision = ICA_PRECISION_F32;
     }
 #endif
-    return chosen;
 }
 
 /* What is not asked for is left to OpenVINO: it takes bfloat16 where the processor computes in it,
@@ -214,9 +230,11 @@ static enum ica_status compile(struct openvino_inference *engine,
 
 /* Leaves `*out` NULL, without an error, if the streams of the compiled graph disagree. */
 static enum ica_status load(struct openvino_inference *engine,
-                            const struct ica_network_config *config, const char *device,
-                            size_t n_runs, struct ica_network **out, struct ica_error *err)
+                            const struct ica_network_config *config, size_t n_runs,
+                            struct ica_network **out, struct ica_error *err)
 {
+    char device[sizeof((struct ica_device *)0)->name];
+    copy_case(device, sizeof device, config->device, toupper);
     ov_compiled_model_t *compiled = NULL;
     struct ica_graph_cache cache = ica_graph_cache_open(config);
     enum ica_status status = compile(engine, config, device, &cache, &compiled, err);
@@ -243,19 +261,23 @@ static enum ica_status open_network(struct ica_inference *self,
                                     const struct ica_network_config *config,
                                     struct ica_network **out, struct ica_error *err)
 {
-    char device[sizeof((struct ica_device *)0)->name];
-    struct ica_network_config chosen = choose_form(config);
+    struct ica_device list[ICA_MAX_DEVICES];
+    size_t n = 0;
+    struct ica_network_config chosen = *config;
     *out = NULL;
-    enum ica_status status = check_file(config->graph_path, err);
+    enum ica_status status = devices(self, list, &n, err);
     if (!status) {
-        status = find_device(self, config->device, device, err);
+        status = ica_openvino_choose_device(list, n, config->device, &chosen.device, err);
+    }
+    if (!status) {
+        choose_form(&chosen);
+        status = check_file(config->graph_path, err);
     }
     for (int i = 0; !status && !*out; i++) {
         if (i == MAX_LOADS) {
             chosen.n_streams = 1; /* with all threads: slower, but there is no race */
         }
-        status =
-            load((struct openvino_inference *)self, &chosen, device, config->n_streams, out, err);
+        status = load((struct openvino_inference *)self, &chosen, config->n_streams, out, err);
     }
     return status;
 }
@@ -268,7 +290,6 @@ static void destroy(struct ica_inference *self)
 }
 
 static const struct ica_inference_ops openvino_ops = {
-    .name = "openvino",
     .devices = devices,
     .inspect = inspect,
     .open = open_network,

@@ -9,4 +9,10 @@
 enum ica_status ica_openvino_inference_open(struct ica_inference **out,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
+/* Point `*out` at the name of the device in `list` that `wanted` means, as
+ * ica_network_config.device defines it. Fails with ICA_EINVALID. */
+enum ica_status ica_openvino_choose_device(const struct ica_device list[], size_t n,
+                                           const char *wanted, const char **out,
+                                           struct ica_error *err) ICA_MUST_CHECK;
+
 #endif
