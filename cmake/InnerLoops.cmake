@@ -14,14 +14,13 @@ set(inner_loops
   domain/quality/luma_plane.c
   domain/quality/measurements.c
   domain/vectors/cholesky.c
-  domain/vectors/dot.c
-  domain/vectors/unit_length.c)
+  domain/vectors/dot.c)
 set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c
   domain/description/zero_shot/estimator.c domain/description/zero_shot/name_scores.c domain/themes/broad_groups.c
   PROPERTIES COMPILE_OPTIONS -O3) # vectorised in every preset
 
-if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from these files' many callers.
-  set_property(SOURCE domain/vectors/dot.c domain/vectors/unit_length.c APPEND PROPERTY COMPILE_OPTIONS -fsanitize=address)
+if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from this file's many callers.
+  set_property(SOURCE domain/vectors/dot.c APPEND PROPERTY COMPILE_OPTIONS -fsanitize=address)
 endif()
 if(ICA_SANITIZE)
   add_library(ica_inner_loops OBJECT ${inner_loops})

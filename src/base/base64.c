@@ -5,6 +5,7 @@
 
 #include <nettle/base64.h>
 #include <stdbool.h>
+#include <string.h>
 
 #define GROUPS_PER_BLOCK 256 /* a group is 4 characters, which decode to 3 bytes */
 
@@ -80,4 +81,17 @@ enum ica_status ica_base64_append_url(struct ica_buffer *out, const char *media_
 {
     enum ica_status status = ica_buffer_printf(out, err, "data:%s;base64,", media_type);
     return status ? status : ica_base64_append(out, bytes, size, err);
+}
+
+enum ica_status ica_path_bytes(const char *shown, const char *path, size_t size, char **out,
+                               struct ica_error *err)
+{
+    *out = NULL;
+    if (size == 0 || (strlen(shown) == size && memcmp(shown, path, size) == 0)) {
+        return ICA_OK;
+    }
+    struct ica_buffer text = {.max_bytes = SIZE_MAX};
+    enum ica_status status = ica_base64_append(&text, (const uint8_t *)path, size, err);
+    *out = (char *)text.data; /* ends with 0 */
+    return status;
 }

@@ -22,4 +22,9 @@ enum ica_status ica_base64_append_url(struct ica_buffer *out, const char *media_
                                       const uint8_t *bytes, size_t size,
                                       struct ica_error *err) ICA_MUST_CHECK;
 
+/* File systems allow any bytes in a name, JSON and CSV only UTF-8. Set `*out`, which the caller
+ * frees, to the `size` bytes of `path` in base64, or to NULL if `shown` equals the path. */
+enum ica_status ica_path_bytes(const char *shown, const char *path, size_t size, char **out,
+                               struct ica_error *err) ICA_MUST_CHECK;
+
 #endif

@@ -15,6 +15,7 @@
 
 #include "base/locations.h"
 #include "base/locked_files.h"
+#include "base/memory.h"
 #include "base/random_id.h"
 
 #define CHUNK_BYTES (64 * 1024)
@@ -345,4 +346,11 @@ bool ica_path_is_link(const char *path)
 {
     struct stat st;
     return lstat(path, &st) == 0 && S_ISLNK(st.st_mode);
+}
+
+void ica_read_ahead_advance(struct ica_read_ahead *ahead, size_t i, size_t n)
+{
+    size_t end = i > ahead->end ? i + 1 : ica_size_min(i + 1 + ICA_READ_AHEAD_FILES, n);
+    ahead->begin = ahead->end > i ? ahead->end : i + 1;
+    ahead->end = end;
 }

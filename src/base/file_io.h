@@ -108,7 +108,7 @@ bool ica_path_is_link(const char *path);
  * folder used or last tried. On failure, returns -1 and sets errno. */
 int ica_temporary_file_open(const char **folder);
 
-/* ---- Read-ahead (read_ahead.c) ----
+/* ---- Read-ahead ----
  * Read-ahead over a list of files: while one is read, the system fetches the next few, which hides
  * the latency of hard disks and network shares. */
 

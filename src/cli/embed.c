@@ -3,7 +3,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-#include "base/path_bytes.h"
+#include "base/base64.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/console.h"

@@ -8,9 +8,9 @@
 
 #include "application/ingest/batch_embedder.h"
 #include "application/media/media_file.h"
+#include "base/base64.h"
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "base/path_bytes.h"
 #include "base/text.h"
 #include "cli/folders.h"
 #include "cli/interrupt.h"

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/base64.h"
 #include "base/memory.h"
-#include "base/path_bytes.h"
 #include "base/text.h"
 #include "cli/console.h"
 #include "domain/quality/quality.h"

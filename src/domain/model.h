@@ -108,7 +108,7 @@ bool ica_model_is_same(const struct ica_model *a, const struct ica_model *b);
 void ica_model_pixels_write(const struct ica_model_input *input, const struct ica_pixels *picture,
                             float *out);
 
-/* ---- Class probabilities (probabilities.c) ---- */
+/* ---- Class probabilities ---- */
 
 /* Turn `n` > 0 finite class logits into probabilities that sum to 1, in place (softmax). The sum is
  * taken in double and in order. */

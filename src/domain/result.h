@@ -47,7 +47,7 @@ struct ica_copy_facts {
 /* An image that was read; its index is its row in the clustering. */
 struct ica_result_image {
     char *id;         /* owned, valid UTF-8, unique within the result */
-    char *path_bytes; /* owned; base/path_bytes.h */
+    char *path_bytes; /* owned; ica_path_bytes() */
     size_t source;    /* index among all input files, including those that failed */
     struct ica_image_info info;
     char *notes; /* owned; domain/image/photo_notes.h */

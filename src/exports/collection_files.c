@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/folders/folder_files.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "ports/image_folder.h"
 
 static enum ica_status find_sources(struct ica_collection_files *out, struct ica_blob_store *blobs,
                                     const char *folder, struct ica_error *err)

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 
 #include "base/buffer.h"
 #include "base/error.h"
@@ -30,6 +31,16 @@ struct ica_folder_files {
     size_t n_items;
     size_t capacity;
 };
+
+static inline void ica_folder_files_clear(struct ica_folder_files *files)
+{
+    for (size_t i = 0; i < files->n_items; i++) {
+        free(files->items[i].path);
+        free(files->items[i].failure);
+    }
+    free(files->items);
+    *files = (struct ica_folder_files){0};
+}
 
 struct ica_image_folder {
     const char *path;                         /* canonical: absolute, with links resolved */

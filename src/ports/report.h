@@ -74,7 +74,7 @@ static inline const struct ica_report *ica_report_find(const struct ica_report *
 
 struct ica_search_result {
     const char *image_id;   /* valid UTF-8 */
-    const char *path_bytes; /* base/path_bytes.h; NULL: the id is the path */
+    const char *path_bytes; /* ica_path_bytes(); NULL: the id is the path */
     double score;           /* cosine, -1 to 1, or how likely it matches a text */
     enum ica_match match;
     const struct ica_buffer *picture; /* JPEG; empty or NULL where there is none */

@@ -5,12 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "application/search/index_generation.h"
 #include "application/search/index_steps.h"
 #include "base/memory.h"
 #include "domain/vectors/dot.h"
+#include "ports/image_folder.h"
 
 struct work {
     const struct ica_index_update *update;

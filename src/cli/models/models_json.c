@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/path_bytes.h"
+#include "base/base64.h"
 #include "base/text.h"
 #include "cli/listing.h"
 #include "cli/models/models_command.h"

@@ -7,9 +7,9 @@
 
 #include "application/media/media_file.h"
 #include "application/search/search_pictures.h"
+#include "base/base64.h"
 #include "base/file_io.h"
 #include "base/memory.h"
-#include "base/path_bytes.h"
 #include "base/text.h"
 #include "cli/console.h"
 #include "cli/folders.h"

@@ -24,7 +24,7 @@ struct ica_search_output {
     const struct ica_search_report *gallery; /* NULL: none is wanted */
     char **paths;                /* owned; the hits' paths, as the user would type them */
     char **ids;                  /* owned; `paths` as valid UTF-8 */
-    char **path_bytes;           /* owned; exact paths in base64 (base/path_bytes.h) */
+    char **path_bytes;           /* owned; exact paths in base64 */
     struct ica_buffer *pictures; /* owned; NULL: none are wanted */
     size_t n;
 };

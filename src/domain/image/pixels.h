@@ -74,11 +74,9 @@ bool ica_orientation_reverses_rows(unsigned orientation);
  * signatures) gets a dark ground; the choice rests on these pixels alone. */
 void ica_ground_lay(uint8_t *samples, size_t n);
 
-/* ---- Sharpness (sharpness.c) ----
- * A sharpness measure, comparable only between copies of a picture at the same size. */
-
 /* Mean squared difference between each RGB pixel's green and the mean of its four neighbours; 0 for
- * pictures with fewer than three pixels a side. */
+ * pictures with fewer than three pixels a side. Comparable only between copies of a picture at the
+ * same size. */
 double ica_sharpness(const struct ica_pixels *pixels);
 
 #endif

@@ -4,12 +4,14 @@
 #include "domain/vectors/dot.h"
 
 #include <float.h>
+#include <math.h>
 #include <string.h>
 
 #include "base/vector_units.h"
 
-#define LANES 8
-#define HALF  (LANES / 2)
+#define LANES     8
+#define HALF      (LANES / 2)
+#define MAX_ERROR 0.01 /* of the square of a unit length */
 
 /* Four lanes at a time: a width that both compilers keep in registers on every processor. */
 typedef double half_lanes __attribute__((vector_size(HALF * sizeof(double))));
@@ -256,4 +258,19 @@ void ica_add_scaled(double *sum, const float *row, double scale, size_t dim)
     for (; k < dim; k++) {
         sum[k] += (double)row[k] * scale;
     }
+}
+
+bool ica_unit_length(const float *row, size_t dim, float *out)
+{
+    double length = sqrt(ica_dot(row, row, dim));
+    for (size_t i = 0; i < dim; i++) {
+        out[i] = length > 0 ? (float)((double)row[i] / length) : 0.0F;
+    }
+    return length > 0;
+}
+
+bool ica_is_unit_length(const float *row, size_t dim)
+{
+    double square = ica_dot(row, row, dim);
+    return square == 0 || fabs(square - 1) < MAX_ERROR;
 }

@@ -36,7 +36,7 @@ double ica_dot_mixed(const double *a, const float *b, size_t dim);
 /* sum[k] += scale * row[k], rounded as in a plain loop. */
 void ica_add_scaled(double *sum, const float *row, double scale, size_t dim);
 
-/* ---- L2 normalisation of rows (unit_length.c) ---- */
+/* ---- L2 normalisation of rows ---- */
 
 /* Put the `dim` finite floats at `row`, divided by their length, into `out`, which may be `row`.
  * False, and zeros, for a row of zeros: it has no direction. */

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/base64.h"
 #include "base/memory.h"
-#include "base/path_bytes.h"
 #include "base/text.h"
 #include "http/replies/failure.h"
 #include "http/replies/json_reply.h"

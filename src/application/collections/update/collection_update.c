@@ -15,13 +15,13 @@
 #include "application/collections/update/grouping_update.h"
 #include "application/collections/update/image_identity.h"
 #include "application/collections/update/image_steps.h"
-#include "application/folders/folder_files.h"
 #include "application/ingest/folder_diff.h"
 #include "application/jobs/shared_batches.h"
 #include "application/media/collection_videos.h"
 #include "application/runs/run_scores.h"
 #include "base/deadline.h"
 #include "base/memory.h"
+#include "ports/image_folder.h"
 
 #define POLL_S 0.25 /* interval between checks for a waiting job */
 
