@@ -11,7 +11,7 @@
 
 #define LANES     8
 #define HALF      (LANES / 2)
-#define MAX_ERROR 0.01 /* of the square of a unit length */
+#define MAX_ERROR 0.01 /* how far the squared length of a unit vector may be from 1 */
 
 /* Four lanes at a time: a width that both compilers keep in registers on every processor. */
 typedef double half_lanes __attribute__((vector_size(HALF * sizeof(double))));
