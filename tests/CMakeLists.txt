@@ -277,9 +277,7 @@ if(NOT ICA_SANITIZE)
   list(POP_BACK lower_sets)
   foreach(isa IN LISTS lower_sets)
     ica_integration_test(int8/${isa} test_checkpoints.py -k TokenMerging -k those_of_transformers)
-    ica_integration_test(int8/${isa}/default_model test_embed.py -k quantized_model)
-    set_property(TEST integration/int8/${isa} integration/int8/${isa}/default_model
-      APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa})
+    set_property(TEST integration/int8/${isa} APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa})
   endforeach()
 endif()
 # Collection tests again: with two servers and a worker on one store (collection_server.py), and with

@@ -10,6 +10,7 @@ import subprocess
 import tempfile
 import unittest
 import zlib
+from unittest import mock
 
 import server as support
 
@@ -87,6 +88,25 @@ class Embed(unittest.TestCase):
             self.assertEqual([one[key] for key in ("path", "model", "weights_sha256")],
                              [other[key] for key in ("path", "model", "weights_sha256")])
             self.assertGreater(cosine(one["embedding"], other["embedding"]), 0.99)
+
+    def assert_int8_agrees_with_avx2(self, *instruction_sets):
+        """OpenVINO has other int8 kernels for each set, and takes a lower one if the processor lacks it."""
+        samples = sorted(pathlib.Path(support.SAMPLES).glob("*-1.jpg"))[:4]
+        results = []
+        for name in ("AVX2", *instruction_sets):
+            with mock.patch.dict(os.environ, ONEDNN_MAX_CPU_ISA=name):
+                results.append(embed("--no-cache", "--precision", "int8", *samples)[1])
+        for lines in results[1:]:
+            for _, one, other in zip(samples, results[0], lines, strict=True):
+                self.assertGreaterEqual(cosine(one["embedding"], other["embedding"]), 0.999)
+
+    def test_instruction_sets_give_the_same_vectors(self):
+        self.assert_int8_agrees_with_avx2("AVX2_VNNI", "AVX512_CORE")
+
+    @unittest.skipUnless("avx512_vnni" in pathlib.Path("/proc/cpuinfo").read_text(encoding="utf-8"),
+                         "this processor has no AVX-512 VNNI")
+    def test_vnni_gives_the_same_vectors(self):
+        self.assert_int8_agrees_with_avx2("AVX512_CORE_VNNI", "AVX512_CORE_AMX")
 
     def test_a_server_gives_the_same(self):
         files = support.samples(3)
