@@ -54,6 +54,15 @@ pageTest("people are found, corrected and forgotten", () => server.url, {}, asyn
   await openPeople();
   await press(t("people.on"));
   await page.getByText(plural("people.count", 2)).waitFor();
+  await page.route(/\/decisions$/, async (route) => { // Another user's edit overtakes each of the page's.
+    if (route.request().method() === "POST") {
+      const { ok } = await fetch(route.request().url(), { method: "POST",
+        headers: { "content-type": "application/json", "if-match": "*" },
+        body: JSON.stringify({ kind: "favourite", images: [1], on: true }) });
+      assert.ok(ok);
+    }
+    await route.continue();
+  });
   await name("Eileen");
   await assertNames(["Eileen", t("people.addName")]);
   await name("Eileen");

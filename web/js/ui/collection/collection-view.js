@@ -262,15 +262,7 @@ export class CollectionView extends HTMLElement {
 
   /** @param {Change} request */
   async #send(request) {
-    const { id } = this.collection;
-    const send = () => request(id, this.collection.revision);
-    const answer = await send().catch(async (error) => {
-      if (error.code !== "changed") {
-        throw error;
-      }
-      this.collection = await this.client.collection(id);
-      return send();
-    });
+    const answer = await request(this.collection.id, api.ANY_REVISION);
     this.#hasChanged(answer);
     return answer;
   }
