@@ -72,6 +72,9 @@ VARIANTS = {
     "efficientnet-lite1": Variant(1.0, 1.1, 240),
     "efficientnet-lite2": Variant(1.1, 1.2, 260),
 }
+# The wheel has this model, so its int8 form saves space by quantizing the classifier too. Users
+# install the others themselves, and their copies must keep matching the manifests.
+PACKAGED_MODEL = "efficientnet-lite2"
 
 
 class ConversionError(Exception):
@@ -273,6 +276,14 @@ class Graph:
         """The tensor as the next convolution reads it."""
         return node
 
+    def classifier(self, node: Node, weights: list[float], shape: tuple[int, int]) -> Node:
+        """The last layer without its bias; `shape` is (out, in)."""
+        return self.matmul(node, self.constant(weights, shape))
+
+    def matmul(self, node: Node, matrix: Node) -> Node:
+        transpose = {"transpose_a": "false", "transpose_b": "true"}
+        return self.add("MatMul", (node, matrix), (-1, matrix.shape[0]), transpose)
+
     def plus(self, a, b, name=""):
         return self.add("Add", (a, b), a.shape, {"auto_broadcast": "numpy"}, name=name)
 
@@ -319,6 +330,16 @@ class Int8Graph(Graph):
         scales = self.constant(kernels.scales, shape[:1] + (1,) * (len(shape) - 1))
         node = self.add("Multiply", (node, scales), shape, {"auto_broadcast": "numpy"})
         return node, [b - error for b, error in zip(bias, kernels.errors)]
+
+    def classifier(self, node: Node, weights: list[float], shape: tuple[int, int]) -> Node:
+        if self.name != PACKAGED_MODEL:
+            return super().classifier(node, weights, shape)
+        kernels = int8_quantization.quantize_kernels(weights, [[0.0] * shape[1]] * shape[0])
+        matrix = self.constant(kernels.weights, shape, "b")
+        node = self.matmul(node, self.add("Convert", (matrix,), shape, {"destination_type": "f32"}))
+        # With the scales after the product, OpenVINO expands the weights and computes in float32.
+        scales = self.constant(kernels.scales, (1, shape[0]))
+        return self.add("Multiply", (node, scales), node.shape, {"auto_broadcast": "numpy"})
 
 
 class OnnxGraph(Graph):
@@ -473,9 +494,7 @@ class Builder:
         keep = {"keep_dims": "false"}
         pooled = graph.add("ReduceMean", (node, axes), (-1, HEAD_CHANNELS), keep, name="pooled")
         shape = (CLASSES, HEAD_CHANNELS)
-        matrix = graph.constant(self.weights("_fc.weight", shape), shape)
-        transpose = {"transpose_a": "false", "transpose_b": "true"}
-        logits = graph.add("MatMul", (pooled, matrix), (-1, CLASSES), transpose)
+        logits = graph.classifier(pooled, self.weights("_fc.weight", shape), shape)
         bias = graph.constant(self.weights("_fc.bias", (CLASSES,)), (1, CLASSES))
         logits = graph.plus(logits, bias, name="logits")
         graph.result(pooled, "pooled/result")
