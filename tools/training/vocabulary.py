@@ -16,6 +16,7 @@ NARROW_TABLES = ("specific-names.tsv", "deep-names.tsv")
 NO_PROMPT = "-"
 KEY_DIGITS = 16
 FILE_ROWS = 5000  # keeps a file below 4 MB
+NARROW_STEP = 0.0032  # about 6 bits, which err less than the int8 text encoder does
 HEAD = struct.Struct("<8sII64s64s")
 Matrix: TypeAlias = npt.NDArray[np.float32]
 
@@ -84,10 +85,14 @@ def row_type(dim: int) -> np.dtype[np.void]:
 def write_embeddings(weights_sha256: str, number: int, texts: list[str], rows: Matrix) -> None:
     """The format of src/adapters/stores/vector_files/precomputed_vectors.c.
 
-    Each dimension has its own range, because a few are far larger than the rest.
+    Each dimension has its own range, because a few are far larger than the rest. The narrow names, from file 2 on,
+    are rounded more coarsely, so that they compress. Their grid is fixed, so that writing them again adds no error.
     """
     low, high = rows.min(axis=0), rows.max(axis=0)
     centres, steps = (high + low) / 2, np.maximum((high - low) / 254, 1e-12)
+    if number > 1:
+        steps = np.maximum((high - low) / 252, NARROW_STEP)  # leaves a level at each end for the centre's shift
+        centres = np.round(centres / steps) * steps
     packed = np.empty(len(texts), row_type(rows.shape[1]))
     packed["key"] = [text_key(text) for text in texts]
     packed["levels"] = np.round((rows - centres) / steps)
