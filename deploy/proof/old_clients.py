@@ -36,7 +36,12 @@ def check_out(folder: pathlib.Path) -> None:
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     subprocess.run(["tar", "-x"], input=archive.stdout, cwd=folder, check=True)
-    (folder / "deps").symlink_to(ROOT / "deps")
+    # Its manifests pin its own weights by checksum, so it shares only the tools.
+    subprocess.run([folder / "tools/setup.sh", "models", "efficientnet-lite2"], check=True,
+                   env={**os.environ, "ICA_SKIP_PACKAGES": "1"})
+    for tool in (ROOT / "deps").iterdir():
+        if not (link := folder / "deps" / tool.name).exists():
+            link.symlink_to(tool)
 
 
 def commands(old: pathlib.Path) -> dict[str, str]:
@@ -62,8 +67,8 @@ def failures(old: pathlib.Path, name: str, command: str) -> set[str]:
 
 def prove_old_clients(report: Report, store: roots.Store) -> None:
     old = store.folder / "released"
-    check_out(old)
     subprocess.run([ROOT / "test.sh", "debug", "-R", "^capi/"], stdout=subprocess.DEVNULL, check=True)  # sets up and builds
+    check_out(old)
     rows = [line.split("\t") for line in DIFFERENCES.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
     tests = commands(old)
     report.say(f"their output goes to {old.relative_to(ROOT)}/*.log")
