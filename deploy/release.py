@@ -48,22 +48,31 @@ def notes(version: str) -> str:
     return section[1].strip()
 
 
-def release(version: str, skip_checks: bool) -> None:
-    old, tag = current_version(), f"v{version}"
+def edits(version: str) -> dict[str, str]:
+    """The new text of each file. There are none if the version is set and dated already."""
+    old = current_version()
+    if version == old and read("CHANGELOG.md").partition("\n## ")[2].startswith(f"{version} "):
+        return {}
     if not re.fullmatch(NUMBER, version) or [*map(int, version.split("."))] <= [*map(int, old.split("."))]:
         sys.exit(f"The version must be three numbers, and higher than {old}.")
+    texts = {name: replaced(name, prefix + old, prefix + version) for name, prefix in PREFIXES.items()}
+    texts["CHANGELOG.md"] = replaced("CHANGELOG.md", "\n## Unreleased\n", f"\n## {version} ({time.strftime('%F')})\n")
+    return texts
+
+
+def release(version: str, skip_checks: bool) -> None:
+    texts, tag = edits(version), f"v{version}"
     if git("status", "--porcelain"):
         sys.exit("Commit or remove your changes first.")
     if git("tag", "--list", tag):
         sys.exit(f"The tag {tag} exists already.")
-    texts = {name: replaced(name, prefix + old, prefix + version) for name, prefix in PREFIXES.items()}
-    texts["CHANGELOG.md"] = replaced("CHANGELOG.md", "\n## Unreleased\n", f"\n## {version} ({time.strftime('%F')})\n")
     if not skip_checks:
         subprocess.run(["./test.sh", "all"], cwd=ROOT, env={**os.environ, "ICA_TEST_RELEASE": "1"}, check=True)
         subprocess.run([*(["sudo"] if os.geteuid() else []), "deploy/prove.py"], cwd=ROOT, check=True)
     for name, text in texts.items():
         (ROOT / name).write_text(text, encoding="utf-8")
-    git("commit", "--message", f"release: {version}", *texts)
+    if texts:
+        git("commit", "--message", f"release: {version}", *texts)
     git("tag", "--annotate", "--message", f"Image Cluster AI {version}", tag)
     print(f"Tagged {tag}. To have its packages built: git push --follow-tags")
 

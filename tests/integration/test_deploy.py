@@ -241,6 +241,13 @@ class ReleaseTest(unittest.TestCase):
         self.assertEqual(self.shell("deploy/release.py --notes 100.0.1").stdout, "### New\n")
         self.assertIn("## Unreleased", self.shell("deploy/release.py 100.0.2").stderr)
 
+    def test_a_version_that_is_set_already_is_tagged_only_after_the_checks(self):
+        self.shell("deploy/release.py 100.0.1 --skip-checks").check_returncode()
+        self.assertIn("exists already", self.shell("deploy/release.py 100.0.1").stderr)
+        self.assertIn("`./test.sh all` ended", self.shell("git tag -d v100.0.1 && deploy/release.py 100.0.1").stderr)
+        self.assertEqual(self.shell("deploy/release.py 100.0.1 --skip-checks").stderr, "")
+        self.assertEqual(self.shell("git describe --dirty && git rev-list --count HEAD").stdout, "v100.0.1\n2\n")
+
     def test_a_refused_release_changes_nothing(self):
         for command, reason in (("deploy/release.py 100.0.1", "`./test.sh all` ended with status 1"),
                                 ("deploy/release.py 100.1", "three numbers"),
