@@ -12,8 +12,10 @@ CLUSTER = "`podman run IMAGE cluster` groups a mounted folder"
 
 
 def prove_engine(report: Report, store: roots.Store, debian: pathlib.Path, archive: pathlib.Path) -> None:
-    # The engine gets folders of its own, so that the machine's images stay untouched.
-    with tempfile.TemporaryDirectory(dir=store.folder) as storage, tempfile.TemporaryDirectory() as state:
+    # The engine gets folders of its own, so that the machine's images stay untouched. Its own clean-up
+    # outlives `podman run`, and may write into them while they are being removed.
+    with (tempfile.TemporaryDirectory(dir=store.folder, ignore_cleanup_errors=True) as storage,
+          tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as state):
         podman = ["podman", "--root", storage, "--runroot", state, "--tmpdir", state,
                   "--storage-driver=overlay", "--storage-opt=overlay.skip_mount_home=true"]
         # The default limits exceed what a nested container may ask for.
