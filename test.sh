@@ -4,7 +4,7 @@
 #
 #   ./test.sh                   all functional tests, in one build: debug (gcc)
 #   ./test.sh all               also the release build, sanitizers, fuzzers, linters, analyser, load tests, large models
-#   ./test.sh quick             what a commit needs: the C tests, the web client's modules, linters
+#   ./test.sh quick             what a commit needs: the C tests, quality floors, the web client's modules, linters
 #   ./test.sh analyze           clang's static analyser; tests/style/analyze.py takes single files
 #   ./test.sh debug             every test of one preset (release, debug, asan, tsan), or of several
 #   ./test.sh asan -R decode    ctest's own options come last, here a filter

@@ -253,6 +253,9 @@ foreach(name IN LISTS integration)
   ica_integration_test(${name} ${CMAKE_CURRENT_SOURCE_DIR}/integration/test_${name}.py)
 endforeach()
 set_property(TEST integration/load APPEND PROPERTY LABELS extended)
+if(NOT ICA_SANITIZE) # The tier quick leaves out the label "integration", but must guard groups and names.
+  set_property(TEST integration/main_job PROPERTY LABELS quality)
+endif()
 # With strict string checks, ASan would measure a list of 30,000 names again for each of them.
 set_property(TEST integration/collection_names APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=detect_leaks=1)
 # Classes that their scripts run only when named, because they install large tools.
