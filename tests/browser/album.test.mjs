@@ -22,7 +22,7 @@ if (!allFolders) {
   test("100 real photos", { skip: "no reference data at ICA_TEST_PHOTOS" }, () => {});
 }
 
-allFolders && pageTest("100 real photos become named folders", () => server.url, { widths: WIDTHS }, async (page, width) => {
+allFolders && pageTest("100 real photos become named folders", () => server.url, {}, async (page, width) => {
   const folders = allFolders.slice(KINDS * WIDTHS.indexOf(width)).slice(0, KINDS);
   const client = new Client(page);
   const photos = folders.flatMap(photosOf);

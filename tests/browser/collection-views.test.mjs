@@ -7,7 +7,7 @@ import { basename, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 
 import { readArchive } from "./support/archive.mjs";
-import { assertAccessible, assertFits, dropFiles, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
+import { assertAccessible, assertFits, dropFiles, eventually, pageTest } from "./support/browser.mjs";
 import { Client, plural, t } from "./support/client.mjs";
 import { samples, Scratch } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -145,7 +145,7 @@ pageTest("a copy is not listed when the one that stays has gone meanwhile", at("
   });
 
 pageTest("images are found by words, filters and likeness, and make a group", at("search"),
-  { widths: WIDTHS, tolerate: /status of 400/ }, async (page, width) => { // one file is not an image
+  { tolerate: /status of 400/ }, async (page, width) => { // one file is not an image
     const view = page.locator("ic-search");
     const found = view.locator(".found");
     // Touch screens show this button only to a keyboard; first-run.test.mjs uses the viewer's.
@@ -294,7 +294,7 @@ pageTest("groups are sorted, and a selection goes from view to view and into an 
     await page.locator(".likeness").getByText(t("find.like", { name: groups[0].title })).waitFor();
   });
 
-pageTest("another grouping is made, compared with the first and removed", at("compare"), { widths: WIDTHS }, async (page) => {
+pageTest("another grouping is made, compared with the first and removed", at("compare"), {}, async (page) => {
   await button(page, "compare.add").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel(t("choose.option.clusters.label")).fill("2");
@@ -313,7 +313,7 @@ pageTest("another grouping is made, compared with the first and removed", at("co
   await view.getByText(t("compare.none")).waitFor();
 });
 
-pageTest("an image that fits its group least is moved, or left", at("outliers"), { widths: WIDTHS }, async (page) => {
+pageTest("an image that fits its group least is moved, or left", at("outliers"), {}, async (page) => {
   const view = page.locator("ic-outliers");
   const { groups: [group, other] } = await ask(`collections/${collection.id}/groups?members=100`);
   // A moved image counts as answered, so a merge misplaces this one.
@@ -344,7 +344,7 @@ pageTest("an image that fits its group least is moved, or left", at("outliers"),
   assert.equal(await view.getByTitle(name).count(), 0, "not asked again");
 });
 
-pageTest("images in a wrong folder are reviewed by keyboard and exported", at("labels"), { widths: WIDTHS }, async (page) => {
+pageTest("images in a wrong folder are reviewed by keyboard and exported", at("labels"), {}, async (page) => {
   const view = page.locator("ic-labels");
   const misplaced = samples().at(-1);
   const words = t("labels.doubt", { label: kindOf(samples()[0]), likely: kindOf(misplaced) });

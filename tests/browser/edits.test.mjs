@@ -17,7 +17,7 @@ after(async () => { assert.equal(await server?.stop(), 0); });
 const edits = []; // {title, body, widths}
 
 /** An edit and a look at it; the page is shared, and everything is undone in between. */
-function editTest(title, body, { widths = [360] } = {}) {
+function editTest(title, body, { widths = WIDTHS } = {}) {
   edits.push({ title, body, widths });
 }
 
@@ -153,7 +153,7 @@ editTest("the slider undoes edits, and undo brings them back", async (client, pa
   await client.waitForCards(merged.length);
 });
 
-pageTest("the result is edited", () => server.url, { widths: WIDTHS }, async (page, width, context) => {
+pageTest("the result is edited", () => server.url, {}, async (page, width, context) => {
   const client = new Client(page);
   await client.cluster(samples());
   const groups = await client.groups();

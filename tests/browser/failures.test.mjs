@@ -31,8 +31,9 @@ after(async () => {
   assert.equal(await server?.stop(), 0);
 });
 
+// Failures are handled alike at every width, and a message that fits the narrowest page fits all.
 function failureTest(title, options, body) {
-  pageTest(title, () => proxy.url, options, async (page, width) => {
+  pageTest(title, () => proxy.url, { widths: [360], ...options }, async (page, width) => {
     const client = new Client(page);
     await client.choose(images);
     await body(client, page, width);

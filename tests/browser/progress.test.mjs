@@ -95,8 +95,8 @@ pageTest("a long wait for SigLIP is timed, and a quicker result offered", () => 
   assert.deepEqual(await effort.jsonValue(), ["quick"]);
 });
 
-pageTest("a collection offers quicker groups, and shows why its job failed", () => server.url, {}, async (page) => {
-  const { id } = await (await page.request.post(`${server.url}v1/collections`, { data: { name: "Slow" } })).json();
+pageTest("a collection offers quicker groups, and shows why its job failed", () => server.url, {}, async (page, width) => {
+  const { id } = await (await page.request.post(`${server.url}v1/collections`, { data: { name: `Slow ${width}` } })).json();
   const job = { id: "played", state: "running", stage: "embedding", done: 1, total: 5000, message: null };
   await alter(page, `**/v1/collections/${id}`, (one) => ({ ...one, background: { model: "siglip", done: 0, total: 0, failed: 0 } }));
   await page.route("**/v1/jobs?*", (route) => route.fulfill({ json: { jobs: [job] } }));

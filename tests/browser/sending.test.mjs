@@ -52,7 +52,8 @@ after(async () => {
   scratch.remove();
 });
 
-pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { tolerate: /picture/ }, async (page, _, context) => {
+// It changes and deletes the photos, so it runs once.
+pageTest("only what is meant to be sent", () => `${server.url}#/c/${id}`, { widths: [360], tolerate: /picture/ }, async (page, _, context) => {
   const client = new Client(page);
   const dialog = page.locator("dialog.export");
   const go = (place) => page.goto(`${server.url}#/c/${id}${place}`);

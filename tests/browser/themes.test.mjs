@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before } from "node:test";
 
-import { assertAccessible, assertFits, eventually, pageTest, WIDTHS } from "./support/browser.mjs";
+import { assertAccessible, assertFits, eventually, pageTest } from "./support/browser.mjs";
 import { Client, names as fileNames, plural, t } from "./support/client.mjs";
 import { samples } from "./support/images.mjs";
 import { Server } from "./support/server.mjs";
@@ -100,7 +100,7 @@ async function editAndUndo(client) {
   await client.waitForThemes(count);
 }
 
-pageTest("a theme leads to its groups, and Back leads back", () => server.url, { widths: WIDTHS }, async (page, width) => {
+pageTest("a theme leads to its groups, and Back leads back", () => server.url, {}, async (page, width) => {
   const client = new ThemeClient(page);
   await client.clusterWithThemes();
   const { themes, clusters } = client.answer;
@@ -146,7 +146,7 @@ pageTest("a theme leads to its groups, and Back leads back", () => server.url, {
   await client.waitForTheme(name);
 });
 
-pageTest("single photos are in their theme, and rows show all groups theme by theme", () => server.url, {}, async (page) => {
+pageTest("single photos are in their theme, and rows show all groups theme by theme", () => server.url, {}, async (page, width) => {
   const client = new ThemeClient(page);
   const paths = samples().slice(0, 10);
   const answer = syntheticAnswer(fileNames(paths), 6); // four pairs and two single photos
@@ -166,7 +166,7 @@ pageTest("single photos are in their theme, and rows show all groups theme by th
   assert.deepEqual(rows.map(({ title }) => title.toLowerCase()), [0, 2, 1, 3].map((c) => answer.clusters[c].description));
   await client.check("rows");
   await client.rename(rows[0].key, "Cups");
-  await client.link("Cups").press("ArrowDown");
+  await client.link("Cups").press(width < 600 ? "ArrowDown" : "ArrowRight"); // A wide screen has two columns of rows.
   await client.hasFocus(client.link(rows[1].title));
   await client.merge([rows[0].key, rows[1].key]);
   await client.openGroup(0);

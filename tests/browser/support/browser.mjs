@@ -87,14 +87,14 @@ export async function openPage(url, { width = 1440, tolerate, ...options } = {})
 }
 
 /**
- * A test with a watched page at each of `widths`. The default is a phone's: what fits there fits everywhere.
+ * A test with a watched page at each of `widths`, by default a phone's and a desktop's.
  * @param {string} title
  * @param {() => string} url
  * @param {object} options those of openPage, and `widths`
  * @param {(page, width: number, context: import("node:test").TestContext) => Promise<void>} body may
  *   have tests of its own, `context.test(...)`
  */
-export function pageTest(title, url, { widths = [360], ...options }, body) {
+export function pageTest(title, url, { widths = WIDTHS, ...options }, body) {
   for (const width of widths) {
     test(`${title} (${width} px)`, async (context) => {
       const page = await openPage(url(), { width, ...options });
