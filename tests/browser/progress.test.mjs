@@ -138,10 +138,20 @@ progressTest("cancelling while the server looks at the images frees its place, t
   });
 
 progressTest("a busy server is told", async (client) => {
-  const release = await occupy();
-  await client.start();
-  await client.progress.getByText(t("error.title.busy")).waitFor();
-  release();
+  const busy = client.progress.getByText(t("error.title.busy"));
+  // A crowded server ends idle uploads after five seconds, so a slow browser may get through.
+  for (let attempts = 1; ; attempts++) {
+    const release = await occupy();
+    await client.start();
+    await busy.or(client.results).filter({ visible: true }).waitFor();
+    release();
+    if (await busy.isVisible()) {
+      break;
+    }
+    assert.ok(attempts < 10, "the page is never refused");
+    await client.restart();
+    await client.choose(images);
+  }
   await untilFree();
   await client.startAndWait("work.again");
 }, { tolerate: /status of (429|503)/ });
