@@ -163,6 +163,12 @@ test("a folder of this computer is opened, its groups merged by dragging and tak
   await page.locator(".kept-names", { hasText: plural("wall.images", samples().length) }).waitFor();
 
   const [first, second] = await client.groups();
+  await page.route(/\/decisions$/, async (route) => { // The revision rises, as at the end of the import.
+    const collection = route.request().url().replace(/\/decisions$/, "");
+    const response = await page.request.patch(collection, { headers: { "if-match": "*" }, data: { name: "Dragged" } });
+    assert.equal(response.status(), 200);
+    await route.continue();
+  }, { times: 1 });
   await client.card(second.key).dragTo(client.card(first.key));
   await client.waitForCards(KINDS - 1);
   const files = readArchive(await client.exportTo("zip"));

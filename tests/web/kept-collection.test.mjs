@@ -148,6 +148,37 @@ test("an undo passes a job's change, but not another user's edit", async () => {
   assert.deepEqual(heard, ["hide", "hide", "undo", "elsewhere", "changed"]);
 });
 
+test("an edit passes a job's change, unless that changed one of its groups", async () => {
+  const { collection, heard } = await open();
+  server.groups[0].name = "kittens";
+  server.groups.push({ id: 8, name: "hens", members: [8, 9] });
+  server.revision++;
+  await collection.merge(["0", "4"]);
+  server.groups[2].members = [9, 10];
+  server.revision++;
+  await collection.merge(["0", "8"]);
+  assert.deepEqual(server.decisions.map(({ kind }) => kind), ["gather"]);
+  assert.deepEqual(heard, ["merge", "elsewhere", "changed"]);
+});
+
+test("a job that ends between the decisions of one edit does not leave it half done", async () => {
+  const { collection, heard } = await open();
+  globalThis.fetch = (path, how) => server.fetch(path, how).finally(() => {
+    server.revision += Number(how.method === "POST");
+  });
+  await collection.mark(["0", "4"], "pin", true);
+  assert.deepEqual(server.decisions.map(({ group }) => group), [0, 4]);
+  assert.deepEqual(heard, ["pin"]);
+});
+
+test("a collection can be renamed during its import, whose new groups are then shown", async () => {
+  const { collection, heard } = await open();
+  server.groups.pop();
+  server.revision++;
+  await collection.setName("Ours");
+  assert.deepEqual(heard, ["grown"]);
+});
+
 test("who comes late hears of it, sees the newest groups, and can decide anew", async () => {
   const { collection, heard } = await open();
   server.decide({ kind: "name", group: 4, text: "Wolves" });

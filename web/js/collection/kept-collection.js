@@ -249,26 +249,37 @@ export class KeptCollection extends KeptContents {
         .filter(({ id, undone }) => this.#lastEdit?.decisions.includes(id) && undone === next?.undone);
       let revision = first;
       for (let left = next && own.includes(next) ? own.length : 1; left > 0; left--) {
-        ({ revision } = await this.#step(direction, revision, findNext));
+        ({ revision } = await this.#send((now) => api[direction](this.id, now), revision, () => this.#lastDecisions));
       }
     });
   }
 
   /**
-   * A job that an edit starts raises the revision too, which must not stop its undo. Another user's edit must.
-   * @param {"undo"|"redo"} direction @param {api.Revision} revision @param {typeof lastDone} findNext
+   * Send a request, and repeat it on a newer revision if what it relies on is unchanged. Jobs raise the revision
+   * too, which must not stop an edit. Another user's edit must.
+   * @param {(revision: api.Revision) => Promise<api.Decided>} request
+   * @param {api.Revision} revision
+   * @param {() => unknown} basis a signature of what the request relies on
    * @returns {Promise<api.Decided>}
    */
-  async #step(direction, revision, findNext) {
+  async #send(request, revision, basis) {
     try {
-      return await api[direction](this.id, revision);
+      return await request(revision);
     } catch (error) {
-      const now = error instanceof ApiError && error.code === "changed" ? (await api.collection(this.id)).revision : revision;
-      if (now === revision || findNext(await api.decisions(this.id))?.id !== findNext(this.state.decisions)?.id) {
-        throw error;
+      if (error instanceof ApiError && error.code === "changed") {
+        const before = basis();
+        await this.#read();
+        if (this.revision !== revision && basis() === before) {
+          return this.#send(request, this.revision, basis);
+        }
       }
-      return this.#step(direction, now, findNext);
+      throw error;
     }
+  }
+
+  /** A signature of the log of decisions. */
+  get #lastDecisions() {
+    return [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
   }
 
   /**
@@ -278,11 +289,14 @@ export class KeptCollection extends KeptContents {
    */
   #decide(decisions, action, together = 1) {
     const grouping = this.grouping.id;
+    const keys = [decisions].flat().flatMap(({ group, groups = [] }) => [group, ...groups]).map(String);
+    const basis = () => JSON.stringify([this.#lastDecisions, keys.map((key) => this.cluster(key)?.ids.slice().sort())]);
     return this.#change(action.kind, async (first) => {
       let [revision, group] = [first, /** @type {number|null} */ (null)];
       for (const decision of [decisions].flat()) {
-        const made = await api.decide(this.id, revision, { ...inGroup(decision, group), grouping });
-        [revision, group] = [made.revision, made.group ?? group];
+        const body = { ...inGroup(decision, group), grouping };
+        const made = await this.#send((now) => api.decide(this.id, now, body), revision, basis);
+        [revision, group] = [api.ANY_REVISION, made.group ?? group]; // An edit that has begun is finished.
         Object.assign(action, made.followers && { followers: made.followers });
       }
       const key = group === null ? null : String(group);
@@ -361,16 +375,16 @@ export class KeptCollection extends KeptContents {
   /** @param {string} name */
   setName(name) {
     return this.#enqueue(async () => {
-      await api.renameCollection(this.id, this.revision, name);
-      await this.#read();
+      await api.renameCollection(this.id, api.ANY_REVISION, name);
+      await this.#showWork("grown");
     });
   }
 
   /** Point the collection to its moved folder. @param {string} folder */
   relocate(folder) {
     return this.#enqueue(async () => {
-      await api.relocateCollection(this.id, this.revision, folder);
-      await this.#read();
+      await api.relocateCollection(this.id, api.ANY_REVISION, folder);
+      await this.#showWork("grown");
     });
   }
 
@@ -619,10 +633,9 @@ export class KeptCollection extends KeptContents {
       const { revision, background } = await api.collection(this.id);
       this.#noteBackground(background);
       if (revision !== this.revision) {
-        const last = () => [lastDone, nextToRedo].map((find) => find(this.state.decisions)?.id).join();
-        const [before, shape] = [last(), this.#shape];
+        const [before, shape] = [this.#lastDecisions, this.#shape];
         await this.#read();
-        this.dispatchEvent(new CollectionEvent(last() !== before && !this.#isStale ? "elsewhere"
+        this.dispatchEvent(new CollectionEvent(this.#lastDecisions !== before && !this.#isStale ? "elsewhere"
           : this.#shape === shape ? "names" : "grown"));
       }
       return null;
