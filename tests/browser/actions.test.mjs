@@ -238,8 +238,8 @@ const offersOf = ({ name, own = [], reorders, whole }) => ({
 
 // A phone has the same actions, so only the laptop tries what they do.
 for (const { widths, viewport } of SCREENS) {
-  // A low window has less to paint.
-  const options = { widths, viewport: { ...viewport, height: 600 } };
+  // A low window has less to paint. An undo may have to wait for the job that its edit started.
+  const options = { widths, viewport: { ...viewport, height: 600 }, tolerate: /status of 412 .*undo$/ };
   pageTest("every view offers every action", () => family.url("/"), options, async (page, width, context) => {
     // The jobs that edits start change the revision faster than the page polls it; collections.test.mjs has conflicts.
     await page.route(/\/decisions$/, (route) => route.continue({ headers: { ...route.request().headers(), "if-match": "*" } }));

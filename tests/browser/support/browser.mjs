@@ -14,7 +14,6 @@ const { chromium } = require("playwright-core");
 export const WIDTHS = [360, 1440];
 export const AXE = require("axe-core").source;
 const SIZES = { 360: { width: 360, height: 740 }, 1440: { width: 1440, height: 900 } };
-const OVERTAKEN = /status of 412 .*\/(decisions|undo|redo)$/; // A job may overtake any edit, which the page then repeats.
 const RETRY_MS = 50;
 const LAYOUT_TIMEOUT_MS = 10_000;
 const TIMEOUT_MS = process.env.ICA_TEST_SANITIZE ? 180_000 : 60_000;
@@ -46,9 +45,8 @@ export async function closeBrowser() {
 function watch(page, origins) {
   const complaints = [];
   page.on("console", (message) => {
-    const text = `${message.text()} ${message.location().url}`;
-    if (message.type() === "error" && !OVERTAKEN.test(text)) {
-      complaints.push(`console: ${text}`);
+    if (message.type() === "error") {
+      complaints.push(`console: ${message.text()} ${message.location().url}`);
     }
   });
   page.on("pageerror", (error) => complaints.push(`script: ${error.stack ?? error}`));
