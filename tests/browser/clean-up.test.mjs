@@ -19,8 +19,8 @@ let server;
 let collection;
 let roll;
 
-async function ask(path, body) {
-  const response = await fetch(`${server.api}/v1/${path}`, body && { method: "POST",
+async function ask(path, body, method = "POST") {
+  const response = await fetch(`${server.api}/v1/${path}`, body && { method,
     headers: { "content-type": "application/json", "if-match": "*" }, body: JSON.stringify(body) });
   assert.ok(response.ok, `${path}: ${response.status}`);
   return response.json();
@@ -96,6 +96,7 @@ pageTest("a camera roll is cleaned up by keyboard", () => `${server.url}#/c/${co
   await page.reload();
   await setAside(4);
   for (const [count, name] of [[2, roll.dark], [2, roll.blurred], [1, roll.burst_blurred], [0, roll.copy]]) {
+    await ask(`collections/${collection.id}`, { name: `Roll before ${name}` }, "PATCH"); // raises the revision, as a job does
     await page.keyboard.press("u");
     await card(name).waitFor();
     await setAside(count);

@@ -148,6 +148,24 @@ test("an undo passes a job's change, but not another user's edit", async () => {
   assert.deepEqual(heard, ["hide", "hide", "undo", "elsewhere", "changed"]);
 });
 
+test("a view's undo passes a job's change, but not another user's edit, even one that the page has loaded", async () => {
+  const { collection } = await open();
+  const hide = (group) => server.decide({ kind: "hide", group }).revision;
+  const first = hide(0);
+  hide(4);
+  collection.catchUp();
+  server.revision++;
+  await collection.undoForView();
+  hide(4); // another user
+  await collection.follow({ id: "j", state: "done" });
+  assert.equal(collection.state.decisions.length, 3);
+  await assert.rejects(collection.undoForView(), { code: "changed" });
+  await assert.rejects(collection.undoForView(first), { code: "changed" });
+  server.undo();
+  await collection.undoForView(first);
+  assert.deepEqual(server.decisions.map(({ undone }) => undone), [true, true, true]);
+});
+
 test("an edit passes a job's change, unless that changed one of its groups", async () => {
   const { collection, heard } = await open();
   server.groups[0].name = "kittens";

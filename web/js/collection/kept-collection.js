@@ -48,6 +48,8 @@ export class KeptCollection extends KeptContents {
   #queue = Promise.resolve();
   /** @type {{decisions: number[], action: Action}|null} this page's last edit */
   #lastEdit = null;
+  /** @type {number|undefined} the id of the last decision that a view made itself */
+  #viewDecision;
   /** @type {number|null} the slider's stop while its groups are pending */
   #level = null;
   #timer = 0;
@@ -608,9 +610,24 @@ export class KeptCollection extends KeptContents {
       this.#enqueue(async () => {
         this.#isStale = this.#isPaused = false;
         await this.#read();
+        this.#viewDecision = lastDone(this.state.decisions)?.id;
         this.dispatchEvent(new CollectionEvent("decided"));
       }).catch(() => {}); // `check` retries soon.
     }
+  }
+
+  /**
+   * Undo a view's decision, unless another has followed it. The view's revision cannot tell: jobs raise it too.
+   * @param {number} [decision] its id, if the view knows it; otherwise the view's last decision
+   */
+  undoForView(decision) {
+    return this.#enqueue(async () => {
+      const { revision } = await api.collection(this.id);
+      if (lastDone(await api.decisions(this.id))?.id !== (decision || this.#viewDecision)) {
+        throw new ApiError("changed");
+      }
+      return api.undo(this.id, revision);
+    });
   }
 
   /** An export must have the answers that are still on their way. */

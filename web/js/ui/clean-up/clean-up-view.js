@@ -79,9 +79,7 @@ export class CleanUpView extends CollectionView {
   async #read() {
     const { id } = this.collection;
     const how = { signal: this.life };
-    const [review, decisions, { revision }] = await Promise.all([
-      this.client.cleanUpReview(id, how), this.client.decisions(id, how), this.client.collection(id, how)]);
-    this.collection.revision = revision;
+    const [review, decisions] = await Promise.all([this.client.cleanUpReview(id, how), this.client.decisions(id, how)]);
     this.#decisions = decisions;
     this.#suggested = new Set(review.suggested);
     this.#items = { duplicates: [], bursts: [], bad_shots: [] };
@@ -296,7 +294,7 @@ export class CleanUpView extends CollectionView {
   async #undo() {
     if (this.#canUndo && !this.#isDeciding) {
       this.#isDeciding = true;
-      await this.undo();
+      await this.undo(lastDone(this.#decisions)?.id);
       this.#isDeciding = false;
     }
   }

@@ -278,12 +278,10 @@ export class CollectionView extends HTMLElement {
     return this.#exporting.run("zip", this.whole, this.whole.images, { samples, title: "dataset" });
   }
 
-  /** Undo the last decisions and reload. @param {number} [steps] */
-  undo(steps = 1) {
+  /** Undo the last decision and reload. @param {number} [decision] its id, if known */
+  undo(decision) {
     return this.attempt(async () => {
-      for (let i = 0; i < steps; i++) {
-        this.#hasChanged(await this.client.undo(this.collection.id, this.collection.revision));
-      }
+      this.#hasChanged(await this.whole.undoForView(decision));
       await this.reload();
     });
   }
