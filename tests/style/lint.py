@@ -7,22 +7,26 @@ BUILD is a build folder, which says how C files are compiled.
 
 Ends with 77 (skipped) and one line that says why where a linter cannot be had.
 """
-import json
 import os
 import pathlib
-import shlex
+import re
 import shutil
 import subprocess
 import sys
-import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NoReturn
+
+import c_checker
 
 STYLE = pathlib.Path(__file__).resolve().parent
 ROOT = STYLE.parents[1]
 PYTHON_TOOLS = ROOT / "deps/linters"
 NODE = ROOT / "deps/node/bin/node"
 NODE_TOOLS = ROOT / "deps/eslint/node_modules"
+TIDY = "clang-tidy-14"
+TSC = (NODE, NODE_TOOLS / "typescript/bin/tsc")
+TSC_FOUND_ERRORS = (1, 2)  # its exit statuses
+TYPE_ERROR = re.compile(r"(.+)\(\d+,\d+\): error TS")
 TYPES = ("--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "--module", "esnext",
          "--moduleResolution", "bundler", "--lib", "es2022,dom,dom.iterable")
 LANGUAGES = {".py": "python", ".js": "javascript", ".mjs": "javascript", ".c": "c", ".sh": "shell"}
@@ -80,11 +84,13 @@ def check_python(files: list[str]) -> bool:
     return all(results)
 
 
-def has_right_types(files: list[str]) -> bool:
-    """Run tsc, ignoring its findings in other files that these import."""
-    command = (NODE, NODE_TOOLS / "typescript/bin/tsc", *TYPES, *files)
-    said = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, check=False, text=True).stdout
-    findings = [line for line in said.splitlines() if line.startswith(tuple(f"{file}(" for file in files))]
+def has_right_types(files: list[str], tsc: Sequence[str | pathlib.Path] = TSC) -> bool:
+    """Run tsc, ignoring its findings in other files that these import. Any other failure of it counts."""
+    done = subprocess.run([*tsc, *TYPES, *files], cwd=ROOT, capture_output=True, check=False, text=True)
+    errors = [line for line in done.stdout.splitlines() if not line.startswith(" ")]
+    findings = [line for line in errors if not (found := TYPE_ERROR.match(line)) or found[1] in files]
+    if done.stderr or done.returncode not in (TSC_FOUND_ERRORS if errors else (0,)):
+        findings.append(f"tsc failed with status {done.returncode}: {done.stderr}")
     print(*findings, sep="\n")
     return not findings
 
@@ -101,35 +107,13 @@ def check_javascript(files: list[str]) -> bool:
     return all(results)
 
 
-def changed_sources(build: pathlib.Path, since: float) -> set[str]:
-    """The object file's time covers headers and flags, because it is rebuilt when they change."""
-    changed = set()
-    for entry in json.loads((build / "compile_commands.json").read_text()):
-        words = shlex.split(entry["command"])
-        paths = (pathlib.Path(entry["file"]), pathlib.Path(entry["directory"], words[words.index("-o") + 1]))
-        if any(not path.exists() or path.stat().st_mtime >= since for path in paths):
-            changed.add(entry["file"])
-    return changed
-
-
 def check_c(files: list[str]) -> bool:
-    """Those that have changed since all passed in this build folder."""
-    tidy = shutil.which("clang-tidy-14")
-    if not tidy:
-        skip("there is no clang-tidy-14: other versions find other things")
-    build = pathlib.Path(sys.argv[2])
-    passed = build / "clang-tidy.passed"
-    since = passed.stat().st_mtime if passed.exists() else 0
-    if (ROOT / ".clang-tidy").stat().st_mtime >= since:
-        since = 0
-    start = time.time()
-    changed = changed_sources(build, since)
-    files = [file for file in files if str(ROOT / file) in changed]
-    if files and not passes(tidy, "-p", build, "--quiet", *files, stderr=subprocess.DEVNULL):  # it counts there
-        return False
-    passed.touch()
-    os.utime(passed, (start, start))
-    return True
+    if not (shutil.which(TIDY) and shutil.which(c_checker.CLANG)):
+        skip(f"there is no {TIDY}: other versions find other things")
+    flags = c_checker.read_flags(pathlib.Path(sys.argv[2]))
+    settings = c_checker.version_of(TIDY) + (ROOT / ".clang-tidy").read_text(encoding="utf-8")
+    tidy = c_checker.Checker(lambda path, options: [TIDY, "--quiet", path, "--", *options], settings)
+    return tidy.passes([ROOT / file for file in files if ROOT / file in flags], flags)
 
 
 def check_shell(files: list[str]) -> bool:
@@ -152,7 +136,7 @@ def main() -> None:
     if len(sys.argv) not in (2, 3) or sys.argv[1] not in checks:
         sys.exit(__doc__)
     files = list(new_files(sys.argv[1]))
-    print(f"{len(files)} files: {' '.join(files)}", flush=True)
+    print(f"{len(files)} files", flush=True)
     if not checks[sys.argv[1]](files):
         sys.exit(1)
 
