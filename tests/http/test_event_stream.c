@@ -258,11 +258,16 @@ static void test_slow_reader_holds_up_nobody(void **state)
     ica_http_stream_close(f->stream);
 }
 
+/* The run ends all the same, announces its events, and gives back its slot and its memory. */
 static void test_nobody_reads_at_all(void **state)
 {
     struct fixture *f = *state;
     begin_answer(f, 5, true);
-    (void)pthread_join(f->runner, NULL);
+    assert_int_equal(pthread_join(f->runner, NULL), 0);
+    assert_int_equal(sem_trywait(&f->news), 0);
+    assert_int_equal(f->shared.semaphore.n_taken, 0);
+    assert_int_equal(ica_http_memory_budget_used(&f->shared.budget), 0);
+    assert_true(LIST_EMPTY(&f->shared.budget.shares));
     ica_http_stream_close(f->stream);
 }
 
