@@ -30,7 +30,7 @@ ADD_THEME = "UPDATE group_texts SET theme = 'Colours'; UPDATE groups SET theme =
 
 def local_store_only(test):
     """Marks a test that the run on PostgreSQL and S3 leaves out: it is about SQLite's files, or uses no further SQL."""
-    return None if REMOTE_STORE else test
+    return unittest.skipIf(REMOTE_STORE, "it runs on the local store only")(test)
 
 
 def photo(hue, n):

@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import unittest
 from unittest import mock
 
 import server as support
@@ -79,19 +80,19 @@ class Jobs(CollectionTest):
             self.server.wait()
         self.assert_given_up(path, groups, "died 3 times")
 
-    if not support.SANITIZED:  # a sanitizer calls sysconf() before dlsym() works
-        @local_store_only
-        def test_a_regrouping_that_cannot_fit_is_given_up(self):
-            library = self.folder / "small_machine.so"
-            subprocess.run([shutil.which("cc") or "clang", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
-                            os.path.join(support.HERE, "small_machine.c")], check=True)
-            path = self.add_folder(501)
-            groups = self.server.groups(path)
-            self.regroup(path, clusters=3)
-            with mock.patch.dict(os.environ, LD_PRELOAD=str(library)), self.worker():
-                self.server.wait()
-            self.assert_given_up(path, groups, r"1002 images needs about \d+ MB")
-            self.assertEqual(len(self.server.groups(path)), 3)
+    @unittest.skipIf(support.SANITIZED, "a sanitizer calls sysconf() before dlsym() works")
+    @local_store_only
+    def test_a_regrouping_that_cannot_fit_is_given_up(self):
+        library = self.folder / "small_machine.so"
+        subprocess.run([shutil.which("cc") or "clang", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+                        os.path.join(support.HERE, "small_machine.c")], check=True)
+        path = self.add_folder(501)
+        groups = self.server.groups(path)
+        self.regroup(path, clusters=3)
+        with mock.patch.dict(os.environ, LD_PRELOAD=str(library)), self.worker():
+            self.server.wait()
+        self.assert_given_up(path, groups, r"1002 images needs about \d+ MB")
+        self.assertEqual(len(self.server.groups(path)), 3)
 
 
 if __name__ == "__main__":
