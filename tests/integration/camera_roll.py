@@ -188,7 +188,7 @@ def build_reframe(folder):
     """Compile reframe.c into `folder`, and return the program."""
     reframe = pathlib.Path(folder, "reframe")
     compiler = shutil.which("cc") or "clang"
-    subprocess.run([compiler, "-O1", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
+    subprocess.run([compiler, "-O3", HERE / "reframe.c", "-o", reframe, "-ljpeg", "-lm"], check=True)
     return reframe
 
 

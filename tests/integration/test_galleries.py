@@ -3,9 +3,13 @@
 import base64
 import html
 import json
+import pathlib
 import re
+import shutil
 import signal
+import struct
 import subprocess
+import tempfile
 import time
 
 import server as support
@@ -27,15 +31,30 @@ def pictures_in(page):
     return [base64.b64decode(text) for text in re.findall(r"data:image/jpeg;base64,([^\"]+)", page)]
 
 
+def size_of(jpeg):
+    """(width, height), from the frame header."""
+    at = 2
+    while jpeg[at + 1] not in (0xc0, 0xc2):
+        at += 2 + int.from_bytes(jpeg[at + 2:at + 4], "big")
+    return struct.unpack_from(">HH", jpeg, at + 5)[::-1]
+
+
 def probe(content):
     return json.loads(subprocess.run(["ffprobe", "-v", "error", "-of", "json", "-show_streams", "-"], input=content,
                                      stdout=subprocess.PIPE, check=True).stdout)["streams"][0]
 
 
 class Galleries(CollectionTest):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory()
+        cls.addClassCleanup(folder.cleanup)
+        cls.trip = pathlib.Path(folder.name)
+        trip_folder.write(cls.trip)
+
     def setUp(self):
         super().setUp()
-        trip_folder.write(self.photos)
+        shutil.copytree(self.trip, self.photos, dirs_exist_ok=True)
         self.command("add", self.photos, "--name", "Roll", "--strategy", "events")
         self.page = self.folder / "page.html"
 
@@ -51,7 +70,7 @@ class Galleries(CollectionTest):
         self.assertEqual(shapes_in(page), ALL)
         self.assertNotRegex(page, r"secret|Screenshot|VID_|\.mp4")
         pictures = pictures_in(page)
-        self.assertEqual([(stream["width"], stream["height"]) for stream in map(probe, pictures)], [(1600, 1067), *ALL[1:]])
+        self.assertEqual(list(map(size_of, pictures)), [(1600, 1067), *ALL[1:]])
         self.assertRegex((self.photos / "Lisbon/secret-a.jpg").read_bytes(), METADATA)
         self.assertNotRegex(b"".join(pictures), METADATA)
         self.assertIn("secret-a.jpg", self.command("show", "Roll", "--format", "html"))
@@ -109,8 +128,7 @@ class Galleries(CollectionTest):
         self.command("update", "Roll")
         self.command("albums", "Roll", "add", "Views", "wide.png", "long.png")
         self.command("albums", "Roll", "show", "Views", "--gallery", self.page)
-        sizes = [(stream["width"], stream["height"]) for stream in map(probe, pictures_in(self.page.read_text()))]
-        self.assertEqual(sizes, [(3577, 537), (537, 3577)])
+        self.assertEqual(list(map(size_of, pictures_in(self.page.read_text()))), [(3577, 537), (537, 3577)])
 
     def test_a_screenshot_that_is_an_event_of_its_own_is_a_stray(self):
         (self.photos / STRAY).rename(self.photos / "Screenshots/Screenshot_20210101-120000.png")
@@ -129,7 +147,7 @@ class Galleries(CollectionTest):
         self.command("add", noise, "--strategy", "events")
         self.command("show", "noise", "--gallery", self.page)
         self.assertTrue(15e6 < self.page.stat().st_size < 20e6, self.page.stat().st_size)
-        self.assertLess(probe(pictures_in(self.page.read_text())[0])["width"], 1600)
+        self.assertLess(size_of(pictures_in(self.page.read_text())[0])[0], 1600)
 
     def test_released_exports_keep_the_stray_and_warn_until_told_to_skip_it(self):
         def cluster(*flags):
@@ -145,7 +163,7 @@ class Galleries(CollectionTest):
                     self.assertEqual((len(linked), STRAY.split("/")[1] in linked), (n, n == 6))
                     self.assertEqual(len(pictures_in(self.page.read_text())), n)
         self.assertIn("<h1>5 images in 1 group</h1>", self.page.read_text())
-        self.assertEqual(max(probe(picture)["width"] for picture in pictures_in(self.page.read_text())), 1600)
+        self.assertEqual(max(size_of(picture)[0] for picture in pictures_in(self.page.read_text())), 1600)
         with self.serve() as server:
             url = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
             whole, rest = server.get(url + "/files"), server.get(url + "/files?skip_screenshots=true")

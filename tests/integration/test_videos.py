@@ -32,12 +32,12 @@ def film(path, scenes, *options, seconds=2, size="320:240"):
     inputs, filters = [], ""
     for i, scene in enumerate(scenes):
         photo = scene if isinstance(scene, pathlib.Path) else SAMPLES / f"{scene}.jpg"
-        source = ("-f", "lavfi", "-i", "color=black:r=5") if scene == "black" else ("-loop", 1, "-r", 5, "-i", photo)
-        inputs += ["-t", seconds, *source]
+        source = ("-f", "lavfi", "-i", "color=black:r=5") if scene == "black" else ("-r", 5, "-i", photo)
+        inputs += source
         filters += (f"[{i}]scale={size}:force_original_aspect_ratio=decrease,pad={size}:-1:-1,setsar=1,"
-                    f"format=yuv420p[v{i}];")
+                    f"format=yuv420p,loop=-1:1,trim=duration={seconds}[v{i}];")  # each photo is decoded once
     filters += "".join(f"[v{i}]" for i in range(len(scenes))) + f"concat=n={len(scenes)}"
-    ffmpeg(*inputs, "-filter_complex", filters, "-g", 5, *options, path)
+    ffmpeg(*inputs, "-filter_complex", filters, "-g", 5, "-preset", "superfast", *options, path)
     return path
 
 

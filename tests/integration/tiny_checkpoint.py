@@ -3,6 +3,7 @@
 
 tools/fixtures/make_checkpoint_references.py records what transformers computes from them; run it again after
 any change here."""
+import functools
 import json
 import math
 import pathlib
@@ -140,6 +141,7 @@ KINDS = {"dinov2": dinov2, "dinov2-classifier": dinov2_classifier, "siglip": sig
          "smolvlm": smolvlm}
 
 
+@functools.cache
 def tensor_bytes(name, shape, dtype):
     """Values that keep activations near 1, as a trained model's do."""
     numbers = random.Random(name)

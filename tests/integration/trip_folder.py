@@ -30,7 +30,7 @@ def write(folder: pathlib.Path) -> None:
     for name, sample in zip(SHAPES, ("mug-1", "clock-1", "mug-2", "clock-2", "mug-3", "clock-3"), strict=True):
         path = folder / name
         if path.suffix == ".mp4":
-            draw(sample, name, path, "-t", "20", "-pix_fmt", "yuv420p", "-metadata", "location=+38.7223-009.1393/",
+            draw(sample, name, path, "-t", "20", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-metadata", "location=+38.7223-009.1393/",
                  "-metadata", "title=secret", "-metadata:s:v", "handler_name=secret")
         else:
             draw(sample, name, path, "-frames:v", "1")
