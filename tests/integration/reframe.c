@@ -117,18 +117,23 @@ static struct picture reframe(struct picture source, const double *setting)
 static struct picture blur(struct picture source, long radius, long dx, long dy)
 {
     struct picture result = new_picture(source.width, source.height);
-    for (long at = 0; at < source.width * source.height; at++) {
+    long n_lines = dx ? source.height : source.width;
+    long length = dx ? source.width : source.height;
+    for (long line = 0; line < n_lines; line++) {
         long sums[3] = {0};
-        for (long step = -radius; step <= radius; step++) {
-            const unsigned char *from =
-                pixel(source, at % source.width + step * dx, at / source.width + step * dy);
+        for (long at = -2 * radius; at < length; at++) { // the window slides in from outside
+            long x = dx * at + dy * line;
+            long y = dy * at + dx * line;
+            const unsigned char *first = pixel(source, x - dx * radius, y - dy * radius);
+            const unsigned char *last = pixel(source, x + dx * radius, y + dy * radius);
             for (long c = 0; c < 3; c++) {
-                sums[c] += from[c];
+                sums[c] += last[c];
+                if (at >= 0) {
+                    pixel(result, x, y)[c] =
+                        (unsigned char)((int)(sums[c] + radius) / (int)(2 * radius + 1));
+                    sums[c] -= first[c];
+                }
             }
-        }
-        for (long c = 0; c < 3; c++) {
-            result.rgb[3 * at + c] =
-                (unsigned char)((int)(sums[c] + radius) / (int)(2 * radius + 1));
         }
     }
     free(source.rgb);

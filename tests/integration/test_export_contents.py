@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every export has the photos as they are now, and warns of hidden photos' other files."""
 import base64
+import functools
 import re
 import shutil
 import subprocess
@@ -17,6 +18,7 @@ EXPORTS = [(*ALBUM, "--gallery", "out/"), (*ALBUM, "--gallery", "out/page.html")
            (*SHOW, "--link-to", "out"), ("export", "photos", "--copy-to", "out")]
 
 
+@functools.cache
 def ffmpeg(content, *options):
     return subprocess.run(["ffmpeg", "-v", "error", "-i", "-", *options, "-"], input=content, stdout=subprocess.PIPE, check=True).stdout
 

@@ -9,11 +9,11 @@ import unittest
 from pathlib import Path
 
 import face_models
-from server import HERE, PROGRAM, SAMPLES
+from server import HERE, PROGRAM, REAL_PROGRAM, SAMPLES
 
 DATA = Path(HERE, "..", "data", "faces")
 PAIR = DATA / "pair.jpg"
-FIND_FACES = Path(PROGRAM).parent / "find_faces"
+FIND_FACES = Path(REAL_PROGRAM).parent / "find_faces"
 DETECTOR = "yunet_s_640_640.onnx"
 
 

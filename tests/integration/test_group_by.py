@@ -15,6 +15,13 @@ FILES = sorted(str(path) for path in pathlib.Path(support.SAMPLES).glob("*.jpg")
 CONCEPTS = pathlib.Path(os.environ.get("ICA_TEST_PHOTOS") or pathlib.Path(support.HERE, "../../deps/photos")) / "concepts/photos"
 
 
+def setUpModule():
+    """Nearly every run has the same photos, so they share a cache of embeddings."""
+    cache = tempfile.TemporaryDirectory()
+    unittest.addModuleCleanup(cache.cleanup)
+    os.environ.update(ICA_NO_CACHE="0", ICA_CACHE_DIR=cache.name)
+
+
 def run(*flags, files=FILES):
     return subprocess.run([support.PROGRAM, "cluster", "-q", "-f", "json", *flags, *files], capture_output=True, text=True, check=False)
 
