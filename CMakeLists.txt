@@ -13,6 +13,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # Off unless asked for, so that the warnings of a newer compiler or library never stop a user's build.
 option(ICA_WERROR "Treat warnings as errors" $ENV{ICA_WERROR})
 set(ICA_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined")
+option(ICA_COVERAGE "Count the lines that run; needs clang" OFF)
 set(ICA_DEPS_DIR ${PROJECT_SOURCE_DIR}/deps CACHE PATH "Where tools/setup.sh put OpenVINO and the models")
 
 set(ICA_LINKER "" CACHE STRING "Linker to use if it is there, e.g. lld, which takes a fifth of the time")
@@ -32,16 +33,14 @@ add_subdirectory(src)
 
 include(CTest)
 if(BUILD_TESTING)
+  find_program(ICA_LLD ld.lld)
+  if(ICA_LLD AND NOT ICA_LINKER) # for the hundreds of test programs only
+    add_link_options(-fuse-ld=lld)
+  endif()
   add_subdirectory(tests)
   if(NOT ICA_SANITIZE)
     add_subdirectory(bench)
   endif()
-else()
-  # The one test of the release build. Python is looked up when it runs, so building does not need it.
-  enable_testing()
-  add_test(NAME release/smoke COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/release/test_smoke.py)
-  set_tests_properties(release/smoke PROPERTIES TIMEOUT 600 LABELS release
-    ENVIRONMENT "ICA_TEST_PROGRAM=$<TARGET_FILE:image-cluster-ai>;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/integration")
 endif()
 include(cmake/Install.cmake)
 include(cmake/Package.cmake)

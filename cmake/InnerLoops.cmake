@@ -5,10 +5,13 @@
 set(inner_loops
   adapters/describers/concepts/weight_table.c
   adapters/stores/vector_files/precomputed_vectors.c
+  domain/bursts/same_scene.c
   domain/description/colours/colour_shares.c
   domain/image/miniature.c
+  domain/image/picture_identity.c
   domain/image/resample.c
   domain/image/row_sums.c
+  domain/image/same_picture.c
   domain/map/repulsion.c
   domain/quality/focus.c
   domain/quality/luma_plane.c
@@ -30,4 +33,11 @@ if(ICA_SANITIZE)
   target_link_libraries(image-cluster-ai PRIVATE ica_inner_loops)
   target_sources(decode-image PRIVATE
     "$<FILTER:$<TARGET_OBJECTS:ica_inner_loops>,INCLUDE,/domain/(image|quality)/>")
+endif()
+
+# Counting lines would slow these loops as much, so the coverage leaves them out, and the product kernels too.
+if(ICA_COVERAGE)
+  file(GLOB product_kernels domain/vectors/product_avx*.c domain/vectors/product_neon.c domain/vectors/byte_avx2.c)
+  set_property(SOURCE ${inner_loops} ${product_kernels} APPEND PROPERTY
+    COMPILE_OPTIONS -fno-profile-instr-generate -fno-coverage-mapping)
 endif()

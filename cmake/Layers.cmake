@@ -8,7 +8,7 @@ add_library(ica_options INTERFACE)
 target_compile_options(ica_options INTERFACE
   ${ICA_WARNINGS} $<$<BOOL:${ICA_WERROR}>:-Werror>
   -fno-common -fstack-protector-strong -ffp-contract=off
-  $<$<CONFIG:Release>:-O3> $<$<CONFIG:Release>:-D_FORTIFY_SOURCE=2>
+  $<$<CONFIG:Release>:-D_FORTIFY_SOURCE=2>
   -include ${PROJECT_SOURCE_DIR}/src/base/banned.h)
 target_compile_definitions(ica_options INTERFACE _GNU_SOURCE)
 target_link_options(ica_options INTERFACE -Wl,-z,relro,-z,now)
@@ -16,6 +16,13 @@ if(ICA_SANITIZE)
   target_compile_options(ica_options INTERFACE
     -fsanitize=${ICA_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   target_link_options(ica_options INTERFACE -fsanitize=${ICA_SANITIZE})
+endif()
+# Counters are mapped to their file (%c), so that killed and sandboxed processes count too.
+if(ICA_COVERAGE)
+  set(profiles -fprofile-instr-generate=${CMAKE_BINARY_DIR}/profiles/%c%m.profraw)
+  target_compile_options(ica_options INTERFACE
+    ${profiles} -fcoverage-mapping "SHELL:-mllvm -runtime-counter-relocation")
+  target_link_options(ica_options INTERFACE ${profiles})
 endif()
 if(ICA_SANITIZE MATCHES fuzzer)
   target_compile_options(ica_options INTERFACE

@@ -46,10 +46,10 @@ forget_moved_build() {
     fi
 }
 
-# configure PRESET: let cmake speak only if it fails.
+# configure PRESET [options of cmake]: let cmake speak only if it fails.
 configure() {
     local log=$root/build/$1.configure.log
-    if ! cmake --preset "$1" >"$log" 2>&1; then
+    if ! cmake --preset "$@" >"$log" 2>&1; then
         cat "$log" >&2
         return 1
     fi

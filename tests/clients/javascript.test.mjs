@@ -175,6 +175,6 @@ test("the package has the program's version, and its types are those of the API"
   await makeTypes(await (await client.request("/openapi.json")).json(), folder);
   for (const name of TYPES) {
     assert.equal(readFileSync(join(CLIENT, name), "utf8"), readFileSync(join(folder, name), "utf8"),
-      `${name} is out of date: ICA_TEST_UPDATE=1 ./test.sh debug -R clients/javascript`);
+      `${name} is out of date: ICA_TEST_UPDATE=1 ./test.sh -R clients/javascript`);
   }
 });

@@ -305,8 +305,9 @@ static void test_real_photos(void **state)
     npy_clear(&logits);
 }
 
-int main(void)
+int main(int argc, char *argv[])
 {
+    (void)argv;
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(test_texts_are_there_and_differ),
@@ -315,9 +316,9 @@ int main(void)
         TEST(test_alone_or_among_others),
         TEST(test_cancellation),
         TEST(test_languages),
-        TEST(test_real_photos),
         cmocka_unit_test(test_missing_tables),
         cmocka_unit_test(test_words_that_are_never_said),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    const struct CMUnitTest extra[] = {TEST(test_real_photos)};
+    return run_tests_or_extra(argc, tests, extra);
 }

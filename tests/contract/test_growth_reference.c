@@ -16,7 +16,6 @@
 #include "support/test_growth.h"
 #include "support/test_photos.h"
 #include "support/test_random.h"
-#include "support/test_rounds.h"
 #include "support/test_threads.h"
 
 #define ROUNDS 12
@@ -255,10 +254,6 @@ int main(void)
         cmocka_unit_test(test_different_objects),
         cmocka_unit_test(test_density),
     };
-    if (test_sanitized) {
-        print_message("skipped: too slow with sanitizers\n");
-        return TEST_SKIPPED;
-    }
     if (!test_photos_read(&photos, "objects")) {
         print_message("skipped: no reference data at ICA_TEST_PHOTOS\n");
         return TEST_SKIPPED;

@@ -1,12 +1,13 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
-# run.sh PROGRAM CORPUS [SEEDS]: fuzzes with the inputs of both folders and their mutations. A test uses a
-# fixed seed and count; ICA_FUZZ_SECONDS explores new inputs for that long. Inputs that add coverage go into
-# CORPUS. A crashing input is saved as CORPUS-crash-...; pass it to PROGRAM to reproduce the crash.
+# run.sh sample|search PROGRAM CORPUS [SEEDS]: runs a fuzzer on the inputs of both folders and on mutations of them.
+# A sample has a fixed seed and count. A search explores for ICA_FUZZ_SECONDS, and keeps in CORPUS the inputs that add
+# coverage. A crashing input is saved as CORPUS-crash-...; pass it to PROGRAM to reproduce the crash.
 set -eu
-program=$1
-corpus=$2
-shift 2
+mode=$1
+program=$2
+corpus=$3
+shift 3
 mkdir -p "$corpus"
 # libFuzzer cuts off what is longer than -max_len, seeds too. So each target gets room for its largest seed to
 # grow by a quarter.
@@ -16,9 +17,10 @@ if [ $# -gt 0 ]; then
     needed=$((${largest:-0} * 5 / 4))
     max_len=$((needed > max_len ? needed : max_len))
 fi
-if [ -n "${ICA_FUZZ_SECONDS:-}" ]; then
-    set -- "-max_total_time=$ICA_FUZZ_SECONDS" "$corpus" "$@"
+if [ "$mode" = search ]; then
+    set -- "-max_total_time=${ICA_FUZZ_SECONDS:-300}" "$corpus" "$@"
 else
-    set -- -seed=1 -runs=20000 "$corpus" "$@"
+    # Mutations start only from inputs that libFuzzer keeps, and the sample's build shows it too little to choose by.
+    set -- -seed=1 "-runs=$(($(find "$corpus" "$@" -type f | wc -l) + 2000))" -keep_seed=1 "$corpus" "$@"
 fi
 exec "$program" "-max_len=$max_len" -timeout=60 -print_final_stats=1 "-artifact_prefix=$corpus-" "$@"

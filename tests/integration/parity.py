@@ -10,7 +10,7 @@ import subprocess
 import server as support
 
 REFERENCES = pathlib.Path(__file__).resolve().parents[1] / "data" / "checkpoints"
-EMBED_TEXTS = pathlib.Path(support.PROGRAM).parent / "embed_texts"
+EMBED_TEXTS = pathlib.Path(support.REAL_PROGRAM).parent / "embed_texts"
 
 
 def reference(name):
@@ -33,7 +33,7 @@ def json_lines(*command):
 def cosines(store, model, precision, recorded):
     """For each recorded image and text, the cosine with ours. Token ids must be the same."""
     images, texts = recorded["images"], recorded.get("texts", [])
-    rows = json_lines(support.PROGRAM, "embed", "--models-dir", store, "--model", model, "--pixels", "exact",
+    rows = json_lines(support.REAL_PROGRAM, "embed", "--models-dir", store, "--model", model, "--pixels", "exact",
                       "--precision", precision, *(f"{support.SAMPLES}/{name}" for name in images))
     found = [cosine(vector, row["embedding"]) for vector, row in zip(images.values(), rows, strict=True)]
     rows = json_lines(EMBED_TEXTS, store, model, precision, *(text["text"] for text in texts)) if texts else []

@@ -6,16 +6,23 @@ import http.client
 import json
 import os
 import re
+import shlex
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
 import uuid
 
 PROGRAM = os.environ.get("ICA_TEST_PROGRAM", "")
+# PROGRAM may reuse stored outputs of the models (tests/tools/stored_inference.c). This one never does.
+REAL_PROGRAM = os.environ.get("ICA_TEST_REAL_PROGRAM", PROGRAM)
 SANITIZED = bool(os.environ.get("ICA_TEST_SANITIZE"))
+# Starts an interpreter that can load the library, which under ASan needs its runtime first.
+PYTHON = [*shlex.split(os.environ.get("ICA_TEST_LOADER", "")), sys.executable]
+LONG = bool(os.environ.get("ICA_TEST_LONG"))  # a search at full length, instead of a seeded sample
 HERE = os.path.dirname(os.path.abspath(__file__))
 TEST_IMAGES = os.path.join(HERE, "..", "data", "images")
 SAMPLES = os.path.normpath(os.path.join(HERE, "..", "..", "samples"))

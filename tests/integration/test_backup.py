@@ -133,25 +133,26 @@ class Backups(BackupTest):
 
 
 class Killed(BackupTest):
-    """strace kills the program at each system call that changes a file, one after another."""
+    """strace kills the program at each system call that changes a file, one after another. The sample takes every third."""
 
     def kills(self, prepare, *arguments):
         if subprocess.run(["strace", "-o", os.devnull, "true"], capture_output=True, check=False).returncode:
             self.skipTest("processes cannot be traced here")
         n_kills = 0
         for call in CHANGES:
-            for n in itertools.count(1, 23 if call == "pwrite64" else 1):
+            step = (23 if call == "pwrite64" else 1) * (1 if support.LONG else 3)
+            for n in itertools.count(1, step):
                 prepare()
                 done = subprocess.run(
                     ["strace", "-o", os.devnull, "-e", f"trace=?{call}", "-e", f"inject=?{call}:signal=KILL:when={n}",
                      support.PROGRAM, "collections", *arguments, "--collections", self.store],
-                    capture_output=True, check=False, env={**os.environ, "ASAN_OPTIONS": "detect_leaks=0"})
+                    capture_output=True, check=False, env={**os.environ, "LSAN_OPTIONS": "detect_leaks=0"})
                 if done.returncode != -signal.SIGKILL:
                     self.assertEqual(done.returncode, 0, done.stderr)
                     break
                 n_kills += 1
                 yield
-        self.assertGreater(n_kills, 10)
+        self.assertGreater(n_kills, 10 if support.LONG else 5)
 
     def test_backup(self):
         self.upload("Shop", photos(("red", 3)))

@@ -183,7 +183,7 @@ class Cache(unittest.TestCase):
 
     def test_first_starts_at_once(self):
         """One compiles the model, the others wait for it instead of reading half a file."""
-        command = [support.PROGRAM, "embed", "--quiet", "--cache-dir", str(self.folder / "cache"), str(SAMPLES[0])]
+        command = [support.REAL_PROGRAM, "embed", "--quiet", "--cache-dir", str(self.folder / "cache"), str(SAMPLES[0])]
         processes = []
         for _ in range(4 if support.SANITIZED else 12):
             processes.append(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE))

@@ -103,7 +103,8 @@ class Case(unittest.TestCase):
         self.environment["HF_HOME"] = os.fspath(self.folder / "hf")
 
     def run_program(self, *arguments, status=0):
-        done = subprocess.run([support.PROGRAM, *arguments, "--models-dir", self.store], env=self.environment,
+        program = support.REAL_PROGRAM if arguments[0] == "embed" else support.PROGRAM
+        done = subprocess.run([program, *arguments, "--models-dir", self.store], env=self.environment,
                               capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL)
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stderr if status else done.stdout

@@ -17,7 +17,7 @@ import server as support
 from collection_server import PATIENCE_S, CollectionTest, photo, photos
 from server import Server, form
 
-N_KILLS = 50
+N_KILLS = 50 if support.LONG else 10
 MAX_ROUNDS = 100  # a decision is refused when a job changes the collection first
 GROUPS = {"strategy": "kmeans", "clusters": 3}
 NEVER = ("--library-interval", "1000000")  # Folders are scanned only on request.
@@ -142,8 +142,8 @@ class Killed(FaultTest):
                 self.kill_server(random.uniform(0, 0.4), shop, kept, texts, after_a_round=n % 2 == 1)
             self.assert_whole()
             self.ask("DELETE FROM job_attempts")  # or a job that is hit three times would be given up
-        self.assertGreater(len(kept), 100)
-        self.assertGreater(len(texts), 5)
+        self.assertGreater(len(kept), 2 * N_KILLS)
+        self.assertGreater(len(texts), N_KILLS // 10)
         self.command("update", "photos")
         with self.serve(*NEVER) as server:
             self.assertEqual({job["state"] for job in server.wait()}, {"done"})

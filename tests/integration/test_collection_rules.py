@@ -20,8 +20,8 @@ from collection_server import CollectionTest
 from drawn_pictures import SIDE, brighter, draw, encode
 
 FIRST_SEED = int(os.environ.get("ICA_TEST_SEED", "0"))
-MINUTES = float(os.environ.get("ICA_TEST_MINUTES", "0"))
-WALKS, STEPS = 3, 80
+MINUTES = float(os.environ.get("ICA_TEST_MINUTES", "10" if support.LONG else "0"))
+WALKS, STEPS = 3, 80 if MINUTES else 40
 FOLDERS = ("2021", "2022", "DCIM", "Downloads")
 ALBUMS = ("Trip", "Best")
 SETTINGS = ({"strategy": "auto"}, {"strategy": "events"}, {"strategy": "kmeans", "clusters": 4})

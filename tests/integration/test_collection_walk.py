@@ -11,8 +11,8 @@ import random
 import server as support
 from collection_server import HUES, CollectionTest, photo
 
-WALKS = int(os.environ.get("ICA_TEST_WALKS", "1"))
-ROUNDS = 3  # each has every kind of step once, and then an export
+WALKS = int(os.environ.get("ICA_TEST_WALKS", "30" if support.LONG else "1"))
+ROUNDS = 3 if WALKS > 1 else 2  # each has every kind of step once, and then an export
 SETTINGS = ({"strategy": "kmeans", "clusters": 3}, {"strategy": "auto"}, {"strategy": "agglomerative"},
             {"strategy": "hdbscan", "noise": "assign"}, {"strategy": "hdbscan", "noise": "group"},
             {"strategy": "kmeans", "clusters": 4, "describer": "concepts", "themes": "on"})

@@ -25,9 +25,9 @@ METHODS = ("get", "head", "post", "put", "patch", "delete")
 
 # Cases per operation of the tool's random phase; what it derives from the schemas comes on top.
 # ICA_TEST_CASES=1000 looks further.
-N_CASES = int(os.environ.get("ICA_TEST_CASES", "10"))
-PHASES = "examples,fuzzing" if support.SANITIZED else "coverage"  # the two presets share the work
-MIN_REQUESTS = 200 if support.SANITIZED else 1000
+N_CASES = int(os.environ.get("ICA_TEST_CASES", "100" if support.LONG else "2"))
+PHASES = "examples,coverage,fuzzing"
+MIN_REQUESTS = 1000
 CHECKS = ("not_a_server_error", "status_code_conformance", "content_type_conformance",
           "response_headers_conformance", "response_schema_conformance",
           "positive_data_acceptance", "negative_data_rejection", "unsupported_method",

@@ -268,6 +268,8 @@ class Viewer(Served):
         self.server.key = self.guest
         found = {}
         for route, url in self.requests():
+            if route.removeprefix("/v1/collections/{id}") in found:
+                continue
             answer = self.server.request("GET", url)
             self.assertLess(answer.status, 500, url)
             if re.search(rb'secret|"1999-|Lisbon', answer.body) or (answer.status == 200 and (
@@ -361,7 +363,7 @@ class Walk(Served):
         self.hidden, self.names = set(), set()
         self.start(*EXCLUDED)
         chance = random.Random(int(os.environ.get("ICA_TEST_SEED", "1")))
-        for number in range(30):
+        for number in range(30 if support.LONG else 12):
             self.step(chance, number)
             self.assertGreater(self.check(), 0)
 

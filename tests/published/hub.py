@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Published models for tests. Downloads are kept in ICA_TEST_MODELS between runs, but each build of
-the program installs them again, so that it is tested with the graphs that it writes itself."""
+"""Published models for tests. Downloads are kept in ICA_TEST_MODELS between runs, but they are installed
+again whenever the code that writes their graphs has changed."""
+import functools
 import hashlib
 import json
 import os
@@ -14,12 +15,14 @@ import server as support
 
 FOLDER = pathlib.Path(os.environ["ICA_TEST_MODELS"])
 STORE = FOLDER / "store"
-CATALOGUE = pathlib.Path(__file__).resolve().parents[2] / "models"
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+CATALOGUE = ROOT / "models"
+INSTALLER = ("adapters/inference", "adapters/model_formats", "application/models", "support/onnx")
 HUB = "https://huggingface.co"
 
 
 def models(store, *arguments):
-    return subprocess.run([support.PROGRAM, "models", *arguments, "--quiet", "--models-dir", store],
+    return subprocess.run([support.REAL_PROGRAM, "models", *arguments, "--quiet", "--models-dir", store],
                           capture_output=True, text=True, check=False)
 
 
@@ -42,9 +45,16 @@ def keep_downloads_only(folder):
             path.unlink()
 
 
+@functools.cache
+def hash_of_installer(name):
+    paths = [CATALOGUE / f"{name}.json", ROOT / "tools/setup/openvino.txt",
+             *(path for folder in INSTALLER for path in (ROOT / "src" / folder).rglob("*.[ch]"))]
+    return hashlib.sha256(b"".join(path.read_bytes() for path in sorted(paths))).hexdigest()
+
+
 def pull(name, store=STORE):
     """The store, with the catalogue's model `name` in it. Skips if the hub cannot be reached."""
-    build = hashlib.sha256(support.read_file(support.PROGRAM)).hexdigest()
+    build = hash_of_installer(name)
     stamp, folder = FOLDER / f"{name}.build", store / name
     if (folder / "manifest.json").exists():
         if stamp.exists() and stamp.read_text() == build:

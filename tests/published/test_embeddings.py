@@ -16,8 +16,8 @@ SIGLIP2 = "siglip2-base-patch16-224"
 MULTILINGUAL = hub.FOLDER / "multilingual"  # a store of its own, since SigLIP 2 takes over every search
 
 
-def run(*arguments):
-    done = subprocess.run([support.PROGRAM, *arguments], capture_output=True, text=True, check=False)
+def run(*arguments, program=support.PROGRAM):
+    done = subprocess.run([program, *arguments], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout
 
@@ -69,7 +69,7 @@ class Published(unittest.TestCase):
         """Loading can corrupt one of OpenVINO's streams: see adapters/inference/openvino/stream_check.c."""
         command = ("embed", *(f"{support.SAMPLES}/mug-{i}.jpg" for i in (1, 2)), "--models-dir",
                    hub.pull("dinov2-vitb14"), "--model", "dinov2-vitb14", "--precision", "f32", "--threads", "2")
-        self.assertEqual(len({run(*command) for _ in range(12)}), 1)
+        self.assertEqual(len({run(*command, program=support.REAL_PROGRAM) for _ in range(12 if support.LONG else 3)}), 1)
 
     def test_the_grouping_of_the_proof_of_concept(self):
         store, recorded = hub.pull("dinov2-vitb14"), parity.reference("dinov2-vitb14")["poc_groups"]

@@ -35,7 +35,7 @@ class SmolVLMTest(unittest.TestCase):
 
     def test_float32_tokens_equal_those_of_transformers(self):
         captions = json.loads(REFERENCE.read_text())["captions"][1::2]  # each takes seconds
-        program = pathlib.Path(support.PROGRAM).with_name("bench_captions")  # prints tokens
+        program = pathlib.Path(support.REAL_PROGRAM).with_name("bench_captions")  # prints tokens
         for n_beams in sorted({caption["beams"] for caption in captions}):
             wanted = [caption for caption in captions if caption["beams"] == n_beams]
             images = [ROOT / "samples" / caption["image"] for caption in wanted]

@@ -22,10 +22,7 @@ def install():
 
 
 def require():
-    """Exit as skipped unless Ray is set up and the C library can be loaded."""
-    if os.environ.get("ICA_TEST_SANITIZE"):
-        print("skipped: Python does not load an instrumented library")
-        sys.exit(77)
+    """Exit as skipped unless Ray is set up."""
     if not PACKAGES.exists():
         print("skipped: Ray is not set up (tools/setup.sh test all)")
         sys.exit(77)

@@ -9,13 +9,13 @@ import pickle
 import random
 import re
 import subprocess
-import sys
 import tarfile
 import tempfile
 import unittest
 from unittest import mock
 
 import ray_environment
+from server import PYTHON
 
 ROOT = ray_environment.ROOT
 SAMPLES = sorted((ROOT / "samples").glob("*.jpg"))
@@ -335,7 +335,7 @@ class OneMachine(InFolder):
         self.write("a.tar", tar([("0.jpg", SAMPLES[0].read_bytes())]))
         code = "import sys; sys.modules['pyarrow'] = None; import image_cluster_ai as i; print(len(i.embed('a.tar'))); i.embed('b.parquet')"
         self.write("b.parquet")
-        done = subprocess.run([sys.executable, "-c", code], cwd=self.folder, capture_output=True, text=True, check=False)
+        done = subprocess.run([*PYTHON, "-c", code], cwd=self.folder, capture_output=True, text=True, check=False)
         self.assertEqual(done.stdout, "1\n")
         self.assertIn('pip install "image-cluster-ai[parquet]"', done.stderr)
 

@@ -19,13 +19,13 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 TOOLS = ROOT / "deps/python-tools"
 SAMPLES = sorted((ROOT / "samples").glob("*.jpg"))
 PROGRAM = pathlib.Path(os.environ.get("ICA_TEST_PROGRAM", ""))
-
 PACKAGES = [str(ROOT / "python"), str(TOOLS)]
 
 sys.path.append(str(ROOT / "tests/integration"))
 os.environ["IMAGE_CLUSTER_AI_HOME"] = str(PROGRAM.parent.parent)
 import pinned_tools
 from camera_roll import PHONE, with_exif
+from server import PYTHON
 
 
 class Documentation(unittest.TestCase):
@@ -40,7 +40,7 @@ class Documentation(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             shutil.copytree(ROOT / "samples", pathlib.Path(folder, "photos"))
             done = subprocess.run(
-                [sys.executable, "-c", "\n".join(examples)], cwd=folder, capture_output=True, text=True, check=False,
+                [*PYTHON, "-c", "\n".join(examples)], cwd=folder, capture_output=True, text=True, check=False,
                 env={**os.environ, "HOME": folder, "TMPDIR": folder, "XDG_DATA_HOME": folder, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0",
                      "PYTHONPATH": os.pathsep.join(PACKAGES)})
             self.assertEqual(done.returncode, 0, done.stderr)
@@ -68,7 +68,7 @@ class Images(unittest.TestCase):
         script = f"import image_cluster_ai as ica; ica.embed(open({str(SAMPLES[0])!r}, 'rb').read())"
         with tempfile.TemporaryDirectory() as folder:
             env = {**os.environ, "XDG_CACHE_HOME": folder, "ICA_NO_CACHE": "0", "PYTHONPATH": os.pathsep.join(PACKAGES)}
-            subprocess.run([sys.executable, "-c", script], env=env, check=True)
+            subprocess.run([*PYTHON, "-c", script], env=env, check=True)
             done = subprocess.run([PROGRAM, "embed", *SAMPLES[:2], "--log-level", "debug"], env=env, capture_output=True, text=True, check=True)
         self.assertEqual(done.stderr.count("embeds an image"), 1)
 
@@ -244,8 +244,6 @@ class Estimators(unittest.TestCase):
 
 def missing():
     """The missing prerequisite of these tests, or None."""
-    if os.environ.get("ICA_TEST_SANITIZE"):
-        return "Python does not load an instrumented library"
     if not (PROGRAM.parent.parent / "lib/libimage_cluster_ai.so.1").exists():
         return "ICA_TEST_PROGRAM names no program with its library"
     return pinned_tools.install(str(ROOT / "tests/python/requirements.txt"), str(TOOLS))

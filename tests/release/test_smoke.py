@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The release build groups the samples, on the command line and as a server.
-
-Users get -O3 and _FORTIFY_SOURCE, and no assertions. All other tests run builds with other flags."""
+"""The release build groups the samples, on the command line and as a server. It has no code of the tests."""
 import json
 import os
 import pathlib
@@ -31,6 +29,12 @@ class Smoke(unittest.TestCase):
     def test_cluster(self):
         output = subprocess.check_output([support.PROGRAM, "cluster", support.SAMPLES, "--format", "json", "--quiet"])
         self.assert_grouped_by_kind(json.loads(output))
+
+    def test_it_never_reuses_stored_outputs(self):
+        home = pathlib.Path(support.PROGRAM).parents[1]
+        for name in "bin/image-cluster-ai", "lib/libimage_cluster_ai.so.1":
+            has_code = [b"__wrap_ica_openvino" in (folder / name).read_bytes() for folder in (home, home / "stored")]
+            self.assertEqual(has_code, [False, True], name)
 
     def test_serve(self):
         body, content_type = support.form(support.samples())

@@ -5,7 +5,6 @@ import pathlib
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 from xml.sax.saxutils import escape
 
@@ -167,14 +166,6 @@ class Times(unittest.TestCase):
                          ["3.5 min  debug: build 2.0, tests 1.5", "0.5 min  asan: build 0.5, tests 0.0",
                           "4.0 min  all: build 2.5, tests 1.5", "3.0 min  debug unit (1)"])
         self.assertEqual((lines[-1], done.returncode), ("1 passed, 1 failed, 0 skipped", 1))
-
-
-class Deadline(unittest.TestCase):
-    def test_only_a_near_deadline_skips_a_test(self) -> None:
-        command = [str(pathlib.Path(__file__).with_name("if_time_left.sh")), "60", "sh", "-c", "exit 3"]
-        for deadline, status in ("", 3), (int(time.time()) + 7200, 3), (int(time.time()) + 1800, 77):
-            done = subprocess.run(command, env={**os.environ, "ICA_TEST_DEADLINE": str(deadline)}, capture_output=True, check=False)
-            self.assertEqual(done.returncode, status)
 
 
 if __name__ == "__main__":

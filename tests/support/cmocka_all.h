@@ -17,4 +17,11 @@
         skip();                                                                                    \
     } while (0)
 
+/* Runs the array `extra` if the program was given an argument, and else `tests`. The extra cases
+ * need what the set-up cannot install, such as photo sets or IPv6. They are a test of their own,
+ * KIND/NAME/extra, so that the other cases never skip. */
+#define run_tests_or_extra(argc, tests, extra)                                                     \
+    ((argc) > 1 ? cmocka_run_group_tests(extra, NULL, NULL)                                        \
+                : cmocka_run_group_tests(tests, NULL, NULL))
+
 #endif

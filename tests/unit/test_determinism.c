@@ -246,9 +246,6 @@ static void check_photos(const char *set, size_t step)
     struct test_random random = {61};
     struct test_photos all;
     struct test_photos photos;
-    if (test_sanitized) {
-        skip_because("too slow with sanitizers");
-    }
     if (!test_photos_read(&all, set)) {
         skip_because("no reference data at ICA_TEST_PHOTOS");
     }
@@ -277,12 +274,15 @@ static void test_objects(void **state)
     check_photos("objects", 3);
 }
 
-int main(void)
+int main(int argc, char *argv[])
 {
+    (void)argv;
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_random_images),
+    };
+    const struct CMUnitTest extra[] = {
         cmocka_unit_test(test_clothing),
         cmocka_unit_test(test_objects),
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return run_tests_or_extra(argc, tests, extra);
 }
