@@ -68,6 +68,7 @@ def release(version: str, skip_checks: bool) -> None:
         sys.exit(f"The tag {tag} exists already.")
     if not skip_checks:
         subprocess.run(["./test.sh", "all"], cwd=ROOT, env={**os.environ, "ICA_TEST_RELEASE": "1"}, check=True)
+        subprocess.run(["./test.sh", "long"], cwd=ROOT, check=True)
         subprocess.run([*(["sudo"] if os.geteuid() else []), "deploy/prove.py"], cwd=ROOT, check=True)
     for name, text in texts.items():
         (ROOT / name).write_text(text, encoding="utf-8")
