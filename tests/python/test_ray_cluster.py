@@ -24,7 +24,8 @@ DEADLINE_S = 600  # only ends a run that hangs
 
 def compile_commands(build):
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
-    return {entry["command"].partition(" ")[2].replace(str(build), "BUILD") for entry in entries}
+    return {entry["command"].partition(" ")[2].replace(str(build), "BUILD").replace(" -Werror", "")  # CI adds it
+            for entry in entries}
 
 
 def install_wheel(scratch):
