@@ -22,6 +22,9 @@ set(not_thread_sanitized contract/parity)
 # These need photo sets or a certain processor, like the extra cases of other tests (support/cmocka_all.h).
 set(not_core contract/growth_reference unit/hdbscan_reference unit/byte_packs)
 
+# ASan measures each string that the C library is given. Scripts go without this, because it slows OpenVINO.
+set(strict ENVIRONMENT ASAN_OPTIONS=strict_string_checks=1)
+
 # ica_c_presets(NAME SOURCE): sets `presets` to those that run this test.
 function(ica_c_presets name source)
   set(presets release)
@@ -51,19 +54,19 @@ function(ica_tests kind)
     if(name IN_LIST not_core)
       set(tiers quick)
     endif()
-    ica_test(${name} IN ${presets} LABELS ${tiers} COMMAND $<TARGET_FILE:${program}>)
+    ica_test(${name} IN ${presets} LABELS ${tiers} ${strict} COMMAND $<TARGET_FILE:${program}>)
 
     file(STRINGS ${source} has_extra REGEX run_tests_or_extra)
     if(has_extra)
       ica_c_presets(${name}/extra ${source})
-      ica_test(${name}/extra IN ${presets} LABELS quick COMMAND $<TARGET_FILE:${program}> extra)
+      ica_test(${name}/extra IN ${presets} LABELS quick ${strict} COMMAND $<TARGET_FILE:${program}> extra)
     endif()
 
     file(STRINGS ${source} uses_stores REGEX "#include .*test_stores\\.h")
     if(uses_stores AND TARGET ica_pkg_pq) # the same contract on PostgreSQL
       string(REPLACE / /postgres/ name ${name})
       list(REMOVE_ITEM presets release)
-      ica_test(${name} IN ${presets} COMMAND ${with_postgres} $<TARGET_FILE:${program}>)
+      ica_test(${name} IN ${presets} ${strict} COMMAND ${with_postgres} $<TARGET_FILE:${program}>)
     endif()
   endforeach()
 endfunction()
@@ -172,7 +175,7 @@ if(ICA_SANITIZE MATCHES address)
     if(NOT ICA_FUZZ_CORPUS_${name} AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
       set(ICA_FUZZ_CORPUS_${name} ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
     endif()
-    ica_test(fuzz/${name} IN asan TIMEOUT 1000000 # it watches the time itself
+    ica_test(fuzz/${name} IN asan ${strict} TIMEOUT 1000000 # it watches the time itself
       COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run.sh ${mode} $<TARGET_FILE:${program}>
               ${CMAKE_CURRENT_BINARY_DIR}/corpus-${name} ${ICA_FUZZ_CORPUS_${name}})
   endforeach()

@@ -78,9 +78,6 @@ foreach(name IN LISTS names)
   ica_options_of(integration/${name})
   ica_script(integration/${name} integration/test_${name}.py ${options})
 endforeach()
-if(TEST integration/collection_names) # ASan would measure a list of 30,000 names again for each of them.
-  set_property(TEST integration/collection_names APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=strict_string_checks=0)
-endif()
 # Its workers must renew leases of two seconds under steady traffic, which under ASan two cores cannot carry.
 ica_script(integration/failover integration/test_failover.py IN release PROCESSORS 2)
 ica_script(release/smoke release/test_smoke.py IN release LABELS core REAL_INFERENCE

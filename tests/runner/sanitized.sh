@@ -12,7 +12,7 @@ chmod 1777 "$reports" # some tests run the program as another user
 log=log_path=$reports/report
 # By default ASan holds back 256 MB of freed memory, and faulting in new pages instead takes a sixth of the time.
 cheaper=quarantine_size_mb=32:malloc_context_size=12
-export ASAN_OPTIONS=$log:detect_leaks=1:strict_string_checks=1:$cheaper:${ASAN_OPTIONS:-}
+export ASAN_OPTIONS=$log:detect_leaks=1:$cheaper:${ASAN_OPTIONS:-}
 export UBSAN_OPTIONS=$log:print_stacktrace=1
 export LSAN_OPTIONS=suppressions=$suppressions/leak.txt
 export TSAN_OPTIONS=$log:suppressions=$suppressions/thread.txt:halt_on_error=1:atexit_sleep_ms=0
