@@ -264,20 +264,14 @@ class SearchTest(unittest.TestCase):
 
     def protect(self, index):
         """Nobody may write the index or beside it. Returns how to run the program as one of them."""
-        reader = {"user": 65534, "group": 65534, "extra_groups": []} if os.geteuid() == 0 else {}
-        self.folder.chmod(0o755)
+        unprivileged = ["setpriv", "--bounding-set=-dac_override"] if os.geteuid() == 0 else []
         index.chmod(0o444)
         index.parent.chmod(0o555)
         self.addCleanup(index.parent.chmod, 0o755)
 
         def run(*arguments):
-            return subprocess.run([PROGRAM, *map(os.fspath, arguments)], capture_output=True,
-                                  cwd=self.folder, timeout=TIMEOUT_S, check=False,
-                                  env=self.environment(), **reader)
-        try:
-            run("--version")
-        except PermissionError:
-            self.skipTest("another user cannot start the program")
+            return subprocess.run([*unprivileged, PROGRAM, *map(os.fspath, arguments)], capture_output=True,
+                                  cwd=self.folder, timeout=TIMEOUT_S, check=False, env=self.environment())
         return run
 
     def test_an_index_that_cannot_be_written_is_searched(self):
@@ -396,8 +390,6 @@ class SearchTest(unittest.TestCase):
         kept.mkdir()
         index = shutil.copy(self.folder / "data" / "image-cluster-ai" / "index.db", kept / "old.db")
         content = index.read_bytes()
-        for folder, _, _ in os.walk(self.folder / "data"):  # where the model is
-            os.chmod(folder, 0o755)
         done = self.protect(index)("search", "-f", "json", "--image", SAMPLES / "mug-1.jpg",
                                    "--model", "clip-tiny", "old", "--index", index)
         self.assertEqual((done.returncode, done.stderr), (OK, b""))

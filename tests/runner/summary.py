@@ -46,7 +46,6 @@ CONDITIONS: dict[str, Callable[[list[str], str], bool]] = {
     "no-library": lambda names, _: subprocess.run(["pkg-config", "--exists", *names],
                                                   check=False).returncode != 0,
     "python": lambda names, _: f"{sys.version_info.major}.{sys.version_info.minor}" in names,
-    "root": lambda _names, _preset: os.geteuid() == 0,
 }
 
 
