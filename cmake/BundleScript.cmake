@@ -9,6 +9,9 @@ file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${PROGRAMS}
 list(FILTER found EXCLUDE REGEX "/lib(heif|de265)-ica") # only now, because libheif needs libaom
 
 file(MAKE_DIRECTORY ${LIBRARIES} ${NOTICES})
+# One search for all, because each reads the file lists of every package.
+list(TRANSFORM found REPLACE ".*/" "*/" OUTPUT_VARIABLE patterns)
+execute_process(COMMAND dpkg-query -S ${patterns} OUTPUT_VARIABLE owners COMMAND_ERROR_IS_FATAL ANY)
 set(list "")
 foreach(path IN LISTS found)
   get_filename_component(name ${path} NAME)
@@ -16,8 +19,8 @@ foreach(path IN LISTS found)
   if(LIBRARIES)
     file(COPY_FILE ${file} ${LIBRARIES}/${name})
   endif()
-  execute_process(COMMAND dpkg-query -S "*/${name}"
-                  OUTPUT_VARIABLE owner COMMAND_ERROR_IS_FATAL ANY)
+  string(REGEX REPLACE "[.+]" "[\\0]" pattern ${name})
+  string(REGEX MATCH "[^\n]*/${pattern}\n" owner "${owners}")
   string(REGEX REPLACE ":.*" "" package "${owner}")
   execute_process(COMMAND dpkg-query -W -f "\${source:Package} \${source:Version}" ${package}
                   OUTPUT_VARIABLE source COMMAND_ERROR_IS_FATAL ANY)
