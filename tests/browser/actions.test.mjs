@@ -236,6 +236,13 @@ const offersOf = ({ name, own = [], reorders, whole }) => ({
   ...(whole && { view: whole }),
 });
 
+/**
+ * Whether to try what an action does here. The long tier tries it everywhere. Otherwise the first view tries all,
+ * and the others try only every third of the actions that all photos have.
+ */
+const isTried = (view, id, index) => Boolean(process.env.ICA_TEST_LONG) || view === VIEWS[0]
+  || !OF_PHOTOS.includes(id) || (VIEWS.indexOf(view) + index) % 3 === 0;
+
 // A phone has the same actions, so only the laptop tries what they do.
 for (const { widths, viewport } of SCREENS) {
   // A low window has less to paint. An undo may have to wait for the job that its edit started.
@@ -256,7 +263,8 @@ for (const { widths, viewport } of SCREENS) {
         await visit.open();
         for (const [place, ids] of Object.entries(offersOf(view))) {
           await visit.assertOffers((await visit.enter(place)).root, ids);
-          for (const id of width > 600 && !(place === "viewer" && view.sharesViewer) ? ids : []) {
+          const tried = ids.filter((id, index) => isTried(view, id, index));
+          for (const id of width > 600 && !(place === "viewer" && view.sharesViewer) ? tried : []) {
             await visit.run(id, await visit.enter(place));
           }
         }

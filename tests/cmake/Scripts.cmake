@@ -134,7 +134,8 @@ ica_script(integration/remote_store/takeout integration/test_outside_facts.py IN
 if(ICA_SANITIZE MATCHES thread)
   ica_script(integration/image_text integration/test_image_text.py IN tsan ARGUMENTS -k stored_text -k all_reads)
   ica_script(integration/videos integration/test_videos.py IN tsan ARGUMENTS -k conversions_block)
-  ica_script(integration/collection_faults integration/test_collection_faults.py IN tsan ARGUMENTS Others)
+  ica_script(integration/collection_faults integration/test_collection_faults.py IN tsan
+    ARGUMENTS -k two_processes -k clients_vanish)
 endif()
 
 # ---- Large models with their published weights ----
@@ -194,6 +195,8 @@ ica_script(long/collection_walk integration/test_collection_walk.py ${long})
 ica_script(long/privacy integration/test_privacy.py ${long} ARGUMENTS Walk)
 ica_script(long/requests integration/test_openapi.py ${long} ARGUMENTS Generated)
 ica_script(long/model_loads published/test_embeddings.py ${long} ${published} ARGUMENTS -k every_load)
+
+ica_test(long/actions ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/actions.test.mjs)
 
 set(soak COMMAND ${ICA_PYTHON} ${PROJECT_SOURCE_DIR}/bench/bench_soak.py $<TARGET_FILE:image-cluster-ai>)
 ica_test(long/soak ${long} ${soak})
