@@ -25,8 +25,15 @@ set_source_files_properties(${inner_loops} domain/clustering/auto/kind_tree.c
 if(ICA_SANITIZE MATCHES address) # ASan, but not UBSan, stays: it catches wrong lengths from this file's many callers.
   set_property(SOURCE domain/vectors/dot.c APPEND PROPERTY COMPILE_OPTIONS -fsanitize=address)
 endif()
+# Every start also links thousands of names, from tables that ship with the program.
+set(name_loops
+  adapters/describers/concepts/name_tables.c
+  adapters/describers/concepts/theme_tables.c
+  adapters/describers/concepts/wording_table.c
+  domain/description/concepts/concept_graph.c
+  domain/description/words/name_tree.c)
 if(ICA_SANITIZE)
-  add_library(ica_inner_loops OBJECT ${inner_loops})
+  add_library(ica_inner_loops OBJECT ${inner_loops} ${name_loops})
   target_include_directories(ica_inner_loops PRIVATE ${PROJECT_SOURCE_DIR}/src)
   target_compile_definitions(ica_inner_loops PRIVATE _GNU_SOURCE)
   target_compile_options(ica_inner_loops PRIVATE -ffp-contract=off -fno-omit-frame-pointer)

@@ -18,7 +18,8 @@ endif()
 set(has_threads "threads\\.h|thread_executor\\.h|pthread\\.h|test_http_server\\.h|served\\.h|inference\\.h|sqlite_index\\.h")
 # These compare long computations with reference results. Shorter tests run the same code under the sanitizers.
 set(not_sanitized contract/growth_reference unit/determinism/extra)
-set(not_thread_sanitized contract/parity)
+# These start no threads of their own, and TSan cannot see into those of OpenVINO.
+set(not_thread_sanitized contract/damaged_models contract/florence contract/parity contract/tokenizer)
 # These need photo sets or a certain processor, like the extra cases of other tests (support/cmocka_all.h).
 set(not_core contract/growth_reference unit/hdbscan_reference unit/byte_packs)
 
