@@ -29,13 +29,13 @@ class Cache(unittest.TestCase):
             shutil.copy2(path, self.photos)
         self.database = self.folder / "cache/images.db"
 
-    def attempt(self, *arguments):
+    def attempt(self, *arguments, program=support.PROGRAM):
         environment = {name: value for name, value in os.environ.items() if name != "ICA_NO_CACHE"}
-        return subprocess.run([support.PROGRAM, *map(str, arguments), "--cache-dir", self.folder / "cache"],
+        return subprocess.run([program, *map(str, arguments), "--cache-dir", self.folder / "cache"],
                               cwd=self.folder, env=environment, capture_output=True, text=True, timeout=300, check=False)
 
-    def run_program(self, *arguments):
-        done = self.attempt(*arguments)
+    def run_program(self, *arguments, **options):
+        done = self.attempt(*arguments, **options)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 
@@ -172,8 +172,8 @@ class Cache(unittest.TestCase):
                 self.assertNotIn("--max-images", done.stderr)
 
     def test_thread_counts_share_one_compiled_graph(self):
-        answers = [self.run_program("embed", "photos", "--no-cache", "--precision", "f32", "--threads", n)
-                   for n in (1, 3, 2)]
+        answers = [self.run_program("embed", "photos", "--no-cache", "--precision", "f32", "--threads", n,
+                                    program=support.REAL_PROGRAM) for n in (1, 3, 2)]
         self.assertEqual(answers, [answers[0]] * 3)
         self.assertEqual(len(list(self.folder.glob("cache/graph-*/*.blob"))), 1)
 
