@@ -131,8 +131,10 @@ add_custom_command(OUTPUT ${ICA_TEST_FLORENCE}/manifest.json
   COMMAND Python3::Interpreter -B ${florence_tool} ${ICA_TEST_FLORENCE}
   DEPENDS ${florence_tool} ${PROJECT_SOURCE_DIR}/tools/setup/onnx_file.py)
 add_custom_target(tiny_florence DEPENDS ${ICA_TEST_FLORENCE}/manifest.json)
-add_dependencies(contract_florence tiny_florence)
-target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
+if(TARGET contract_florence)
+  add_dependencies(contract_florence tiny_florence)
+  target_compile_definitions(contract_florence PRIVATE ICA_TEST_FLORENCE="${ICA_TEST_FLORENCE}")
+endif()
 
 # SMALL_MODEL of integration/server.py.
 set(convnet ${CMAKE_CURRENT_BINARY_DIR}/models/convnet-tiny)
