@@ -196,6 +196,7 @@ ica_script(long/privacy integration/test_privacy.py ${long} ARGUMENTS Walk)
 ica_script(long/requests integration/test_openapi.py ${long} ARGUMENTS Generated)
 ica_script(long/model_loads published/test_embeddings.py ${long} ${published} ARGUMENTS -k every_load)
 
+ica_script(long/captions published/test_smolvlm.py ${long} ${published} ARGUMENTS -k tokens -k command_line)
 ica_test(long/actions ${long} COMMAND ${node} browser ${CMAKE_CURRENT_SOURCE_DIR}/browser/actions.test.mjs)
 
 set(soak COMMAND ${ICA_PYTHON} ${PROJECT_SOURCE_DIR}/bench/bench_soak.py $<TARGET_FILE:image-cluster-ai>)

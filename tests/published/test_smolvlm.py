@@ -15,7 +15,8 @@ REFERENCE = ROOT / "tests" / "data" / "captioner" / "smolvlm-reference.json"  # 
 NAME = "smolvlm-256m"
 SKIPPED = 77
 # Patterns, because int8 results differ a little between processors.
-EXPECTED = {"balloon": "balloons", "candle": "candles", "mug": "cups|mugs", "mushroom": "mushrooms"}
+EXPECTED = {"balloon": "balloons", "candle": "candles", "clock": "clocks", "mug": "cups|mugs",
+            "mushroom": "mushrooms", "traffic-light": "lights"}
 
 
 class SmolVLMTest(unittest.TestCase):
@@ -33,7 +34,7 @@ class SmolVLMTest(unittest.TestCase):
             self.assertLessEqual(len(group["description"].split()), 8)
 
     def test_float32_tokens_equal_those_of_transformers(self):
-        captions = json.loads(REFERENCE.read_text())["captions"][1::5]  # each takes seconds
+        captions = json.loads(REFERENCE.read_text())["captions"][slice(None) if support.LONG else slice(1, None, 5)]  # each takes seconds
         program = pathlib.Path(support.REAL_PROGRAM).with_name("bench_captions")  # prints tokens
         for n_beams in sorted({caption["beams"] for caption in captions}):
             wanted = [caption for caption in captions if caption["beams"] == n_beams]
@@ -44,10 +45,11 @@ class SmolVLMTest(unittest.TestCase):
             self.assertEqual(tokens, [caption["tokens"] for caption in wanted], f"{n_beams} beams")
 
     def test_command_line(self):
-        images = sorted(ROOT.glob("samples/*.jpg"))[15:25]  # test_http has other kinds
-        output = subprocess.check_output([support.PROGRAM, "cluster", *images, "--describer", "smolvlm", "--clusters", "2",
-                                          "--format", "json", "--quiet", *self.flags])
-        self.assert_described(json.loads(output), 2)
+        images = sorted(ROOT.glob("samples/*.jpg"))[slice(10, None) if support.LONG else slice(15, 25)]
+        n_groups = len(images) // 5  # test_http has the first two kinds
+        output = subprocess.check_output([support.PROGRAM, "cluster", *images, "--describer", "smolvlm", "--clusters",
+                                          str(n_groups), "--format", "json", "--quiet", *self.flags])
+        self.assert_described(json.loads(output), n_groups)
 
     def test_http(self):
         with support.Server(*self.flags) as server:
