@@ -410,6 +410,16 @@ conda_programs() {
     cp "$pin" "$folder/.pin"
 }
 
+# These mostly wait for the network, so they are fetched while libheif compiles.
+tools_of_all_tests() {
+    local log=$scratch/tools.log
+    ray_packages
+    conda_programs servers "PostgreSQL with pgvector, and SeaweedFS"
+    conda_programs deploy-tools "docker-compose, kubectl and Caddy"
+    conda_programs oldest-tools "the oldest supported FFmpeg and Tesseract"
+    conda_programs newest-tools "the newest FFmpeg and Tesseract"
+}
+
 # ---- main ----------------------------------------------------------------------------------------
 
 usage() {
@@ -425,7 +435,7 @@ main() {
     rm -rf "$deps"/.scratch.*
     scratch=$(mktemp -d "$deps/.scratch.XXXXXX")
     log=$scratch/log
-    trap 'rm -rf "$scratch"' EXIT
+    trap 'wait; rm -rf "$scratch"' EXIT
     case $what in
         run)
             system_packages build
@@ -440,6 +450,9 @@ main() {
                 all) system_packages build test all ;;
                 *) usage ;;
             esac
+            if [[ ${2:-} == all ]]; then
+                tools_of_all_tests &
+            fi
             openvino
             libheif
             libspng
@@ -448,11 +461,7 @@ main() {
             node_tools browser tests/browser "what drives the browser in tests (5 MB)"
             node_tools eslint tests/style "what checks JavaScript (4 MB)"
             if [[ ${2:-} == all ]]; then
-                ray_packages
-                conda_programs servers "PostgreSQL with pgvector, and SeaweedFS"
-                conda_programs deploy-tools "docker-compose, kubectl and Caddy"
-                conda_programs oldest-tools "the oldest supported FFmpeg and Tesseract"
-                conda_programs newest-tools "the newest FFmpeg and Tesseract"
+                wait $!
             fi
             ;;
         node) node_runtime ;;

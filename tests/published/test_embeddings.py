@@ -75,6 +75,8 @@ class Published(unittest.TestCase):
         store, recorded = hub.pull("dinov2-vitb14"), parity.reference("dinov2-vitb14")["poc_groups"]
         exact = ("--precision", "f32", "--pixels", "exact")
         self.assertEqual(poc_groups(store, "dinov2-vitb14", *exact), recorded["dinov2"])
+        if not support.LONG:  # the tiny checkpoints test presets, and this one doubles the time
+            return
         with tempfile.TemporaryDirectory() as own:
             weights = store / "dinov2-vitb14" / "model.safetensors"
             run("models", "add", weights, "--preset", "dinov2-poc", "--name", "poc", "--models-dir", own)

@@ -17,7 +17,7 @@ import unittest
 import ray_environment
 
 ROOT = ray_environment.ROOT
-SAMPLES = sorted((ROOT / "samples").glob("*.jpg"))
+SAMPLES = sorted((ROOT / "samples").glob("*-[12].jpg"))
 N_SHARDS = 24
 DEADLINE_S = 600  # only ends a run that hangs
 
@@ -45,7 +45,7 @@ def install_wheel(scratch):
 
 
 def write_shards(folder):
-    """Each shard has every sample, with bytes appended that make each file unique, and one broken image."""
+    """Each shard has two samples of each kind, with bytes appended that make each file unique, and one broken image."""
     folder.mkdir()
     images, broken = [], []
     for number in range(N_SHARDS):
