@@ -478,6 +478,11 @@ export interface components {
              * @default false
              */
             forget_missing?: boolean;
+            /**
+             * @description Only follow edited and moved files, as before an export: add no picture, and drop none. `forget_missing` overrules it.
+             * @default false
+             */
+            known_only?: boolean;
         };
         CollectionImage: {
             /** @description Its number or id. */
@@ -548,7 +553,8 @@ export interface components {
             position: number;
             /** @description For comparing copies of one image; higher is sharper. */
             sharpness: number;
-            quality: components["schemas"]["Quality"];
+            /** @description Null if the image has not been measured. */
+            quality: components["schemas"]["Quality"] | null;
             /** @description The colours of its subject. */
             colours: components["schemas"]["Colour"][];
             /** @description The name of the XMP sidecar that was uploaded with it. */
@@ -560,7 +566,7 @@ export interface components {
         Colour: "black" | "white" | "grey" | "red" | "orange" | "yellow" | "green" | "blue" | "purple" | "pink" | "brown";
         /** @enum {string} */
         QualityFlag: "blurred" | "dark" | "overexposed" | "blank" | "tiny" | "odd_aspect_ratio" | "foreign";
-        /** @description Quality flags and scores; null if the image has not been measured. */
+        /** @description Quality flags and scores. */
         Quality: {
             /** @description The faults with a score of 0.5 or more, except those that are usual in the set. */
             flags: components["schemas"]["QualityFlag"][];
@@ -581,7 +587,7 @@ export interface components {
                 /** @description Out of distribution: unlike the other images. */
                 foreign: number;
             };
-        } | null;
+        };
         Issues: components["schemas"]["CollectionImages"] & {
             /** @description Images with each flag, regardless of `flag`. */
             counts: {
@@ -595,6 +601,8 @@ export interface components {
             images: (components["schemas"]["CollectionImage"] & {
                 /** @description How strongly its place is doubted: worth a look from 0.3; 1 for a foreign or blank image. */
                 score: number;
+                /** @description How far it is from its group, as a run's `outlier_score`; 1 for an ungrouped, foreign or blank image. This was `score` in 0.5.0. */
+                atypicality: number;
                 /** @description The likeliest other group; null if there is none, or if its group is not judged, which happens beyond 500 groups. */
                 nearest: number | null;
             })[];
@@ -922,6 +930,8 @@ export interface components {
             album?: number;
         };
         Review: {
+            /** @description The grouping that the questions are about. Pass it on with each answer. */
+            grouping: number;
             /** @description The collection's revision. */
             revision: number;
             /** @description The number of images. */
@@ -1329,7 +1339,8 @@ export interface components {
         };
         /** @description The response to `POST /v1/cluster`: the groups, and the hierarchy that they were cut from. */
         Result: components["schemas"]["Groups"] & {
-            hierarchy: components["schemas"]["Hierarchy"];
+            /** @description Null for more than 50,000 images. */
+            hierarchy: components["schemas"]["Hierarchy"] | null;
         };
         /** @description Images in groups. Each image that could be read is in exactly one cluster; the others are in `errors`. */
         Groups: {
@@ -1452,7 +1463,8 @@ export interface components {
             cluster: number;
             /** @description How strongly it belongs to its group; 0 for an ungrouped image. After classifying, the chance that its class is right. */
             probability: number;
-            quality?: components["schemas"]["Quality"];
+            /** @description Null if the image has not been measured. */
+            quality?: components["schemas"]["Quality"] | null;
             /** @description How unusual it is in its group: 0 is typical, towards 1 an outlier. */
             outlier_score: number;
             /** @description The index of the nearest other group; null if there is none. Unclustered ones do not count. */
@@ -1555,7 +1567,7 @@ export interface components {
                 error?: string;
             }[];
         };
-        /** @description The merge tree, which lets a client make the groups coarser or finer without another request: replay `merges` from the start, and stop at any point. Null for more than 50,000 images. */
+        /** @description The merge tree, which lets a client make the groups coarser or finer without another request: replay `merges` from the start, and stop at any point. */
         Hierarchy: {
             /** @description Rows `[left, right, height, size]` as in SciPy's linkage matrix, one fewer than there are images. Node `i` is `images[i]`; row `i` joins two nodes into node `n + i`, where `n` is the number of images. Heights are non-decreasing within the first `chosen` rows, and within the rest. */
             merges: [
@@ -1577,7 +1589,7 @@ export interface components {
                 /** @description The same as for a cluster. */
                 description: string;
             }[];
-        } | null;
+        };
         /** @description The embedding model. Results of different models are not comparable. */
         Model: {
             /** @description `name@version`. */
@@ -1875,13 +1887,13 @@ export interface components {
                 max_requests: number;
             };
             /** @description Values of `strategy`. */
-            strategies: components["schemas"]["Groups"]["strategy"][];
+            strategies: ("auto" | "hdbscan" | "agglomerative" | "kmeans" | "poc" | "events")[];
             /** @description Values of `noise`. */
-            noise: components["schemas"]["ClusterForm"]["noise"][];
+            noise: ("singletons" | "group" | "assign")[];
             /** @description Values of `describer`. */
-            describers: components["schemas"]["Groups"]["describer"][];
+            describers: ("auto" | "cascade" | "concepts" | "zero-shot" | "smolvlm" | "florence" | "blip" | "openai" | "none")[];
             /** @description Values of `language`. */
-            languages: components["schemas"]["Groups"]["language"][];
+            languages: ("en" | "pt" | "es")[];
             /** @description The defaults for requests. */
             defaults: {
                 /**
@@ -2430,7 +2442,7 @@ export interface components {
              */
             limit?: number;
             /**
-             * @description Minimum score.
+             * @description Minimum `score`. Above 0, the list also has the grouped images whose `atypicality` reaches it, answered or not, as far as `limit` leaves room.
              * @default 0
              */
             threshold?: number;

@@ -23,7 +23,7 @@
 -- lists hold 64-bit integers, and vectors 32-bit floats. Paths are blobs, as they may not be UTF-8.
 
 PRAGMA application_id = 0x49434143; -- "ICAC"
-PRAGMA user_version = 18;
+PRAGMA user_version = 19;
 
 ---- Collections and images ------------------------------------------------------------------------
 
@@ -101,6 +101,7 @@ CREATE TABLE images (
     own_longitude REAL,
     is_placed INTEGER NOT NULL DEFAULT 0, -- a user has corrected the place
     duration_ms INTEGER NOT NULL DEFAULT 0, -- 0 for a photo
+    inode INTEGER NOT NULL DEFAULT 0, -- 0: unknown
     UNIQUE (collection, number)
 );
 CREATE INDEX images_by_content ON images (sha256);
@@ -246,6 +247,7 @@ CREATE TABLE decisions (
     scope INTEGER NOT NULL DEFAULT 0, -- the groupings that the edit affects: ica_grouping_scope()
     theme TEXT, -- the theme that the edit renames
     group_ids BLOB NOT NULL DEFAULT x'', -- the other groups of a merge, or of 'differ'
+    tells_merges INTEGER NOT NULL DEFAULT 0, -- 0: from before format 19, so a merge may lack group_ids
     PRIMARY KEY (collection, number)
 );
 CREATE INDEX decisions_by_state ON decisions (collection, is_undone, number);
@@ -340,7 +342,8 @@ CREATE TABLE jobs (
     stage TEXT NOT NULL DEFAULT '',
     done INTEGER NOT NULL DEFAULT 0,
     total INTEGER NOT NULL DEFAULT 0,
-    message TEXT NOT NULL DEFAULT ''
+    message TEXT NOT NULL DEFAULT '',
+    is_known_only INTEGER NOT NULL DEFAULT 0 -- before an export: add no picture, and drop none
 );
 CREATE INDEX jobs_by_state ON jobs (state, created_ms);
 
@@ -427,6 +430,17 @@ END;
 CREATE TRIGGER image_changed AFTER UPDATE ON images
 WHEN (new.sha256, new.path, new.ctime_ns, new.is_gone, new.problem)
     IS NOT (old.sha256, old.path, old.ctime_ns, old.is_gone, old.problem) BEGIN
+    DELETE FROM embedding_queue WHERE image = new.id;
+    INSERT INTO embedding_queue (image, model, collection)
+    SELECT images.id, model, collection FROM images JOIN embedding_passes AS pass USING (collection)
+    WHERE NOT is_gone AND problem IS NULL AND NOT EXISTS
+        (SELECT 1 FROM vectors WHERE vectors.image = images.id AND vectors.model = pass.model)
+        AND images.id = new.id;
+END;
+
+-- It is turned or stretched anew (ICA_TRAIT_STRETCHED), which deletes its embeddings.
+CREATE TRIGGER image_redrawn AFTER UPDATE ON images
+WHEN (new.orientation, new.traits & 256) IS NOT (old.orientation, old.traits & 256) BEGIN
     DELETE FROM embedding_queue WHERE image = new.id;
     INSERT INTO embedding_queue (image, model, collection)
     SELECT images.id, model, collection FROM images JOIN embedding_passes AS pass USING (collection)

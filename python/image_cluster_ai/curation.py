@@ -43,11 +43,13 @@ class Mislabelled:
 
 @dataclass(frozen=True)
 class Outlier:
-    """An image that fits its group badly: `score` runs from 0 to 1, and `flags` are its quality flags."""
+    """An image that fits its group badly: `score` runs from 0 to 1, and `flags` are its quality flags. `atypicality`, from 0 to 1,
+    is only how far it is from its group."""
 
     path: str
     score: float
     flags: list[str]
+    atypicality: float = 0.0
 
 
 @dataclass(frozen=True)

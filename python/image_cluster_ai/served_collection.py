@@ -282,7 +282,7 @@ class Collection(Curation, Albums, Classes):
         return Records(Mislabelled, (doubt for doubt in doubts if not doubt["decided"] and not doubt["excluded"]))
 
     def outliers(self, limit: int = 20) -> Records[Outlier]:
-        return Records(Outlier, ({**image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
+        return Records(Outlier, ({"atypicality": float("nan"), **image, "path": image["name"], "flags": (image["quality"] or {}).get("flags", [])}
                                  for image in self._read("/outliers", grouping=self._grouping, limit=limit)["images"]))
 
     def _distinct_numbers(self, images: Iterable[Paths]) -> list[int]:

@@ -22,7 +22,7 @@
 struct record {
     char path[PATH_MAX];
     char stamp[MAX_STAMP]; /* the record's text before the hash */
-    struct timespec changed;
+    int64_t ctime_ns;
 };
 
 /* Compute the path and stamp of the file's record. False if the file is not cacheable. */
@@ -33,7 +33,7 @@ static bool locate(const char *cache_dir, const char *path, struct record *recor
         info.st_size < ICA_HASH_CACHE_MIN_BYTES) {
         return false;
     }
-    record->changed = info.st_ctim;
+    record->ctime_ns = ica_file_stamp(path).ctime_ns;
     (void)snprintf(record->stamp, sizeof record->stamp, "%lld %lld.%09ld %lld.%09ld ",
                    (long long)info.st_size, (long long)info.st_mtim.tv_sec, info.st_mtim.tv_nsec,
                    (long long)info.st_ctim.tv_sec, info.st_ctim.tv_nsec);
@@ -57,19 +57,18 @@ static bool read_record(const struct record *record, char sha256[ICA_SHA256_TEXT
     return is_valid;
 }
 
-/* A second write within one tick of the file system's clock leaves the times as they are. So a
- * record is only safe once the tick of the last change is over. Waits for a short tick. */
-static bool wait_until_stable(const struct timespec *changed)
+/* A second write within one tick of the file system's clock leaves the times as they are. */
+bool ica_change_time_settles(int64_t ctime_ns)
 {
     struct timespec now;
-    if (clock_gettime(CLOCK_REALTIME, &now) || changed->tv_sec > now.tv_sec) {
+    if (clock_gettime(CLOCK_REALTIME, &now) || ctime_ns / NS_PER_S > now.tv_sec) {
         return false;
     }
-    if (changed->tv_sec < now.tv_sec - COARSE_TICK_NS / NS_PER_S) {
+    if (ctime_ns / NS_PER_S < now.tv_sec - COARSE_TICK_NS / NS_PER_S) {
         return true;
     }
-    int64_t age_ns = (now.tv_sec - changed->tv_sec) * NS_PER_S + now.tv_nsec - changed->tv_nsec;
-    int64_t left_ns = (changed->tv_nsec ? FINE_TICK_NS : COARSE_TICK_NS) - age_ns;
+    int64_t age_ns = (int64_t)now.tv_sec * NS_PER_S + now.tv_nsec - ctime_ns;
+    int64_t left_ns = (ctime_ns % NS_PER_S ? FINE_TICK_NS : COARSE_TICK_NS) - age_ns;
     const struct timespec pause = {.tv_nsec = (long)left_ns};
     return left_ns <= 0 || (left_ns <= FINE_TICK_NS && nanosleep(&pause, NULL) == 0);
 }
@@ -97,7 +96,7 @@ enum ica_status ica_hash_cache_get(const char *cache_dir, const char *path,
     if (has_record && read_record(&record, sha256)) {
         return ICA_OK;
     }
-    bool is_stable = has_record && wait_until_stable(&record.changed);
+    bool is_stable = has_record && ica_change_time_settles(record.ctime_ns);
     enum ica_status status = ica_file_hash(path, sha256, err);
     if (!status && is_stable) {
         write_record(cache_dir, path, &record, sha256);
@@ -109,7 +108,7 @@ void ica_hash_cache_put(const char *cache_dir, const char *path,
                         const char sha256[ICA_SHA256_TEXT_SIZE])
 {
     struct record record;
-    if (locate(cache_dir, path, &record) && wait_until_stable(&record.changed)) {
+    if (locate(cache_dir, path, &record) && ica_change_time_settles(record.ctime_ns)) {
         write_record(cache_dir, path, &record, sha256);
     }
 }

@@ -6,10 +6,17 @@
 #ifndef ICA_BASE_HASH_CACHE_H
 #define ICA_BASE_HASH_CACHE_H
 
+#include <stdbool.h>
+#include <stdint.h>
+
 #include "base/error.h"
 #include "base/sha256.h"
 
 #define ICA_HASH_CACHE_MIN_BYTES (1 << 20) /* smaller files are hashed every time */
+
+/* Whether any later write will give a file another change time than this one. Waits some
+ * milliseconds if that makes it so. */
+bool ica_change_time_settles(int64_t ctime_ns);
 
 /* As ica_file_hash(). For a file that was just written it may first wait some milliseconds. */
 enum ica_status ica_hash_cache_get(const char *cache_dir, const char *path,

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/path_pattern.h"
 #include "base/text.h"
@@ -24,6 +25,16 @@ void ica_option_field_name(const struct ica_option *option, char name[ICA_MAX_OP
     for (char *c = name; *c; c++) {
         *c = *c == '-' ? '_' : *c;
     }
+}
+
+/* Python writes "True", and spreadsheets "TRUE". */
+static const char *spell_boolean(const char *value)
+{
+    const struct ica_choice *word = booleans;
+    while (word->name && strcasecmp(word->name, value) != 0) {
+        word++;
+    }
+    return word->name ? word->name : value;
 }
 
 static bool parse_size(const struct ica_option *option, const char *value, uint64_t *place)
@@ -92,7 +103,7 @@ bool ica_option_parse(const struct ica_option *option, const char *value, void *
     int truth;
     switch (option->type) {
     case ICA_OPTION_FLAG:
-        if (!ica_choice_find(booleans, value, &truth)) {
+        if (!ica_choice_find(booleans, spell_boolean(value), &truth)) {
             return false;
         }
         *(bool *)place = truth;
@@ -104,7 +115,7 @@ bool ica_option_parse(const struct ica_option *option, const char *value, void *
     case ICA_OPTION_REAL:
         return ica_text_parse_double(value, option->min, option->max, place);
     case ICA_OPTION_CHOICE:
-        return ica_choice_find(option->choices, value, place);
+        return ica_choice_find(option->choices, spell_boolean(value), place);
     case ICA_OPTION_TEXT:
         return parse_text(option, value, place);
     case ICA_OPTION_PATTERNS:

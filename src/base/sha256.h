@@ -24,4 +24,14 @@ void ica_sha256_text(struct ica_sha256 *hash, char text[ICA_SHA256_TEXT_SIZE]);
 /* The three calls above, for bytes that are all at hand. */
 void ica_sha256_of(const void *bytes, size_t size, char text[ICA_SHA256_TEXT_SIZE]);
 
+/* The first 60 bits of a hash's text, plus 1: enough to notice a change. 0 for "". */
+static inline int64_t ica_sha256_prefix(const char *text)
+{
+    int64_t prefix = 0;
+    for (int i = 0; i < 15 && text[i]; i++) {
+        prefix = 16 * prefix + (text[i] <= '9' ? text[i] - '0' : text[i] - 'a' + 10) % 16;
+    }
+    return prefix + (*text != 0);
+}
+
 #endif

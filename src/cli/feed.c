@@ -15,6 +15,7 @@
 #include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/skipped.h"
+#include "domain/image/takeout_name.h"
 #include "exports/sidecars.h"
 #include "ports/codec.h"
 
@@ -50,12 +51,16 @@ static enum ica_status ignore_private(struct ica_feed *feed, struct ica_error *e
 {
     struct ica_found *items = feed->found.items;
     size_t n = feed->found.n_items;
-    bool has_json = false;
+    char *first = realpath(items[0].path, NULL); /* the working folder may be in an export */
+    bool may_be_takeout = first && ica_takeout_path_below(first);
+    free(first);
     for (size_t i = 0; i < n; i++) {
         feed->names[i] = items[i].path; /* until the run fills them in */
-        has_json |= strcasecmp(items[i].path + ica_path_stem_length(items[i].path), ".json") == 0;
+        may_be_takeout |=
+            ica_takeout_path_below(items[i].path) ||
+            strcasecmp(items[i].path + ica_path_stem_length(items[i].path), ".json") == 0;
     }
-    if (!has_json || !feed->takeout) {
+    if (!may_be_takeout || !feed->takeout) {
         return ICA_OK;
     }
     bool *is_private = ica_array_new(n, sizeof *is_private);
@@ -132,6 +137,8 @@ static enum ica_status skip(struct ica_feed *feed, const char *path, const struc
     return status;
 }
 
+#define TAR_HEADER_BYTES 512 /* enough to tell the user what kind of file it is */
+
 /* Look at the beginning of a file whose name promises nothing: `*skipped` if it lies in a folder
  * and is no image. `failure` says why it is none. */
 static enum ica_status look_at(struct ica_feed *feed, const struct ica_engine *engine,
@@ -139,8 +146,8 @@ static enum ica_status look_at(struct ica_feed *feed, const struct ica_engine *e
                                struct ica_error *failure, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    struct ica_buffer head = {.max_bytes = ICA_CODEC_SNIFF_BYTES};
-    if (ica_file_read_head(found->path, ICA_CODEC_SNIFF_BYTES, &head, NULL) == ICA_OK &&
+    struct ica_buffer head = {.max_bytes = found->named ? TAR_HEADER_BYTES : ICA_CODEC_SNIFF_BYTES};
+    if (ica_file_read_head(found->path, head.max_bytes, &head, NULL) == ICA_OK &&
         ica_is_no_image(engine, (const uint8_t *)ica_buffer_text(&head), head.size, failure) &&
         !found->named) {
         *skipped = true;
@@ -161,11 +168,8 @@ static enum ica_status add_cached(struct ica_run *run, const struct ica_found *f
                                   struct ica_error *err)
 {
     char *path = realpath(found->path, NULL);
-    const struct ica_file_identity file = {
-        .path = path, .size_bytes = found->size_bytes, .mtime_ns = found->mtime_ns};
     enum ica_status status =
-        path ? ica_run_add_cached(run, found->path, strlen(found->path), &file, known, err)
-             : ICA_OK;
+        path ? ica_run_add_cached(run, found->path, strlen(found->path), path, known, err) : ICA_OK;
     free(path);
     return status;
 }

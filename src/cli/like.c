@@ -187,6 +187,9 @@ static enum ica_status read_saved(struct ica_like *self, struct ica_error *err)
 {
     struct ica_buffer file = {.max_bytes = ICA_MAX_CLASSIFIER_BYTES};
     enum ica_status status = ica_file_read(self->settings.like, &file, err);
+    if (!status) {
+        (void)!ica_text_decode(&file, NULL); /* the parser refuses what is not text */
+    }
     status =
         status ? status
                : ica_classifier_file_parse(&self->classes, ica_buffer_text(&file), file.size, err);

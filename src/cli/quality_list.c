@@ -46,13 +46,17 @@ static void append_issue_line(struct ica_writer *out, const struct ica_quality_r
     ica_write_cut(out, row->path, SIZE_MAX);
 }
 
-/* "1.000  a.jpg  in Ants (foreign 0.93)" */
+/* "1.000  a.jpg  in Ants (foreign 0.93)", or with a threshold "0.020  b.jpg  in Ants, atypicality
+ * 0.250" */
 static void append_outlier_line(struct ica_writer *out, const struct ica_quality_row *row)
 {
     ica_write(out, "%.3f  ", row->outlier_score);
     ica_write_cut(out, row->path, SIZE_MAX);
     ica_write_text(out, "  in ");
     ica_write_cut(out, row->group ? row->group : "no group", SIZE_MAX);
+    if (row->shows_atypicality) {
+        ica_write(out, ", atypicality %.3f", row->atypicality);
+    }
     if (!ica_quality_flags(&row->quality)) {
         return;
     }
@@ -73,6 +77,9 @@ static void append_csv(struct ica_writer *out, const struct list *list,
     }
     ica_write_text(out, ",");
     ICA_WRITE_WITH(out, ica_quality_append_csv(out->buffer, &row->quality, out->err));
+    if (list->has_outliers) {
+        ica_write(out, ",%.9g", row->atypicality);
+    }
 }
 
 static enum ica_status append_json(const struct list *list, const struct ica_quality_row *row,
@@ -86,9 +93,9 @@ static enum ica_status append_json(const struct list *list, const struct ica_qua
     json_t *quality = ica_json_quality(&row->quality);
     json_t *json =
         list->has_outliers
-            ? json_pack("{s:s, s:s*, s:f, s:s?, s:s?, s:o}", "path", name, "path_bytes", bytes,
+            ? json_pack("{s:s, s:s*, s:f, s:s?, s:s?, s:o, s:f}", "path", name, "path_bytes", bytes,
                         "outlier_score", row->outlier_score, "group", row->group, "nearest_group",
-                        row->nearest, "quality", quality)
+                        row->nearest, "quality", quality, "atypicality", row->atypicality)
             : json_pack("{s:s, s:s*, s:o}", "path", name, "path_bytes", bytes, "quality", quality);
     char *text = json ? json_dumps(json, JSON_REAL_PRECISION(JSON_DIGITS)) : NULL;
     status = text ? ica_buffer_printf(list->text->buffer, err, "  %s", text)
@@ -126,7 +133,8 @@ static enum ica_status print(const struct ica_settings *settings, bool has_outli
     const char *const heads[] = {
         [TABLE] = "",
         [JSON] = "{\"images\": [\n",
-        [CSV] = has_outliers ? "path,outlier_score,group,nearest_group," ICA_QUALITY_COLUMNS "\r\n"
+        [CSV] = has_outliers ? "path,outlier_score,group,nearest_group," ICA_QUALITY_COLUMNS
+                               ",atypicality\r\n"
                              : "path," ICA_QUALITY_COLUMNS "\r\n"};
     const struct list list = {ICA_OUTPUT(err), has_outliers};
     int format = TABLE;

@@ -16,8 +16,10 @@ struct ica_quality_row {
     struct ica_quality quality;
     /* For outliers only */
     double outlier_score;
-    const char *group;   /* NULL: none */
-    const char *nearest; /* NULL: none */
+    double atypicality;
+    bool shows_atypicality; /* in a table too */
+    const char *group;      /* NULL: none */
+    const char *nearest;    /* NULL: none */
 };
 
 /* Parse --flag into `*flags`. Fails with ICA_EINVALID. */

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "cli/console.h"
+#include "domain/image/photo_facts.h"
 
 struct ica_format_counts ica_skipped_counts(const struct ica_result_skipped *files, size_t n)
 {
@@ -61,7 +62,6 @@ void ica_skipped_tell_folders(size_t n, const char *first)
 void ica_skipped_tell_private(size_t n)
 {
     if (n > 0) {
-        ica_complain("skipped %zu photo%s that Google Takeout marks as locked or binned", n,
-                     ica_plural(n));
+        ica_complain("skipped %zu photo%s " ICA_PRIVATE_PHOTOS, n, ica_plural(n));
     }
 }

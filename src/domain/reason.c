@@ -63,6 +63,7 @@ enum phrase {
     FINER,
     COARSER,
     CORRECTED,
+    COUNTS,
     N_PHRASES,
 };
 
@@ -171,6 +172,9 @@ static const char *const phrases[N_PHRASES][ICA_LANGUAGE_COUNT] = {
     [CORRECTED] = IN("{grouped} of {images} are in {groups}, corrected by hand.",
                      "Depois de correções à mão, {grouped} de {images} estão em {groups}.",
                      "Tras correcciones a mano, {grouped} de {images} están en {groups}."),
+    [COUNTS] =
+        IN("The collection now has {images}: {found}.", "A coleção tem agora {images}: {found}.",
+           "La colección tiene ahora {images}: {found}."),
 };
 
 struct value {
@@ -405,6 +409,15 @@ void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ic
     struct writer writer = {.clustering = clustering, .language = language};
     set_found(&writer);
     (void)write_phrase(&writer, CORRECTED, text, ICA_MAX_REASON);
+}
+
+void ica_reason_write_counts(size_t n_images, struct ica_tally found, enum ica_language language,
+                             char text[ICA_MAX_REASON])
+{
+    const struct ica_clustering counted = {.n = n_images, .findings.found = found};
+    struct writer writer = {.clustering = &counted, .language = language};
+    set_found(&writer);
+    (void)write_phrase(&writer, COUNTS, text, ICA_MAX_REASON);
 }
 
 void ica_reason_write(const struct ica_clustering_options *options,

@@ -17,6 +17,10 @@ void ica_reason_write(const struct ica_clustering_options *options,
 void ica_reason_write_corrected(const struct ica_clustering *clustering, enum ica_language language,
                                 char text[ICA_MAX_REASON]);
 
+/* For groups whose images have changed since the strategy explained them. */
+void ica_reason_write_counts(size_t n_images, struct ica_tally found, enum ica_language language,
+                             char text[ICA_MAX_REASON]);
+
 /* What is worth telling about one of the user's own categories. */
 enum ica_category_doubt { ICA_CATEGORY_EMPTY, ICA_CATEGORY_GUESSED };
 

@@ -99,6 +99,13 @@ static bool read_numbers(const char *text, size_t dim, struct ica_learnt_class *
     return is_valid;
 }
 
+static enum ica_status read_name(const struct ica_json_document *file, const json_t *item, size_t c,
+                                 char out[ICA_MAX_CLASS_NAME + 1])
+{
+    enum ica_status status = ica_class_name_read(ica_member_string(item, "name"), out, file->err);
+    return status ? ica_error_prefix(file->err, status, "Class %zu: ", c + 1) : ICA_OK;
+}
+
 static enum ica_status read_members(struct ica_learnt_classes *out,
                                     const struct ica_json_document *file)
 {
@@ -132,7 +139,7 @@ static enum ica_status read_members(struct ica_learnt_classes *out,
         const json_t *item = json_array_get(items, c);
         status =
             read_numbers(ica_member_string(item, "numbers"), (size_t)dim, &classes[c], &out->memory)
-                ? ica_member_text(file, item, "name", out->names[c], sizeof *out->names)
+                ? read_name(file, item, c, out->names[c])
                 : ica_member_wrong(file, "numbers",
                                    "2 * dimensions + 2 numbers between -1e9 and 1e9");
     }

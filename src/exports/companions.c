@@ -141,10 +141,11 @@ static const void *find_file(const void *files, const char *path, size_t exact)
     return NULL;
 }
 
-/* Only its title tells whose a JSON file with a shortened name is. */
-static bool has_title_of(const char *json, const char *photo, size_t title_bytes)
+/* Only its title tells whose a JSON file with a shortened name is. And "dog-big.jpg" shares
+ * "dog.json" only if that is Takeout's. */
+static bool is_json_of(const char *json, const char *photo, struct ica_takeout_match match)
 {
-    if (title_bytes == 0) {
+    if (match.title_bytes == 0 && !match.is_of_original) {
         return true;
     }
     struct ica_buffer content = {.max_bytes = ICA_MAX_TAKEOUT_BYTES};
@@ -152,7 +153,8 @@ static bool has_title_of(const char *json, const char *photo, size_t title_bytes
                        ? NULL
                        : json_loadb(ica_buffer_text(&content), content.size, 0, NULL);
     const char *title = json_string_value(json_object_get(root, "title"));
-    bool fits = root && ica_takeout_title_fits(title ? title : "", photo, title_bytes);
+    bool fits = root && ica_takeout_title_fits(title ? title : "", photo, match.title_bytes) &&
+                (!match.is_of_original || title || json_object_get(root, "photoTakenTime"));
     json_decref(root);
     ica_buffer_clear(&content);
     return fits;
@@ -172,7 +174,7 @@ static void match_json(struct ica_companions *companions)
             const struct ica_takeout_match match = ica_takeout_find_json(
                 (struct ica_file_lookup){find_file, companions}, items[i].path);
             const struct ica_beside *json = match.file;
-            if (json && has_title_of(json->path, items[i].path, match.title_bytes)) {
+            if (json && is_json_of(json->path, items[i].path, match)) {
                 items[i].json = &items[json - items];
                 items[i].json->n_users++;
             }

@@ -3,11 +3,14 @@
  * so that each folder is listed once. */
 #include "exports/sidecars.h"
 
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/file_io.h"
 #include "base/memory.h"
+#include "domain/image/takeout_name.h"
 #include "support/files/folders.h"
 
 struct photo {
@@ -24,53 +27,82 @@ static int by_folder(const void *a, const void *b)
                               : strncmp(x->path, y->path, x->name);
 }
 
-static enum ica_status read_file(struct ica_image_folder *self, const char *name, size_t max_bytes,
+/* The listing has whole paths. */
+static enum ica_status read_file(struct ica_image_folder *self, const char *path, size_t max_bytes,
                                  struct ica_buffer *out, struct ica_error *err)
 {
-    char *path = ica_path_below(self->path, name);
-    enum ica_status status = path ? ica_file_read(path, out, err) : ica_error_nomem(err, "a path");
+    (void)self;
     (void)max_bytes;
-    free(path);
-    return status;
+    return ica_file_read(path, out, err);
 }
 
-static enum ica_status read_listed(const struct ica_fact_readers *readers, const char *path,
-                                   const struct ica_folder_entries *entries,
-                                   const struct photo photos[], size_t n, struct ica_error *err)
+/* A folder that cannot be listed has no files. False when out of memory. */
+static bool add_files(struct ica_folder_files *files, const char *folder)
 {
-    struct ica_image_folder folder = {.path = path, .read = read_file};
-    struct ica_folder_files files = {.items = ica_array_new(entries->n, sizeof *files.items)};
-    struct ica_fact_files index = {0};
-    if (!files.items) {
-        return ica_error_nomem(err, "the list of files");
+    struct ica_folder_entries entries = {0};
+    size_t n = ica_folder_entries_read(&entries, folder, NULL, 0, NULL) ? 0 : entries.n;
+    bool ok = n == 0 || ICA_RESERVE(files->items, files->capacity, files->n_items + n);
+    for (size_t i = 0; i < n && ok; i++) {
+        char *path = ica_path_below(folder, entries.names[i]);
+        files->items[files->n_items++] = (struct ica_folder_file){.path = path};
+        ok = path != NULL;
     }
-    for (; files.n_items < entries->n; files.n_items++) {
-        files.items[files.n_items].path = entries->names[files.n_items];
-    }
-    enum ica_status status = ica_fact_files_index(&index, &files, err);
-    for (size_t i = 0; i < n && !status; i++) {
-        const char *name = photos[i].path + photos[i].name;
-        const struct ica_photo_files found = ica_fact_files_of(&index, name);
-        ica_outside_facts_read(readers, &folder, name, &found, &photos[i].image->info,
-                               &photos[i].image->notes);
-    }
-    ica_fact_files_clear(&index);
-    free(files.items);
-    return status;
+    ica_folder_entries_clear(&entries);
+    return ok;
 }
 
-/* The photos share one folder. If it cannot be listed, they have no sidecars. */
+/* Add the same folder of the other parts of a Takeout export. Their paths differ in one name, as in
+ * "Takeout 2/X" or "takeout-002/Takeout/X". `folder` is absolute, and ends with a slash. */
+static bool add_other_parts(struct ica_folder_files *files, const char *folder)
+{
+    const char *below = ica_takeout_path_below(folder);
+    const char *rest = below;
+    bool ok = true;
+    for (int level = 0; level < 2 && below && rest > folder + 1 && ok; level++) {
+        const char *name = (const char *)memrchr(folder, '/', (size_t)(rest - 1 - folder)) + 1;
+        struct ica_folder_entries entries = {0};
+        char path[PATH_MAX];
+        int parent = snprintf(path, sizeof path, "%.*s", (int)(name - folder), folder);
+        size_t n = ica_folder_entries_read(&entries, path, NULL, 0, NULL) ? 0 : entries.n;
+        for (size_t i = 0; i < n && ok; i++) {
+            int length =
+                snprintf(path, sizeof path, "%.*s%s/%s", parent, folder, entries.names[i], rest);
+            const char *other = length < PATH_MAX ? ica_takeout_path_below(path) : NULL;
+            ok = !other || strcmp(other, below) != 0 || strcmp(path, folder) == 0 ||
+                 add_files(files, path);
+        }
+        ica_folder_entries_clear(&entries);
+        rest = name;
+    }
+    return ok;
+}
+
+/* The photos share one folder. */
 static enum ica_status read_folder(const struct ica_fact_readers *readers,
                                    const struct photo photos[], size_t n, struct ica_error *err)
 {
-    struct ica_folder_entries entries = {0};
-    char *path = photos->name ? strndup(photos->path, photos->name) : strndup(".", 1);
-    enum ica_status status = path ? ICA_OK : ica_error_nomem(err, "a path");
-    if (path && !ica_folder_entries_read(&entries, path, NULL, 0, NULL)) {
-        status = read_listed(readers, path, &entries, photos, n, err);
+    char path[PATH_MAX + NAME_MAX + 2];
+    char real[PATH_MAX];
+    (void)snprintf(path, sizeof path, "%.*s.", (int)photos->name, photos->path);
+    if (!realpath(path, real)) {
+        return ICA_OK;
     }
-    ica_folder_entries_clear(&entries);
-    free(path);
+    size_t length = (size_t)snprintf(path, sizeof path, "%s%s", real, real[1] ? "/" : "");
+    struct ica_image_folder folder = {.read = read_file};
+    struct ica_folder_files files = {0};
+    struct ica_fact_files index = {0};
+    enum ica_status status =
+        add_files(&files, path) && add_other_parts(&files, path)
+            ? ica_fact_files_index(&index, &folder, &files, readers->takeout, err)
+            : ica_error_nomem(err, "the list of files");
+    for (size_t i = 0; i < n && !status; i++) {
+        (void)snprintf(path + length, sizeof path - length, "%s", photos[i].path + photos[i].name);
+        const struct ica_photo_files found = ica_fact_files_of(&index, path);
+        ica_outside_facts_read(readers, &folder, path + length, &found, &photos[i].image->info,
+                               &photos[i].image->notes);
+    }
+    ica_fact_files_clear(&index);
+    ica_folder_files_clear(&files);
     return status;
 }
 

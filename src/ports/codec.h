@@ -46,8 +46,9 @@ struct ica_codec {
 
     /* Decode the first frame into `sink` (begin, rows, end), as stored: orientation is left to the
      * caller unless `read_header` reported it as upright. Transparency is composited onto a
-     * background, grey and palettes become RGB, 16 bits become 8. A truncated image is read as far
-     * as it goes (see ica_raster_sink_end_early()). Fails with ICA_ECORRUPT, ICA_ENOMEM. */
+     * background, grey and palettes become RGB, 16 bits become 8 (domain/image/sample_range.h). A
+     * truncated image is read as far as it goes (see ica_raster_sink_end_early()). Fails with
+     * ICA_ECORRUPT, ICA_ENOMEM. */
     enum ica_status (*decode)(const uint8_t *bytes, size_t size, const struct ica_image_info *info,
                               struct ica_raster_sink *sink, struct ica_error *err);
 

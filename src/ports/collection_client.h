@@ -9,11 +9,12 @@
 #include "domain/bursts/burst.h"
 #include "ports/collection_reader.h"
 #include "ports/collection_search.h"
+#include "ports/job_store.h"
 
 /* The parameters of GET /v1/collections/{id}/outliers. */
 struct ica_outlier_request {
     int64_t grouping; /* an id */
-    double threshold; /* minimum score */
+    double threshold; /* minimum of either score */
     size_t limit;
 };
 
@@ -21,6 +22,7 @@ struct ica_outlier_hit {
     int64_t image;
     double score;
     int64_t nearest; /* nearest other group, or ICA_NO_CLUSTER */
+    double atypicality;
 };
 
 struct ica_collection_client;
@@ -49,7 +51,7 @@ struct ica_collection_client_ops {
      * kept although their files are gone, and `*n_private` how many were hidden for their
      * metadata, if that is known. */
     enum ica_status (*update)(struct ica_collection_client *self, const char *id,
-                              bool forgets_missing, const struct ica_monitor *monitor,
+                              enum ica_update_kind kind, const struct ica_monitor *monitor,
                               size_t *n_missing, size_t *n_private, struct ica_error *err);
 
     /* Change a grouping, or create one if `*grouping` is 0. `name` may be NULL. */

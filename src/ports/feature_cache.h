@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/file_io.h"
 #include "base/sha256.h"
 #include "domain/description/colours/colour_shares.h"
 #include "domain/image/image.h"
@@ -25,6 +26,7 @@ struct ica_image_features {
     char *notes; /* title and keywords: domain/image/photo_notes.h */
     uint64_t file_bytes;
     char sha256[ICA_SHA256_TEXT_SIZE]; /* hash of the file */
+    struct ica_file_stamp stamp;       /* of the file when it had that hash */
     double sharpness;
     struct ica_quality quality;
     struct ica_colour_shares colours;

@@ -6,11 +6,25 @@
 #include "base/buffer.h"
 #include "base/error.h"
 
+/* Why a row of a list gives no label. */
+enum ica_row_gap {
+    ICA_GAP_NONE,
+    ICA_GAP_PATH, /* it names no image, so its `path` is "" */
+    ICA_GAP_LABEL,
+    ICA_GAP_MINUS_ONE,
+    ICA_GAP_NOISE,
+    ICA_GAP_FURTHER, /* another category of an image in COCO */
+    ICA_N_ROW_GAPS,
+};
+
+#define ICA_MAX_COLUMN_TITLE 80
+
 /* Borrowed, in UTF-8 or whatever bytes the list has. */
 struct ica_listed_image {
     const char *path;  /* may be from another machine, or lack its extension */
     const char *group; /* unique key of its group; "": ungrouped */
     const char *name;  /* display name of the group */
+    enum ica_row_gap gap;
 };
 
 /* A status other than ICA_OK ends the visit and is returned. */
@@ -23,6 +37,9 @@ struct ica_list_reading {
     ica_visit_listed_image *visit;
     void *context;
     struct ica_error *warning; /* gets a sentence if the labels' column is a guess; may be NULL */
+    /* Gets the title or number of the labels' column, if there is one; ICA_MAX_COLUMN_TITLE bytes,
+     * or NULL. */
+    char *column;
 };
 
 struct ica_group_list {

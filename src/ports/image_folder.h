@@ -19,6 +19,7 @@ struct ica_folder_file {
     uint64_t size_bytes;
     int64_t mtime_ns;          /* since the epoch */
     int64_t ctime_ns;          /* since the epoch; also changes on a rename */
+    uint64_t inode;            /* 0 where the file system has no lasting ones */
     bool named;                /* has an image extension, so failures are reported */
     bool is_video;             /* to be read as a video, which is not part of a photo */
     bool is_ignored;           /* counts as no image and no video, whatever it holds */

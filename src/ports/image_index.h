@@ -37,11 +37,14 @@ struct ica_index_generation {
 struct ica_index_file {
     const char *path;
     uint64_t size_bytes;
-    int64_t mtime_ns;    /* since the epoch */
-    int reading;         /* version of the decoding pipeline, defined by the caller */
-    const char *reason;  /* why it has no vector: a sentence, or "" for a non-image; else NULL */
-    const float *vector; /* model.dim floats of length one or all 0, unless there is a reason */
-    const char *notes;   /* title and keywords (photo_notes.h); may be NULL */
+    int64_t mtime_ns; /* since the epoch */
+    int64_t ctime_ns; /* 0 before format 5 */
+    uint64_t inode;
+    int64_t content_hash; /* ica_sha256_prefix() of the bytes that were embedded; 0: unknown */
+    int reading;          /* version of the decoding pipeline, defined by the caller */
+    const char *reason;   /* why it has no vector: a sentence, or "" for a non-image; else NULL */
+    const float *vector;  /* model.dim floats of length one or all 0, unless there is a reason */
+    const char *notes;    /* title and keywords (photo_notes.h); may be NULL */
     /* Only the date, its kind and the position are kept. `files` always gives it, `vectors` never;
      * NULL in a write means that there are none. */
     const struct ica_image_info *info;

@@ -21,13 +21,22 @@
 #define ICA_MAX_JOB_OWNER 64
 #define ICA_MAX_JOB_STAGE 16
 
+/* Of two requests that share a job, the one that does more counts. */
+enum ica_update_kind {
+    ICA_UPDATE_USUAL,
+    ICA_UPDATE_FORGETTING, /* drop images whose files are missing, even if nearly all are */
+    /* Before an export: follow edited and moved files, but add no picture and drop none. A deleted
+     * file only hands over to an identical copy. */
+    ICA_UPDATE_KNOWN_ONLY,
+};
+
 struct ica_job {
     char id[ICA_COLLECTION_ID_SIZE];
     char collection[ICA_COLLECTION_ID_SIZE];
     enum ica_job_state state;
     char owner[ICA_MAX_JOB_OWNER]; /* current or last lease holder; "" if never taken */
-    bool forgets_missing;          /* drop images whose files are missing, even if nearly all are */
-    int64_t created_ms;            /* since the epoch */
+    enum ica_update_kind kind;
+    int64_t created_ms; /* since the epoch */
     int64_t changed_ms;
     char stage[ICA_MAX_JOB_STAGE]; /* domain/stages.h; "" before the first */
     size_t done;                   /* progress within the stage; `total` is 0 while unknown */
@@ -93,8 +102,9 @@ typedef enum ica_status ica_visit_job(void *context, const struct ica_job *job,
 struct ica_job_store_ops {
     /* Add a job for `collection`, or merge the request into the job that is already waiting. Fails
      * with ICA_EBUSY (`max_waiting` others wait), ICA_ENOTFOUND (no such collection). */
-    enum ica_status (*add)(struct ica_job_store *self, const char *collection, bool forgets_missing,
-                           size_t max_waiting, struct ica_job *out, struct ica_error *err);
+    enum ica_status (*add)(struct ica_job_store *self, const char *collection,
+                           enum ica_update_kind kind, size_t max_waiting, struct ica_job *out,
+                           struct ica_error *err);
 
     /* Add a job that no user asked for. Does nothing if the collection's last job was given up and
      * add has not been called since. Fails like add. */

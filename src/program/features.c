@@ -24,14 +24,18 @@ void ica_program_open_features(struct program *program, const struct ica_setting
     char path[ICA_MAX_PATH];
     char build[ICA_SHA256_TEXT_SIZE];
     struct ica_error error = {0};
-    if ((settings->no_cache && !ica_model_set_has_text(program->models)) ||
-        !program->cache_dir[0] || ica_path_join(path, program->cache_dir, "images.db", NULL)) {
+    if (settings->no_cache && !ica_model_set_has_text(program->models)) {
         return;
     }
     identify_build(build);
-    if (ica_sqlite_feature_cache_open(&program->cache, path, settings->cache_size_bytes, build,
-                                      &error)) {
-        ica_log(ICA_LOG_INFO, "cache", "%s", error.text);
+    enum ica_status status =
+        program->cache_dir[0]
+            ? ica_path_join(path, program->cache_dir, "images.db", &error)
+            : ica_error_set(&error, ICA_ENOTFOUND, "It has no folder: set --cache-dir.");
+    if (status || ica_sqlite_feature_cache_open(&program->cache, path, settings->cache_size_bytes,
+                                                build, &error)) {
+        ica_log(settings->no_cache ? ICA_LOG_INFO : ICA_LOG_WARNING, "cache",
+                "Running without the cache of embeddings. %s", error.text);
     }
     program->features = settings->no_cache ? NULL : program->cache;
 }

@@ -13,6 +13,7 @@
 #include "application/collections/derived/copy_content.h"
 #include "application/collections/derived/derived_result.h"
 #include "application/collections/derived/stored_scores.h"
+#include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/naming/group_names.h"
 #include "application/collections/naming/single_themes.h"
@@ -24,6 +25,7 @@
 #include "domain/album_folders.h"
 #include "domain/clustering/index_sort.h"
 #include "domain/dataset/dataset.h"
+#include "domain/dataset/masks.h"
 #include "domain/image/image_id.h"
 #include "domain/image/local_time.h"
 #include "domain/reason.h"
@@ -73,6 +75,7 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
                                      const struct ica_shown_images *shown, struct ica_error *err)
 {
     const struct ica_clustering *clustering = &out->result.clustering;
+    bool has_labels = ica_grouping_has_labels(&snapshot->groupings->items[grouping]);
     out->result.group_ids = ica_array_new(clustering->n_clusters, sizeof *out->result.group_ids);
     if (!out->result.group_ids) {
         return ica_error_nomem(err, "the groups");
@@ -81,6 +84,9 @@ static enum ica_status name_clusters(struct ica_collection_result *out,
         int32_t label = shown->labels[clustering->clusters[c].members[0]];
         out->result.group_ids[c] = ICA_NO_CLUSTER;
         if (label == ICA_NOISE) {
+            if (has_labels) { /* a guess would pass for one */
+                ica_description_rename(&out->result.descriptions[c], "");
+            }
             continue;
         }
         const struct ica_decided_group *group = &snapshot->groups[grouping].items[label];
@@ -267,14 +273,27 @@ static bool mark_chosen(struct ica_collection_result *out, const struct ica_snap
     return is_culled || choice;
 }
 
-static void mark_held_out(struct ica_collection_result *out, const struct ica_snapshot *snapshot)
+/* Equal masks of two photos are both needed. */
+static enum ica_status mark_dataset_roles(struct ica_collection_result *out,
+                                          const struct ica_snapshot *snapshot,
+                                          struct ica_error *err)
 {
-    const struct ica_split_layout layout =
-        ica_split_layout_find(snapshot->images->items, snapshot->images->n);
-    for (size_t row = 0; row < out->result.n_images && layout.has_splits; row++) {
-        out->result.images[row].copy.is_held_out =
-            ica_split_is_held_out(&layout, out->images[row]->path);
+    const struct ica_snapshot_images *images = snapshot->images;
+    const struct ica_split_layout layout = ica_split_layout_find(images->items, images->n);
+    size_t *photos = ica_masks_find(images->items, images->n);
+    if (!photos) {
+        return ica_error_nomem(err, "the masks");
     }
+    for (size_t row = 0; row < out->result.n_images; row++) {
+        struct ica_result_image *image = &out->result.images[row];
+        bool is_mask =
+            photos[ica_snapshot_find_image(snapshot, out->images[row]->number)] != ICA_NO_MASK;
+        image->copy.is_held_out =
+            layout.has_splits && ica_split_is_held_out(&layout, out->images[row]->path);
+        image->info.facts.traits |= is_mask ? ICA_TRAIT_SERIES : 0U;
+    }
+    free(photos);
+    return ICA_OK;
 }
 
 static enum ica_status mark_unpicked(struct ica_collection_result *out,
@@ -320,8 +339,10 @@ static enum ica_status choose_copies(struct ica_collection_result *out,
 static enum ica_status confirm_copies(struct ica_collection_result *out,
                                       struct ica_collections *collections,
                                       const struct ica_collection *collection,
-                                      const struct ica_monitor *monitor, struct ica_error *err)
+                                      const struct ica_result_options *options,
+                                      struct ica_error *err)
 {
+    const struct ica_monitor *monitor = options->monitor;
     const struct ica_derived_result stored =
         ica_derived_result_of(collections, collection->id, "confirmed-copies");
     void *items = NULL;
@@ -332,6 +353,9 @@ static enum ica_status confirm_copies(struct ica_collection_result *out,
     struct ica_original_files files = {0};
     status = status ? status : ica_original_files_open(&files, collections, collection, err);
     files.images = out->images;
+    if (status == ICA_ENOTFOUND && !options->only_duplicates) { /* groups need no files */
+        status = ICA_OK;
+    }
     if (!status) {
         status = ica_copies_confirm(&out->result, ica_collections_config(collections)->engine,
                                     &files.base, &known, monitor, err);
@@ -441,7 +465,7 @@ compute_scores(struct ica_collection_result *out, struct ica_collections *collec
         n_groups = 1;
     }
     enum ica_status status = ica_collection_run_open(&run, collections, snapshot, shown->numbers,
-                                                     shown->n, result_options->monitor, err);
+                                                     shown->n, false, result_options->monitor, err);
     if (!status && run.n == 0) {
         status = ica_error_set(err, ICA_ENOTFOUND,
                                "The collection has no embedded images that are not hidden.");
@@ -519,18 +543,23 @@ static enum ica_status build_result(struct ica_collection_result *out,
     if (status) {
         return status;
     }
-    if (is_unedited(snapshot, result_options->grouping)) {
-        (void)snprintf(out->result.reason, sizeof out->result.reason, "%s",
-                       snapshot->groupings->items[result_options->grouping].reason);
+    const struct ica_grouping *grouping = &snapshot->groupings->items[result_options->grouping];
+    const struct ica_clustering *clustering = &out->result.clustering;
+    if (!is_unedited(snapshot, result_options->grouping)) {
+        ica_reason_write_corrected(clustering, options.language, out->result.reason);
+    } else if (clustering->n != grouping->n_assignments && !ica_grouping_has_labels(grouping)) {
+        ica_reason_write_counts(clustering->n, clustering->findings.found, options.language,
+                                out->result.reason);
     } else {
-        ica_reason_write_corrected(&out->result.clustering, options.language, out->result.reason);
+        (void)snprintf(out->result.reason, sizeof out->result.reason, "%s", grouping->reason);
     }
     narrow_sets(out, snapshot);
-    mark_held_out(out, snapshot);
     if (result_options->trusts_stamps) {
         ica_copies_trust_stamps(config, &snapshot->collection, out->images, &out->result);
     }
-    status = confirm_copies(out, collections, &snapshot->collection, result_options->monitor, err);
+    status = mark_dataset_roles(out, snapshot, err);
+    status = status ? status
+                    : confirm_copies(out, collections, &snapshot->collection, result_options, err);
     status = status
                  ? status
                  : ica_copies_check(config, &snapshot->collection, out->images, &out->result, err);

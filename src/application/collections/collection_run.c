@@ -39,20 +39,21 @@ static enum ica_status add_features(void *context, int64_t number,
 enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, const int64_t which[],
-                                        size_t n, const struct ica_monitor *monitor,
-                                        struct ica_error *err)
+                                        size_t n, bool needs_files,
+                                        const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_collections_config *config = ica_collections_config(collections);
     struct ica_collection_store *store = config->store;
     *run = (struct ica_collection_run){.snapshot = snapshot, .config = config};
     enum ica_status status =
         ica_original_files_open(&run->files, collections, &snapshot->collection, err);
+    status = status == ICA_ENOTFOUND && !needs_files ? ICA_OK : status;
     run->vocabularies = (struct ica_stored_vocabularies){.store = store->derived,
                                                          .collection = snapshot->collection.id};
     const struct ica_run_options options = {
         .max_images = ICA_MAX_IMAGES,
         .miniature_pixels = ICA_MINIATURE_PIXELS,
-        .has_uploads = !run->files.folder,
+        .has_uploads = !*snapshot->collection.folder,
         .files = &run->files.base,
         .vocabularies = &run->vocabularies,
     };

@@ -25,12 +25,13 @@ struct ica_collection_run {
 };
 
 /* Open a run and put all images of the snapshot into it, or only the `n` that `which` names,
- * ascending. Both are borrowed. To be closed whatever is returned. ICA_ENOMEM, and what the store
- * fails with. */
+ * ascending. Both are borrowed. To be closed whatever is returned. ICA_ENOMEM, what the store fails
+ * with, and ICA_ENOTFOUND if it `needs_files` and their folder is missing. */
 enum ica_status ica_collection_run_open(struct ica_collection_run *run,
                                         struct ica_collections *collections,
                                         const struct ica_snapshot *snapshot, const int64_t which[],
-                                        size_t n, const struct ica_monitor *monitor,
+                                        size_t n, bool needs_files,
+                                        const struct ica_monitor *monitor,
                                         struct ica_error *err) ICA_MUST_CHECK;
 
 /* Give the run the SigLIP embeddings that the store has of its images, and store those that it

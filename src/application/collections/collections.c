@@ -40,11 +40,6 @@ enum ica_status ica_collections_open(struct ica_collections **out,
     return ICA_OK;
 }
 
-void ica_collections_keep_extent(struct ica_collections *self)
-{
-    self->config.keeps_extent = true;
-}
-
 const struct ica_collections_config *ica_collections_config(const struct ica_collections *self)
 {
     return &self->config;

@@ -23,7 +23,6 @@ struct ica_collections_config {
     const char *store_folder; /* where the store has its files; NULL or "" if it has none */
     struct ica_blob_store *blobs;
     bool offloads_previews;          /* new previews go to the blob store: collection_images.h */
-    bool keeps_extent;               /* see ica_collections_keep_extent() */
     const struct ica_engine *engine; /* copied */
     struct ica_embedder *background; /* second model, run on all images when idle; may be NULL */
     struct ica_grouping_options grouping; /* defaults for options that a grouping does not set */
@@ -55,10 +54,6 @@ enum ica_status ica_collections_open(struct ica_collections **out,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 const struct ica_collections_config *ica_collections_config(const struct ica_collections *self);
-
-/* Let updates follow only the images that a collection has: they add no file, and drop none for
- * --exclude. This is for updates that nobody asked for, as they may lack the usual options. */
-void ica_collections_keep_extent(struct ica_collections *self);
 
 /* Whether --exclude covers the file at `path` below the collection's folder. */
 bool ica_collection_excludes(const struct ica_collections *self,

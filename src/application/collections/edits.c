@@ -29,6 +29,7 @@ struct edit_builder {
     int64_t *instead;               /* per image of a cull, its replacement; owned like `images` */
     int64_t witnesses[ICA_MAX_WITNESSES];
     char coordinates[ICA_COORDINATES_SIZE];
+    char class_text[sizeof ICA_CLASS_PREFIX + ICA_MAX_CLASS_NAME];
     bool changes_a_date;
 };
 
@@ -229,6 +230,24 @@ static enum ica_status check_edit(const struct edit_builder *builder, struct ica
     return ICA_OK;
 }
 
+/* If the decision's text names a class, apply the rule for such names. */
+static enum ica_status read_class_name(struct edit_builder *builder, struct ica_error *err)
+{
+    struct ica_decision *decision = &builder->decision;
+    bool is_label = decision->kind == ICA_DECISION_LABEL &&
+                    ica_text_starts_with(decision->text, ICA_CLASS_PREFIX);
+    bool is_name = builder->has_classes && *decision->text &&
+                   (decision->kind == ICA_DECISION_NAME || ica_decision_creates_group(decision));
+    if (!is_label && !is_name) {
+        return ICA_OK;
+    }
+    size_t prefix = is_label ? strlen(ICA_CLASS_PREFIX) : 0;
+    const char *given = decision->text + prefix;
+    memcpy(builder->class_text, decision->text, prefix);
+    decision->text = builder->class_text;
+    return ica_class_name_read(given, builder->class_text + prefix, err);
+}
+
 struct theme_search {
     const char *wanted; /* NULL: any */
     bool has_themes;
@@ -369,6 +388,7 @@ static enum ica_status make_decision(struct ica_change_maker *base,
         status = builder->has_classes ? check_class(builder, queries, edit->group, err)
                                       : choose_witnesses(builder, queries, err);
     }
+    status = status ? status : read_class_name(builder, err);
     builder->decision.images = builder->images.items;
     builder->decision.n_images = builder->images.n;
     if (!status && ica_decision_is_about_album(edit->kind)) {

@@ -17,6 +17,12 @@ struct ica_grouping_import {
     char **texts;  /* owned, per image: its group's display name */
 };
 
+bool ica_grouping_has_labels(const struct ica_grouping *grouping)
+{
+    return strcmp(grouping->reason, ICA_IMPORTED_REASON) == 0 ||
+           ica_grouping_is_by_category(grouping->settings);
+}
+
 /* ---- Collecting groups ----------------------------------------------------------------------- */
 
 enum ica_status ica_grouping_import_open(struct ica_grouping_import **out,

@@ -8,6 +8,9 @@
 /* Stored as the `reason` of such a grouping, which is recognised by it. */
 #define ICA_IMPORTED_REASON "These groups were imported."
 
+/* Whether its names are labels that a user gave or chose, and not descriptions. */
+bool ica_grouping_has_labels(const struct ica_grouping *grouping);
+
 struct ica_grouping_import;
 
 /* Start an import with all images ungrouped. The snapshot must outlive it. Fails with

@@ -80,14 +80,62 @@ static enum ica_status begin_classes(struct ica_grouping *grouping, int64_t from
     return status;
 }
 
+struct twin_search {
+    const struct grouping_builder *builder;
+    struct ica_number_list ids;
+    struct ica_number_list scopes;
+};
+
+static enum ica_status match_twin(void *context, const struct ica_grouping_summary *summary,
+                                  struct ica_error *err)
+{
+    struct twin_search *search = context;
+    const struct ica_grouping *other = &summary->grouping;
+    if (ica_grouping_classes_from(other->settings) !=
+            ica_grouping_classes_from(search->builder->settings) ||
+        strcmp(other->name, search->builder->name ? search->builder->name : "") != 0) {
+        return ICA_OK;
+    }
+    enum ica_status status = ica_number_list_add(&search->ids, other->id, err);
+    return status ? status : ica_number_list_add(&search->scopes, ica_grouping_scope(other), err);
+}
+
+/* A script that makes the same classes again must not shadow their answers. So it gets the classes
+ * that exist, which start from a new draft only if nobody has worked on them. */
+static enum ica_status reuse_classes(struct grouping_builder *builder,
+                                     struct ica_collection_queries *queries, bool *is_due,
+                                     struct ica_error *err)
+{
+    struct twin_search twins = {.builder = builder};
+    struct scope_search answers = {0};
+    enum ica_status status = queries->ops->groupings(queries, match_twin, &twins, err);
+    for (size_t i = twins.ids.n; i-- > 0 && !answers.is_used && !status;) {
+        builder->id = twins.ids.items[i];
+        answers.scope = twins.scopes.items[i];
+        status = queries->reader.ops->decisions(&queries->reader, match_scope, &answers, err);
+    }
+    builder->settings = builder->id ? NULL : builder->settings;
+    *is_due = builder->id && !answers.is_used;
+    free(twins.ids.items);
+    free(twins.scopes.items);
+    return status;
+}
+
 static enum ica_status make_grouping(struct ica_change_maker *base,
                                      struct ica_collection_queries *queries,
                                      struct ica_collection_change *change, struct ica_error *err)
 {
     struct grouping_builder *builder = (struct grouping_builder *)base;
     struct ica_found_grouping found;
-    enum ica_status status = ica_lookup_grouping(queries, builder->id, &found, err);
-    if (!status && builder->id && !found.id) {
+    bool is_due = false;
+    bool makes_classes =
+        !builder->id && builder->settings && ica_grouping_classes_from(builder->settings);
+    enum ica_status status = makes_classes ? reuse_classes(builder, queries, &is_due, err) : ICA_OK;
+    status = status ? status : ica_lookup_grouping(queries, builder->id, &found, err);
+    if (status) {
+        return status;
+    }
+    if (builder->id && !found.id) {
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping %lld not found.",
                              (long long)builder->id);
     }
@@ -97,7 +145,8 @@ static enum ica_status make_grouping(struct ica_change_maker *base,
                               .settings = builder->settings ? builder->settings : "",
                               .reason = "",
                               .is_due = true};
-    status = status ? status : queries->ops->groupings(queries, copy_old_settings, builder, err);
+    status = queries->ops->groupings(queries, copy_old_settings, builder, err);
+    builder->grouping.is_due |= is_due;
     int64_t from = builder->id ? 0 : ica_grouping_classes_from(builder->grouping.settings);
     status = status || !from ? status : begin_classes(&builder->grouping, from, queries, err);
     *(builder->id ? &change->grouping_settings : &change->grouping) = &builder->grouping;

@@ -71,12 +71,12 @@ static enum ica_status remove_collection(struct ica_collection_client *self, con
 }
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
-                              bool forgets_missing, const struct ica_monitor *monitor,
+                              enum ica_update_kind kind, const struct ica_monitor *monitor,
                               size_t *n_missing, size_t *n_private, struct ica_error *err)
 {
     struct ica_collection_summary summary = {0};
-    enum ica_status status = ica_jobs_run_now(&((struct local_client *)self)->jobs, id,
-                                              forgets_missing, monitor, &summary, err);
+    enum ica_status status =
+        ica_jobs_run_now(&((struct local_client *)self)->jobs, id, kind, monitor, &summary, err);
     *n_missing = summary.n_missing;
     *n_private = summary.n_private;
     return status ? status : ica_analyses_complete(collections_of(self), id, monitor, err);
@@ -118,7 +118,7 @@ static enum ica_status outliers(struct ica_collection_client *self, const char *
     }
     for (size_t i = 0; i < *n && !status; i++) {
         out[i] = (struct ica_outlier_hit){snapshot->images->numbers[found[i].image], found[i].score,
-                                          found[i].nearest};
+                                          found[i].nearest, found[i].atypicality};
     }
     ica_snapshot_release(snapshot);
     free(found);

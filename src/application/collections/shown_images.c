@@ -11,6 +11,7 @@
 #include "application/collections/grouping_import.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/themes/contents.h"
 
 static enum ica_status find_shown(struct ica_shown_images *shown,
                                   struct ica_collections *collections,
@@ -192,14 +193,22 @@ enum ica_status ica_shown_images_find(struct ica_shown_images *shown,
     return !status && shown->is_narrowed ? keep_duplicates(shown, snapshot, err) : status;
 }
 
+/* Version 0.6.0 made the same classes again when it was asked twice. That copy must not shadow the
+ * answers. */
 size_t ica_snapshot_find_classes(const struct ica_snapshot *snapshot, int64_t id)
 {
+    const struct ica_grouping *items = snapshot->groupings->items;
+    size_t found = SIZE_MAX;
     for (size_t i = snapshot->groupings->n; id == 0 && i-- > 0;) {
-        if (ica_grouping_classes_from(snapshot->groupings->items[i].settings)) {
-            return i;
+        int64_t from = ica_grouping_classes_from(items[i].settings);
+        if (from &&
+            (found == SIZE_MAX || (!items[found].answers_stamp && items[i].answers_stamp &&
+                                   from == ica_grouping_classes_from(items[found].settings) &&
+                                   strcmp(items[i].name, items[found].name) == 0))) {
+            found = i;
         }
     }
-    return ica_snapshot_find_grouping(snapshot, id);
+    return found != SIZE_MAX ? found : ica_snapshot_find_grouping(snapshot, id);
 }
 
 static bool has_siglip_for_half(const struct ica_shown_images *shown,
@@ -208,13 +217,42 @@ static bool has_siglip_for_half(const struct ica_shown_images *shown,
     int *lead = ica_array_new(n_groups, sizeof *lead);
     bool has_half = lead && run->siglip;
     for (size_t i = 0; i < shown->n && has_half; i++) {
-        lead[shown->labels[i]] += run->siglip[i] ? 1 : -1;
+        if (shown->labels[i] != ICA_NOISE) {
+            lead[shown->labels[i]] += run->siglip[i] ? 1 : -1;
+        }
     }
     for (size_t g = 0; g < n_groups && has_half; g++) {
         has_half = lead[g] >= 0;
     }
     free(lead);
     return has_half;
+}
+
+/* Keep the images of named groups. Those that a user said fit none are kept too, without a group.
+ */
+static void keep_examples(struct ica_shown_images *shown, const struct ica_snapshot *snapshot,
+                          size_t grouping, struct ica_scratch *memory)
+{
+    const struct ica_decided_groups *groups = &snapshot->groups[grouping];
+    const struct ica_snapshot_images *images = snapshot->images;
+    struct ica_draft *answers = ica_scratch_array(memory, images->n, sizeof *answers);
+    memory->failed = !answers || !ica_decisions_revise_drafts(snapshot->decisions,
+                                                              &snapshot->groupings->items[grouping],
+                                                              images->numbers, images->n, answers);
+    size_t n = 0;
+    for (size_t i = 0; i < shown->n && !memory->failed; i++) {
+        int32_t label = shown->labels[i];
+        if (label != ICA_NOISE &&
+            ica_theme_is_other(ica_snapshot_group_name(&groups->items[label]))) {
+            shown->labels[i] = ICA_NOISE;
+        }
+        if (shown->labels[i] != ICA_NOISE ||
+            (groups->n_groups < ICA_MAX_LEARNT_CLASSES &&
+             answers[ica_snapshot_find_image(snapshot, shown->numbers[i])].is_confirmed)) {
+            move_shown(shown, n++, i);
+        }
+    }
+    shown->n = n;
 }
 
 enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
@@ -226,19 +264,26 @@ enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
     const struct ica_decided_groups *groups = &snapshot->groups[result_options->grouping];
     struct ica_shown_images shown = {0};
     struct ica_collection_run run = {0};
-    const char **names = ica_array_new(snapshot->images->n, sizeof *names);
+    struct ica_scratch memory = {0};
     enum ica_status status =
-        names ? ica_shown_images_find(&shown, collections, snapshot, result_options, err)
-              : ica_error_nomem(err, "the examples");
-    size_t n = 0;
-    for (size_t i = 0; i < shown.n && !status; i++) {
-        if (shown.labels[i] != ICA_NOISE) {
-            move_shown(&shown, n++, i);
+        ica_shown_images_find(&shown, collections, snapshot, result_options, err);
+    const char **names = ica_scratch_array(&memory, shown.n, sizeof *names);
+    char(*titles)[ICA_MAX_CLASS_NAME + 1] =
+        ica_scratch_array(&memory, groups->n_groups, sizeof *titles);
+    if (!status) {
+        keep_examples(&shown, snapshot, result_options->grouping, &memory);
+        status = memory.failed ? ica_error_nomem(err, "the examples") : ICA_OK;
+    }
+    /* Any group can have an odd name, and so could a class in 0.6.0. */
+    for (size_t g = 0; g < groups->n_groups && !status; g++) {
+        if (ica_class_name_read(ica_snapshot_group_name(&groups->items[g]), titles[g], NULL) &&
+            !titles[g][strspn(titles[g], " ")]) {
+            *titles[g] = 0;
         }
     }
-    shown.n = n;
-    if (!status && n > 0) {
-        status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, n,
+    classes->has_counter_examples = true;
+    if (!status && shown.n > 0) {
+        status = ica_collection_run_open(&run, collections, snapshot, shown.numbers, shown.n, true,
                                          result_options->monitor, err);
     }
     if (!status && run.n == 0) {
@@ -248,7 +293,8 @@ enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
     }
     ica_shown_images_match(&shown, &run);
     for (size_t i = 0; i < shown.n && !status; i++) {
-        names[i] = ica_snapshot_group_name(&groups->items[shown.labels[i]]);
+        names[i] = shown.labels[i] == ICA_NOISE ? ica_other_theme(ICA_LANGUAGE_EN)
+                                                : titles[shown.labels[i]];
     }
     status = status ? status : ica_learnt_classes_name(classes, names, shown.n, err);
     status = status ? status : ica_collection_run_add_siglip(&run, collections, err);
@@ -260,6 +306,6 @@ enum ica_status ica_shown_images_learn(struct ica_learnt_classes *classes,
     status = status ? status : ica_learnt_classes_learn(classes, run.run, names, warnings, err);
     ica_collection_run_close(&run);
     ica_shown_images_clear(&shown);
-    free(names);
+    ica_scratch_clear(&memory);
     return status;
 }

@@ -296,7 +296,11 @@ static enum ica_status fill(struct ica_snapshot *snapshot, struct ica_collection
         status = ica_user_albums_apply(&snapshot->albums, &snapshot->decisions->items[d], err);
     }
     for (size_t i = 0; i < groupings->n && !status; i++) {
-        status = load_groups(&snapshot->groups[i], images, reader, groupings->items[i].id, err);
+        status =
+            ica_decisions_find_old_merges(snapshot->decisions, &groupings->items[i],
+                                          images->numbers, images->n)
+                ? load_groups(&snapshot->groups[i], images, reader, groupings->items[i].id, err)
+                : ica_error_nomem(err, "a collection");
     }
     return status;
 }

@@ -29,17 +29,88 @@ static bool has_suffix(const char *path, const char *suffix)
     return dot && strcasecmp(dot, suffix) == 0;
 }
 
-static int by_path(const void *a, const void *b)
+struct ica_fact_file {
+    const struct ica_folder_file *file;
+    const char *key; /* its path, or the end of it that the parts of a Takeout export share */
+    size_t name;     /* where the file's name begins in `key` */
+    /* What Takeout's files say of the photos in its folder, which spans all parts. */
+    enum { NOTHING_SAID, ALL_PRIVATE, SOME_PUBLIC } folder;
+};
+
+static struct ica_fact_file place_of(const char *path)
 {
-    const char *x = (*(const struct ica_folder_file *const *)a)->path;
-    const char *y = (*(const struct ica_folder_file *const *)b)->path;
-    int order = strcasecmp(x, y);
-    return order ? order : strcmp(x, y);
+    const char *below = ica_takeout_path_below(path);
+    const char *key = below ? below : path;
+    return (struct ica_fact_file){.key = key, .name = (size_t)(ica_path_name(key) - key)};
 }
 
-enum ica_status ica_fact_files_index(struct ica_fact_files *index,
-                                     const struct ica_folder_files *files, struct ica_error *err)
+static int compare_folders(const struct ica_fact_file *a, const struct ica_fact_file *b)
 {
+    return a->name != b->name ? ICA_ORDER(a->name, b->name) : strncasecmp(a->key, b->key, a->name);
+}
+
+static int compare_keys(const struct ica_fact_file *a, const struct ica_fact_file *b)
+{
+    int order = compare_folders(a, b);
+    return order ? order : strcasecmp(a->key + a->name, b->key + b->name);
+}
+
+static int by_key(const void *a, const void *b)
+{
+    const struct ica_fact_file *x = a;
+    const struct ica_fact_file *y = b;
+    int order = compare_keys(x, y);
+    return order ? order : strcmp(x->file->path, y->file->path);
+}
+
+/* Read the file into `content`, which the caller clears. */
+static bool read_file(struct ica_image_folder *folder, const struct ica_folder_file *file,
+                      size_t max_bytes, struct ica_buffer *content)
+{
+    ica_buffer_init(content, max_bytes);
+    return file && !ica_image_folder_read(folder, file->path, 0, content, NULL);
+}
+
+static bool read_json(ica_takeout_read *takeout, struct ica_image_folder *folder,
+                      const struct ica_folder_file *file, struct ica_takeout_facts *out)
+{
+    struct ica_buffer content = {0};
+    bool is_read = takeout && read_file(folder, file, ICA_MAX_TAKEOUT_BYTES, &content) &&
+                   takeout(content.data, content.size, out);
+    ica_buffer_clear(&content);
+    return is_read;
+}
+
+static bool is_in_takeout(const struct ica_fact_files *index, const char *path)
+{
+    return index->is_in_takeout || ica_takeout_path_below(path);
+}
+
+/* Elsewhere, one binned photo that was copied with its JSON file would hide a whole folder. */
+static void judge_folders(const struct ica_fact_files *index, struct ica_image_folder *folder,
+                          ica_takeout_read *takeout)
+{
+    struct ica_fact_file *items = index->items;
+    for (size_t first = 0, end = 0; first < index->n; first = end) {
+        for (; end < index->n && compare_folders(&items[first], &items[end]) == 0; end++) {
+            const char *path = items[end].file->path;
+            struct ica_takeout_facts facts;
+            if (items[first].folder != SOME_PUBLIC && has_suffix(path, ".json") &&
+                (is_in_takeout(index, path) || ica_takeout_folder_sounds_private(path)) &&
+                read_json(takeout, folder, items[end].file, &facts)) {
+                items[first].folder = facts.traits & ICA_TRAIT_PRIVATE ? ALL_PRIVATE : SOME_PUBLIC;
+            }
+        }
+    }
+}
+
+enum ica_status ica_fact_files_index(struct ica_fact_files *index, struct ica_image_folder *folder,
+                                     const struct ica_folder_files *files,
+                                     ica_takeout_read *takeout, struct ica_error *err)
+{
+    char root[PATH_MAX + 1];
+    (void)snprintf(root, sizeof root, "%s/", folder->path ? folder->path : "");
+    index->is_in_takeout = ica_takeout_path_below(root) != NULL;
     index->items = ica_array_new(files->n_items, sizeof *index->items);
     if (!index->items) {
         return ica_error_nomem(err, "the list of sidecars");
@@ -49,25 +120,58 @@ enum ica_status ica_fact_files_index(struct ica_fact_files *index,
         bool is_json = has_suffix(path, ".json");
         if (is_json || has_suffix(path, ".xmp") || has_suffix(path, ".thm") ||
             has_suffix(path, ".moi")) {
-            index->items[index->n++] = &files->items[i];
+            index->items[index->n] = place_of(path);
+            index->items[index->n++].file = &files->items[i];
             index->has_json |= is_json;
         }
     }
-    qsort(index->items, index->n, sizeof *index->items, by_path);
+    qsort(index->items, index->n, sizeof *index->items, by_key);
+    judge_folders(index, folder, takeout);
     return ICA_OK;
 }
 
+static size_t common_length(const char *a, const char *b)
+{
+    size_t n = 0;
+    while (a[n] && a[n] == b[n]) {
+        n++;
+    }
+    return n;
+}
+
+/* A JSON file may be in another part of the export; the nearest one counts. */
 static const void *find(const void *files, const char *path, size_t exact)
 {
     const struct ica_fact_files *index = files;
-    size_t first = 0;
-    ICA_LOWER_BOUND(first, index->n, k, strcasecmp(index->items[k]->path, path) < 0);
-    for (; first < index->n && strcasecmp(index->items[first]->path, path) == 0; first++) {
-        if (strncmp(index->items[first]->path, path, exact) == 0) {
-            return index->items[first];
+    const struct ica_fact_file wanted = place_of(path);
+    const size_t part = (size_t)(wanted.key - path);
+    const struct ica_folder_file *found = NULL;
+    size_t i = 0;
+    ICA_LOWER_BOUND(i, index->n, k, compare_keys(&index->items[k], &wanted) < 0);
+    for (; i < index->n && compare_keys(&index->items[i], &wanted) == 0; i++) {
+        const struct ica_folder_file *file = index->items[i].file;
+        if (strncmp(file->path, path, exact) == 0) {
+            return file;
+        }
+        if (part > 0 && has_suffix(path, ".json") &&
+            strncmp(index->items[i].key, wanted.key, exact - part) == 0 &&
+            (!found || common_length(file->path, path) > common_length(found->path, path))) {
+            found = file;
         }
     }
-    return NULL;
+    return found;
+}
+
+static bool is_among_private(const struct ica_fact_files *index, const char *path)
+{
+    const struct ica_fact_file wanted = place_of(path);
+    size_t i = 0;
+    ICA_LOWER_BOUND(i, index->n, k, compare_folders(&index->items[k], &wanted) < 0);
+    if (i < index->n && compare_folders(&index->items[i], &wanted) == 0 &&
+        index->items[i].folder != NOTHING_SAID) {
+        return index->items[i].folder == ALL_PRIVATE;
+    }
+    return is_in_takeout(index, path) && ica_takeout_folder_sounds_private(path);
 }
 
 /* The file that has `suffix` after the first `kept` bytes of `path`. */
@@ -81,7 +185,7 @@ static const void *find_with(const struct ica_fact_files *index, const char *pat
 
 struct ica_photo_files ica_fact_files_of(const struct ica_fact_files *index, const char *path)
 {
-    struct ica_photo_files found = {0};
+    struct ica_photo_files found = {.is_among_private = is_among_private(index, path)};
     size_t length = strlen(path);
     if (index->n == 0 || length >= PATH_MAX) {
         return found;
@@ -135,14 +239,6 @@ void ica_outside_facts_take_xmp(const struct ica_sidecar *sidecar, const struct 
     ica_photo_keep_local(info, &earlier);
 }
 
-/* Read the file into `content`, which the caller clears. */
-static bool read_file(struct ica_image_folder *folder, const struct ica_folder_file *file,
-                      size_t max_bytes, struct ica_buffer *content)
-{
-    ica_buffer_init(content, max_bytes);
-    return file && !ica_image_folder_read(folder, file->path, 0, content, NULL);
-}
-
 void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_image_folder *folder,
                             const char *path, const struct ica_photo_files *files,
                             struct ica_image_info *info, char **notes)
@@ -154,12 +250,12 @@ void ica_outside_facts_read(const struct ica_fact_readers *readers, struct ica_i
     }
     ica_buffer_clear(&content);
     ica_photo_take_name_date(info, path);
-    if (read_file(folder, files->json, ICA_MAX_TAKEOUT_BYTES, &content) && readers->takeout &&
-        readers->takeout(content.data, content.size, &facts) &&
+    if (read_json(readers->takeout, folder, files->json, &facts) &&
         ica_takeout_title_fits(facts.file_name, path, files->title_bytes)) {
         apply_takeout(&facts, info, notes);
+    } else if (files->is_among_private) {
+        info->facts.traits |= ICA_TRAIT_PRIVATE;
     }
-    ica_buffer_clear(&content);
     for (size_t i = 0; i < ICA_ARRAY_LEN(files->xmp) && readers->sidecar; i++) {
         if (read_file(folder, files->xmp[i], ICA_MAX_SIDECAR_BYTES, &content)) {
             ica_outside_facts_take_xmp(readers->sidecar, &content, info, notes);
@@ -177,13 +273,15 @@ int64_t ica_outside_facts_stamp(const char *path, const struct ica_photo_files *
     struct ica_sha256 hash;
     char text[ICA_SHA256_TEXT_SIZE];
     ica_photo_take_name_date(&named, path);
-    if (!*named.taken_at && !*more && !all[0] && !all[1] && !all[2] && !all[3]) {
+    if (!*named.taken_at && !*more && !all[0] && !all[1] && !all[2] && !all[3] &&
+        !files->is_among_private) {
         return 0;
     }
     ica_sha256_init(&hash);
     ica_sha256_add(&hash, named.taken_at, strlen(named.taken_at));
     ica_sha256_add(&hash, more, strlen(more));
     ica_sha256_add(&hash, TAKEOUT_READING, files->json ? sizeof TAKEOUT_READING : 0);
+    ica_sha256_add(&hash, &files->is_among_private, files->is_among_private);
     for (size_t i = 0; i < ICA_ARRAY_LEN(all); i++) {
         if (all[i]) {
             const int64_t state[] = {(int64_t)i, (int64_t)all[i]->size_bytes, all[i]->mtime_ns,
@@ -192,6 +290,5 @@ int64_t ica_outside_facts_stamp(const char *path, const struct ica_photo_files *
         }
     }
     ica_sha256_text(&hash, text);
-    text[15] = '\0'; /* 60 bits */
-    return strtoll(text, NULL, 16) + 1;
+    return ica_sha256_prefix(text);
 }

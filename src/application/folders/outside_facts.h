@@ -13,13 +13,14 @@
 
 /* ---- Finding the files ----
  * Finds the files beside a photo that hold facts about it: XMP sidecars, Takeout's JSON, and a
- * camcorder's THM and MOI files. */
+ * camcorder's THM and MOI files. Takeout's JSON may also be in another part of the export. */
 
 /* Those files of a listing, from which it borrows. Starts all zero. */
 struct ica_fact_files {
-    const struct ica_folder_file **items; /* owned; by path, ignoring case */
+    struct ica_fact_file *items; /* owned */
     size_t n;
     bool has_json;
+    bool is_in_takeout; /* the listed folder itself is */
 };
 
 /* The sidecars of one photo; NULL where there is none. */
@@ -28,11 +29,14 @@ struct ica_photo_files {
     const struct ica_folder_file *xmp[2];    /* IMG.xmp, then IMG.JPG.xmp, which takes precedence */
     const struct ica_folder_file *camcorder; /* a video's THM or MOI file */
     size_t title_bytes;                      /* for ica_takeout_title_fits() */
+    bool is_among_private; /* it counts as private unless its JSON file says otherwise */
 };
 
-/* ICA_ENOMEM. To be cleared whatever is returned. */
-enum ica_status ica_fact_files_index(struct ica_fact_files *index,
+/* `files` is the listing of `folder`. `takeout`, unless it is NULL, reads some JSON files to find
+ * the folders of private photos. ICA_ENOMEM. To be cleared whatever is returned. */
+enum ica_status ica_fact_files_index(struct ica_fact_files *index, struct ica_image_folder *folder,
                                      const struct ica_folder_files *files,
+                                     ica_takeout_read *takeout,
                                      struct ica_error *err) ICA_MUST_CHECK;
 
 /* `path` is relative to the same folder as the listing. */

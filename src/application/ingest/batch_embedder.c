@@ -69,11 +69,9 @@ static enum ica_status add_cached(const struct embedding *embedding,
 {
     char path[PATH_MAX];
     int length = snprintf(path, sizeof path, "%s/%s", embedding->batch->folder->path, file->path);
-    const struct ica_file_identity identity = {
-        .path = path, .size_bytes = file->size_bytes, .mtime_ns = file->mtime_ns};
     return length > 0 && (size_t)length < sizeof path
-               ? ica_run_add_cached(embedding->run, file->path, strlen(file->path), &identity,
-                                    is_added, err)
+               ? ica_run_add_cached(embedding->run, file->path, strlen(file->path), path, is_added,
+                                    err)
                : ICA_OK;
 }
 

@@ -128,7 +128,7 @@ static enum ica_status update_under_lease(struct work *work, struct ica_collecti
     }
     store->ops->bind(store, &lease);
     status = ica_collection_update(work->config->collections, store, &lease, work->job.collection,
-                                   work->job.forgets_missing, &monitor, summary, err);
+                                   work->job.kind, &monitor, summary, err);
     store->ops->bind(store, NULL);
     ica_scheduler_stop(heartbeat);
     return status;
@@ -150,8 +150,7 @@ static void write_summary(struct ica_job *job, const struct ica_collection_summa
     if (summary->n_private > 0) {
         size_t used = strlen(job->message);
         (void)snprintf(job->message + used, sizeof job->message - used,
-                       "%sHid %zu %s that Google Takeout marks as locked or binned.",
-                       used ? " " : "", summary->n_private,
+                       "%sHid %zu %s " ICA_PRIVATE_PHOTOS ".", used ? " " : "", summary->n_private,
                        summary->n_private == 1 ? "photo" : "photos");
     }
 }
@@ -224,7 +223,7 @@ static enum ica_status watch(const struct ica_jobs_config *config, struct ica_jo
 static void release_dead(struct ica_job_store *store);
 
 enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const char *collection,
-                                 bool forgets_missing, const struct ica_monitor *monitor,
+                                 enum ica_update_kind kind, const struct ica_monitor *monitor,
                                  struct ica_collection_summary *summary, struct ica_error *err)
 {
     char owner[ICA_MAX_JOB_OWNER];
@@ -236,7 +235,7 @@ enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const cha
     *summary = (struct ica_collection_summary){0};
     release_dead(store);
     enum ica_status status =
-        store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS + 1, &wanted, err);
+        store->ops->add(store, collection, kind, ICA_MAX_WAITING_JOBS + 1, &wanted, err);
     while (!status && (wanted.state == ICA_JOB_WAITING || wanted.state == ICA_JOB_RUNNING)) {
         status = store->ops->take(store, owner, lease_ms(config), collection, &work.job, err);
         if (!status && *work.job.id) {
@@ -538,11 +537,12 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
 }
 
 enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
-                                 bool forgets_missing, struct ica_job *out, struct ica_error *err)
+                                 enum ica_update_kind kind, struct ica_job *out,
+                                 struct ica_error *err)
 {
     struct ica_job_store *store = jobs->config.store;
     enum ica_status status =
-        store->ops->add(store, collection, forgets_missing, ICA_MAX_WAITING_JOBS, out, err);
+        store->ops->add(store, collection, kind, ICA_MAX_WAITING_JOBS, out, err);
     wake(jobs);
     return status;
 }

@@ -29,7 +29,7 @@ enum ica_status ica_jobs_open(struct ica_jobs **out, const struct ica_jobs_confi
 
 /* Queue an update of the collection. Thread-safe. Fails like the store's add. */
 enum ica_status ica_jobs_request(struct ica_jobs *jobs, const char *collection,
-                                 bool forgets_missing, struct ica_job *out,
+                                 enum ica_update_kind kind, struct ica_job *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* Queue an update that no user asked for: of one collection, or of all if `collection` is NULL.
@@ -61,7 +61,7 @@ void ica_jobs_close(struct ica_jobs *jobs);
 /* Bring a collection up to date now, in this thread, for a user who waits. If another process does
  * so already, wait for it. Fails like the update. */
 enum ica_status ica_jobs_run_now(const struct ica_jobs_config *config, const char *collection,
-                                 bool forgets_missing, const struct ica_monitor *monitor,
+                                 enum ica_update_kind kind, const struct ica_monitor *monitor,
                                  struct ica_collection_summary *summary,
                                  struct ica_error *err) ICA_MUST_CHECK;
 

@@ -66,6 +66,7 @@ static void put_file(struct ica_writer *writer, const struct ica_folder_file *fi
         put_number(writer, (int64_t)file->size_bytes);
         put_number(writer, file->mtime_ns);
         put_number(writer, file->ctime_ns);
+        put_number(writer, (int64_t)file->inode);
         put_number(writer, file->named);
         put_number(writer, file->is_video);
         put_number(writer, file->is_ignored);
@@ -99,6 +100,7 @@ static enum ica_status batch_tasks_encode(const struct ica_image_task tasks[], s
         put_file(&writer, task->beside.xmp[0]);
         put_file(&writer, task->beside.xmp[1]);
         put_number(&writer, (int64_t)task->beside.title_bytes);
+        put_number(&writer, task->beside.is_among_private);
         put_number(&writer, task->facts_stamp);
     }
     return writer.status;
@@ -144,6 +146,7 @@ static const struct ica_folder_file *get_file(struct reader *reader, struct ica_
     file->size_bytes = (uint64_t)get_number(reader);
     file->mtime_ns = get_number(reader);
     file->ctime_ns = get_number(reader);
+    file->inode = (uint64_t)get_number(reader);
     file->named = get_number(reader) != 0;
     file->is_video = get_number(reader) != 0;
     file->is_ignored = get_number(reader) != 0;
@@ -183,6 +186,7 @@ static enum ica_status batch_tasks_decode(const struct ica_buffer *bytes, struct
         task->beside.xmp[0] = get_file(&reader, &parts->beside[1]);
         task->beside.xmp[1] = get_file(&reader, &parts->beside[2]);
         task->beside.title_bytes = (size_t)get_number(&reader);
+        task->beside.is_among_private = get_number(&reader) != 0;
         task->facts_stamp = get_number(&reader);
         reader.is_damaged |= !task->known && !task->file;
     }

@@ -195,6 +195,17 @@ static enum ica_status take_frames(const struct ica_video_reader *reader, int fi
                : ica_error_set(err, sampling.failure.status, "%s", sampling.failure.text);
 }
 
+bool ica_media_is_stretched(const struct ica_engine *engine, const struct ica_media_file *media)
+{
+    const struct ica_decode_request request = {
+        .crop = {.short_side = ica_crop_decoded_side(engine->embedder->model.crop), .size = 1}};
+    struct ica_decoded decoded = {0};
+    bool is_stretched = !ica_media_decode(engine, media, request, &decoded, NULL) &&
+                        (decoded.info.facts.traits & ICA_TRAIT_STRETCHED);
+    ica_decoded_clear(&decoded);
+    return is_stretched;
+}
+
 enum ica_status ica_media_frames(const struct ica_engine *engine,
                                  const struct ica_media_file *media, uint32_t side,
                                  struct ica_storyboard *out, struct ica_error *err)

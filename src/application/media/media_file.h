@@ -63,6 +63,9 @@ enum ica_status ica_media_decode(const struct ica_engine *engine,
                                  struct ica_decode_request request, struct ica_decoded *out,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
+/* Whether decoding gives it ICA_TRAIT_STRETCHED, which no header tells. */
+bool ica_media_is_stretched(const struct ica_engine *engine, const struct ica_media_file *media);
+
 /* Fill the empty `out` with at least one frame of up to `side` pixels. The same file always gives
  * the same times. With a `side` beyond ICA_MAX_PICTURE_SIDE, elongated photos get
  * ica_cut_thumbnail_side(). To be cleared whatever is returned. */

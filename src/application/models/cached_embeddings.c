@@ -30,10 +30,10 @@ struct ica_feature_key ica_cached_image_key(const struct ica_embedder *embedder,
 {
     const struct ica_crop crop = embedder->model.crop;
     uint32_t turn = image.info->facts.traits & ICA_TRAIT_TURNED ? image.info->orientation : 0;
-    const uint32_t settings[] = {
-        image.is_exact, turn,        crop.short_side, crop.size,       crop.shared_side,
-        crop.rule,      crop.filter, crop.rounding,   crop.padding[0], crop.padding[1],
-        crop.padding[2]};
+    uint32_t changes = turn | (image.info->facts.traits & ICA_TRAIT_STRETCHED);
+    const uint32_t settings[] = {image.is_exact,   changes,         crop.short_side, crop.size,
+                                 crop.shared_side, crop.rule,       crop.filter,     crop.rounding,
+                                 crop.padding[0],  crop.padding[1], crop.padding[2]};
     return make_key(embedder->ops->recipe ? embedder->ops->recipe(embedder)
                                           : (struct ica_recipe){0},
                     image.sha256, settings, sizeof settings);

@@ -280,13 +280,12 @@ static enum ica_status append_done(struct ica_run *run, const char *name, size_t
 }
 
 enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t name_size,
-                                   const struct ica_file_identity *file, bool *known,
-                                   struct ica_error *err)
+                                   const char *path, bool *known, struct ica_error *err)
 {
     struct ica_run_item *item = NULL;
     *known = false;
     forget_next(run, true);
-    if (!ica_cache_lookup(&run->context, file, &run->next_key, &run->next_is)) {
+    if (!ica_cache_lookup(&run->context, path, &run->next_key, &run->next_is)) {
         return ICA_OK;
     }
     if (run->context.options.skips_embedding &&

@@ -70,13 +70,6 @@ struct ica_run_counts {
     size_t bytes; /* memory used by the files and their features */
 };
 
-/* Identifies a file in the cache; modifying the file changes its identity. */
-struct ica_file_identity {
-    const char *path; /* absolute */
-    uint64_t size_bytes;
-    int64_t mtime_ns; /* since the epoch */
-};
-
 struct ica_run;
 
 /* The engine's describer of that name for images of `model`; `*out` is NULL for ICA_NO_DESCRIBER.
@@ -156,10 +149,11 @@ enum ica_status ica_run_add_media(struct ica_run *run, const char *name, size_t 
                                   struct ica_media_file *media,
                                   struct ica_error *err) ICA_MUST_CHECK;
 
-/* Add a file from the feature cache; `*known` says whether it was there. On a miss, the next call
- * must be ica_run_add() with its content, which fills the cache. Fails like ica_run_add(). */
+/* Add the file at the absolute `path` from the feature cache; `*known` says whether it was there.
+ * If not, the next call must be ica_run_add() with its content, which fills the cache. Fails like
+ * ica_run_add(). */
 enum ica_status ica_run_add_cached(struct ica_run *run, const char *name, size_t name_size,
-                                   const struct ica_file_identity *file, bool *known,
+                                   const char *path, bool *known,
                                    struct ica_error *err) ICA_MUST_CHECK;
 
 /* Add an image with precomputed features; numbers and notes move out of `*features`, the rest is

@@ -98,7 +98,8 @@ enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const c
     size_t n_classes = 0;
     for (size_t i = 0; i < n; i++) {
         const char *name = labels[order[i]];
-        if (strcmp(name, i ? labels[order[i - 1]] : "") == 0 || ica_theme_is_other(name) ||
+        if (strcmp(name, i ? labels[order[i - 1]] : "") == 0 ||
+            (ica_theme_is_other(name) && !self->has_counter_examples) ||
             strcmp(name, ICA_UNCLUSTERED_FOLDER) == 0) {
             continue;
         }
@@ -111,10 +112,11 @@ enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const c
         memcpy(self->names[n_classes++], name, strlen(name) + 1);
     }
     self->classifier.n_classes = n_classes;
-    return n_classes > 0 ? ICA_OK
-                         : ica_error_set(err, ICA_EINVALID,
-                                         "No class has a usable example. Each class needs a "
-                                         "subfolder or a group with images of its own.");
+    return n_classes > 1 || (n_classes == 1 && !ica_theme_is_other(self->names[0]))
+               ? ICA_OK
+               : ica_error_set(err, ICA_EINVALID,
+                               "No class has a usable example. Each class needs a "
+                               "subfolder or a group with images of its own.");
 }
 
 struct lesson {
@@ -201,9 +203,15 @@ static enum ica_status learn(void *context, struct ica_run_scores *scores, struc
             bsearch(labels[row], self->names, n_classes, sizeof *name, compare_names);
         numbers[row] = name ? (int32_t)(name - self->names) : ICA_NONE_OF_THESE;
     }
-    return status ? status
-                  : ica_classifier_learn(&self->classifier, &images, numbers, n_classes,
-                                         scores->work, &self->memory, err);
+    status = status ? status
+                    : ica_classifier_learn(&self->classifier, &images, numbers, n_classes,
+                                           scores->work, &self->memory, err);
+    for (size_t c = 0; c < n_classes && !status; c++) {
+        if (ica_theme_is_other(self->names[c])) { /* resembling these makes no class fit */
+            self->classifier.classes[c].reach = -1;
+        }
+    }
+    return status;
 }
 
 enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct ica_run *run,
@@ -233,7 +241,9 @@ enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
                     : ica_classifier_apply(&classes->classifier, &images, scores->work, labels,
                                            chances, err);
     for (size_t row = 0; row < result->n_images && !status; row++) {
-        labels[row] = labels[row] == ICA_NONE_OF_THESE ? (int32_t)other : labels[row];
+        bool is_other =
+            labels[row] == ICA_NONE_OF_THESE || ica_theme_is_other(classes->names[labels[row]]);
+        labels[row] = is_other ? (int32_t)other : labels[row];
     }
     result->has_classes = true;
     const struct ica_found_groups found = {labels, other + 1, NULL, NULL};

@@ -21,6 +21,9 @@ struct ica_learnt_classes {
     char (*names)[ICA_MAX_CLASS_NAME + 1];
     struct ica_model_identity models[2]; /* the run's model, then SigLIP if it is used too */
     size_t n_models;
+    /* Input: examples labelled "Other photos" are known to fit no class, and not just unsorted.
+     * They are learnt as a class of that name. */
+    bool has_counter_examples;
     struct ica_scratch memory;
 };
 

@@ -135,6 +135,7 @@ static void collect_image(struct ica_run_item *item, size_t row, struct ica_run_
     if (features->miniatures) {
         ica_miniature_file_put(&item->context->miniatures, &item->miniature); /* of a large run */
         features->miniatures[row] = item->miniature;
+        features->miniatures[row].file_hash = ica_sha256_prefix(item->image.sha256);
         item->miniature = (struct ica_miniature){0};
     }
     if (!is_thumbnail_wanted(item)) {

@@ -144,7 +144,7 @@ static enum ica_status decode(struct ica_run_item *item, struct ica_decoded *dec
     }
     enum ica_status status = ica_media_decode(engine, &item->file, request, decoded, &item->error);
     item->image.file_bytes = ica_media_size(&item->file);
-    ica_media_clear(&item->file);
+    ica_media_clear(&item->file); /* before the thumbnail and the model take their memory */
     if (!status && decoded->thumbnail.samples) {
         status = engine->encoder->encode(&decoded->thumbnail, &item->image.thumbnail, &item->error);
     }
@@ -166,8 +166,22 @@ static void remember(const struct ica_run_item *item, const struct ica_miniature
     struct ica_image_features features;
     (void)ica_run_item_features(item, &features);
     features.miniature = *miniature;
+    features.stamp = item->stamp;
     struct ica_feature_cache *cache = item->context->engine.features;
     cache->ops->keep_facts(cache, &item->key, &features);
+}
+
+/* The file was only touched, so the next run need not hash it. */
+static void remember_stamp(struct ica_run_item *item)
+{
+    struct ica_miniature loaded;
+    if (ica_miniature_load(&item->miniature, &loaded)) {
+        remember(item, &loaded);
+        ica_miniature_clear(&loaded);
+    }
+    if (!item->miniature_pixels) {
+        ica_miniature_clear(&item->miniature);
+    }
 }
 
 static enum ica_status process(struct ica_run_item *item)
@@ -175,7 +189,13 @@ static enum ica_status process(struct ica_run_item *item)
     struct ica_decoded decoded = {0};
     enum ica_status status = hash_file(item);
     bool is_cached = item->features != NULL;
-    status = status ? status : decode(item, &decoded);
+    if (is_cached && item->key.text[0]) {
+        remember_stamp(item);
+    }
+    if (!status && (!is_cached || ica_wants_thumbnails(item->context))) {
+        status = decode(item, &decoded);
+    }
+    ica_media_clear(&item->file);
     atomic_fetch_add(&item->context->n_decoded, 1);
     if (!status && !is_cached) {
         item->image.info = decoded.info;

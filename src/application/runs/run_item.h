@@ -36,8 +36,9 @@ struct ica_run_item {
     /* Result */
     struct ica_result_image image;
     struct ica_colour_shares colours;
-    struct ica_feature_key key; /* for caching its facts; "" = do not */
-    uint32_t miniature_pixels;  /* size of the tiny copy for near-duplicate detection; 0 = none */
+    struct ica_feature_key key;  /* for caching its facts; "" = do not */
+    struct ica_file_stamp stamp; /* of its file before that was read */
+    uint32_t miniature_pixels;   /* size of the tiny copy for near-duplicate detection; 0 = none */
     struct ica_miniature miniature;            /* empty unless wanted */
     struct ica_miniature_file *miniature_file; /* spill file; borrowed; NULL = keep in memory */
     float *features; /* owned: embedding, then class probabilities; NULL when unreadable */

@@ -14,9 +14,10 @@
 
 /* ---- Feature cache (cache_lookup.c) ---- */
 
-/* Whether the file's facts and its embedding are cached. On a hit, pass `*out`, which starts all
- * zero, to ica_cache_lookup_apply(). `*key` is set if the run is to cache the facts. */
-bool ica_cache_lookup(const struct ica_run_context *context, const struct ica_file_identity *file,
+/* Whether the facts and the embedding of the file at `path` are cached. Pass `*out`, which starts
+ * all zero, to ica_cache_lookup_apply() in any case: if the file was touched since, it has features
+ * that count once the hash is found unchanged. `*key` is set if the run is to cache the facts. */
+bool ica_cache_lookup(const struct ica_run_context *context, const char *path,
                       struct ica_feature_key *key, struct ica_image_features *out);
 
 /* Move the cached features, if any, into a new item. */

@@ -19,7 +19,8 @@
 
 struct row {
     size_t folder;
-    struct ica_folder_file file; /* path, size and time, as the first pass has them */
+    struct ica_folder_file file; /* path, size and times, as the first pass has them */
+    int64_t content_hash;
 };
 
 struct embeddings {
@@ -77,12 +78,13 @@ static int by_path(const void *left, const void *right)
 static size_t row_of(const struct visit *visit, const struct ica_index_file *file)
 {
     const struct ica_index_view *view = visit->view;
-    const struct row key = {visit->folder, {.path = (char *)file->path}};
+    const struct row key = {.folder = visit->folder, .file.path = (char *)file->path};
     const struct row *row =
         view->n_rows ? bsearch(&key, view->rows, view->n_rows, sizeof key, by_path) : NULL;
-    return row && row->file.size_bytes == file->size_bytes && row->file.mtime_ns == file->mtime_ns
-               ? (size_t)(row - view->rows)
-               : SIZE_MAX;
+    bool is_same = row && row->file.size_bytes == file->size_bytes &&
+                   (row->content_hash ? row->content_hash == file->content_hash
+                                      : row->file.mtime_ns == file->mtime_ns);
+    return is_same ? (size_t)(row - view->rows) : SIZE_MAX;
 }
 
 static enum ica_status visit_embeddings(struct visit *visit, ica_index_visit_file *callback,
@@ -111,9 +113,14 @@ static enum ica_status add_row(void *context, const struct ica_index_file *file,
         free(path);
         return ica_error_nomem(err, "the list of images");
     }
-    view->rows[view->n_rows++] = (struct row){
-        visit->folder,
-        {.path = path, .size_bytes = file->size_bytes, .mtime_ns = file->mtime_ns, .named = true}};
+    view->rows[view->n_rows++] = (struct row){visit->folder,
+                                              {.path = path,
+                                               .size_bytes = file->size_bytes,
+                                               .mtime_ns = file->mtime_ns,
+                                               .ctime_ns = file->ctime_ns,
+                                               .inode = file->inode,
+                                               .named = true},
+                                              file->content_hash};
     return ica_search_catalogue_add(&view->catalogue, path, file->notes, file->info, err);
 }
 

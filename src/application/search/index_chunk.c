@@ -32,6 +32,8 @@ static void add_entry(struct chunk *chunk, const struct ica_folder_file *file, c
         .path = file->path,
         .size_bytes = file->size_bytes,
         .mtime_ns = file->mtime_ns,
+        .ctime_ns = file->ctime_ns,
+        .inode = file->inode,
         .reading = reason ? ica_reading_of_failures() : ICA_INDEX_READING,
         .reason = reason,
         .vector = vector,
@@ -68,14 +70,18 @@ static bool refresh_entry(struct chunk *chunk, const struct ica_chunk_file *file
     /* A sidecar's keywords are merged with the file's own, which are not in its header. */
     bool tries_header =
         file->stale.lacks_facts && !beside->json && !beside->xmp[0] && !beside->xmp[1];
+    bool needs_facts = file->stale.lacks_facts || file->stale.has_old_facts;
+    int reading = file->stale.old_reading;
     bool is_refreshed =
-        (!file->stale.has_old_vector || ica_old_vector_holds(chunk->update, path)) &&
-        ica_index_read_facts(chunk->update, path, tries_header, &decoded);
+        (!reading || ica_old_vector_holds(chunk->update, path, reading)) &&
+        (!needs_facts || ica_index_read_facts(chunk->update, path, tries_header, &decoded));
     if (is_refreshed) {
         add_entry(chunk, file->file, NULL, NULL);
+        chunk->summary->n_kept++;
+    }
+    if (is_refreshed && needs_facts) {
         add_facts(chunk, file, &decoded.info, decoded.notes);
         decoded.notes = NULL;
-        chunk->summary->n_kept++;
     }
     ica_decoded_clear(&decoded);
     return is_refreshed;
@@ -117,6 +123,7 @@ static enum ica_status add_image(struct chunk *chunk, const struct ica_chunk_fil
     }
     ica_unit_length(features->numbers, chunk->dim, unit);
     add_entry(chunk, file->file, NULL, unit);
+    chunk->entries[chunk->n_entries - 1].content_hash = ica_sha256_prefix(features->sha256);
     add_facts(chunk, file, &features->info, notes);
     chunk->summary->n_embedded++;
     return ICA_OK;

@@ -4,6 +4,7 @@
 
 #include <stdint.h>
 
+#include "application/media/media_file.h"
 #include "base/word_list.h"
 #include "domain/image/format.h"
 #include "domain/image/multi_crop.h"
@@ -73,8 +74,22 @@ bool ica_index_read_facts(const struct ica_index_update *update, const char *pat
            decode(update, path, 0, false, out);
 }
 
-bool ica_old_vector_holds(const struct ica_index_update *update, const char *path)
+static bool is_stretched(const struct ica_index_update *update, const char *path)
 {
+    const struct ica_format *format = ica_format_by_suffix(path);
+    struct ica_media_file media = ica_media_empty(update->folder->max_file_bytes);
+    bool is_narrow = (!format || ica_format_may_be_stretched(format->name)) &&
+                     !ica_media_read_in(update->folder, path, &media, NULL) &&
+                     ica_media_is_stretched(update->engine, &media);
+    ica_media_clear(&media);
+    return is_narrow;
+}
+
+bool ica_old_vector_holds(const struct ica_index_update *update, const char *path, int reading)
+{
+    if (reading == 2) {
+        return !is_stretched(update, path);
+    }
     struct ica_image_info info;
     return (read_header(update, path, HEAD_BYTES, &info) || read_header(update, path, 0, &info)) &&
            is_read_as_before(info.format) &&

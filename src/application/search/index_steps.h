@@ -18,20 +18,22 @@
 
 /* What is out of date about a file that has not changed, and has a vector. */
 struct ica_index_staleness {
-    bool has_old_vector; /* computed with older preprocessing */
-    bool has_old_facts;  /* its sidecars have changed */
-    bool lacks_facts;    /* indexed by a version that stored no dates or positions */
+    int old_reading;    /* the older preprocessing that gave its vector; else 0 */
+    bool has_old_times; /* it was touched, or its change time and inode are not stored yet */
+    bool has_old_facts; /* its sidecars have changed */
+    bool lacks_facts;   /* indexed by a version that stored no dates or positions */
 };
 
 static inline bool ica_index_is_stale(struct ica_index_staleness stale)
 {
-    return stale.has_old_vector || stale.has_old_facts || stale.lacks_facts;
+    return stale.old_reading || stale.has_old_times || stale.has_old_facts || stale.lacks_facts;
 }
 
 /* Starts all zero. */
 struct ica_index_changes {
     bool *is_kept; /* owned; per file of the folder: unchanged since it was indexed */
     struct ica_index_staleness *stale; /* owned; per file */
+    int64_t *expected; /* owned; per file: the content hash that it must have, if it was touched */
     struct ica_fact_files sidecars;
     size_t n_kept;
     char **gone; /* indexed paths that the folder no longer has; all owned */
@@ -40,13 +42,20 @@ struct ica_index_changes {
     size_t n_there; /* files of the index that the folder still has, changed ones too */
 };
 
-/* Fill the all-zero `out` for `files`, the listing of `folder`. Files that are too deep, excluded
- * or below an unreadable folder do not count as gone. To be cleared even on failure. Fails with
- * ICA_ENOMEM, or an error of the index. */
-enum ica_status ica_index_changes_find(struct ica_index_changes *out, struct ica_image_index *index,
-                                       int64_t generation, const struct ica_folder_files *files,
-                                       const struct ica_image_folder *folder,
+/* Fill the all-zero `out` for `files`, the listing of the update's folder. Files that are too deep,
+ * excluded or below an unreadable folder do not count as gone. To be cleared even on failure. Fails
+ * with ICA_ENOMEM, or an error of the index. */
+enum ica_status ica_index_changes_find(struct ica_index_changes *out,
+                                       const struct ica_index_update *update, int64_t generation,
+                                       const struct ica_folder_files *files,
                                        struct ica_error *err) ICA_MUST_CHECK;
+
+/* Hash the touched files, which count as changed unless they have the expected content. Fails with
+ * ICA_ECANCELLED. */
+enum ica_status ica_index_changes_verify(struct ica_index_changes *changes,
+                                         const struct ica_index_update *update,
+                                         struct ica_folder_files *files,
+                                         struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_index_changes_clear(struct ica_index_changes *changes);
 
@@ -57,8 +66,8 @@ void ica_index_changes_clear(struct ica_index_changes *changes);
 /* The current preprocessing version. Increase it when a release changes the embeddings of some
  * files, and make ica_old_vector_holds() identify the unaffected ones. 1: centre crop. 2:
  * multi-crop for elongated images; white artwork on a dark background; fixes for GIF, BMP, TIFF and
- * raw photos. */
-#define ICA_INDEX_READING 2
+ * raw photos. 3: a narrow range of 16-bit samples is stretched. */
+#define ICA_INDEX_READING 3
 
 /* The version stored for unreadable files and non-images. It changes with the program's version,
  * libheif's, the formats and the helpers, since any of these may make a file readable. */
@@ -70,9 +79,9 @@ int ica_reading_of_failures(void);
 bool ica_index_read_facts(const struct ica_index_update *update, const char *path,
                           bool tries_header, struct ica_decoded *out);
 
-/* Whether the current preprocessing would reproduce the old embedding of the file at `path`. Reads
- * at most its header. */
-bool ica_old_vector_holds(const struct ica_index_update *update, const char *path);
+/* Whether the current preprocessing would reproduce the embedding that an older `reading` gave the
+ * file at `path`. */
+bool ica_old_vector_holds(const struct ica_index_update *update, const char *path, int reading);
 
 /* ---- Chunks (index_chunk.c) ----
  * Indexes a chunk of a folder's files: embedded together, written in one transaction. */

@@ -74,8 +74,8 @@ static enum ica_status look_for_loss(struct work *work, struct ica_error *err)
         note_loss(work, &work->changes);
         return ICA_OK;
     }
-    enum ica_status status = ica_index_changes_find(&changes, update->index, work->current.id,
-                                                    &work->files, update->folder, err);
+    enum ica_status status =
+        ica_index_changes_find(&changes, update, work->current.id, &work->files, err);
     if (!status) {
         note_loss(work, &changes);
     }
@@ -214,8 +214,10 @@ static enum ica_status update_once(const struct ica_index_update *update,
         status = verify(&work, err);
     }
     if (!status) {
-        status = ica_index_changes_find(&work.changes, update->index, work.generation, &work.files,
-                                        update->folder, err);
+        status = ica_index_changes_find(&work.changes, update, work.generation, &work.files, err);
+    }
+    if (!status) {
+        status = ica_index_changes_verify(&work.changes, update, &work.files, err);
         summary->n_kept = work.changes.n_kept;
     }
     if (!status) {

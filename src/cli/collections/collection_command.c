@@ -301,7 +301,7 @@ enum ica_status ica_collection_find_group(const struct ica_snapshot *snapshot, s
 }
 
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
-                                       struct ica_error *err)
+                                       enum ica_update_kind kind, struct ica_error *err)
 {
     const struct ica_settings *settings = command->settings;
     struct ica_collection_client *client = command->tools.client;
@@ -309,19 +309,18 @@ enum ica_status ica_collection_refresh(const struct ica_collection_command *comm
     size_t n_private = 0;
     struct ica_progress progress;
     ica_progress_init(&progress, command->tools.clock, 0, settings->quiet);
-    enum ica_status status = client->ops->update(client, id, settings->forget_missing,
-                                                 &progress.monitor, &n_missing, &n_private, err);
+    enum ica_status status =
+        client->ops->update(client, id, kind, &progress.monitor, &n_missing, &n_private, err);
     ica_progress_erase(&progress);
-    if (!status && !settings->quiet && n_missing > 0) {
+    if (!status && !settings->quiet && n_missing > 0 && kind == ICA_UPDATE_USUAL) {
         ica_complain("nearly all images (%zu) are missing. Is the disk mounted? They stay in the "
                      "collection unless you use --forget-missing",
                      n_missing);
     }
     if (!settings->quiet && n_private > 0) {
-        ica_complain(
-            "hid %zu photo%s that Google Takeout marks as locked or binned. The page shows "
-            "hidden images under \"Adjust\"",
-            n_private, ica_plural(n_private));
+        ica_complain("hid %zu photo%s " ICA_PRIVATE_PHOTOS ". The page shows "
+                     "hidden images under \"Adjust\"",
+                     n_private, ica_plural(n_private));
     }
     return status;
 }

@@ -93,6 +93,7 @@ const char *ica_collection_group_title(const struct ica_decided_group *group);
 
 /* Bring a collection up to date, with a progress line, and say if most images are gone. */
 enum ica_status ica_collection_refresh(const struct ica_collection_command *command, const char *id,
+                                       enum ica_update_kind kind,
                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

@@ -2,6 +2,7 @@
 /* The subcommands for a collection's classes. */
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "application/collections/learning/review.h"
 #include "cli/collections/collection_verbs.h"
@@ -159,9 +160,15 @@ enum ica_status ica_collections_answer_verb(struct ica_collection_command *comma
                             .group = ICA_NO_CLUSTER,
                             .images = images.items,
                             .n_images = ica_numbers_sort_unique(images.items, images.n)};
-    if (*name && ica_collection_count_groups(snapshot, command->grouping, name, &edit.group) == 0) {
-        edit.group = ICA_NEW_GROUP;
-        edit.text = name;
+    char tidy[ICA_MAX_CLASS_NAME + 1];
+    if (!status && name[strspn(name, "\r\n")] &&
+        ica_collection_count_groups(snapshot, command->grouping, name, &edit.group) == 0) {
+        status = ica_class_name_read(name, tidy, err);
+        if (!status &&
+            ica_collection_count_groups(snapshot, command->grouping, tidy, &edit.group) == 0) {
+            edit.group = ICA_NEW_GROUP;
+            edit.text = tidy;
+        }
     }
     /* Any revision will do, as a class keeps its number. */
     status = status ? status : client->ops->edit(client, snapshot->collection.id, 0, &edit, err);

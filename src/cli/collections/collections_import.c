@@ -226,6 +226,7 @@ struct listing {
     size_t n_ambiguous;
     size_t n_relabelled;
     size_t n_respelt;
+    size_t n_gaps[ICA_N_ROW_GAPS];
 };
 
 /* Only warns: "dog" and "Dog" may be a typo, but "a" and "A" may be two classes. */
@@ -308,6 +309,10 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
 {
     struct listing *listing = context;
     struct named_images found;
+    if (!*image->path) {
+        listing->n_gaps[image->gap]++;
+        return ICA_OK;
+    }
     enum ica_status status = find_listed(listing, image->path, &found, err);
     if (!status && found.is_ambiguous && listing->n_ambiguous++ < MAX_WARNINGS) {
         ica_complain("%s matches several images and is skipped: include its folder", image->path);
@@ -316,13 +321,14 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
         ica_complain("%s is not in the collection", image->path);
     }
     listing->n_found += found.n > 0;
-    if (status || found.n == 0 || !*image->group) {
+    if (status || found.n == 0) {
         return status;
     }
     char *group = ica_text_copy_legacy(image->group, strlen(image->group));
     char *name = ica_text_copy_legacy(image->name, strlen(image->name));
     if (group && name) {
         ica_text_tidy_spaces(group);
+        listing->n_gaps[image->gap ? image->gap : ICA_GAP_LABEL] += !*group;
         status = *group ? put_images(listing, &found, group, name, err) : ICA_OK;
     } else {
         status = ica_error_nomem(err, "a label");
@@ -330,6 +336,23 @@ static enum ica_status visit(void *context, const struct ica_listed_image *image
     free(group);
     free(name);
     return status;
+}
+
+static void tell_gaps(const struct listing *listing)
+{
+    static const char *const causes[ICA_N_ROW_GAPS] = {
+        [ICA_GAP_PATH] = "naming no image",
+        [ICA_GAP_LABEL] = "with an empty label",
+        [ICA_GAP_MINUS_ONE] = "with the label -1, which means no group: rename it if it is a class",
+        [ICA_GAP_NOISE] = "marked as noise, which means no group",
+        [ICA_GAP_FURTHER] = "with a further category of an image; its first one counts",
+    };
+    for (size_t gap = ICA_GAP_PATH; gap < ICA_N_ROW_GAPS; gap++) {
+        size_t n = listing->n_gaps[gap];
+        if (n > 0) {
+            ica_complain("took no label from %zu row%s %s", n, ica_plural(n), causes[gap]);
+        }
+    }
 }
 
 static enum ica_status summarize(const struct listing *listing, struct ica_error *err)
@@ -351,6 +374,7 @@ static enum ica_status summarize(const struct listing *listing, struct ica_error
         ica_complain("%zu image%s of the list %s not in the collection", n_unknown,
                      ica_plural(n_unknown), n_unknown == 1 ? "is" : "are");
     }
+    tell_gaps(listing);
     if (listing->n_ambiguous > MAX_WARNINGS || listing->n_relabelled > MAX_WARNINGS) {
         ica_complain("in total, %zu names match several images and %zu images have several labels",
                      listing->n_ambiguous, listing->n_relabelled);
@@ -365,14 +389,21 @@ static enum ica_status read_list(const struct ica_collection_command *command, c
     struct ica_buffer text = {.max_bytes = MAX_LIST_BYTES};
     struct listing listing = {.import = import};
     struct ica_error warning = {0};
-    const struct ica_list_reading reading = {
-        command->settings->path_column, command->settings->label_column, visit, &listing, &warning};
+    char column[ICA_MAX_COLUMN_TITLE] = "";
+    const struct ica_list_reading reading = {command->settings->path_column,
+                                             command->settings->label_column,
+                                             visit,
+                                             &listing,
+                                             &warning,
+                                             column};
     enum ica_status status = image_names_init(&listing.names, snapshot, false, err);
     status = status ? status : ica_text_file_read(path, &text, err);
     status = status ? status : command->program->group_list->read(&text, &reading, err);
     status = status ? status : summarize(&listing, err);
     if (!status && *warning.text) {
         ica_complain("%s", warning.text);
+    } else if (!status && *column && !command->settings->quiet) {
+        ica_complain("the labels are from the column %s", column);
     }
     ica_buffer_clear(&text);
     image_names_clear(&listing.uploads);

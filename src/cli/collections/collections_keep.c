@@ -150,7 +150,9 @@ static enum ica_status switch_analysers(const struct ica_collection_command *com
 static enum ica_status refresh_and_print(const struct ica_collection_command *command,
                                          const char *id, int64_t wanted, struct ica_error *err)
 {
-    enum ica_status status = ica_collection_refresh(command, id, err);
+    enum ica_status status = ica_collection_refresh(
+        command, id, command->settings->forget_missing ? ICA_UPDATE_FORGETTING : ICA_UPDATE_USUAL,
+        err);
     return status ? status : ica_collection_print_current(command, id, wanted, err);
 }
 
@@ -371,6 +373,12 @@ enum ica_status ica_collections_regroup_verb(struct ica_collection_command *comm
                                                           ica_buffer_text(&options), err);
     }
     ica_buffer_clear(&options);
+    if (!status && *source && ica_snapshot_find_grouping(snapshot, grouping) != SIZE_MAX &&
+        !command->settings->quiet) {
+        ica_complain("these classes exist as grouping %lld, and keep their answers; another --name "
+                     "starts anew",
+                     (long long)grouping);
+    }
     if (!status) {
         status = refresh_and_print(command, snapshot->collection.id, grouping, err);
     }

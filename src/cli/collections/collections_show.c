@@ -4,6 +4,7 @@
 
 #include "application/collections/collection_images.h"
 #include "application/collections/collection_result.h"
+#include "application/collections/grouping_import.h"
 #include "application/collections/naming/group_names.h"
 #include "application/collections/naming/single_themes.h"
 #include "base/memory.h"
@@ -253,6 +254,10 @@ static void describe_singles(struct singles *out, struct ica_collections *collec
         *out->texts[0].text &&
         !ica_single_themes_write(collections, id, grouping_id, numbers, n, out->texts, &ignored)) {
         out->n = n;
+    }
+    for (size_t i = 0; i < out->n && ica_grouping_has_labels(&snapshot->groupings->items[grouping]);
+         i++) {
+        *out->texts[i].text = 0; /* a guess would pass for a label */
     }
 }
 

@@ -31,7 +31,9 @@ enum ica_status ica_moves_end(const struct ica_collection_command *command,
     const struct ica_collection *collection = &moves->snapshot->collection;
     if (moves->n_photos > 0) {
         struct ica_error later = {0};
-        enum ica_status updated = ica_collection_refresh(command, collection->id, &later);
+        enum ica_status updated = ica_collection_refresh(
+            command, collection->id,
+            command->settings->forget_missing ? ICA_UPDATE_FORGETTING : ICA_UPDATE_USUAL, &later);
         printf("%zu %s now in %s\n", moves->n_photos,
                moves->n_photos == 1 ? "photo is" : "photos are",
                *settings->move_back ? collection->folder : moves->folder);

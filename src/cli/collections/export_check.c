@@ -5,14 +5,18 @@
 
 #include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/duplicate_sets.h"
+#include "application/ingest/folder_diff.h"
+#include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "cli/console.h"
+#include "cli/folders.h"
 #include "cli/interrupt.h"
 #include "cli/skipped.h"
 #include "exports/sidecars.h"
 
 #define MAX_NAMED 10
+#define GONE      "warning: the update found deleted or replaced files, which this export leaves out"
 
 /* A message that names files. Warnings ignore --quiet, and the Python package passes them on. */
 struct notice {
@@ -42,7 +46,9 @@ static void tell(const struct notice *notice, const char *heading)
 }
 
 struct findings {
+    size_t n_exported;
     struct notice outdated;
+    struct ica_number_list stale; /* owned: the indices of all outdated images */
     struct notice twins;
     size_t n_private;
     bool may_hide_more; /* an update may hide an image that is visible now */
@@ -87,6 +93,7 @@ static enum ica_status inspect(const struct ica_collection_command *command,
     struct ica_number_list listed = {0};
     struct ica_scratch memory = {0};
     const struct ica_shot_file *shots = NULL;
+    free(out->stale.items);
     *out = (struct findings){0};
     enum ica_status status = list ? list(command, &listed, err) : ICA_OK;
     listed.n = ica_numbers_sort_unique(listed.items, listed.n);
@@ -105,8 +112,10 @@ static enum ica_status inspect(const struct ica_collection_command *command,
                   : snapshot->marks[i].is_aside)) {
             continue;
         }
+        out->n_exported += image->is_embedded;
         if (ica_image_is_outdated(collections, &snapshot->collection, image)) {
             note(&out->outdated, image);
+            status = ica_number_list_add(&out->stale, (int64_t)i, err);
         }
         if (shots && shots[i].is_hidden_twin) {
             note(&out->twins, image);
@@ -123,16 +132,16 @@ static enum ica_status inspect(const struct ica_collection_command *command,
     return status;
 }
 
-/* A server that runs this update adds new files, which nobody has had the chance to hide. They
- * count as set aside, in this snapshot only. */
+/* If the update joins one that was waiting, it adds new files, which nobody has had the chance to
+ * hide. They count as set aside, in this snapshot only. */
 static enum ica_status update(struct ica_collection_command *command, struct ica_error *err)
 {
     struct ica_snapshot *before = command->loaded;
     struct notice unseen = {0};
     struct notice gone = {0};
     command->snapshot = command->loaded = NULL;
-    ica_collections_keep_extent(command->tools.collections);
-    enum ica_status status = ica_collection_refresh(command, before->collection.id, err);
+    enum ica_status status =
+        ica_collection_refresh(command, before->collection.id, ICA_UPDATE_KNOWN_ONLY, err);
     status = status ? status : ica_collection_load_argument(command, err);
     for (size_t i = 0; !status && i < command->loaded->images->n; i++) {
         const struct ica_collection_image *image = &command->loaded->images->items[i];
@@ -148,20 +157,57 @@ static enum ica_status update(struct ica_collection_command *command, struct ica
             note(&gone, image);
         }
     }
-    tell(&gone,
-         "warning: the update found deleted or replaced files, which this export leaves out");
+    tell(&gone, GONE);
     tell(&unseen, "warning: the update found new pictures, which this export leaves out");
     ica_snapshot_release(before);
     return status;
 }
 
+/* Reports and galleries can do with the stored preview of a file that is out of reach. The other
+ * outdated images are hidden, in this snapshot only. */
+static enum ica_status leave_out(struct ica_collection_command *command,
+                                 const struct findings *found, struct ica_error *err)
+{
+    const struct ica_collection *collection = &command->loaded->collection;
+    bool needs_files = *ica_folders_wanted(command->settings, NULL).path;
+    struct notice absent = {0};
+    struct notice gone = {0};
+    for (size_t k = 0; k < found->stale.n; k++) {
+        struct ica_collection_image *image = &command->loaded->images->items[found->stale.items[k]];
+        bool is_absent = ica_image_is_out_of_reach(collection, image);
+        note(is_absent ? &absent : &gone, image);
+        image->is_hidden = needs_files || !is_absent;
+        if (needs_files) { /* so that a dataset gives the right reason */
+            image->problem = ica_text_copy("The file is gone, or cannot be read.");
+        }
+    }
+    size_t n_lacking = needs_files ? found->stale.n : gone.n;
+    bool is_in_vain = needs_files ? ica_disk_seems_unmounted(found->n_exported, n_lacking,
+                                                             found->n_exported - n_lacking)
+                                  : n_lacking > 0 && n_lacking == found->n_exported;
+    if (is_in_vain) {
+        return ica_error_set(
+            err, ICA_ENOTFOUND,
+            "Nothing was exported: %zu of the files cannot be read, such as %.300s.",
+            found->outdated.n, found->outdated.paths[0]);
+    }
+    tell(&gone, GONE);
+    tell(&absent,
+         needs_files
+             ? "warning: this export leaves out files that cannot be read. Is their disk mounted?"
+             : "warning: stored previews stand in for files that cannot be read. Is their disk "
+               "mounted?");
+    return ICA_OK;
+}
+
 enum ica_status ica_export_check(struct ica_collection_command *command, ica_list_exported *list,
                                  struct ica_error *err)
 {
-    struct findings found;
+    struct findings found = {0};
     enum ica_status status = inspect(command, list, &found, err);
     status = status ? status : find_newly_private(command, &found.may_hide_more, err);
-    if (!status && (found.outdated.n > 0 || found.may_hide_more)) {
+    if (!status && (found.outdated.n > 0 || found.may_hide_more) &&
+        ica_path_is_folder(command->snapshot->collection.folder)) {
         if (!command->settings->quiet) {
             tell(&found.outdated,
                  "updating the collection first, as files have changed or are gone");
@@ -169,16 +215,12 @@ enum ica_status ica_export_check(struct ica_collection_command *command, ica_lis
         status = update(command, err);
         status = status ? status : inspect(command, list, &found, err);
     }
-    if (status) {
-        return status;
+    status = status ? status : leave_out(command, &found, err);
+    free(found.stale.items);
+    if (!status) {
+        ica_skipped_tell_private(command->settings->quiet ? 0 : found.n_private);
+        tell(&found.twins,
+             "warning: the export includes other files of photos that you have hidden");
     }
-    if (found.outdated.n > 0) {
-        return ica_error_set(
-            err, ICA_ENOTFOUND,
-            "Nothing was exported: %zu of the files cannot be read, such as %.300s.",
-            found.outdated.n, found.outdated.paths[0]);
-    }
-    ica_skipped_tell_private(command->settings->quiet ? 0 : found.n_private);
-    tell(&found.twins, "warning: the export includes other files of photos that you have hidden");
-    return ICA_OK;
+    return status;
 }

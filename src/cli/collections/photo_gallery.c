@@ -91,7 +91,8 @@ static enum ica_status add_photo(void *context, size_t position, struct ica_erro
     struct ica_buffer *jpeg = &self->outline.result.images[self->rows[position]].thumbnail;
     enum ica_status status = ICA_OK;
     if (jpeg->size == 0) {
-        if (ica_image_is_outdated(self->command->tools.collections, self->collection, image)) {
+        if (ica_image_is_outdated(self->command->tools.collections, self->collection, image) &&
+            !ica_image_is_out_of_reach(self->collection, image)) {
             return ica_error_set(err, ICA_ENOTFOUND,
                                  "%.300s has changed meanwhile. Run the command again.",
                                  image->path);

@@ -125,6 +125,7 @@ struct ica_collection_image {
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; for uploads, the time of arrival */
     int64_t ctime_ns; /* since the epoch; distinguishes files of equal size and mtime; 0: unknown */
+    uint64_t inode;   /* distinguishes files that were also written in one moment; 0: unknown */
     /* Hash of the file name and sidecars that supplied the metadata; 0: only the file itself
      * did. */
     int64_t facts_stamp;

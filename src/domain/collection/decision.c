@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "base/scratch.h"
 #include "base/text.h"
 #include "domain/collection/collection.h"
 #include "domain/events/calendar.h"
@@ -194,7 +195,7 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
 static void revise_drafts(const struct ica_decision *decision, const int64_t numbers[], size_t n,
                           struct ica_draft drafts[])
 {
-    bool confirms = decision->kind == ICA_DECISION_GATHER;
+    bool confirms = decision->kind == ICA_DECISION_GATHER && !decision->is_old_merge;
     for (size_t i = 0; i < n && decision->n_groups > 0; i++) {
         if (ica_number_find(decision->groups, decision->n_groups, drafts[i].group) != SIZE_MAX) {
             drafts[i].group = decision->group;
@@ -202,15 +203,15 @@ static void revise_drafts(const struct ica_decision *decision, const int64_t num
     }
     for (size_t k = 0; k < decision->n_images && decision->n_groups == 0; k++) {
         size_t i = ica_number_find(numbers, n, decision->images[k]);
-        if (i != SIZE_MAX && (confirms || !drafts[i].is_confirmed)) {
-            drafts[i] = (struct ica_draft){numbers[i], decision->group, confirms};
+        if (i != SIZE_MAX && (decision->kind == ICA_DECISION_GATHER || !drafts[i].is_confirmed)) {
+            drafts[i].group = decision->group;
+            drafts[i].is_confirmed |= confirms;
         }
     }
 }
 
-bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
-                                 const struct ica_grouping *grouping, const int64_t numbers[],
-                                 size_t n, struct ica_draft out[])
+static void start_drafts(const struct ica_grouping *grouping, const int64_t numbers[], size_t n,
+                         struct ica_draft out[])
 {
     for (size_t i = 0; i < n; i++) {
         out[i] = (struct ica_draft){numbers[i], ICA_NO_CLUSTER, false};
@@ -226,15 +227,117 @@ bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
             out[i] = draft;
         }
     }
+}
+
+static bool moves_images(const struct ica_decision *decision)
+{
+    return !decision->is_undone &&
+           (decision->kind == ICA_DECISION_GATHER || decision->kind == ICA_DECISION_SPLIT);
+}
+
+static bool was_answered(const struct ica_decisions *decisions, int64_t scope, int64_t image)
+{
+    bool is_answered = false;
+    for (size_t d = 0; d < decisions->n && !is_answered; d++) {
+        const struct ica_decision *one = &decisions->items[d];
+        is_answered = one->kind == ICA_DECISION_GATHER && !one->is_undone && one->scope == scope &&
+                      one->n_groups == 0 && !one->is_old_merge && ica_decision_names(one, image);
+    }
+    return is_answered;
+}
+
+/* Version 0.6.0 stored the images of old merges as confirmed when it made classes of the groups. */
+static void unconfirm_merged(const struct ica_decisions *decisions, const int64_t numbers[],
+                             size_t n, struct ica_draft drafts[])
+{
+    for (const struct ica_decision *one = decisions->items; one < decisions->items + decisions->n;
+         one++) {
+        for (size_t k = 0; one->is_old_merge && k < one->n_images; k++) {
+            size_t i = ica_number_find(numbers, n, one->images[k]);
+            if (i != SIZE_MAX && drafts[i].is_confirmed) {
+                drafts[i].is_confirmed = was_answered(decisions, one->scope, numbers[i]);
+            }
+        }
+    }
+}
+
+bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
+                                 const struct ica_grouping *grouping, const int64_t numbers[],
+                                 size_t n, struct ica_draft out[])
+{
+    start_drafts(grouping, numbers, n, out);
+    unconfirm_merged(decisions, numbers, n, out);
     struct ica_decision *own = ica_array_new(decisions->n, sizeof *own);
     bool ok = own && ica_decisions_for_grouping(decisions->items, decisions->n, grouping, own);
     for (size_t d = 0; d < decisions->n && ok; d++) {
-        if (!own[d].is_undone &&
-            (own[d].kind == ICA_DECISION_GATHER || own[d].kind == ICA_DECISION_SPLIT)) {
+        if (moves_images(&own[d])) {
             revise_drafts(&own[d], numbers, n, out);
         }
     }
     free(own);
+    return ok;
+}
+
+/* Answers about classes have no witnesses, and one that starts a class has its name. */
+static bool looks_like_old_merge(const struct ica_decision *move)
+{
+    return move->may_be_merge && move->kind == ICA_DECISION_GATHER && move->n_groups == 0 &&
+           move->n_images > 1 &&
+           (move->n_witnesses > 0 || (ica_decision_creates_group(move) && !*move->text));
+}
+
+/* `sources` has room for `n` groups. The command line's merges also listed the members of
+ * their target, which shows even after the images were grouped anew. */
+static bool takes_whole_groups(const struct ica_decision *move, const int64_t numbers[], size_t n,
+                               const struct ica_draft drafts[], int64_t sources[])
+{
+    bool has_witnesses = move->n_witnesses > 0 && move->n_images > move->group_size;
+    for (size_t k = 0; k < move->n_witnesses && has_witnesses; k++) {
+        has_witnesses = ica_decision_names(move, move->witnesses[k]);
+    }
+    size_t n_moved = 0;
+    for (size_t k = 0; k < move->n_images; k++) {
+        size_t i = ica_number_find(numbers, n, move->images[k]);
+        if (i != SIZE_MAX && drafts[i].group != move->group) {
+            sources[n_moved++] = drafts[i].group;
+        }
+    }
+    size_t n_sources = ica_numbers_sort_unique(sources, n_moved);
+    size_t n_members = 0;
+    for (size_t i = 0; i < n && numbers[i] <= move->last_image; i++) {
+        n_members += ica_number_find(sources, n_sources, drafts[i].group) != SIZE_MAX;
+    }
+    return has_witnesses || (n_sources > 0 && sources[0] != ICA_NO_CLUSTER && n_members == n_moved);
+}
+
+bool ica_decisions_find_old_merges(struct ica_decisions *decisions,
+                                   const struct ica_grouping *grouping, const int64_t numbers[],
+                                   size_t n)
+{
+    size_t end = decisions->n;
+    while (end > 0 && !looks_like_old_merge(&decisions->items[end - 1])) {
+        end--;
+    }
+    if (end == 0) {
+        return true;
+    }
+    struct ica_scratch memory = {0};
+    struct ica_draft *drafts = ica_scratch_array(&memory, n, sizeof *drafts);
+    int64_t *sources = ica_scratch_array(&memory, n, sizeof *sources);
+    struct ica_decision *own = ica_scratch_array(&memory, end, sizeof *own);
+    bool ok = !memory.failed && ica_decisions_for_grouping(decisions->items, end, grouping, own);
+    if (ok) {
+        start_drafts(grouping, numbers, n, drafts);
+    }
+    for (size_t d = 0; d < end && ok; d++) {
+        struct ica_decision *move = &decisions->items[d];
+        if (moves_images(&own[d])) {
+            move->is_old_merge |=
+                looks_like_old_merge(move) && takes_whole_groups(move, numbers, n, drafts, sources);
+            revise_drafts(&own[d], numbers, n, drafts);
+        }
+    }
+    ica_scratch_clear(&memory);
     return ok;
 }
 

@@ -75,6 +75,10 @@ struct ica_decision {
      * `images`, but the user has not judged each one. */
     const int64_t *groups;
     size_t n_groups;
+    /* It is from before format 19, and so perhaps from before 18. Nothing else tells the two apart.
+     */
+    bool may_be_merge;
+    bool is_old_merge; /* see ica_decisions_find_old_merges() */
     const char *text;  /* valid UTF-8; "" if none */
     const char *theme; /* the theme to rename; NULL in any other decision */
     bool holds;        /* applies to the first grouping; set by the code that loads the decision */
@@ -161,6 +165,12 @@ bool ica_decisions_for_grouping(const struct ica_decision decisions[], size_t n,
 bool ica_decisions_revise_drafts(const struct ica_decisions *decisions,
                                  const struct ica_grouping *grouping, const int64_t numbers[],
                                  size_t n, struct ica_draft out[]);
+
+/* Set `is_old_merge` for the moves that were merges in this grouping: those from before format 19
+ * that take whole groups. False when out of memory. */
+bool ica_decisions_find_old_merges(struct ica_decisions *decisions,
+                                   const struct ica_grouping *grouping, const int64_t numbers[],
+                                   size_t n);
 
 /* False when out of memory. */
 bool ica_decisions_add(struct ica_decisions *decisions, const struct ica_decision *decision);

@@ -15,6 +15,7 @@
     FIELD(size, UNSIGNED, size_bytes, "size", NONE)                                                \
     FIELD(mtime_ns, INTEGER, mtime_ns, NULL, NONE)                                                 \
     FIELD(ctime_ns, INTEGER, ctime_ns, NULL, NONE)                                                 \
+    FIELD(inode, UNSIGNED, inode, NULL, NONE)                                                      \
     FIELD(facts_stamp, INTEGER, facts_stamp, NULL, NONE)                                           \
     FIELD(problem, OPTIONAL_TEXT, problem, "problem", NONE)                                        \
     FIELD(is_gone, FLAG, is_gone, NULL, NONE)                                                      \

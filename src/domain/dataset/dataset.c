@@ -11,6 +11,7 @@
 #include "base/memory.h"
 #include "base/order.h"
 #include "base/text.h"
+#include "domain/dataset/masks.h"
 #include "domain/file_names/file_names.h"
 
 /* ---- Splits and classes from paths ---- */
@@ -204,6 +205,27 @@ static bool read_path(struct ica_sample *sample, const struct ica_split_layout *
     return sample->split && sample->label;
 }
 
+/* False when out of memory. */
+static bool attach_masks(struct ica_dataset *dataset, const struct ica_collection_image images[])
+{
+    size_t *photos = ica_masks_find(images, dataset->n);
+    bool ok = photos != NULL;
+    for (size_t i = 0; i < dataset->n && ok; i++) {
+        struct ica_sample *mask = &dataset->samples[i];
+        if (photos[i] != ICA_NO_MASK) {
+            mask->photo = &dataset->samples[photos[i]];
+            char *split = ica_text_copy(mask->photo->split);
+            free(mask->split);
+            mask->split = split;
+            mask->is_training = mask->photo->is_training;
+            *mask->original_label = 0;
+            ok = split != NULL;
+        }
+    }
+    free(photos);
+    return ok;
+}
+
 /* ---- Label decisions ---- */
 
 static enum ica_verdict verdict_of(const char *text)
@@ -216,16 +238,32 @@ static enum ica_verdict verdict_of(const char *text)
                                         : ICA_VERDICT_NONE;
 }
 
+enum ica_status ica_class_name_read(const char *given, char out[ICA_MAX_CLASS_NAME + 1],
+                                    struct ica_error *err)
+{
+    char name[ICA_MAX_DECISION_TEXT + 1];
+    bool has_controls = false;
+    (void)snprintf(name, sizeof name, "%.*s", (int)ica_text_cut(given, sizeof name - 1), given);
+    for (char *at = name; *at; at++) {
+        if ((unsigned char)*at < ' ' || *at == '\x7f') {
+            *at = ' ';
+            has_controls = true;
+        }
+    }
+    if (has_controls) {
+        ica_text_tidy_spaces(name);
+    }
+    (void)snprintf(out, ICA_MAX_CLASS_NAME + 1, "%.*s", (int)ica_text_cut(name, ICA_MAX_CLASS_NAME),
+                   name);
+    return name[strspn(name, " ")] && strlen(name) <= ICA_MAX_CLASS_NAME
+               ? ICA_OK
+               : ica_error_set(err, ICA_EINVALID, "A class needs a name of 1 to %d bytes.",
+                               ICA_MAX_CLASS_NAME);
+}
+
 enum ica_status ica_verdict_check(const char *text, struct ica_error *err)
 {
     enum ica_verdict verdict = verdict_of(text);
-    if (verdict == ICA_VERDICT_CLASS) {
-        const char *name = text + strlen(ICA_CLASS_PREFIX);
-        if (!name[strspn(name, " ")] || strlen(name) > ICA_MAX_CLASS_NAME) {
-            return ica_error_set(err, ICA_EINVALID, "A class needs a name of 1 to %d bytes.",
-                                 ICA_MAX_CLASS_NAME);
-        }
-    }
     return *text && verdict == ICA_VERDICT_NONE
                ? ica_error_set(err, ICA_EINVALID,
                                "A label must be \"right\", \"wrong\" or \"class:NAME\".")
@@ -260,6 +298,7 @@ enum ica_status ica_dataset_make(struct ica_dataset *out,
         out->samples[out->n].image = &images[out->n];
         has_memory = read_path(&out->samples[out->n], &layout);
     }
+    has_memory = has_memory && attach_masks(out, images);
     for (size_t d = 0; has_memory && d < decisions->n; d++) {
         if (decisions->items[d].kind == ICA_DECISION_LABEL && !decisions->items[d].is_undone) {
             apply(out, numbers, &decisions->items[d]);
@@ -327,7 +366,9 @@ char *ica_sample_folder(const struct ica_sample *sample, const char *label)
 /* ---- The classes of a dataset: their numbers and their folders ---- */
 
 #define MAX_EXTENSION_BYTES 12
-#define MAX_STEM_BYTES      216 /* leaves room for a number and an extension */
+#define MAX_STEM_BYTES      216  /* leaves room for a number and an extension */
+#define MAX_START_BYTES     1024 /* a target has up to four parts */
+#define MASKS               "masks/"
 
 enum ica_status ica_classes_find(struct ica_classes *out, const struct ica_dataset *dataset,
                                  enum ica_class_source source, struct ica_error *err)
@@ -378,24 +419,43 @@ static void make_part(char out[ICA_NAME_SIZE], const char *text, size_t length)
     (void)snprintf(out, ICA_NAME_SIZE, "%s%.*s", is_reserved ? "_" : "", (int)length, safe);
 }
 
-static enum ica_status name_target(struct ica_sample *sample, const char *folder,
+static const char *extension_of(const char *path)
+{
+    const char *name = ica_path_name(path);
+    const char *dot = strrchr(name, '.');
+    return dot && strlen(dot) <= MAX_EXTENSION_BYTES ? dot : name + strlen(name);
+}
+
+static void start_target(const struct ica_sample *sample, const char *folder,
+                         char out[MAX_START_BYTES])
+{
+    if (sample->photo && sample->photo != sample) {
+        const char *photo = sample->photo->target;
+        (void)snprintf(out, MAX_START_BYTES, MASKS "%.*s", (int)(extension_of(photo) - photo),
+                       photo);
+        return;
+    }
+    const char *name = ica_path_name(sample->image->path);
+    char stem[ICA_NAME_SIZE];
+    make_part(stem, name, (size_t)(extension_of(name) - name));
+    (void)snprintf(out, MAX_START_BYTES, "%s%.*s%s%s%s%s", sample->photo ? MASKS : "",
+                   MAX_STEM_BYTES, sample->split, *sample->split ? "/" : "", folder,
+                   *folder ? "/" : "", stem);
+}
+
+/* `start` is the target without its number and extension. */
+static enum ica_status name_target(struct ica_sample *sample, const char *start,
                                    struct ica_taken_names *taken, struct ica_error *err)
 {
-    const char *name = ica_path_name(sample->image->path);
-    const char *dot = strrchr(name, '.');
-    const char *end = dot && strlen(dot) <= MAX_EXTENSION_BYTES ? dot : name + strlen(name);
-    char stem[ICA_NAME_SIZE];
+    const char *end = extension_of(sample->image->path);
     char extension[ICA_NAME_SIZE];
     char number[32] = "";
     struct ica_taken_name *first = NULL;
-    make_part(stem, name, (size_t)(end - name));
     ica_portable_text(extension, end, ica_name_length(end, strlen(end)));
     for (;;) {
-        char path[5 * ICA_NAME_SIZE];
+        char path[MAX_START_BYTES + 2 * ICA_NAME_SIZE];
         struct ica_taken_name *entry;
-        (void)snprintf(path, sizeof path, "%.*s%s%s%s%s%s%s", MAX_STEM_BYTES, sample->split,
-                       *sample->split ? "/" : "", folder, *folder ? "/" : "", stem, number,
-                       extension);
+        (void)snprintf(path, sizeof path, "%.*s%s%s", MAX_START_BYTES, start, number, extension);
         enum ica_status status = ica_taken_names_add(taken, path, &entry, err);
         if (status) {
             return status;
@@ -424,13 +484,19 @@ enum ica_status ica_dataset_name_targets(struct ica_dataset *dataset, struct ica
         make_part(folders[c], classes.names[c], strlen(classes.names[c]));
         status = ica_taken_names_add_unique(&taken, folders[c], err);
     }
-    /* Relabelled images come second, so that a file which stays in its class keeps its name. */
-    for (int pass = 0; pass < 2; pass++) {
+    /* Relabelled images come second, so that a file which stays in its class keeps its name. Masks
+     * follow their photos. */
+    for (int pass = 0; pass < 3; pass++) {
         for (size_t i = 0; i < dataset->n && !status; i++) {
             struct ica_sample *sample = &dataset->samples[i];
-            if (!sample->omission && sample_is_relabelled(sample) == (pass == 1)) {
+            if (sample->photo && !sample->omission) {
+                sample->omission = sample->photo->omission;
+            }
+            if (!sample->omission && pass == (sample->photo ? 2 : sample_is_relabelled(sample))) {
                 int64_t c = ica_class_number(&classes, sample->label);
-                status = name_target(sample, c < 0 ? "" : folders[c], &taken, err);
+                char start[MAX_START_BYTES];
+                start_target(sample, c < 0 ? "" : folders[c], start);
+                status = name_target(sample, start, &taken, err);
             }
         }
     }

@@ -38,6 +38,8 @@ struct ica_sample {
     char *original_label; /* owned; its other folders, or "" */
     size_t root_length;   /* bytes of the image's path before its split and class */
     const char *label;    /* after corrections; borrowed from a sample or a decision */
+    /* For a mask, which has no class: its photo, or itself if that is missing. Else NULL. */
+    const struct ica_sample *photo;
     enum ica_verdict verdict;
     enum ica_omission omission;
     bool is_training;
@@ -65,6 +67,12 @@ struct ica_dataset_query {
     bool drops_leaks;
     bool drops_duplicates;
 };
+
+/* The one rule for the names of classes. Control characters, such as the end of a line from
+ * Windows, count as blanks, which are then tidied. Fails with ICA_EINVALID if the result is blank
+ * or too long; `out` then has as much of it as fits. */
+enum ica_status ica_class_name_read(const char *given, char out[ICA_MAX_CLASS_NAME + 1],
+                                    struct ica_error *err);
 
 /* ICA_EINVALID unless `text` is valid for a label decision. */
 enum ica_status ica_verdict_check(const char *text, struct ica_error *err) ICA_MUST_CHECK;
@@ -127,8 +135,9 @@ int64_t ica_class_number(const struct ica_classes *classes, const char *name);
 
 void ica_classes_clear(struct ica_classes *classes);
 
-/* Give each sample that is not omitted a `target`, "SPLIT/CLASS/FILE". It is unique and valid on
- * any file system, and cannot leave the folder that it is written to. ICA_ENOMEM. */
+/* Give each sample that is not omitted a `target`, "SPLIT/CLASS/FILE". A mask gets that of its
+ * photo below "masks/", and is omitted with it. A target is unique and valid on any file system,
+ * and cannot leave the folder that it is written to. ICA_ENOMEM. */
 enum ica_status ica_dataset_name_targets(struct ica_dataset *dataset,
                                          struct ica_error *err) ICA_MUST_CHECK;
 

@@ -199,6 +199,43 @@ const struct ica_format *ica_format_unread(const char *path, const uint8_t *head
     return by_name && by_name->use != ICA_FORMAT_READ ? by_name : by_content(head, size);
 }
 
+const char *ica_format_advice(const uint8_t *head, size_t size)
+{
+    static const char archive[] = "The file is an archive, not an image: unpack it first.";
+    static const struct {
+        size_t offset;
+        const char *bytes;
+        const char *advice;
+    } kinds[] = {
+        {0, "PK\x03\x04", archive},
+        {0, "\x1f\x8b\x08", archive},
+        {0, "BZh", archive},
+        {0,
+         "\xfd"
+         "7zXZ",
+         archive},
+        {0, "7z\xbc\xaf", archive},
+        {0, "Rar!\x1a", archive},
+        {0, "\x28\xb5\x2f\xfd", archive},
+        {257, "ustar", archive},
+        {0, "version https://git-lfs",
+         "The file is a Git LFS pointer, not the image: run `git lfs pull`."},
+    };
+    for (size_t i = 0; i < ICA_ARRAY_LEN(kinds); i++) {
+        size_t length = strlen(kinds[i].bytes);
+        if (kinds[i].offset + length <= size &&
+            memcmp(head + kinds[i].offset, kinds[i].bytes, length) == 0) {
+            return kinds[i].advice;
+        }
+    }
+    return NULL;
+}
+
+bool ica_format_may_be_stretched(const char *name)
+{
+    return ica_word_is_listed(name, "png tiff pnm jp2");
+}
+
 bool ica_is_photo_content(const uint8_t *head, size_t size)
 {
     const struct ica_format *format = by_content(head, size);

@@ -55,6 +55,12 @@ bool ica_is_ambiguous_video_name(const char *path);
  * by its first `size` bytes at `head`. NULL if it is neither image nor video. */
 const struct ica_format *ica_format_unread(const char *path, const uint8_t *head, size_t size);
 
+/* A sentence about a file that people mistake for images, by its first bytes; else NULL. */
+const char *ica_format_advice(const uint8_t *head, size_t size);
+
+/* Whether the format of this name can have samples that are stretched (sample_range.h). */
+bool ica_format_may_be_stretched(const char *name);
+
 /* Whether a file that begins with these bytes is in one of the usual formats of photos. */
 bool ica_is_photo_content(const uint8_t *head, size_t size);
 

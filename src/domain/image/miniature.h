@@ -36,6 +36,7 @@ struct ica_miniature {
     uint16_t width; /* size of the finest level */
     uint16_t height;
     uint32_t duration_ms; /* 0 unless it shows the frames of a video */
+    int64_t file_hash;    /* ica_sha256_prefix() of its file; 0: unknown */
     /* Mean chroma (blue and red minus brightness) on a grid over the picture. */
     int8_t colours[2][ICA_MINIATURE_COLOURS][ICA_MINIATURE_COLOURS];
 };

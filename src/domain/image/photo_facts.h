@@ -33,9 +33,15 @@ enum ica_photo_trait {
     ICA_TRAIT_IN_LIBRARY = 32, /* another program's library owns the file; not stored */
     ICA_TRAIT_PRIVATE = 64,    /* locked or binned in Google Photos; only a sidecar says so */
     ICA_TRAIT_TURNED = 128,    /* its orientation is a sidecar's, which browsers do not see */
+    ICA_TRAIT_STRETCHED =
+        256, /* its samples use so little of their range that browsers show nothing */
     /* Clean-up never suggests removing a photo that has one of these. */
     ICA_PROTECTING_TRAITS = (ICA_ALL_TRAITS & ~ICA_TRAIT_VIDEO) | ICA_TRAIT_IN_LIBRARY,
 };
+
+/* For messages about ICA_TRAIT_PRIVATE, after "photos". */
+#define ICA_PRIVATE_PHOTOS                                                                         \
+    "that Google Takeout marks as locked or binned, or keeps among such photos"
 
 /* All texts are valid UTF-8 without control characters; "" where nothing is known. */
 struct ica_photo_facts {

@@ -13,7 +13,8 @@ struct ica_raster_sink {
     struct ica_pixels raster; /* result: ceil(width / factor) x ceil(height / factor) */
     uint8_t *icc;             /* owned copy of the embedded colour profile, or NULL */
     size_t icc_bytes;
-    bool incomplete; /* the file ended before its picture did */
+    bool incomplete;   /* the file ended before its picture did */
+    bool is_stretched; /* set by the codec: see sample_range.h */
     /* Settings */
     uint32_t wanted_short_side; /* a codec that can scale by itself keeps at least this much */
     /* State */

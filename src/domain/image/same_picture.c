@@ -13,6 +13,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "domain/vectors/cholesky.h"
 
@@ -31,6 +32,7 @@
 #define COLOURS           ICA_MINIATURE_COLOURS
 #define MAX_TILE_RESIDUAL 0.5 /* a tile's residual, as a share of its variance */
 #define TILE_NOISE        200 /* variance that re-encoding and shifting add to a tile */
+#define FLAT_RANGE        32  /* of brightness: with less, TILE_NOISE hides any difference */
 #define MAX_COLOUR_GAP    12  /* mean difference of the chroma cells, which are at half scale */
 #define MAX_SCALE         1.2
 #define MAX_SHIFT         0.08
@@ -344,6 +346,25 @@ static bool is_same(const struct ica_miniature *a, const struct ica_miniature *b
     return true;
 }
 
+static bool is_flat(const struct ica_miniature *miniature)
+{
+    int low = UINT8_MAX;
+    int high = 0;
+    for (size_t i = 0; i < (size_t)miniature->width * miniature->height && high - low < FLAT_RANGE;
+         i++) {
+        low = miniature->samples[i] < low ? miniature->samples[i] : low;
+        high = miniature->samples[i] > high ? miniature->samples[i] : high;
+    }
+    return high - low < FLAT_RANGE;
+}
+
+/* Masks of class numbers differ in what no miniature shows, so only the same file counts. */
+static bool is_same_file(const struct ica_miniature *a, const struct ica_miniature *b)
+{
+    return a->file_hash == b->file_hash && a->width == b->width && a->height == b->height &&
+           memcmp(a->samples, b->samples, ica_miniature_size(a)) == 0;
+}
+
 bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature *b)
 {
     bool smaller = (uint32_t)a->width * a->height <= (uint32_t)b->width * b->height;
@@ -356,9 +377,11 @@ bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature 
     }
     struct ica_miniature first = {0};
     struct ica_miniature second = {0};
-    bool same = ica_miniature_load(from, &first) && ica_miniature_load(to, &second) &&
-                ((straight && is_same(&first, &second, false)) ||
-                 (mirrored && is_same(&first, &second, true)));
+    bool same =
+        ica_miniature_load(from, &first) && ica_miniature_load(to, &second) &&
+        (is_flat(&first) && is_flat(&second) ? is_same_file(&first, &second)
+                                             : (straight && is_same(&first, &second, false)) ||
+                                                   (mirrored && is_same(&first, &second, true)));
     ica_miniature_clear(&first);
     ica_miniature_clear(&second);
     return same;

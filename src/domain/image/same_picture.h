@@ -11,7 +11,7 @@
 
 /* Whether one is a copy of the other that was resized, re-encoded, cropped by a few percent,
  * brightened, darkened or mirrored. A local difference makes it another picture: other words on the
- * same form, a person who moved. */
+ * same form, a person who moved. Two pictures that look flat must be the same file. */
 bool ica_same_picture(const struct ica_miniature *a, const struct ica_miniature *b);
 
 /* Whether they are the same picture with no visible edit: at most the size and the compression

@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/memory.h"
 #include "base/text.h"
@@ -12,12 +13,6 @@
 #define SUPPLEMENT          ".supplemental-metadata"
 #define MIN_TRUNCATED_BYTES 46 /* Takeout cuts names to 51 characters with ".json" */
 #define MAX_NAME_BYTES      (PATH_MAX + sizeof SUPPLEMENT + 32)
-
-/* Takeout's edited copies share the JSON file of their original. */
-static const char *const edit_marks[] = {
-    "-edited",     "-bearbeitet", "-modifié",   "-modifie\xcc\x81", "-editado",  "-ha editado",
-    "-modificato", "-bewerkt",    "-edytowane", "-editat",          "-編集済み", "-redigerad",
-};
 
 /* A path in parts, as byte offsets: folder/ stem [mark] [(1)] .suffix */
 struct parts {
@@ -39,14 +34,12 @@ static struct parts split(const char *path)
                           .name = (size_t)(name - path),
                           .counter = (size_t)((is_counted ? open : end) - path),
                           .suffix = (size_t)(end - path)};
-    parts.mark = parts.counter;
-    for (size_t i = 0; i < ICA_ARRAY_LEN(edit_marks); i++) {
-        size_t length = strlen(edit_marks[i]);
-        if (parts.counter > parts.name + length &&
-            strncmp(path + parts.counter - length, edit_marks[i], length) == 0) {
-            parts.mark = parts.counter - length;
-        }
-    }
+    /* Takeout translates "-edited", so any words count. */
+    const char *dash = memrchr(name, '-', parts.counter - parts.name);
+    size_t mark = dash && dash > name ? (size_t)(dash - path) : parts.counter;
+    bool has_words =
+        mark + 1 < parts.counter && mark + strcspn(path + mark, "0123456789()") >= parts.counter;
+    parts.mark = has_words ? mark : parts.counter;
     return parts;
 }
 
@@ -97,10 +90,37 @@ struct ica_takeout_match ica_takeout_find_json(struct ica_file_lookup lookup, co
     if (parts.mark < parts.suffix && (!match.file || match.title_bytes > 0)) {
         const struct ica_takeout_match plain = find_json(lookup, &parts, parts.mark, parts.counter);
         match = plain.file ? plain : match;
+        match.is_of_original = plain.file && parts.mark < parts.counter;
     }
     /* Numbered copies of a name that was cut can share a JSON file, whose title has no number. */
     match.title_bytes = ica_size_min(match.title_bytes, parts.counter - parts.name);
     return match;
+}
+
+const char *ica_takeout_path_below(const char *path)
+{
+    static const char word[] = "takeout";
+    const char *below = NULL;
+    for (const char *end; (end = strchr(path, '/')); path = end + 1) {
+        if (strncasecmp(path, word, strlen(word)) == 0) {
+            const char *rest = path + strlen(word) + strspn(path + strlen(word), " -_(");
+            below = rest == end || (*rest >= '0' && *rest <= '9') ? end + 1 : below;
+        }
+    }
+    return below;
+}
+
+bool ica_takeout_folder_sounds_private(const char *path)
+{
+    static const char *const names[] = {"Locked Folder/", "Trash/", "Bin/"};
+    size_t folder = (size_t)(ica_path_name(path) - path);
+    bool is_named = false;
+    for (size_t i = 0; i < ICA_ARRAY_LEN(names); i++) {
+        size_t length = strlen(names[i]);
+        is_named |= (folder == length || (folder > length && path[folder - length - 1] == '/')) &&
+                    strncmp(path + folder - length, names[i], length) == 0;
+    }
+    return is_named;
 }
 
 /* Takeout writes "_" in file names for characters that file systems refuse. */

@@ -178,7 +178,7 @@ enum MHD_Result ica_http_collection_create_reply(struct ica_http_request *reques
         collection.n_text_revisions++;
     }
     if (!status && *folder) {
-        status = ica_jobs_request(config->jobs, collection.id, false, &job, &error);
+        status = ica_jobs_request(config->jobs, collection.id, ICA_UPDATE_USUAL, &job, &error);
     }
     if (status) {
         return ica_http_reply_collection_failure(request, &error);
@@ -293,8 +293,8 @@ enum MHD_Result ica_http_collection_change_reply(struct ica_http_request *reques
                                               wants_videos, &error);
     }
     if (!status && (has_folder || has_videos)) {
-        status =
-            ica_jobs_request(request->service->config.jobs, collection.id, false, &job, &error);
+        status = ica_jobs_request(request->service->config.jobs, collection.id, ICA_UPDATE_USUAL,
+                                  &job, &error);
     }
     return status ? ica_http_reply_collection_failure(request, &error)
                   : ica_http_collection_reply(request);
@@ -316,14 +316,19 @@ enum MHD_Result ica_http_collection_update_reply(struct ica_http_request *reques
 {
     const char *id = ica_http_path_part(&request->parts, "id");
     bool forgets_missing = false;
+    bool is_known_only = false;
     struct ica_job job;
     struct ica_error error = {0};
     struct ica_http_members members = ica_http_members_of(request);
     (void)ica_http_member_flag(&members, "forget_missing", &forgets_missing);
+    (void)ica_http_member_flag(&members, "known_only", &is_known_only);
     if (!ica_http_members_end(&members) || !ica_http_knows_collection(request, id)) {
         return ica_http_reply_problem(request);
     }
-    if (ica_jobs_request(request->service->config.jobs, id, forgets_missing, &job, &error)) {
+    enum ica_update_kind kind = forgets_missing ? ICA_UPDATE_FORGETTING
+                                : is_known_only ? ICA_UPDATE_KNOWN_ONLY
+                                                : ICA_UPDATE_USUAL;
+    if (ica_jobs_request(request->service->config.jobs, id, kind, &job, &error)) {
         return ica_http_reply_failure(request, &error);
     }
     char location[64];

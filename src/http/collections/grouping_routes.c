@@ -24,7 +24,7 @@ static enum MHD_Result reply(struct ica_http_request *request, const char *id, i
     struct ica_job job = {0};
     char location[96];
     if (!status) {
-        status = ica_jobs_request(request->service->config.jobs, id, false, &job, error);
+        status = ica_jobs_request(request->service->config.jobs, id, ICA_UPDATE_USUAL, &job, error);
     }
     (void)snprintf(location, sizeof location, "/v1/collections/%s/groups?grouping=%lld", id,
                    (long long)grouping);

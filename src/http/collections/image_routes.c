@@ -354,11 +354,12 @@ static bool find_path_file(struct ica_http_request *request, struct image_file *
     return is_found;
 }
 
-/* The ETag derives from the file's SHA-256, and from how a sidecar turns it. */
+/* The ETag derives from the file's SHA-256, and from how it is turned or stretched. */
 static uint64_t revision_of(const struct ica_collection_image *image)
 {
     uint64_t turn = image->info.facts.traits & ICA_TRAIT_TURNED ? image->info.orientation : 0;
-    return ica_fnv(image->sha256, sizeof image->sha256) + (turn << 16);
+    uint64_t changes = turn | (image->info.facts.traits & ICA_TRAIT_STRETCHED);
+    return ica_fnv(image->sha256, sizeof image->sha256) + (changes << 16);
 }
 
 /* Reply with a file's bytes, which are moved out. */
@@ -490,7 +491,7 @@ enum MHD_Result ica_http_original_reply(struct ica_http_request *request)
         return ica_http_reply_problem(request);
     }
     const struct ica_collection_image *of = &file.image;
-    if (is_upright && (of->info.facts.traits & ICA_TRAIT_TURNED)) {
+    if (is_upright && (of->info.facts.traits & (ICA_TRAIT_TURNED | ICA_TRAIT_STRETCHED))) {
         return reply_rendered(request, &file, ICA_MAX_PICTURE_SIDE);
     }
     const char *type = media_type(of->info.format);

@@ -344,7 +344,8 @@ static enum MHD_Result reply(struct ica_http_image_upload *upload)
     struct ica_job job;
     struct ica_error error = {0};
     char location[64];
-    if (ica_jobs_request(request->service->config.jobs, upload->batch.id, false, &job, &error)) {
+    if (ica_jobs_request(request->service->config.jobs, upload->batch.id, ICA_UPDATE_USUAL, &job,
+                         &error)) {
         return ica_http_reply_collection_failure(request, &error);
     }
     (void)snprintf(location, sizeof location, "/v1/jobs/%s", job.id);
@@ -368,8 +369,8 @@ enum MHD_Result ica_http_images_send_reply(struct ica_http_request *request)
     struct ica_job job;
     struct ica_error failure = {0};
     if (json_array_size(request->images->batch.images) > 0 &&
-        ica_jobs_request(request->service->config.jobs, request->images->batch.id, false, &job,
-                         &failure)) {
+        ica_jobs_request(request->service->config.jobs, request->images->batch.id, ICA_UPDATE_USUAL,
+                         &job, &failure)) {
         ica_log(ICA_LOG_WARNING, "http", "%s", failure.text); /* retried at the next start */
     }
     request->problem.taken = request->images->batch.taken;

@@ -111,9 +111,9 @@ enum MHD_Result ica_http_move_reply(struct ica_http_request *request)
     /* The files have moved even if this fails; the next scan of the folder then notices. */
     struct ica_job job;
     struct ica_error ignored = {0};
-    bool updates =
-        moves.n_photos > 0 && !ica_jobs_request(request->service->config.jobs,
-                                                snapshot->collection.id, false, &job, &ignored);
+    bool updates = moves.n_photos > 0 &&
+                   !ica_jobs_request(request->service->config.jobs, snapshot->collection.id,
+                                     ICA_UPDATE_USUAL, &job, &ignored);
     if (status) {
         json_decref(failures);
         if (status == ICA_ENOMEM || status == ICA_ECANCELLED) {

@@ -69,7 +69,8 @@ static json_t *review_json(const struct ica_review *review)
     }
     json_t *errors =
         review->has_estimate ? json_integer(llround(review->questions.n_errors)) : json_null();
-    return json_pack("{s:I, s:I, s:I, s:o, s:I, s:o, s:o, s:o}",                    //
+    return json_pack("{s:I, s:I, s:I, s:I, s:o, s:I, s:o, s:o, s:o}",               //
+                     "grouping", (json_int_t)review->grouping,                      //
                      "revision", (json_int_t)review->snapshot->collection.revision, //
                      "images", (json_int_t)review->study.lesson.n,                  //
                      "confirmed", (json_int_t)review->n_confirmed,                  //

@@ -321,6 +321,7 @@ static json_t *outliers_json(const struct ica_snapshot *snapshot, size_t groupin
         json_t *image =
             ica_http_image_json(&snapshot->images->items[at], &assignment, ICA_LANGUAGE_EN);
         (void)json_object_set_new(image, "score", json_real(outliers[i].score));
+        (void)json_object_set_new(image, "atypicality", json_real(outliers[i].atypicality));
         (void)json_object_del(image, "inferred_date");
         ica_json_set(&image, "nearest", ica_json_id(outliers[i].nearest));
         ica_json_add(&list, image);

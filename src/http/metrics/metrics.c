@@ -42,8 +42,9 @@ static void write_load(struct ica_writer *text, const struct ica_http_service *s
 {
     static const char name[] = PREFIX "requests_waiting";
     static const struct ica_choice queues[] = {
-        {"images", ICA_POOL_IMAGES}, {"json", ICA_POOL_JSON},   {"long", ICA_POOL_LONG},
-        {"clips", ICA_POOL_CLIPS},   {"files", ICA_POOL_FILES}, {"others", ICA_POOL_OTHERS}};
+        {"images", ICA_POOL_IMAGES},  {"json", ICA_POOL_JSON},   {"long", ICA_POOL_LONG},
+        {"clips", ICA_POOL_CLIPS},    {"files", ICA_POOL_FILES}, {"others", ICA_POOL_OTHERS},
+        {"reviews", ICA_POOL_REVIEWS}};
     gauge(text, PREFIX "requests_active", "Requests in progress.",
           (double)atomic_load(&service->shared->n_active));
     write_header(text, name, "gauge",

@@ -127,7 +127,8 @@ static int add_fields(json_t *properties, json_t *options)
     return failures;
 }
 
-/* Give untyped reply members the type of the option with the same name. */
+/* Give untyped reply members the type of the option with the same name, and a list's items that of
+ * the option in their "x-option". Generators of clients cannot follow a reference to a field. */
 static int add_types(json_t *properties, const json_t *options)
 {
     static const char *const keys[] = {"type", "enum", "minimum", "maximum"};
@@ -136,7 +137,10 @@ static int add_types(json_t *properties, const json_t *options)
     json_t *member;
     json_object_foreach(properties, name, member)
     {
-        const json_t *option = json_object_get(options, name);
+        json_t *items = json_object_get(member, "items");
+        const char *listed = json_string_value(json_object_get(items, "x-option"));
+        const json_t *option = json_object_get(options, listed ? listed : name);
+        member = listed ? items : member;
         bool has_type = json_object_get(member, "type") || json_object_get(member, "$ref");
         for (size_t k = 0; option && !has_type && k < ICA_ARRAY_LEN(keys); k++) {
             json_t *value = json_object_get(option, keys[k]);
@@ -176,15 +180,16 @@ enum ica_status ica_http_api_document_make(struct ica_embedded_file *out,
     json_t *info = NULL;
     json_t *form = NULL;
     json_t *groups = NULL;
-    json_t *defaults = NULL;
+    json_t *lists = NULL;
     char *text = NULL;
     if (options &&
-        json_unpack(root, "{s:o, s:{s:{s:{s:o}, s:{s:o}, s:{s:{s:{s:o}}}}}}", "info", &info,
-                    "components", "schemas", "ClusterForm", "properties", &form, "Groups",
-                    "properties", &groups, "Info", "properties", "defaults", "properties",
-                    &defaults) == 0 &&
+        json_unpack(root, "{s:o, s:{s:{s:{s:o}, s:{s:o}, s:{s:o}}}}", "info", &info, "components",
+                    "schemas", "ClusterForm", "properties", &form, "Groups", "properties", &groups,
+                    "Info", "properties", &lists) == 0 &&
         json_object_set_new(info, "version", json_string(config->version)) == 0 &&
-        add_types(groups, options) == 0 && add_types(defaults, options) == 0 &&
+        add_types(groups, options) == 0 && add_types(lists, options) == 0 &&
+        add_types(json_object_get(json_object_get(lists, "defaults"), "properties"), options) ==
+            0 &&
         add_fields(form, options) == 0) {
         adjust_url_fields(json_object_get(json_object_get(root, "components"), "schemas"),
                           config->fetcher != NULL);

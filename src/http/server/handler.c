@@ -81,7 +81,8 @@ static void make_reply(struct ica_http_request *request)
 static bool is_long(const struct ica_http_request *request)
 {
     return request->route &&
-           (request->route->pool == ICA_POOL_LONG || request->route->pool == ICA_POOL_CLIPS);
+           (request->route->pool == ICA_POOL_LONG || request->route->pool == ICA_POOL_CLIPS ||
+            request->route->pool == ICA_POOL_REVIEWS);
 }
 
 /* Runs in a thread of a pool. */

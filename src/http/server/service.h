@@ -24,11 +24,12 @@ struct ica_http_limits {
 /* Each kind of blocking request has its own threads, so that it cannot hold up the other kinds. */
 enum ica_http_pool {
     ICA_POOL_OTHERS,
-    ICA_POOL_IMAGES, /* uploads, while their images are received and embedded */
-    ICA_POOL_JSON,   /* requests with a JSON body, which a client may send slowly */
-    ICA_POOL_FILES,  /* reads of the blob store, which may stall */
-    ICA_POOL_LONG,   /* computations that may take minutes */
-    ICA_POOL_CLIPS,  /* conversions of whole videos */
+    ICA_POOL_IMAGES,  /* uploads, while their images are received and embedded */
+    ICA_POOL_JSON,    /* requests with a JSON body, which a client may send slowly */
+    ICA_POOL_FILES,   /* reads of the blob store, which may stall */
+    ICA_POOL_LONG,    /* computations that may take minutes */
+    ICA_POOL_CLIPS,   /* conversions of whole videos */
+    ICA_POOL_REVIEWS, /* questions about classes, which wait for each other's memory */
     ICA_N_POOLS,
 };
 

@@ -34,6 +34,7 @@ static const struct {
     [ICA_POOL_OTHERS] = {8, 1024}, [ICA_POOL_IMAGES] = {MAX_UPLOAD_THREADS, MAX_WAITING_UPLOADS},
     [ICA_POOL_JSON] = {32, 256},   [ICA_POOL_FILES] = {8, 1024},
     [ICA_POOL_LONG] = {4, 256},    [ICA_POOL_CLIPS] = {2, 256},
+    [ICA_POOL_REVIEWS] = {4, 256},
 };
 
 static enum ica_status check_config(const struct ica_http_config *config, struct ica_error *err)

@@ -108,6 +108,7 @@ static enum ica_status append(struct walk *walk, char *path, bool named, const s
         found.size_bytes = (uint64_t)facts->st_size;
         found.mtime_ns = nanoseconds(&facts->st_mtim);
         found.ctime_ns = nanoseconds(&facts->st_ctim);
+        found.inode = facts->st_ino;
     }
     if (failure) {
         found.failure = malloc(sizeof *found.failure);

@@ -21,6 +21,7 @@ struct ica_found {
     uint64_t size_bytes;
     int64_t mtime_ns; /* since the epoch; out-of-range times are clamped */
     int64_t ctime_ns; /* like `mtime_ns`, but a rename changes it too */
+    uint64_t inode;
 };
 
 /* Zero-initialised is empty. */

@@ -135,7 +135,9 @@ enum ica_status ica_member_format(const struct ica_json_document *document, int 
     if (!format || (number >= 1 && number <= newest)) {
         return ICA_OK;
     }
-    return number > newest ? ica_error_newer_format(document->err, document->path, number, newest)
+    return number > newest ? ica_error_newer_format(document->err,
+                                                    document->path ? document->path : "This file",
+                                                    number, newest)
                            : ica_member_wrong(document, "format", "a whole number of at least 1");
 }
 

@@ -185,8 +185,8 @@ export const share = (id, key, role) => ask(pathOf(id, "access"), { method: "POS
 /** @type {(path: string, how?: How) => Promise<ImageCount & {path: string, folders: (ImageCount & {name: string})[]}>} */
 export const folders = (path, how) => ask(withQuery("v1/folders", { path }), how);
 
-/** Rescan the collection's folder. @type {(id: string) => Promise<Job>} */
-export const updateCollection = (id) => ask(pathOf(id, "update"), { method: "POST", body: {} });
+/** Rescan the collection's folder. @type {(id: string, body?: {known_only?: boolean}) => Promise<Job>} */
+export const updateCollection = (id, body = {}) => ask(pathOf(id, "update"), { method: "POST", body });
 
 // ---- Groups ----
 

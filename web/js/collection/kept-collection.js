@@ -548,7 +548,7 @@ export class KeptCollection extends KeptContents {
     const outdated = new Set(this.folder === null || this.isReadOnly ? [] : await api.outdated(this.id, how));
     const isNeeded = ids.some((id) => outdated.has(Number(id)));
     if (isNeeded) {
-      await this.follow(await api.waitForJob(await api.updateCollection(this.id), how));
+      await this.follow(await api.waitForJob(await api.updateCollection(this.id, { known_only: true }), how));
     }
     return isNeeded;
   }

@@ -16,6 +16,7 @@
 #include "base/memory.h"
 #include "domain/image/exif.h"
 #include "domain/image/raster_sink.h"
+#include "domain/image/sample_range.h"
 
 /* ---- The file ---- */
 
@@ -229,6 +230,7 @@ struct planes {
     const opj_image_comp_t *plane[MAX_PLANES]; /* colour planes, then alpha */
     size_t n;
     bool transparent;
+    const struct ica_sample_range *range; /* of the colour planes, if they are stretched */
 };
 
 static bool has_cmyk_profile(const opj_image_t *image)
@@ -292,18 +294,46 @@ static enum ica_status jpeg2000_check(const opj_image_t *image, struct ica_error
                                : ica_error_set(err, ICA_ECORRUPT, "The JPEG 2000 image is empty.");
 }
 
-/* A row of one plane as bytes, each `stride` after the one before. */
-static void read_plane(const opj_image_comp_t *plane, uint32_t y, uint32_t width, uint32_t height,
-                       uint8_t *to, size_t stride)
+static uint32_t white_of(const opj_image_comp_t *plane)
 {
-    int64_t most = (INT64_C(1) << plane->prec) - 1;
-    int64_t lowest = plane->sgnd ? -(most / 2) - 1 : 0;
-    const OPJ_INT32 *row = plane->data + (size_t)((uint64_t)y * plane->h / height) * plane->w;
+    return (uint32_t)((UINT64_C(1) << plane->prec) - 1);
+}
+
+/* From 0 to white, also if the plane is signed. */
+static uint32_t level_at(const opj_image_comp_t *plane, size_t i)
+{
+    int64_t white = white_of(plane);
+    int64_t level = plane->data[i] + (plane->sgnd ? white / 2 + 1 : 0);
+    return (uint32_t)(level < 0 ? 0 : level > white ? white : level);
+}
+
+/* Only grey and RGB are stretched. */
+static struct ica_sample_range find_range(const struct planes *planes)
+{
+    struct ica_sample_range range = ica_sample_range_empty(white_of(planes->plane[0]));
+    bool is_light = planes->colours == COLOURS_GREY || planes->colours == COLOURS_RGB;
+    for (size_t p = 0; p + planes->transparent < planes->n && is_light; p++) {
+        const opj_image_comp_t *plane = planes->plane[p];
+        for (size_t i = 0; i < (size_t)plane->w * plane->h && !ica_sample_range_is_wide(&range);
+             i++) {
+            ica_sample_range_add(&range, level_at(plane, i));
+        }
+    }
+    return range;
+}
+
+/* A row of one plane as bytes, each `stride` after the one before. `range` is NULL unless the
+ * samples are stretched. */
+static void read_plane(const opj_image_comp_t *plane, const struct ica_sample_range *range,
+                       uint32_t y, uint32_t width, uint32_t height, uint8_t *to, size_t stride)
+{
+    size_t row = (size_t)((uint64_t)y * plane->h / height) * plane->w;
     for (uint32_t x = 0; x < width; x++, to += stride) {
         uint32_t column = plane->w == width ? x : (uint32_t)((uint64_t)x * plane->w / width);
-        int64_t level = row[column] - lowest;
-        level = level < 0 ? 0 : level > most ? most : level;
-        *to = (uint8_t)(plane->prec > 8 ? level >> (plane->prec - 8) : level * 255 / most);
+        uint32_t level = level_at(plane, row + column);
+        *to = (uint8_t)(range             ? ica_sample_stretch(range, level)
+                        : plane->prec > 8 ? level >> (plane->prec - 8)
+                                          : level * 255 / white_of(plane));
     }
 }
 
@@ -331,7 +361,9 @@ static void make_row(const struct planes *planes, uint32_t y, size_t samples, ui
     bool grey = planes->colours == COLOURS_GREY;
     for (size_t i = 0; i < planes->n; i++) {
         size_t place = grey && i > 0 ? ICA_PIXELS_RGB : i;
-        read_plane(planes->plane[i], y, width, height, row + place, samples);
+        bool is_alpha = planes->transparent && i + 1 == planes->n;
+        read_plane(planes->plane[i], is_alpha ? NULL : planes->range, y, width, height, row + place,
+                   samples);
     }
     for (uint32_t x = 0; x < width && planes->colours != COLOURS_RGB; x++, row += samples) {
         if (grey) {
@@ -355,6 +387,9 @@ static enum ica_status jpeg2000_put_rows(const opj_image_t *image, struct ica_ra
     }
     uint32_t width = planes.plane[0]->w;
     uint32_t height = planes.plane[0]->h;
+    const struct ica_sample_range range = find_range(&planes);
+    sink->is_stretched = ica_sample_range_is_narrow(&range);
+    planes.range = sink->is_stretched ? &range : NULL;
     ica_raster_sink_profile(sink, image->icc_profile_buf, image->icc_profile_len);
     enum ica_status status =
         planes.colours == COLOURS_CMYK

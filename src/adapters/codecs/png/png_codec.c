@@ -12,6 +12,7 @@
 #include "base/memory.h"
 #include "domain/image/cicp_profile.h"
 #include "domain/image/exif.h"
+#include "domain/image/sample_range.h"
 
 #define RGBA_BYTES 4
 
@@ -79,8 +80,8 @@ static void png_greys_row(const struct png_greys *greys, const uint8_t *row, uin
 #define MAX_CHUNK_BYTES    (16u << 20)
 #define MAX_METADATA_BYTES (32u << 20)
 
-/* Two rows of up to 8 bytes per pixel, one converted row, zlib's window. */
-#define ROW_BYTES_PER_PIXEL 24u
+/* Three rows of up to 8 bytes per pixel, one converted row, zlib's window. */
+#define ROW_BYTES_PER_PIXEL 32u
 #define INFLATE_BYTES       (1u << 16)
 
 static const uint8_t signature[ICA_PNG_SIGNATURE_BYTES] = {0x89, 'P',  'N',  'G',
@@ -149,7 +150,8 @@ static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica
                                     .orientation = ICA_ORIENTATION_UPRIGHT};
     info->decode_bytes = (uint64_t)header.width * ROW_BYTES_PER_PIXEL + INFLATE_BYTES;
     if (interlaced) {
-        info->decode_bytes += (uint64_t)header.width * header.height * RGBA_BYTES;
+        info->decode_bytes +=
+            (uint64_t)header.width * header.height * RGBA_BYTES * (header.bit_depth == 16 ? 2 : 1);
     }
     uint32_t length;
     const uint8_t *exif = ica_png_find_chunk(bytes, size, "eXIf", NULL, &length);
@@ -176,14 +178,62 @@ struct rows {
     int format;       /* that the library gives them in */
     size_t row_bytes; /* in that format */
     bool transparent;
-    struct png_greys *greys; /* unpacks them; NULL: they are colours as they come */
-    uint8_t *unpacked;       /* a row of greys, as colours */
+    struct png_greys *greys;              /* unpacks them; NULL: they are colours as they come */
+    const struct ica_sample_range *range; /* they are RGBA of 16 bits, to be stretched; or NULL */
+    uint8_t *unpacked;                    /* a row of greys or of 16 bits, as colours */
 };
+
+/* The range of the visible 16-bit samples, which takes a decoding of its own. Most photos end it
+ * within their first rows. */
+static struct ica_sample_range find_range(const uint8_t *bytes, size_t size, bool is_mended,
+                                          const struct spng_ihdr *header)
+{
+    struct ica_sample_range range = ica_sample_range_empty(UINT16_MAX);
+    size_t n = (size_t)header->width * RGBA_BYTES;
+    spng_ctx *png = open_context(bytes, size);
+    uint16_t *row = ica_array_new(n, sizeof *row); /* transparent where no pass has filled it */
+    int code = png && row ? 0 : SPNG_EMEM;
+    if (!code && is_mended) {
+        code = spng_set_crc_action(png, SPNG_CRC_USE, SPNG_CRC_DISCARD);
+    }
+    code = code ? code
+                : spng_decode_image(png, NULL, 0, SPNG_FMT_RGBA16,
+                                    SPNG_DECODE_PROGRESSIVE | SPNG_DECODE_TRNS);
+    while (!code && !ica_sample_range_is_wide(&range)) {
+        code = spng_decode_row(png, row, n * sizeof *row);
+        for (size_t i = 0; i < n; i += RGBA_BYTES) {
+            for (size_t c = 0; c < ICA_PIXELS_RGB && row[i + ICA_PIXELS_RGB] > 0; c++) {
+                ica_sample_range_add(&range, row[i + c]);
+            }
+        }
+    }
+    free(row);
+    spng_ctx_free(png);
+    return range;
+}
+
+static void stretch_row(const struct rows *rows, const uint8_t *row, uint32_t width)
+{
+    uint8_t *to = rows->unpacked;
+    for (uint32_t x = 0; x < width; x++) {
+        uint16_t pixel[RGBA_BYTES];
+        memcpy(pixel, row + x * sizeof pixel, sizeof pixel);
+        for (size_t c = 0; c < ICA_PIXELS_RGB; c++) {
+            *to++ = ica_sample_stretch(rows->range, pixel[c]);
+        }
+        if (rows->transparent) {
+            *to++ = (uint8_t)(pixel[ICA_PIXELS_RGB] >> 8);
+        }
+    }
+}
 
 static void put_row(const struct rows *rows, struct ica_raster_sink *sink, const uint8_t *row)
 {
     if (rows->greys) {
         png_greys_row(rows->greys, row, sink->width, rows->unpacked);
+        row = rows->unpacked;
+    } else if (rows->range) {
+        stretch_row(rows, row, sink->width);
         row = rows->unpacked;
     }
     if (rows->transparent) {
@@ -198,7 +248,7 @@ static enum ica_status decode_rows(spng_ctx *png, const struct rows *rows,
                                    struct ica_raster_sink *sink, struct ica_error *err)
 {
     enum ica_status status = ICA_OK;
-    bool direct = !rows->greys && !rows->transparent; /* into the sink */
+    bool direct = !rows->unpacked && !rows->transparent; /* into the sink */
     uint8_t *own = ica_array_new(direct ? 0 : rows->row_bytes, 1);
     if (!own) {
         return ica_error_nomem(err, "a row of pixels");
@@ -239,8 +289,8 @@ static enum ica_status decode_whole(spng_ctx *png, const struct rows *rows,
 
 /* Decode into the sink, which has begun. */
 static enum ica_status decode_picture(spng_ctx *png, const struct spng_ihdr *header,
-                                      bool transparent, struct ica_raster_sink *sink,
-                                      struct ica_error *err)
+                                      const struct ica_sample_range *range, bool transparent,
+                                      struct ica_raster_sink *sink, struct ica_error *err)
 {
     size_t samples = transparent ? RGBA_BYTES : ICA_PIXELS_RGB;
     struct rows rows = {
@@ -250,7 +300,16 @@ static enum ica_status decode_picture(spng_ctx *png, const struct spng_ihdr *hea
         .transparent = transparent,
     };
     struct spng_trns level;
-    if (header->color_type == SPNG_COLOR_TYPE_GRAYSCALE) {
+    sink->is_stretched = ica_sample_range_is_narrow(range);
+    if (sink->is_stretched) {
+        rows.format = SPNG_FMT_RGBA16;
+        rows.row_bytes = (size_t)header->width * RGBA_BYTES * sizeof(uint16_t);
+        rows.range = range;
+        rows.unpacked = ica_array_new(header->width, samples);
+        if (!rows.unpacked) {
+            return ica_error_nomem(err, "a row of pixels");
+        }
+    } else if (header->color_type == SPNG_COLOR_TYPE_GRAYSCALE) {
         rows.format = SPNG_FMT_RAW;
         rows.row_bytes = ((size_t)header->width * header->bit_depth + 7) / 8;
         rows.greys = ica_array_new(1, sizeof *rows.greys);
@@ -302,7 +361,11 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
                        spng_get_trns(png, &transparency) == 0;
     status = ica_raster_sink_begin_rgba(sink, header.width, header.height, transparent, err);
     if (!status) {
-        status = decode_picture(png, &header, transparent, sink, err);
+        const struct ica_sample_range range =
+            header.bit_depth == 16
+                ? find_range(mended ? mended : bytes, size, mended != NULL, &header)
+                : (struct ica_sample_range){0};
+        status = decode_picture(png, &header, &range, transparent, sink, err);
     }
     if (!status && !sink->incomplete) {
         status = ica_raster_sink_end(sink, err);

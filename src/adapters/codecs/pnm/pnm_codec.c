@@ -6,6 +6,8 @@
 
 #include <ctype.h>
 
+#include "domain/image/sample_range.h"
+
 struct pnm {
     const uint8_t *at;
     const uint8_t *end;
@@ -116,7 +118,19 @@ static bool read_sample(struct pnm *pnm, uint32_t x, uint32_t *out)
     return true;
 }
 
-static bool read_row(struct pnm *pnm, uint8_t *rgb)
+static struct ica_sample_range find_range(struct pnm pnm)
+{
+    struct ica_sample_range range = ica_sample_range_empty(pnm.white);
+    uint64_t n = (uint64_t)pnm.width * pnm.height * (pnm.is_colour ? ICA_PIXELS_RGB : 1);
+    for (uint32_t value = 0;
+         n > 0 && !ica_sample_range_is_wide(&range) && read_sample(&pnm, 0, &value); n--) {
+        ica_sample_range_add(&range, value);
+    }
+    return range;
+}
+
+/* `range` is NULL unless the samples are stretched. */
+static bool read_row(struct pnm *pnm, const struct ica_sample_range *range, uint8_t *rgb)
 {
     uint32_t value = 0;
     for (uint32_t x = 0; x < pnm->width; x++) {
@@ -124,8 +138,10 @@ static bool read_row(struct pnm *pnm, uint8_t *rgb)
             if ((c == 0 || pnm->is_colour) && !read_sample(pnm, x, &value)) {
                 return false;
             }
-            uint32_t level =
-                value < pnm->white ? (value * UINT8_MAX + pnm->white / 2) / pnm->white : UINT8_MAX;
+            uint32_t level = range ? ica_sample_stretch(range, value)
+                             : value < pnm->white
+                                 ? (value * UINT8_MAX + pnm->white / 2) / pnm->white
+                                 : UINT8_MAX;
             *rgb++ = (uint8_t)(pnm->is_bitmap ? UINT8_MAX - level : level);
         }
     }
@@ -140,9 +156,11 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
     enum ica_status status = parse(bytes, size, &pnm, err);
     status =
         status ? status : ica_raster_sink_begin(sink, pnm.width, pnm.height, ICA_PIXELS_RGB, err);
+    const struct ica_sample_range range = status ? (struct ica_sample_range){0} : find_range(pnm);
+    sink->is_stretched = ica_sample_range_is_narrow(&range);
     for (uint32_t y = 0; y < pnm.height && !status; y++) {
         uint8_t *row = ica_raster_sink_next(sink);
-        if (!read_row(&pnm, row)) {
+        if (!read_row(&pnm, sink->is_stretched ? &range : NULL, row)) {
             return ica_raster_sink_end_early(sink)
                        ? ICA_OK
                        : ica_error_set(err, ICA_ECORRUPT, "The PNM file is truncated or damaged.");

@@ -41,11 +41,13 @@ static bool has_alpha(TIFF *tiff)
 
 static uint64_t estimate_bytes(TIFF *tiff, uint32_t width, uint32_t height)
 {
-    if (ica_tiff_kind(tiff) != ICA_TIFF_LIGHT) {
-        return STATE_BYTES + ica_tiff_samples_bytes(tiff);
-    }
+    enum ica_tiff_kind kind = ica_tiff_kind(tiff);
+    uint64_t own = kind == ICA_TIFF_LIGHT ? 0 : ica_tiff_samples_bytes(tiff);
     uint64_t band = TIFFIsTiled(tiff) ? TIFFTileSize64(tiff) : TIFFStripSize64(tiff);
-    return STATE_BYTES + 2 * band + (uint64_t)width * band_rows(tiff, height) * RGBA_BYTES;
+    uint64_t rgba = kind == ICA_TIFF_LIGHT || kind == ICA_TIFF_DEEP
+                        ? 2 * band + (uint64_t)width * band_rows(tiff, height) * RGBA_BYTES
+                        : 0;
+    return STATE_BYTES + (own > rgba ? own : rgba);
 }
 
 static enum ica_status read_header(const uint8_t *bytes, size_t size, struct ica_image_info *info,
@@ -157,6 +159,10 @@ static enum ica_status decode(const uint8_t *bytes, size_t size, const struct ic
         return ICA_ECORRUPT;
     }
     enum ica_tiff_kind kind = ica_tiff_kind(tiff);
+    if (kind == ICA_TIFF_DEEP) {
+        sink->is_stretched = ica_tiff_has_narrow_range(tiff);
+        kind = sink->is_stretched ? ICA_TIFF_NUMBERS : ICA_TIFF_LIGHT;
+    }
     (void)TIFFGetField(tiff, TIFFTAG_PHOTOMETRIC, &photometric);
     /* The profile fits no more once the library has turned inks into light. */
     bool converted = photometric == PHOTOMETRIC_SEPARATED && kind != ICA_TIFF_INKS;

@@ -31,11 +31,15 @@ enum ica_tiff_kind {
     ICA_TIFF_LIGHT,   /* ordinary samples, left to the RGBA reader */
     ICA_TIFF_INKS,    /* cyan, magenta, yellow and black, 8 or 16 bits */
     ICA_TIFF_NUMBERS, /* grey or RGB, displayed with min-max scaling */
+    ICA_TIFF_DEEP,    /* grey or RGB of 16 bits: numbers if their range is narrow, else light */
 };
 
 enum ica_tiff_kind ica_tiff_kind(TIFF *tiff);
 
-/* Memory that ica_tiff_samples_decode() needs for ICA_TIFF_INKS or ICA_TIFF_NUMBERS. */
+/* For ICA_TIFF_DEEP. Reads the samples until their range is wide. */
+bool ica_tiff_has_narrow_range(TIFF *tiff);
+
+/* Memory that this and ica_tiff_samples_decode() need; not for ICA_TIFF_LIGHT. */
 uint64_t ica_tiff_samples_bytes(TIFF *tiff);
 
 /* Decode a picture of `kind` into `sink`, from begin to end. ICA_ECORRUPT, ICA_ENOMEM. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/memory.h"
+#include "domain/image/sample_range.h"
 
 #define INKS            4
 #define TAG_GDAL_NODATA 42113 /* the value that marks missing data, as text */
@@ -66,7 +67,8 @@ enum ica_tiff_kind ica_tiff_kind(TIFF *tiff)
     bool real = format == SAMPLEFORMAT_IEEEFP && (bits == 32 || bits == 64);
     bool whole = (format == SAMPLEFORMAT_INT && (bits == 16 || bits == 32)) ||
                  (format == SAMPLEFORMAT_UINT && bits == 32);
-    return real || whole ? ICA_TIFF_NUMBERS : ICA_TIFF_LIGHT;
+    bool is_deep = format == SAMPLEFORMAT_UINT && bits == 16;
+    return real || whole ? ICA_TIFF_NUMBERS : is_deep ? ICA_TIFF_DEEP : ICA_TIFF_LIGHT;
 }
 
 static struct samples describe(TIFF *tiff)
@@ -167,6 +169,7 @@ static double number_at(const struct samples *samples, const uint8_t *sample)
         float real32;
         double real64;
         int16_t int16;
+        uint16_t uint16;
         int32_t int32;
         uint32_t uint32;
     } value;
@@ -175,7 +178,7 @@ static double number_at(const struct samples *samples, const uint8_t *sample)
         return samples->sample_bytes == sizeof value.real32 ? (double)value.real32 : value.real64;
     }
     if (samples->format == SAMPLEFORMAT_UINT) {
-        return value.uint32;
+        return samples->sample_bytes == sizeof value.uint16 ? value.uint16 : value.uint32;
     }
     return samples->sample_bytes == sizeof value.int16 ? value.int16 : value.int32;
 }
@@ -185,7 +188,8 @@ static bool is_valid_sample(const struct range *range, double number)
     return isfinite(number) && number != range->no_data;
 }
 
-static struct range find_range(const struct samples *samples)
+/* Stops once the range exceeds `enough`. */
+static struct range find_range(const struct samples *samples, double enough)
 {
     struct range range = {.low = INFINITY, .high = -INFINITY, .no_data = NAN};
     uint32_t length = 0;
@@ -199,7 +203,9 @@ static struct range find_range(const struct samples *samples)
                 : number;
     }
     uint32_t rows;
-    for (uint32_t top = 0; top < samples->height && (rows = read_band(samples, top)); top += rows) {
+    for (uint32_t top = 0; top < samples->height && !(range.high - range.low > enough) &&
+                           (rows = read_band(samples, top));
+         top += rows) {
         size_t n = (size_t)rows * samples->width * samples->channels;
         for (size_t i = 0; i < n; i++) {
             double number = number_at(samples, samples->band + i * samples->sample_bytes);
@@ -243,7 +249,7 @@ static enum ica_status put_rows(const struct samples *samples, enum ica_tiff_kin
     struct range range = {0};
     bool inverted = get_short(samples->tiff, TIFFTAG_PHOTOMETRIC) == PHOTOMETRIC_MINISWHITE;
     if (kind == ICA_TIFF_NUMBERS) {
-        range = find_range(samples);
+        range = find_range(samples, INFINITY);
     }
     uint32_t rows;
     for (uint32_t top = 0; top < samples->height; top += rows) {
@@ -267,21 +273,45 @@ static enum ica_status put_rows(const struct samples *samples, enum ica_tiff_kin
     return ica_raster_sink_end(sink, err);
 }
 
+/* Free the buffers whatever is returned. */
+static enum ica_status allocate(struct samples *samples, struct ica_error *err)
+{
+    uint64_t block =
+        samples->tiled ? TIFFTileSize64(samples->tiff) : TIFFStripSize64(samples->tiff);
+    if (block == 0 || block != samples->block_height * block_row_bytes(samples)) {
+        return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixel data is damaged.");
+    }
+    samples->block = ica_array_new(samples->block_height, block_row_bytes(samples));
+    samples->band = ica_array_new(samples->block_height, band_row_bytes(samples));
+    return samples->block && samples->band ? ICA_OK : ica_error_nomem(err, "a TIFF");
+}
+
+bool ica_tiff_has_narrow_range(TIFF *tiff)
+{
+    struct samples samples = describe(tiff);
+    struct ica_sample_range range = ica_sample_range_empty(UINT16_MAX);
+    const struct range found = allocate(&samples, NULL)
+                                   ? (struct range){0}
+                                   : find_range(&samples, ica_sample_range_most(&range));
+    if (found.high > found.low) {
+        range.low = (uint32_t)found.low;
+        range.high = (uint32_t)found.high;
+    }
+    free(samples.block);
+    free(samples.band);
+    return ica_sample_range_is_narrow(&range);
+}
+
 enum ica_status ica_tiff_samples_decode(TIFF *tiff, enum ica_tiff_kind kind,
                                         struct ica_raster_sink *sink, struct ica_error *err)
 {
     struct samples samples = describe(tiff);
-    uint64_t block = samples.tiled ? TIFFTileSize64(tiff) : TIFFStripSize64(tiff);
-    if (block == 0 || block != samples.block_height * block_row_bytes(&samples)) {
-        return ica_error_set(err, ICA_ECORRUPT, "The TIFF's pixel data is damaged.");
+    enum ica_status status = allocate(&samples, err);
+    if (!status) {
+        status =
+            ica_raster_sink_begin(sink, samples.width, samples.height,
+                                  kind == ICA_TIFF_INKS ? ICA_PIXELS_CMYK : ICA_PIXELS_RGB, err);
     }
-    samples.block = ica_array_new(samples.block_height, block_row_bytes(&samples));
-    samples.band = ica_array_new(samples.block_height, band_row_bytes(&samples));
-    enum ica_status status =
-        samples.block && samples.band
-            ? ica_raster_sink_begin(sink, samples.width, samples.height,
-                                    kind == ICA_TIFF_INKS ? ICA_PIXELS_CMYK : ICA_PIXELS_RGB, err)
-            : ica_error_nomem(err, "a TIFF");
     if (!status) {
         status = put_rows(&samples, kind, sink, err);
     }

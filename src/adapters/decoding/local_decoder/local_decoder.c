@@ -361,6 +361,7 @@ static enum ica_status decode_picture(struct local_decoder *decoder, const struc
         status = codec->decode(request->bytes, request->size_bytes, &out->info, &sink, err);
     }
     out->info.incomplete = sink.incomplete;
+    out->info.facts.traits |= sink.is_stretched ? ICA_TRAIT_STRETCHED : 0U;
     if (!status) {
         status = make_model_picture(decoder, &sink, request->crop, &out->info, &out->model, err);
     }
@@ -418,7 +419,9 @@ static enum ica_status fail_unknown(const struct ica_decode_request *request, st
 {
     const struct ica_format *format = ica_format_unread("", request->bytes, request->size_bytes);
     if (!format) {
-        return ica_error_set(err, ICA_EFORMAT, "The file is not in a recognised image format.");
+        const char *advice = ica_format_advice(request->bytes, request->size_bytes);
+        return ica_error_set(err, ICA_EFORMAT, "%s",
+                             advice ? advice : "The file is not in a recognised image format.");
     }
     return ica_error_set(
         err, ICA_EFORMAT,

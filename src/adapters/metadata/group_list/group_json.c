@@ -78,6 +78,7 @@ static enum ica_status read_record(const struct ica_list_reading *reading, json_
         members[n++] = json_object_iter_value(at);
     }
     ica_list_find_columns(reading, keys, n, columns);
+    ica_list_tell_column(reading, keys, n, columns[ICA_COLUMN_GROUP]);
     return visit(reading, members[columns[0]], members[columns[1]], members[columns[2]],
                  members[columns[3]], err);
 }
@@ -147,12 +148,17 @@ static enum ica_status read_coco(const struct ica_list_reading *reading, const j
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < json_array_size(annotations) && !status; i++) {
         const json_t *annotation = json_array_get(annotations, i);
-        const json_t *id = json_object_get(annotation, "category_id");
+        json_t *id = json_object_get(annotation, "category_id");
         json_t *image = find(images, json_object_get(annotation, "image_id"));
-        if (image && !json_object_get(image, "is visited")) {
+        const json_t *first = json_object_get(image, "first category");
+        if (first) {
+            const struct ica_listed_image further = {"", "", "", ICA_GAP_FURTHER};
+            status =
+                json_equal(first, id) ? ICA_OK : reading->visit(reading->context, &further, err);
+        } else {
             status = visit(reading, json_object_get(image, "file_name"), id,
                            json_object_get(find(categories, id), "name"), NULL, err);
-            (void)json_object_set_new(image, "is visited", json_true());
+            (void)json_object_set(image, "first category", id ? id : json_null());
         }
     }
     json_decref(images);

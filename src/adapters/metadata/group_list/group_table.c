@@ -315,6 +315,7 @@ enum ica_status ica_group_table_read(struct ica_buffer *text,
             row.at = next_line(row.at);
         }
     }
+    ica_list_tell_column(reading, row.fields, row.n_fields, line.columns[ICA_COLUMN_GROUP]);
     while (!status && ica_csv_read_row(&row)) {
         status = visit_row(&row, line.columns, classes, reading, err);
     }

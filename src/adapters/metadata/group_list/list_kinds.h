@@ -31,6 +31,10 @@ enum ica_status ica_group_json_read(struct ica_buffer *text, const struct ica_li
 void ica_list_find_columns(const struct ica_list_reading *reading, const char *const titles[],
                            size_t n, size_t columns[ICA_N_LIST_COLUMNS]);
 
+/* Tell the reader which column has the labels. `n` is 0 without a header. */
+void ica_list_tell_column(const struct ica_list_reading *reading, const char *const titles[],
+                          size_t n, size_t column);
+
 /* Whether the text is a whole number, also as programs for statistics write it: "3", "3.0", "3,0".
  */
 bool ica_list_number(const char *text, long long *out);

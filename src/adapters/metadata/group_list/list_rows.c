@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "adapters/metadata/group_list/list_kinds.h"
+#include "base/text.h"
 
 #define MAX_DIGITS 18
 
@@ -44,6 +45,14 @@ void ica_list_find_columns(const struct ica_list_reading *reading, const char *c
     for (size_t c = 0; c < ICA_N_LIST_COLUMNS; c++) {
         columns[c] = find_title(titles, n, chosen[c][0] && *chosen[c][0] ? chosen[c] : known[c]);
     }
+    /* In this program's CSV, the description and the noise are about its own groups, not about a
+     * column that a user has added. */
+    static const char *const own[] = {"cluster", "description", "group id", "theme", NULL};
+    size_t group = columns[ICA_COLUMN_GROUP];
+    if (group < n && find_title(&titles[group], 1, own) != 0 &&
+        find_title(titles, n, (const char *[]){"cluster", NULL}) < n) {
+        columns[ICA_COLUMN_NAME] = columns[ICA_COLUMN_NOISE] = ICA_MAX_LIST_COLUMNS;
+    }
     /* A column "name" serves as the path or the group, whichever is missing. */
     for (size_t c = ICA_COLUMN_PATH; c <= ICA_COLUMN_GROUP; c++) {
         bool is_chosen = chosen[c][0] && *chosen[c][0];
@@ -51,6 +60,32 @@ void ica_list_find_columns(const struct ica_list_reading *reading, const char *c
             columns[1 - c] < ICA_MAX_LIST_COLUMNS) {
             columns[c] = columns[ICA_COLUMN_NAME];
             columns[ICA_COLUMN_NAME] = ICA_MAX_LIST_COLUMNS;
+        }
+    }
+}
+
+void ica_list_tell_column(const struct ica_list_reading *reading, const char *const titles[],
+                          size_t n, size_t column)
+{
+    static const char *const usual[] = {"label", "class", "category", NULL};
+    if (!reading->column || *reading->column || column == ICA_MAX_LIST_COLUMNS) {
+        return;
+    }
+    if (column >= n) {
+        (void)snprintf(reading->column, ICA_MAX_COLUMN_TITLE, "%zu", column + 1);
+        return;
+    }
+    (void)snprintf(reading->column, ICA_MAX_COLUMN_TITLE, "\"%.*s\"",
+                   (int)ica_text_cut(titles[column], ICA_MAX_COLUMN_TITLE - sizeof "\"\""),
+                   titles[column]);
+    bool is_chosen = reading->label_column && *reading->label_column;
+    for (size_t i = 0; i < n && !is_chosen; i++) {
+        if (i != column && find_title(&titles[i], 1, usual) == 0) {
+            (void)ica_error_set(reading->warning, ICA_EINVALID,
+                                "the labels are from the column %s, not from \"%s\"; "
+                                "--label-column chooses another",
+                                reading->column, titles[i]);
+            return;
         }
     }
 }
@@ -80,9 +115,14 @@ enum ica_status ica_list_visit(const struct ica_list_reading *reading,
     bool is_number = ica_list_number(values[ICA_COLUMN_GROUP], &number);
     (void)snprintf(digits, sizeof digits, "%lld", number);
     struct ica_listed_image image = {.path = values[ICA_COLUMN_PATH], .group = "", .name = ""};
-    if (!is_noise && number != -1) {
+    image.gap = !*image.path   ? ICA_GAP_PATH
+                : is_noise     ? ICA_GAP_NOISE
+                : number == -1 ? ICA_GAP_MINUS_ONE
+                               : ICA_GAP_NONE;
+    if (!image.gap) {
         image.group = is_number ? digits : values[ICA_COLUMN_GROUP];
         image.name = is_number && *values[ICA_COLUMN_NAME] ? values[ICA_COLUMN_NAME] : image.group;
     }
-    return *image.path ? reading->visit(reading->context, &image, err) : ICA_OK;
+    return *image.path || *values[ICA_COLUMN_GROUP] ? reading->visit(reading->context, &image, err)
+                                                    : ICA_OK;
 }

@@ -139,14 +139,14 @@ static enum ica_status poll_job(struct ica_collection_client *self, json_t **job
 }
 
 static enum ica_status update(struct ica_collection_client *self, const char *id,
-                              bool forgets_missing, const struct ica_monitor *monitor,
+                              enum ica_update_kind kind, const struct ica_monitor *monitor,
                               size_t *n_missing, size_t *n_private, struct ica_error *err)
 {
     json_t *job = NULL;
-    const struct command command = {.method = "POST",
-                                    .rest = "/update",
-                                    .body =
-                                        json_pack("{s:b}", "forget_missing", (int)forgets_missing)};
+    const struct command command = {
+        .method = "POST",
+        .rest = "/update",
+        .body = json_pack("{s:b}", "forget_missing", kind == ICA_UPDATE_FORGETTING)};
     enum ica_status status = send_command(self, id, command, &job, err);
     while (!status && (state_of(job) == ICA_JOB_WAITING || state_of(job) == ICA_JOB_RUNNING)) {
         status = poll_job(self, &job, monitor, err);
@@ -203,7 +203,8 @@ static enum ica_status outliers(struct ica_collection_client *self, const char *
         const json_t *image = json_array_get(images, i);
         out[i] = (struct ica_outlier_hit){ica_remote_number(image, "id"),
                                           json_number_value(json_object_get(image, "score")),
-                                          ica_remote_number(image, "nearest")};
+                                          ica_remote_number(image, "nearest"),
+                                          json_number_value(json_object_get(image, "atypicality"))};
     }
     json_decref(answer);
     return status;

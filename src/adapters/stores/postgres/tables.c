@@ -451,6 +451,17 @@ static const char job_attempts[] =
     "CREATE TABLE job_attempts (" IN_COLLECTION " PRIMARY KEY,"
     "  n_deaths bigint NOT NULL DEFAULT 0, n_vectors bigint NOT NULL DEFAULT 0, given_up" TEXT ");";
 
+/* A stamp of -1 makes the next update look for samples to stretch. 256 is ICA_TRAIT_STRETCHED. */
+static const char inodes_and_merges[] =
+    "ALTER TABLE images ADD inode bigint NOT NULL DEFAULT 0;"
+    "ALTER TABLE decisions ADD tells_merges boolean NOT NULL DEFAULT false;"
+    "ALTER TABLE jobs ADD is_known_only boolean NOT NULL DEFAULT false;"
+    "CREATE TRIGGER image_redrawn AFTER UPDATE ON images FOR EACH ROW"
+    "  WHEN ((new.orientation, new.traits & 256) IS DISTINCT FROM (old.orientation, old.traits & "
+    "256))"
+    "  EXECUTE FUNCTION requeue_image();"
+    "UPDATE images SET facts_stamp = -1 WHERE format IN ('png', 'tiff', 'pnm', 'jp2');";
+
 const struct ica_postgres_migration ica_postgres_migrations[] = {
     {1, images},
     {1, embeddings},
@@ -473,6 +484,7 @@ const struct ica_postgres_migration ica_postgres_migrations[] = {
     {8, view_role},
     {9, drafts},
     {9, job_attempts},
+    {10, inodes_and_merges},
     {0, NULL},
 };
 

@@ -5,7 +5,7 @@
  * for comparing near-duplicates) is most of the latter, and is read only on demand.
  *
  * Rows are buffered and written in batches, so that no process keeps the file locked while it
- * works. If another process holds the lock, the batch is dropped: this is only a cache. */
+ * works. If another process keeps it locked nevertheless, batches are dropped with a warning. */
 #include "adapters/stores/sqlite/feature_cache.h"
 
 #include <fcntl.h>
@@ -18,8 +18,10 @@
 #include <zlib.h>
 
 #include "adapters/stores/sqlite/driver.h"
+#include "base/deadline.h"
 #include "base/file_io.h"
 #include "base/locked_files.h"
+#include "base/log.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/image/format.h"
@@ -29,12 +31,12 @@
 #define MAX_PENDING 64
 #define KEEP_SHARE  0.9 /* eviction shrinks the cache to this share of its limit */
 #define DAY_S       86400
+#define RETRY_MS    10
 
-static const char settings[] = "PRAGMA auto_vacuum = INCREMENTAL;"
-                               "PRAGMA journal_mode = WAL;"
-                               "PRAGMA synchronous = OFF;";
-
+/* The first two pragmas take the write lock, so they run only for a new file. */
 static const char schema[] =
+    "PRAGMA auto_vacuum = INCREMENTAL;"
+    "PRAGMA journal_mode = WAL;"
     "CREATE TABLE IF NOT EXISTS entries ("
     "  id INTEGER PRIMARY KEY AUTOINCREMENT," /* never reused: runs hold on to ids */
     "  key TEXT NOT NULL UNIQUE,"
@@ -55,9 +57,12 @@ enum statement_id { FIND, READ_MINIATURE, INSERT, TOUCH, N_STATEMENTS };
 static const char *const questions[N_STATEMENTS] = {
     [FIND] = "SELECT id, day, checksum, content, is_lent FROM entries WHERE key = ?1",
     [READ_MINIATURE] = "SELECT miniature_checksum, miniature FROM entries WHERE id = ?1",
+    /* A row whose miniature stays the same keeps its id, which runs may hold. */
     [INSERT] = "INSERT OR REPLACE INTO entries"
-               " (key, day, checksum, content, miniature_checksum, miniature, is_lent, size)"
-               " VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, length(?4) + length(?6))",
+               " (id, key, day, checksum, content, miniature_checksum, miniature, is_lent, size)"
+               " SELECT id, ?1, ?2, ?3, ?4, ?5, ?6, ifnull(is_lent, 0), length(?4) + length(?6)"
+               " FROM (SELECT 1) LEFT JOIN entries ON key = ?1 AND miniature = ?6"
+               " AND length(?6) > 0",
     [TOUCH] = "UPDATE entries SET day = ?2, is_lent = ?3 WHERE id = ?1",
 };
 
@@ -85,6 +90,7 @@ struct feature_cache {
     struct row pending[MAX_PENDING];
     size_t n_pending;
     bool is_damaged;
+    bool has_warned;
 };
 
 static uint32_t checksum(const void *bytes, size_t size)
@@ -243,10 +249,23 @@ static void evict_if_full(struct feature_cache *cache)
     }
 }
 
-/* Write the buffered rows, unless another process is writing. Call with the mutex held. */
+/* Once a wait for the lock was in vain, there is none until the lock has been free again. */
+static bool begin_writing(struct feature_cache *cache)
+{
+    struct ica_error error = {0};
+    bool has_begun = !ica_database_begin(&cache->database, &error);
+    (void)sqlite3_busy_timeout(cache->database.handle, has_begun ? ICA_BUSY_TIMEOUT_MS : 0);
+    if (!has_begun && !cache->has_warned) {
+        cache->has_warned = true;
+        ica_log(ICA_LOG_WARNING, "cache", "New embeddings are not kept. %s", error.text);
+    }
+    return has_begun;
+}
+
+/* Call with the mutex held. */
 static void write_pending(struct feature_cache *cache)
 {
-    bool may_write = cache->n_pending > 0 && !ica_database_begin(&cache->database, NULL);
+    bool may_write = cache->n_pending > 0 && begin_writing(cache);
     for (size_t i = 0; i < cache->n_pending; i++) {
         if (may_write) {
             write_row(cache, &cache->pending[i]);
@@ -363,19 +382,36 @@ static void destroy(struct ica_feature_cache *self)
     free(cache);
 }
 
+/* SQLite does not wait by itself where two processes change the journal of one new file. */
+static enum ica_status make_tables(struct feature_cache *cache, struct ica_error *err)
+{
+    const struct ica_database *database = &cache->database;
+    const double end_s = ica_now_s() + ICA_BUSY_TIMEOUT_MS / 1e3;
+    for (;;) {
+        int64_t version = 0;
+        enum ica_status status = ica_database_run(database, "PRAGMA synchronous = OFF", err);
+        status =
+            status ? status
+                   : ica_sql_number(database, ICA_PLAIN_SQL("PRAGMA user_version"), &version, err);
+        if (!status && version != VERSION) {
+            status = version == 0 ? ica_database_run(database, schema, err)
+                                  : ica_error_set(err, ICA_ECORRUPT,
+                                                  "The cache has an unsupported format version.");
+        }
+        if (status != ICA_EBUSY || ica_now_s() > end_s) {
+            return status;
+        }
+        (void)sqlite3_sleep(RETRY_MS);
+    }
+}
+
 static enum ica_status open_database(struct feature_cache *cache, struct ica_error *err)
 {
     struct ica_database *database = &cache->database;
     int code = ica_sqlite_connect(database, database->path, SQLITE_OPEN_READWRITE, NULL);
-    enum ica_status status = code == SQLITE_OK ? ica_database_run(database, settings, err)
-                                               : ica_database_error(database, err);
-    int64_t version = status ? 0 : read_number(cache, "PRAGMA user_version");
-    if (!status && version != 0 && version != VERSION) {
-        return ica_error_set(err, ICA_ECORRUPT, "The cache has an unsupported format version.");
-    }
-    if (!status && version == 0) {
-        status = ica_database_run(database, schema, err);
-    }
+    (void)sqlite3_busy_timeout(database->handle, ICA_BUSY_TIMEOUT_MS);
+    enum ica_status status =
+        code == SQLITE_OK ? make_tables(cache, err) : ica_database_error(database, err);
     for (size_t i = 0; i < N_STATEMENTS && !status; i++) {
         code = sqlite3_prepare_v2(database->handle, questions[i], -1, &cache->statements[i], NULL);
         status = code == SQLITE_OK ? ICA_OK : ica_database_error(database, err);

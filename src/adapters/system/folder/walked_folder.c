@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 
 #include "base/file_io.h"
 #include "base/log.h"
@@ -13,7 +14,9 @@
 #include "support/files/folders.h"
 #include "support/files/walk.h"
 
-#define MAX_FILES ((size_t)10000000)
+#define MAX_FILES   ((size_t)10000000)
+#define FAT_MAGIC   0x4d44 /* linux/magic.h */
+#define EXFAT_MAGIC 0x2011BAB0
 
 struct walked_folder {
     struct ica_image_folder base; /* its path and what it has left out are owned */
@@ -30,6 +33,7 @@ static enum ica_status take_found(struct ica_folder_file *file, struct ica_found
         .size_bytes = found->size_bytes,
         .mtime_ns = found->mtime_ns,
         .ctime_ns = found->ctime_ns,
+        .inode = found->inode,
         .named = found->named,
         .is_video = found->is_video,
         .is_ignored = found->is_ignored,
@@ -45,6 +49,14 @@ static int by_path(const void *a, const void *b)
                   ((const struct ica_folder_file *)b)->path);
 }
 
+/* On FAT and exFAT, Linux makes up a new inode whenever it loads a file's entry. */
+static bool has_lasting_inodes(const char *path)
+{
+    struct statfs system;
+    return statfs(path, &system) != 0 ||
+           (system.f_type != FAT_MAGIC && system.f_type != EXFAT_MAGIC);
+}
+
 static enum ica_status take_all(const struct ica_image_folder *folder,
                                 const struct ica_found_list *found, struct ica_folder_files *out,
                                 struct ica_error *err)
@@ -56,12 +68,14 @@ static enum ica_status take_all(const struct ica_image_folder *folder,
         return ica_error_nomem(err, "the list of files");
     }
     out->capacity = found->n_items;
+    bool has_inodes = has_lasting_inodes(folder->path);
     for (size_t i = 0; i < found->n_items && !status; i++) {
         struct ica_found *item = &found->items[i];
         if (item->failure && strcmp(item->path, folder->path) == 0) { /* the folder itself */
             return ica_error_set(err, item->failure->status, "%.300s: %s", folder->given,
                                  item->failure->text);
         }
+        item->inode = has_inodes ? item->inode : 0;
         if (!ica_path_patterns_reach(folder->excluded, folder->path, item->path + prefix)) {
             status = take_found(&out->items[out->n_items++], item, prefix, err);
         }

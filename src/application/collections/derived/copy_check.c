@@ -3,13 +3,19 @@
  * traits: flags such as "edited" that can protect a photo from clean-up. */
 #include "application/collections/derived/copy_check.h"
 
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "application/collections/collection_images.h"
 #include "base/file_io.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/dataset/masks.h"
 
 /* Reading a blob verifies it. */
 static enum ica_status verify_blob(struct ica_blob_store *blobs, const char *sha256,
@@ -93,7 +99,8 @@ static bool is_untouched(const struct ica_collections_config *config,
     const struct ica_file_stamp stamp = ica_file_stamp(path ? path : "");
     free(path);
     return stamp.size_bytes > 0 && stamp.size_bytes == image->size_bytes &&
-           stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns;
+           stamp.mtime_ns == image->mtime_ns && stamp.ctime_ns == image->ctime_ns &&
+           (stamp.inode == image->inode || image->inode == 0);
 }
 
 bool ica_copy_is_intact(const struct ica_collections_config *config,
@@ -121,6 +128,33 @@ bool ica_image_is_outdated(const struct ica_collections *collections,
            !ica_collection_excludes(collections, collection, image->path);
 }
 
+static bool is_empty(const char *folder)
+{
+    DIR *entries = opendir(folder);
+    const struct dirent *entry = entries ? readdir(entries) : NULL;
+    while (entry && entry->d_name[0] == '.') {
+        entry = readdir(entries);
+    }
+    if (entries) {
+        (void)closedir(entries);
+    }
+    return !entry;
+}
+
+bool ica_image_is_out_of_reach(const struct ica_collection *collection,
+                               const struct ica_collection_image *image)
+{
+    char path[PATH_MAX];
+    if (!*collection->folder ||
+        snprintf(path, sizeof path, "%s/%s", collection->folder, image->path) >= PATH_MAX ||
+        access(path, R_OK) == 0) {
+        return false;
+    }
+    bool is_missing = errno == ENOENT;
+    *strrchr(path, '/') = 0;
+    return !is_missing || !ica_path_is_folder(path) || is_empty(collection->folder);
+}
+
 void ica_copies_trust_stamps(const struct ica_collections_config *config,
                              const struct ica_collection *collection,
                              const struct ica_collection_image *const images[],
@@ -140,7 +174,10 @@ enum ica_status ica_copies_check(const struct ica_collections_config *config,
 {
     const struct ica_near_duplicates *found = &result->clustering.near_duplicates;
     if (*collection->folder && config->inspect_copies && found->n_sets > 0) {
-        return check_folder(config, collection->folder, images, result, err);
+        enum ica_status checked = check_folder(config, collection->folder, images, result, err);
+        if (checked != ICA_ENOTFOUND) {
+            return checked;
+        }
     }
     enum ica_status status = ICA_OK;
     for (size_t s = 0; s < found->n_sets; s++) {
@@ -180,9 +217,11 @@ enum ica_status ica_current_traits(const struct ica_collections *collections,
         return ICA_OK; /* the folder is not mounted, so every file counts as changed */
     }
     char **paths = ica_array_new(images->n, sizeof *paths);
-    bool has_paths = paths != NULL;
+    size_t *photos = ica_masks_find(images->items, images->n);
+    bool has_paths = paths && photos;
     for (size_t i = 0; i < images->n && has_paths; i++) {
         traits[i] = is_wanted[i] ? own_traits(&files, &images->items[i]) : 0;
+        traits[i] |= photos[i] != ICA_NO_MASK ? ICA_TRAIT_SERIES : 0U;
         traits[i] |= snapshot->marks[i].is_favourite ? ICA_TRAIT_CHOSEN : 0U;
         paths[i] = ica_file_path(snapshot->collection.folder, images->items[i].path);
         has_paths = paths[i] != NULL;
@@ -193,6 +232,7 @@ enum ica_status ica_current_traits(const struct ica_collections *collections,
         status = files.config->inspect_related(&readers, (const char *const *)paths, is_wanted,
                                                images->n, traits, err);
     }
+    free(photos);
     ica_texts_free(paths, images->n);
     ica_original_files_close(&files);
     return status;

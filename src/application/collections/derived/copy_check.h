@@ -31,6 +31,11 @@ bool ica_image_is_outdated(const struct ica_collections *collections,
                            const struct ica_collection *collection,
                            const struct ica_collection_image *image);
 
+/* Whether nothing can be known of its file, as on a disk that is not mounted: it cannot be read, or
+ * its folder is missing too, or the collection's folder is empty. */
+bool ica_image_is_out_of_reach(const struct ica_collection *collection,
+                               const struct ica_collection_image *image);
+
 /* Fill `traits` (enum ica_photo_trait) for the snapshot's images that are wanted, from what is
  * stored and from their related files as they are now. ICA_ENOMEM. */
 enum ica_status ica_current_traits(const struct ica_collections *collections,

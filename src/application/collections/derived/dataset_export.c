@@ -85,7 +85,7 @@ static void mark_set(const struct copy set[], size_t n, size_t number,
     }
 }
 
-/* List the members that are not omitted yet, spare ones last. Returns how many. */
+/* List the members that are neither masks nor omitted yet, spare ones last. Returns how many. */
 static size_t list_set(struct copy out[], struct ica_dataset *dataset,
                        const struct ica_snapshot *snapshot,
                        const struct ica_collection_result *made,
@@ -98,7 +98,8 @@ static size_t list_set(struct copy out[], struct ica_dataset *dataset,
             size_t row = set->members[m];
             struct ica_sample *sample =
                 &dataset->samples[made->images[row] - snapshot->images->items];
-            if (!sample->omission && (made->fates[row].verdict == ICA_COPY_SPARE) == spare) {
+            if (!sample->omission && !sample->photo &&
+                (made->fates[row].verdict == ICA_COPY_SPARE) == spare) {
                 out[n++] = (struct copy){sample, &images[row],
                                          spare ? &images[made->fates[row].instead] : NULL};
             }

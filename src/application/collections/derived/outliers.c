@@ -12,6 +12,7 @@
 #include "application/collections/grouping_import.h"
 #include "application/collections/learning/learning_vectors.h"
 #include "base/memory.h"
+#include "base/order.h"
 #include "base/top_k.h"
 #include "domain/clustering/rating.h"
 #include "domain/vectors/dot.h"
@@ -61,8 +62,10 @@ static void rate_members(const struct rater *self, int64_t g, size_t members[])
         self->labels[members[m]] = g;
         group->most = fmax(group->most, similarity(self, members[m], g));
     }
-    for (size_t m = 0; m < group->size && group->size > 1; m++) {
-        double atypical = ica_outlier_score(similarity(self, members[m], g), group->most);
+    for (size_t m = 0; m < group->size; m++) {
+        double atypical =
+            group->size > 1 ? ica_outlier_score(similarity(self, members[m], g), group->most) : 0;
+        self->ratings[members[m]].atypicality = atypical;
         self->ratings[members[m]].score = 1 - 1 / (1 + pow(2 * atypical, STEEPNESS));
     }
 }
@@ -157,7 +160,7 @@ static enum ica_status rate(struct ica_outlier ratings[], struct ica_collections
     status = memory.failed || !ratings ? ica_error_nomem(err, "the outliers") : ICA_OK;
     for (size_t i = 0; i < snapshot->images->n && !status; i++) {
         bool is_embedded = ica_vector_table_find(self.table, i) != NULL;
-        ratings[i] = (struct ica_outlier){i, is_embedded ? 0 : -1, ICA_NO_CLUSTER};
+        ratings[i] = (struct ica_outlier){i, is_embedded ? 0 : -1, ICA_NO_CLUSTER, 1};
         self.labels[i] = is_embedded && !snapshot->images->items[i].is_hidden ? ICA_LABEL_NONE : -1;
     }
     for (size_t g = 0; g < n_groups && !status; g++) {
@@ -222,29 +225,56 @@ static struct ica_draft *find_answers(const struct ica_snapshot *snapshot, size_
     return answers;
 }
 
+static bool is_wanted(const struct ica_snapshot *snapshot, const struct ica_outlier_query *query,
+                      size_t i)
+{
+    bool is_named = false;
+    for (size_t k = 0; query->images && k < query->n_images; k++) {
+        is_named |= query->images[k] == snapshot->images->numbers[i];
+    }
+    return query->images ? is_named
+                         : !snapshot->images->items[i].is_hidden && !snapshot->marks[i].is_aside;
+}
+
+static int compare_atypicality(const void *a, const void *b)
+{
+    const struct ica_outlier *left = a;
+    const struct ica_outlier *right = b;
+    int order = ICA_ORDER(right->atypicality, left->atypicality);
+    return order ? order : ICA_ORDER(left->image, right->image);
+}
+
 static enum ica_status select_top(const struct ica_outlier ratings[],
                                   const struct ica_snapshot *snapshot,
-                                  const struct ica_outlier_query *query, struct ica_top_k *top,
-                                  struct ica_error *err)
+                                  const struct ica_outlier_query *query, struct ica_outlier out[],
+                                  size_t *n, struct ica_error *err)
 {
     bool has_junk = ica_outliers_count_junk(snapshot->images) > 0;
     struct ica_draft *answers = find_answers(snapshot, query->grouping, has_junk);
     if (!answers) {
         return ica_error_nomem(err, "the outliers");
     }
-    for (size_t i = 0; i < snapshot->images->n; i++) {
-        const struct ica_collection_image *image = &snapshot->images->items[i];
-        bool is_wanted = !query->images && !image->is_hidden && !snapshot->marks[i].is_aside &&
-                         !answers[i].is_confirmed;
-        for (size_t k = 0; query->images && k < query->n_images; k++) {
-            is_wanted |= query->images[k] == image->number;
+    for (int is_second = 0; is_second <= (query->threshold > 0) && *n < query->limit; is_second++) {
+        struct ica_top_k top = {out + *n, 0, query->limit - *n, sizeof *out,
+                                is_second ? compare_atypicality : compare};
+        for (size_t i = 0; i < snapshot->images->n; i++) {
+            const struct ica_collection_image *image = &snapshot->images->items[i];
+            bool is_junk = has_junk && ica_quality_is_junk(&image->quality);
+            bool is_grouped = snapshot->groups[query->grouping].groups[i] != ICA_NO_CLUSTER;
+            const struct ica_outlier rating =
+                is_junk ? (struct ica_outlier){i, 1, ratings[i].nearest, 1} : ratings[i];
+            bool is_doubted =
+                rating.score >= query->threshold && (query->images || !answers[i].is_confirmed);
+            bool is_atypical =
+                rating.atypicality >= query->threshold && (query->images || is_grouped || is_junk);
+            if (ratings[i].score >= 0 && is_wanted(snapshot, query, i) &&
+                (is_second ? is_atypical && !is_doubted : is_doubted)) {
+                ica_top_k_offer(&top, &rating);
+            }
         }
-        double score = has_junk && ica_quality_is_junk(&image->quality) ? 1 : ratings[i].score;
-        if (is_wanted && ratings[i].score >= 0 && score >= query->threshold) {
-            ica_top_k_offer(top, &(struct ica_outlier){i, score, ratings[i].nearest});
-        }
+        *n += top.n;
     }
-    ica_top_k_sort(top);
+    qsort(out, *n, sizeof *out, compare);
     free(answers);
     return ICA_OK;
 }
@@ -260,7 +290,6 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
     }
     struct ica_derived_result stored =
         ica_derived_result_of_groups(collections, snapshot, query->grouping, "outliers");
-    struct ica_top_k top = {out, 0, query->limit, sizeof *out, compare};
     void *ratings = NULL;
     size_t n_ratings = 0;
     size_t n_siglip = 0;
@@ -277,8 +306,7 @@ enum ica_status ica_outliers_find(struct ica_collections *collections,
             ica_derived_result_save(&stored, sizeof *out, ratings, snapshot->images->n);
         }
     }
-    status = status ? status : select_top(ratings, snapshot, query, &top, err);
-    *n = top.n;
+    status = status ? status : select_top(ratings, snapshot, query, out, n, err);
     free(ratings);
     return status;
 }

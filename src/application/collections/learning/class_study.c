@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "application/collections/learning/class_study.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,10 @@
 #include "base/memory.h"
 #include "domain/collection/settings_text.h"
 #include "domain/vectors/dot.h"
+
+/* A study takes 4 KB per image and all processors, so large ones take turns. */
+#define MAX_SMALL_STUDY 2048 /* images */
+static pthread_mutex_t turn = PTHREAD_MUTEX_INITIALIZER;
 
 int64_t ica_class_study_group(const struct ica_class_study *self, int32_t label)
 {
@@ -50,7 +55,8 @@ static struct ica_decisions without_answers(const struct ica_decisions *all,
     for (; rest.items && rest.n < all->n; rest.n++) {
         struct ica_decision *one = &rest.items[rest.n];
         *one = all->items[rest.n];
-        one->is_undone |= one->kind == ICA_DECISION_GATHER && one->n_groups == 0;
+        one->is_undone |=
+            one->kind == ICA_DECISION_GATHER && one->n_groups == 0 && !one->is_old_merge;
     }
     return rest;
 }
@@ -127,6 +133,7 @@ enum ica_status ica_class_study_make(struct ica_class_study *self,
                                      const struct ica_monitor *monitor, struct ica_error *err)
 {
     const struct ica_lesson *lesson = &self->lesson;
+    self->has_turn = snapshot->images->n > MAX_SMALL_STUDY && pthread_mutex_lock(&turn) == 0;
     enum ica_status status =
         ica_learning_vectors_load(&self->vectors, collections, snapshot, monitor, err);
     if (status || !prepare(self, snapshot, grouping)) {
@@ -162,4 +169,8 @@ void ica_class_study_clear(struct ica_class_study *self)
     free(self->guesses);
     free(self->vectors.rows);
     ica_scratch_clear(&self->memory);
+    if (self->has_turn) {
+        self->has_turn = false;
+        (void)pthread_mutex_unlock(&turn);
+    }
 }

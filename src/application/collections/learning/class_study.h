@@ -16,10 +16,12 @@ struct ica_class_study {
     int64_t *ids;
     struct ica_learning_vectors vectors;
     struct ica_scratch memory;
+    bool has_turn;
 };
 
-/* `grouping` is one of the snapshot's, or a newer state of it. Clear `self` whatever is returned.
- * Fails like the store, or with ICA_ECANCELLED. */
+/* `grouping` is one of the snapshot's, or a newer state of it. Clear `self` whatever is returned,
+ * in the same thread: until then, the process makes no other large study. Fails like the store, or
+ * with ICA_ECANCELLED. */
 enum ica_status
 ica_class_study_make(struct ica_class_study *self, struct ica_collections *collections,
                      const struct ica_snapshot *snapshot, const struct ica_grouping *grouping,

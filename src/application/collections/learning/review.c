@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/shown_images.h"
 #include "domain/themes/contents.h"
 
 /* Naming each drafted class, or confirming typical images, tells nothing about the errors. */
@@ -108,11 +109,15 @@ enum ica_status ica_review_make(struct ica_review *self, struct ica_collections 
     if (index == SIZE_MAX) {
         return ica_error_set(err, ICA_ENOTFOUND, "Grouping not found in this collection.");
     }
+    if (!ica_grouping_is_by_category(snapshot->groupings->items[index].settings)) {
+        index = ica_snapshot_find_classes(snapshot, query->grouping);
+    }
     const struct ica_grouping *grouping = &snapshot->groupings->items[index];
     if (!ica_grouping_is_by_category(grouping->settings)) {
         return ica_error_set(err, ICA_EINVALID, ICA_NO_CLASSES);
     }
     self->snapshot = snapshot;
+    self->grouping = grouping->id;
     bool is_narrowed = query->group != ICA_NO_CLUSTER;
     if (!list_classes(self, index, query->group) && is_narrowed && !study->memory.failed) {
         return ica_error_set(err, ICA_ENOTFOUND, "Group %lld not found.", (long long)query->group);

@@ -8,7 +8,7 @@
 #include "domain/collection/classes.h"
 
 struct ica_review_query {
-    int64_t grouping; /* an id; 0: the first */
+    int64_t grouping; /* an id; 0: the first if it has classes, and else the newest classes */
     int64_t group;    /* ask only about this class's members; ICA_NO_CLUSTER: about any image */
     size_t limit;
     const struct ica_monitor *monitor;
@@ -22,6 +22,7 @@ struct ica_class_pair {
 /* Starts all zero. Clearing `study` frees all of it. */
 struct ica_review {
     const struct ica_snapshot *snapshot;
+    int64_t grouping;
     struct ica_class_study study; /* its guesses have the labels that are shown */
     struct ica_questions questions;
     struct ica_class *classes; /* without the hidden ones */

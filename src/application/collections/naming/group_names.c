@@ -119,7 +119,7 @@ static enum ica_status describe_by_samples(struct sample_run *self,
     ica_collection_queries_close(queries);
     if (!status) {
         status = ica_collection_run_open(&run, self->collections, snapshot, images.numbers,
-                                         images.n, self->monitor, err);
+                                         images.n, true, self->monitor, err);
     }
     if (!status && self->reads_no_images) {
         status = ica_collection_run_use_stored(&run, self->collections, &self->options, err);

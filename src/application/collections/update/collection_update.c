@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "application/collections/analysis/collection_people.h"
+#include "application/collections/derived/copy_check.h"
 #include "application/collections/derived/duplicate_sets.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
@@ -30,7 +31,7 @@ struct update {
     struct ica_job_store *jobs; /* NULL if the update does not run as a job */
     const struct ica_lease *lease;
     struct ica_collection collection;
-    bool forgets_missing;
+    enum ica_update_kind kind;
     const struct ica_monitor *monitor;
     struct ica_collection_summary *summary;
     struct ica_image_folder *folder; /* NULL for uploads */
@@ -70,6 +71,7 @@ static enum ica_status find_work(struct update *update, struct ica_error *err)
         if (!status) {
             ica_collection_videos_select(update->collections, collection, &update->files);
         }
+        update->work.takeout = config->takeout;
         update->work.keeps_kinds =
             collection->has_videos && !ica_engine_reads_videos(config->engine);
     }
@@ -126,7 +128,7 @@ static enum ica_status plan_siglip(const struct update *update, bool *feeds_sigl
     return status;
 }
 
-static void keep_extent(struct update *update)
+static void keep_to_known(struct update *update)
 {
     struct ica_image_work *work = &update->work;
     size_t n_tasks = 0;
@@ -141,7 +143,8 @@ static void keep_extent(struct update *update)
     }
     for (size_t i = 0; i < work->n_lost; i++) {
         if (!ica_collection_excludes(update->collections, &update->collection,
-                                     work->lost[i]->path)) {
+                                     work->lost[i]->path) &&
+            !ica_image_is_out_of_reach(&update->collection, work->lost[i])) {
             work->lost[n_lost++] = work->lost[i];
         }
     }
@@ -157,12 +160,13 @@ static enum ica_status ingest_images(struct update *update, struct ica_error *er
         .id = update->collection.id,
         .folder = update->folder,
         .monitor = update->monitor,
+        .keeps_pictures = update->kind == ICA_UPDATE_KNOWN_ONLY,
     };
     enum ica_status status = update->folder ? ica_image_identity_settle(&intake, update->images,
                                                                         work, update->summary, err)
                                             : ICA_OK;
-    if (update->folder && ica_collections_config(update->collections)->keeps_extent) {
-        keep_extent(update);
+    if (update->folder && intake.keeps_pictures) {
+        keep_to_known(update);
     }
     intake.total = work->n_tasks;
     status = status ? status : plan_siglip(update, &intake.feeds_siglip, err);
@@ -192,7 +196,7 @@ static enum ica_status record_missing_files(struct update *update, struct ica_er
     for (size_t i = 0; i < work->n_lost; i++) {
         n_lost += ica_image_counts(work->lost[i]);
     }
-    bool seems_unmounted = !update->forgets_missing &&
+    bool seems_unmounted = update->kind != ICA_UPDATE_FORGETTING &&
                            ica_disk_seems_unmounted(n_lost + work->n_there, n_lost, work->n_there);
     for (size_t i = 0; i < work->n_lost && !seems_unmounted; i++) {
         if (!work->lost[i]->is_gone) {
@@ -206,7 +210,8 @@ static enum ica_status record_missing_files(struct update *update, struct ica_er
     bool has_news = change.n_images > 0 || update->has_stored || update->collection.has_news;
     enum ica_status status =
         has_news ? ica_images_store_with_heirs(update->collections, update->collection.id,
-                                               update->images, change, err)
+                                               update->images, change,
+                                               update->kind == ICA_UPDATE_KNOWN_ONLY, err)
                  : ICA_OK;
     free(entries);
     return status;
@@ -318,7 +323,7 @@ static enum ica_status refine_names(const struct update *update, struct ica_erro
 
 enum ica_status ica_collection_update(struct ica_collections *collections,
                                       struct ica_job_store *jobs, const struct ica_lease *lease,
-                                      const char *id, bool forgets_missing,
+                                      const char *id, enum ica_update_kind kind,
                                       const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary, struct ica_error *err)
 {
@@ -326,7 +331,7 @@ enum ica_status ica_collection_update(struct ica_collections *collections,
     struct update update = {.collections = collections,
                             .jobs = jobs,
                             .lease = lease,
-                            .forgets_missing = forgets_missing,
+                            .kind = kind,
                             .monitor = monitor,
                             .summary = summary};
     bool can_refine = false;

@@ -25,7 +25,7 @@ struct ica_collection_summary {
  * ICA_ENOMEM, or an error of the folder or the store. */
 enum ica_status ica_collection_update(struct ica_collections *collections,
                                       struct ica_job_store *jobs, const struct ica_lease *lease,
-                                      const char *id, bool forgets_missing,
+                                      const char *id, enum ica_update_kind kind,
                                       const struct ica_monitor *monitor,
                                       struct ica_collection_summary *summary,
                                       struct ica_error *err) ICA_MUST_CHECK;

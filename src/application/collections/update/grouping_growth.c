@@ -7,11 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
 #include "application/runs/run_scores.h"
 #include "base/memory.h"
 #include "domain/clustering/growth/growth.h"
+#include "domain/reason.h"
 #include "domain/themes/broad_groups.h"
 #include "domain/themes/subjects.h"
 
@@ -141,7 +143,7 @@ static enum ica_status open_run(struct grower *self, struct ica_work work, struc
     ica_vector_table_release(table);
     if (!status && n > 0) {
         status = ica_collection_run_open(&self->run, self->collections, self->snapshot, numbers, n,
-                                         work.monitor, err);
+                                         true, work.monitor, err);
     }
     for (size_t row = 0; row < self->run.n; row++) {
         self->rows[row] = self->images[self->run.images[row] - self->snapshot->images->items];
@@ -387,6 +389,29 @@ static enum ica_status grow(void *context, struct ica_run_scores *scores, struct
     return status;
 }
 
+/* The strategy's explanation has the counts of its day. */
+static void recount(struct grower *self, char reason[ICA_MAX_REASON])
+{
+    const struct ica_snapshot_images *images = self->snapshot->images;
+    int64_t *groups = ica_scratch_array(&self->memory, images->n, sizeof *groups);
+    size_t n_grouped = 0;
+    size_t n_alone = 0;
+    for (size_t i = 0; i < images->n && groups; i++) {
+        const struct ica_assignment *place =
+            ica_grouping_find_assignment(&self->out, images->numbers[i]);
+        if (place && place->group != ICA_NO_CLUSTER) {
+            groups[n_grouped++] = place->group;
+        } else {
+            n_alone += place != NULL;
+        }
+    }
+    if (groups) {
+        const struct ica_tally found = {ica_numbers_sort_unique(groups, n_grouped), n_alone};
+        ica_reason_write_counts(n_grouped + n_alone, found, self->options.language, reason);
+        self->out.reason = reason;
+    }
+}
+
 enum ica_status ica_grouping_grow(struct ica_collections *collections,
                                   const struct ica_snapshot *snapshot, size_t grouping,
                                   const struct ica_monitor *monitor, struct ica_error *err)
@@ -409,6 +434,10 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
     }
     status = self.memory.failed ? ica_error_nomem(err, "growing groups") : status;
     if (!status && self.out.n_assignments > self.old->n_assignments) {
+        char reason[ICA_MAX_REASON];
+        if (!ica_grouping_has_labels(&self.out)) {
+            recount(&self, reason);
+        }
         status = ica_grouping_put(collections, snapshot, &self.out, self.next_group, err);
     }
     ica_collection_run_close(&self.run);

@@ -409,7 +409,7 @@ static enum ica_status group_all(struct update *update, struct ica_error *err)
                                 update->next_group, err);
     }
     if (!status) {
-        status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0,
+        status = ica_collection_run_open(&run, update->collections, update->snapshot, NULL, 0, true,
                                          update->monitor, err);
     }
     if (!status && options.effort != ICA_EFFORT_QUICK) {

@@ -131,10 +131,36 @@ static enum ica_status seat_heirs(struct ica_collections *collections, const cha
     return status;
 }
 
+/* Take back the going of images without an heir. One whose path the next entry takes must go. */
+static void keep_heirless(struct ica_collection_change *change, struct ica_scratch *memory)
+{
+    struct ica_image_entry *entries = ica_scratch_array(memory, change->n_images, sizeof *entries);
+    int64_t *succeeded = ica_scratch_array(memory, change->n_successions, sizeof *succeeded);
+    if (memory->failed) {
+        return;
+    }
+    for (size_t i = 0; i < change->n_successions; i++) {
+        succeeded[i] = change->successions[i].image;
+    }
+    size_t n_succeeded = ica_numbers_sort_unique(succeeded, change->n_successions);
+    size_t n = 0;
+    for (size_t i = 0; i < change->n_images; i++) {
+        const struct ica_collection_image *image = &change->images[i].image;
+        bool makes_room =
+            i + 1 < change->n_images && strcmp(change->images[i + 1].image.path, image->path) == 0;
+        if (!image->is_gone || makes_room ||
+            ica_number_find(succeeded, n_succeeded, image->number) != SIZE_MAX) {
+            entries[n++] = change->images[i];
+        }
+    }
+    change->images = entries;
+    change->n_images = n;
+}
+
 enum ica_status ica_images_store_with_heirs(struct ica_collections *collections, const char *id,
                                             const struct ica_snapshot_images *before,
                                             struct ica_collection_change change,
-                                            struct ica_error *err)
+                                            bool keeps_pictures, struct ica_error *err)
 {
     struct ica_collection_store *store = ica_collections_config(collections)->store;
     struct ica_scratch memory = {0};
@@ -170,6 +196,10 @@ enum ica_status ica_images_store_with_heirs(struct ica_collections *collections,
         } while (status == ICA_ECONFLICT);
     }
     change.successions = successions;
+    if (!status && keeps_pictures) {
+        keep_heirless(&change, &memory);
+        status = memory.failed ? ica_error_nomem(err, "the list of images") : ICA_OK;
+    }
     status = status ? status : store->ops->change(store, id, 0, &change, NULL, err);
     ica_snapshot_release(now);
     ica_scratch_clear(&memory);

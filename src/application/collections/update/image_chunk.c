@@ -255,6 +255,7 @@ static struct ica_image_entry *add_entry(struct chunk *chunk, const struct ica_i
         entry->image.size_bytes = task->file->size_bytes;
         entry->image.mtime_ns = task->file->mtime_ns;
         entry->image.ctime_ns = task->file->ctime_ns;
+        entry->image.inode = task->file->inode;
     }
     return entry;
 }
@@ -271,6 +272,7 @@ static bool read_file_metadata(const struct chunk *chunk, struct slot *slot)
     bool is_read = ica_original_files_read_metadata(&files, image, &decoded);
     if (is_read) {
         memcpy(image->info.taken_at, decoded.info.taken_at, sizeof image->info.taken_at);
+        decoded.info.facts.traits |= image->info.facts.traits & ICA_TRAIT_STRETCHED;
         image->info.facts = decoded.info.facts;
         slot->features.notes = decoded.notes;
         decoded.notes = NULL;
@@ -312,6 +314,24 @@ static bool is_turned_anew(const struct chunk *chunk, const struct ica_image_tas
                             : (info->facts.traits & ICA_TRAIT_TURNED) != 0;
 }
 
+/* Whether an earlier version embedded the file without stretching it. Format 19 marks the facts of
+ * all candidates as outdated. */
+static bool is_stretched_anew(const struct chunk *chunk, const struct ica_collection_image *image)
+{
+    if (image->facts_stamp != ICA_OUTDATED_FACTS || image->problem ||
+        !ica_format_may_be_stretched(image->info.format)) {
+        return false;
+    }
+    const struct ica_original_files files = {.config =
+                                                 ica_collections_config(chunk->intake->collections),
+                                             .folder = chunk->intake->folder};
+    struct ica_media_file media;
+    bool is_stretched = !ica_original_files_read(&files, image, &media, NULL) &&
+                        ica_media_is_stretched(chunk->engine, &media);
+    ica_media_clear(&media);
+    return is_stretched;
+}
+
 static void add_to_batch(struct chunk *chunk, struct ica_batch *batch,
                          const struct ica_image_task *task)
 {
@@ -347,7 +367,8 @@ static enum ica_status embed(struct chunk *chunk, const struct ica_image_task ta
     };
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < n && !status; i++) {
-        if (ica_image_task_is_done(&tasks[i]) && !is_turned_anew(chunk, &tasks[i])) {
+        if (ica_image_task_is_done(&tasks[i]) && !is_turned_anew(chunk, &tasks[i]) &&
+            !is_stretched_anew(chunk, tasks[i].known)) {
             status = add_unchanged(chunk, &tasks[i], err);
         } else {
             add_to_batch(chunk, &batch, &tasks[i]);

@@ -254,10 +254,11 @@ static enum ica_status store_outcome(const struct matching *matching,
     work->n_lost = n_lost;
     const struct ica_collection_change change = {
         .images = entries, .n_images = (size_t)(end - entries), .is_quiet = true};
-    enum ica_status status = end > entries
-                                 ? ica_images_store_with_heirs(intake->collections, intake->id,
-                                                               matching->images, change, err)
-                                 : ICA_OK;
+    enum ica_status status =
+        end > entries
+            ? ica_images_store_with_heirs(intake->collections, intake->id, matching->images, change,
+                                          intake->keeps_pictures, err)
+            : ICA_OK;
     free(entries);
     return status;
 }

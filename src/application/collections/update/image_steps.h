@@ -25,6 +25,7 @@ struct ica_image_task {
 /* Starts all zero, apart from its input. Borrows from images and files. */
 struct ica_image_work {
     bool keeps_kinds; /* input: videos are wanted but cannot be read, so each stays as it is */
+    ica_takeout_read *takeout;    /* input; may be NULL */
     struct ica_image_task *tasks; /* owned */
     size_t n_tasks;
     /* Owned: images that have no file at their path, also those that were gone before. */
@@ -47,7 +48,7 @@ bool ica_image_task_is_done(const struct ica_image_task *task);
  * NULL for uploads. To be cleared even on failure. Fails with ICA_ENOMEM. */
 enum ica_status ica_image_work_find(struct ica_image_work *work,
                                     const struct ica_snapshot_images *images,
-                                    const struct ica_image_folder *folder,
+                                    struct ica_image_folder *folder,
                                     const struct ica_folder_files *files,
                                     struct ica_error *err) ICA_MUST_CHECK;
 
@@ -61,6 +62,7 @@ void ica_image_work_clear(struct ica_image_work *work);
 
 /* What all chunks of one update share. */
 struct ica_image_intake {
+    bool keeps_pictures; /* see ica_images_store_with_heirs() */
     struct ica_collections *collections;
     const char *id;
     struct ica_image_folder *folder; /* NULL for uploads */
@@ -123,10 +125,12 @@ enum ica_status ica_collection_map_update(struct ica_collections *collections, c
 /* ---- Images that have gone (heirs.c) ---- */
 
 /* Store a change of images. Those that it marks as gone pass their decisions to a copy that was
- * identical `before` the update (domain/collection/inheritance.h). Fails like the store. */
+ * identical `before` the update (domain/collection/inheritance.h). With `keeps_pictures`, those
+ * without such a copy stay. Fails like the store. */
 enum ica_status ica_images_store_with_heirs(struct ica_collections *collections, const char *id,
                                             const struct ica_snapshot_images *before,
                                             struct ica_collection_change change,
+                                            bool keeps_pictures,
                                             struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

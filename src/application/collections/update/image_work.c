@@ -52,7 +52,8 @@ static void add_task(struct ica_image_work *work, const struct ica_image_task *t
 {
     const struct ica_collection_image *image = task->known;
     if (!ica_image_task_is_done(task) || image->is_gone ||
-        (task->file && image->ctime_ns != task->file->ctime_ns) ||
+        (task->file &&
+         (image->ctime_ns != task->file->ctime_ns || image->inode != task->file->inode)) ||
         (!image->problem && image->facts_stamp != task->facts_stamp)) {
         work->tasks[work->n_tasks++] = *task;
     }
@@ -75,7 +76,8 @@ static void compare_file(struct comparison *comparison, const struct ica_collect
         .file = file,
         .is_same = image && !file->failure && image->size_bytes == file->size_bytes &&
                    image->mtime_ns == file->mtime_ns &&
-                   (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0),
+                   (image->ctime_ns == file->ctime_ns || image->ctime_ns == 0) &&
+                   (image->inode == file->inode || image->inode == 0),
         .changes_kind = image && !comparison->work->keeps_kinds && changes_kind(image, file),
         .beside = ica_fact_files_of(&comparison->fact_files, file->path),
     };
@@ -114,6 +116,7 @@ static void compare_folder(struct comparison *comparison, const struct ica_snaps
 
 static enum ica_status find_in_folder(struct comparison *comparison,
                                       const struct ica_snapshot_images *images,
+                                      struct ica_image_folder *folder,
                                       const struct ica_folder_files *files, struct ica_error *err)
 {
     size_t *order = ica_array_new(images->n, sizeof *order);
@@ -125,7 +128,8 @@ static enum ica_status find_in_folder(struct comparison *comparison,
                                  ? ica_folder_diff_begin(&comparison->diff, err)
                                  : ica_error_nomem(err, "the list of images");
     if (!status) {
-        status = ica_fact_files_index(&comparison->fact_files, files, err);
+        status = ica_fact_files_index(&comparison->fact_files, folder, files,
+                                      comparison->work->takeout, err);
     }
     if (!status) {
         compare_folder(comparison, images, order);
@@ -138,7 +142,7 @@ static enum ica_status find_in_folder(struct comparison *comparison,
 
 enum ica_status ica_image_work_find(struct ica_image_work *work,
                                     const struct ica_snapshot_images *images,
-                                    const struct ica_image_folder *folder,
+                                    struct ica_image_folder *folder,
                                     const struct ica_folder_files *files, struct ica_error *err)
 {
     struct comparison comparison = {
@@ -157,7 +161,7 @@ enum ica_status ica_image_work_find(struct ica_image_work *work,
             ica_outside_facts_stamp(image->path, &task.beside, image->sidecar.sha256);
         add_task(work, &task);
     }
-    return files ? find_in_folder(&comparison, images, files, err) : ICA_OK;
+    return files ? find_in_folder(&comparison, images, folder, files, err) : ICA_OK;
 }
 
 void ica_image_work_clear(struct ica_image_work *work)

@@ -42,10 +42,11 @@ export class OutliersView extends CollectionView {
     const { id: grouping, settings } = this.contentGrouping;
     const how = { signal: this.life };
     const [{ images }, { groups }] = await Promise.all([
-      this.client.outliers(id, { limit: MAX_IMAGES, threshold: this.client.OUTLIER_SCORE, grouping }, how),
+      this.client.outliers(id, { limit: MAX_IMAGES, grouping }, how),
       this.client.allGroups(id, { ...how, grouping, members: 0 })]);
     this.#groups = new Map(groups.map((group) => [group.id, group]));
-    this.#images = images.map((image) => (settings.strategy === "events" ? { ...image, nearest: null } : image));
+    this.#images = images.filter(({ score }) => score >= this.client.OUTLIER_SCORE)
+      .map((image) => (settings.strategy === "events" ? { ...image, nearest: null } : image));
   }
 
   draw() {

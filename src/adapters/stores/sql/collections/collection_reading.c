@@ -143,7 +143,7 @@ struct features_visit {
 };
 
 /* Columns: number, id, vector, classes, colours, width, height and colours of the miniature, then
- * sharpness and duration. */
+ * sharpness, duration and hash. */
 static enum ica_status visit_features(void *context, struct ica_statement *row,
                                       struct ica_error *err)
 {
@@ -160,6 +160,7 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
                 .width = (uint16_t)ica_column_int(row, 5),
                 .height = (uint16_t)ica_column_int(row, 6),
                 .duration_ms = (uint32_t)ica_column_int64(row, 9),
+                .file_hash = ica_sha256_prefix(ica_row_text(row, 10)),
             },
     };
     bool good =
@@ -172,7 +173,7 @@ static enum ica_status visit_features(void *context, struct ica_statement *row,
     return good ? visit->visit(visit->context, ica_column_int64(row, 0), &features, err) : ICA_OK;
 }
 
-#define MINIATURE_COLUMNS "m.width, m.height, m.colours, sharpness, duration_ms FROM images"
+#define MINIATURE_COLUMNS "m.width, m.height, m.colours, sharpness, duration_ms, sha256 FROM images"
 /* clang-format off */
 #define SELECT_FEATURES(dialect)                                                                   \
     "SELECT number, images.id, vector, classes, l.colours, " MINIATURE_COLUMNS                     \
@@ -398,6 +399,7 @@ static enum ica_status visit_decision(const struct ica_database *database,
         .holds = ica_column_int(row, 10) != 0,
         .scope = ica_column_int64(row, 11),
         .theme = ica_column_string(row, 12),
+        .may_be_merge = ica_column_int(row, 14) == 0,
     };
     int64_t *witnesses = numbers_at(row, 7, &decision.n_witnesses);
     int64_t *images = numbers_at(row, 8, &decision.n_images);
@@ -432,7 +434,7 @@ enum ica_status ica_collection_read_decisions(const struct ica_database *databas
         "SELECT number, kind, is_undone, decided, group_id, last_image, group_size,"
         "  witnesses, images, text, is_undone = 0 AND number NOT IN"
         "  (SELECT number FROM void_decisions WHERE collection = ?1), scope,"
-        "  theme, group_ids FROM decisions WHERE collection = ?1 ORDER BY number",
+        "  theme, group_ids, tells_merges FROM decisions WHERE collection = ?1 ORDER BY number",
         {ICA_AS_TEXT(id)}};
     struct ica_cursor rows = ica_cursor_stream(database, &sql, err);
     while (ica_cursor_next(&rows)) {

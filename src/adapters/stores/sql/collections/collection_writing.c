@@ -274,8 +274,8 @@ static enum ica_status add_decision(const struct ica_database *database, const c
         {ICA_AS_TEXT(id), ICA_AS_INT(change->keeps_people_redo)}};
     const struct ica_sql insert = {
         "INSERT INTO decisions (collection, number, kind, is_undone, decided, group_id,"
-        "  last_image, group_size, witnesses, images, text, scope, theme, group_ids)"
-        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)",
+        "  last_image, group_size, witnesses, images, text, scope, theme, group_ids, tells_merges)"
+        " VALUES (?1, ?2, ?3, 0, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, true)",
         {ICA_AS_TEXT(id), ICA_AS_INT(decision->number),
          ICA_AS_TEXT(ica_choice_name(ica_decision_kinds, (int)decision->kind)),
          ICA_AS_INT(decision->decided_s), ICA_AS_INT(decision->group),

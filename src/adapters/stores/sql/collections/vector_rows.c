@@ -9,9 +9,8 @@
 
 #define INTO_VECTORS " INTO vectors (image, model, vector, n_numbers) VALUES (?1, ?2, ?3, ?4)"
 #define OF_STALE_IMAGE                                                                             \
-    " WHERE image = (SELECT id FROM images"                                                        \
-    " WHERE collection = ?1 AND number = ?2 AND (?3 IS NULL OR sha256 <> ?3 OR orientation <> "    \
-    "?4))"
+    " WHERE image = (SELECT id FROM images WHERE collection = ?1 AND number = ?2"                  \
+    " AND (?3 IS NULL OR sha256 <> ?3 OR orientation <> ?4 OR (traits & ?5) <> ?6))"
 #define STALE_FACES                                                                                \
     OF_STALE_IMAGE " AND cluster <> 0 AND model IN " ICA_SQL_ANALYSER("'" ICA_FACES "'")
 #define ONCE_IF_STALE_FACES " FROM annotations" STALE_FACES " LIMIT 1 ON CONFLICT DO NOTHING"
@@ -105,7 +104,8 @@ enum ica_status ica_vector_writer_drop(struct ica_vector_writer *writer,
     for (size_t i = 0; i < ICA_ARRAY_LEN(writer->drop) && !status; i++) {
         ICA_BIND(writer->drop[i], 2, ICA_AS_INT(image->number),
                  ICA_AS_TEXT(image->problem ? NULL : image->sha256),
-                 ICA_AS_INT(image->info.orientation));
+                 ICA_AS_INT(image->info.orientation), ICA_AS_INT(ICA_TRAIT_STRETCHED),
+                 ICA_AS_INT(image->info.facts.traits & ICA_TRAIT_STRETCHED));
         status = ica_database_enqueue(writer->database, writer->drop[i], err);
     }
     return status;

@@ -13,7 +13,7 @@
 
 #define COLUMNS                                                                                    \
     "id, collection, state, forgets_missing, created_ms, changed_ms, stage, done, total,"          \
-    " message, owner"
+    " message, owner, is_known_only"
 
 #define IS_GIVEN_UP " given_up IS NOT NULL"
 
@@ -25,7 +25,9 @@ static enum ica_status read_job(void *out, struct ica_statement *row, struct ica
     (void)ica_choice_find(ica_job_states, ica_column_string(row, 2), &state);
     *job = (struct ica_job){
         .state = (enum ica_job_state)state,
-        .forgets_missing = ica_column_int(row, 3) != 0,
+        .kind = ica_column_int(row, 3)    ? ICA_UPDATE_FORGETTING
+                : ica_column_int(row, 11) ? ICA_UPDATE_KNOWN_ONLY
+                                          : ICA_UPDATE_USUAL,
         .created_ms = ica_column_int64(row, 4),
         .changed_ms = ica_column_int64(row, 5),
         .done = (size_t)ica_column_int64(row, 7),
@@ -69,7 +71,7 @@ static enum ica_status forget_attempts(const struct ica_database *database, cons
 
 struct add_args {
     const char *collection;
-    bool forgets_missing;
+    enum ica_update_kind kind;
     size_t max_waiting;
     struct ica_job *out;
     bool is_routine;
@@ -93,11 +95,13 @@ static enum ica_status insert_job(const struct ica_database *database,
 {
     char id[ICA_RANDOM_ID_SIZE];
     const struct ica_sql insert = {
-        "INSERT INTO jobs (id, collection, state, forgets_missing, created_ms, changed_ms)"
-        " SELECT ?1, ?2, 'waiting', ?3 <> 0, ?9, ?9"
+        "INSERT INTO jobs (id, collection, state, forgets_missing, is_known_only, created_ms, "
+        "changed_ms)"
+        " SELECT ?1, ?2, 'waiting', ?3 <> 0, ?5 <> 0, ?9, ?9"
         " WHERE (SELECT count(*) FROM jobs WHERE state = 'waiting') < ?4 RETURNING " COLUMNS,
-        {ICA_AS_TEXT(id), ICA_AS_TEXT(add_args->collection), ICA_AS_INT(add_args->forgets_missing),
-         ICA_AS_INT(add_args->max_waiting)}};
+        {ICA_AS_TEXT(id), ICA_AS_TEXT(add_args->collection),
+         ICA_AS_INT(add_args->kind == ICA_UPDATE_FORGETTING), ICA_AS_INT(add_args->max_waiting),
+         ICA_AS_INT(add_args->kind == ICA_UPDATE_KNOWN_ONLY)}};
     const struct ica_sql forget = {
         ICA_SQL_LOCKING(database,
                         "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE id IN"
@@ -119,10 +123,12 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
                                           struct ica_error *err)
 {
     const struct add_args *add_args = context;
-    const struct ica_sql join = {
-        "UPDATE jobs SET forgets_missing = (forgets_missing OR ?2 <> 0)"
-        " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
-        {ICA_AS_TEXT(add_args->collection), ICA_AS_INT(add_args->forgets_missing)}};
+    const struct ica_sql join = {"UPDATE jobs SET forgets_missing = (forgets_missing OR ?2 <> 0),"
+                                 " is_known_only = (is_known_only AND ?3 <> 0)"
+                                 " WHERE collection = ?1 AND state = 'waiting' RETURNING " COLUMNS,
+                                 {ICA_AS_TEXT(add_args->collection),
+                                  ICA_AS_INT(add_args->kind == ICA_UPDATE_FORGETTING),
+                                  ICA_AS_INT(add_args->kind == ICA_UPDATE_KNOWN_ONLY)}};
     const struct ica_sql check = {
         "SELECT 1 FROM job_attempts WHERE collection = ?1 AND" IS_GIVEN_UP,
         {ICA_AS_TEXT(add_args->collection)}};
@@ -138,10 +144,11 @@ static enum ica_status add_in_transaction(const struct ica_database *database, v
     return status || *add_args->out->id ? status : insert_job(database, add_args, err);
 }
 
-static enum ica_status add(struct ica_job_store *self, const char *collection, bool forgets_missing,
-                           size_t max_waiting, struct ica_job *out, struct ica_error *err)
+static enum ica_status add(struct ica_job_store *self, const char *collection,
+                           enum ica_update_kind kind, size_t max_waiting, struct ica_job *out,
+                           struct ica_error *err)
 {
-    struct add_args add_args = {collection, forgets_missing, max_waiting, out, false};
+    struct add_args add_args = {collection, kind, max_waiting, out, false};
     *out = (struct ica_job){0};
     return ica_pool_write(ica_job_pool(self), add_in_transaction, &add_args, err);
 }

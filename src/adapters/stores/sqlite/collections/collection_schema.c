@@ -68,6 +68,8 @@ static const char settings[] = "PRAGMA page_size = 16384;"
     " WHERE NOT is_gone AND problem IS NULL AND NOT EXISTS"                                        \
     "  (SELECT 1 FROM vectors WHERE vectors.image = images.id AND vectors.model = pass.model)"
 
+#define MAY_BE_STRETCHED "format IN ('png', 'tiff', 'pnm', 'jp2')"
+
 static const struct ica_upgrade upgrades[] = {
     {.version = 1,
      .sql = "CREATE TABLE collections ("
@@ -476,6 +478,19 @@ static const struct ica_upgrade upgrades[] = {
             "  n_vectors INTEGER NOT NULL DEFAULT 0,"
             "  given_up TEXT);"},
 
+    /* ICA_OUTDATED_FACTS makes the next update look for samples to stretch. 256 is
+       ICA_TRAIT_STRETCHED. */
+    {.version = 19,
+     .sql = "ALTER TABLE images ADD COLUMN inode INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE decisions ADD COLUMN tells_merges INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE jobs ADD COLUMN is_known_only INTEGER NOT NULL DEFAULT 0;"
+            "CREATE TRIGGER image_redrawn AFTER UPDATE ON images"
+            " WHEN (new.orientation, new.traits & 256) IS NOT (old.orientation, old.traits & 256) "
+            "BEGIN"
+            "  DELETE FROM embedding_queue WHERE image = new.id;" ENQUEUE_MISSING
+            "  AND images.id = new.id; END;"
+            "UPDATE images SET facts_stamp = -1 WHERE " MAY_BE_STRETCHED},
+
     /* This step stays last, as it reads groupings and decisions in the newest format. */
     {.version = 15, .run = ica_assignments_build},
 };
@@ -497,26 +512,34 @@ static bool can_run(const struct ica_database *database, const char *sql)
     return sqlite3_exec(database->handle, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
+#define IMAGES_VIEW                                                                                \
+    "CREATE TEMP VIEW IF NOT EXISTS images AS SELECT id, collection, number, path, sha256, size,"  \
+    "  mtime_ns, problem, is_gone, format, width, height, orientation, taken_at, date_kind,"       \
+    "  utc_offset, camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by,"    \
+    "  n_seen, colours, sidecar, sidecar_naming, 0 AS inode, "
+
 #define UNCORRECTED                                                                                \
     ", NULL AS own_taken_at, NULL AS own_date_kind, NULL AS own_utc_offset,"                       \
     " NULL AS own_latitude, NULL AS own_longitude, 0 AS is_placed, 0 AS duration_ms"               \
     " FROM main.images;"
+#define CORRECTED                                                                                  \
+    ", own_taken_at, own_date_kind, own_utc_offset, own_latitude, own_longitude, is_placed, "
 
-/* As after an upgrade, the facts are outdated: the store has not seen its photos' traits. */
-#define IMAGES_VIEW(newer_columns)                                                                 \
-    "CREATE TEMP VIEW images AS SELECT id, collection, number, path, sha256, size, mtime_ns,"      \
-    "  problem, is_gone, format, width, height, orientation, taken_at, date_kind, utc_offset,"     \
-    "  camera, lens, latitude, longitude, rating, notes, sharpness, tags, seen_by, n_seen,"        \
-    "  colours, sidecar, sidecar_naming, -1 AS facts_stamp, 0 AS traits, " newer_columns           \
-        UNCORRECTED
+/* The same facts are outdated as after an upgrade. */
+#define WITHOUT_TRAITS IMAGES_VIEW "-1 AS facts_stamp, 0 AS traits, "
+#define WITH_TRAITS                                                                                \
+    IMAGES_VIEW "iif(" MAY_BE_STRETCHED                                                            \
+                ", -1, facts_stamp) AS facts_stamp, traits, ctime_ns, quality, flags"
 
-#define IMAGES_OF_FORMAT_6  IMAGES_VIEW("0 AS ctime_ns, NULL AS quality, 0 AS flags")
-#define IMAGES_OF_FORMAT_9  IMAGES_VIEW("ctime_ns, NULL AS quality, 0 AS flags")
-#define IMAGES_OF_FORMAT_11 IMAGES_VIEW("ctime_ns, quality, flags")
-#define IMAGES_OF_FORMAT_12 "CREATE TEMP VIEW images AS SELECT *" UNCORRECTED
+#define IMAGES_OF_FORMAT_6  WITHOUT_TRAITS "0 AS ctime_ns, NULL AS quality, 0 AS flags" UNCORRECTED
+#define IMAGES_OF_FORMAT_9  WITHOUT_TRAITS "ctime_ns, NULL AS quality, 0 AS flags" UNCORRECTED
+#define IMAGES_OF_FORMAT_11 WITHOUT_TRAITS "ctime_ns, quality, flags" UNCORRECTED
+#define IMAGES_OF_FORMAT_12 WITH_TRAITS UNCORRECTED
+#define IMAGES_OF_FORMAT_15 WITH_TRAITS CORRECTED "0 AS duration_ms FROM main.images;"
+#define IMAGES_OF_FORMAT_18 WITH_TRAITS CORRECTED "duration_ms FROM main.images;"
 
 #define NO_DRAFTS    ", x'' AS drafts, 0 AS answers_stamp FROM main.groupings;"
-#define NO_GROUP_IDS ", x'' AS group_ids FROM main.decisions;"
+#define NO_GROUP_IDS ", x'' AS group_ids, 0 AS tells_merges FROM main.decisions;"
 
 #define TEXTS_VIEW "CREATE TEMP VIEW group_texts AS SELECT *, '' AS label, 0 AS is_broad"
 
@@ -661,11 +684,13 @@ static enum ica_status adapt_to_format_15(const struct ica_database *database,
 
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
-    static const char views[] = ADD_ZERO("images", "duration_ms")
-        ADD_ZERO("collections", "has_videos") ADD_ZERO("embedding_passes", "is_selective");
+    static const char views[] = IMAGES_OF_FORMAT_15 ADD_ZERO("collections", "has_videos")
+        ADD_ZERO("embedding_passes", "is_selective");
     static const char format_18_views[] =
         "CREATE TEMP VIEW IF NOT EXISTS groupings AS SELECT *" NO_DRAFTS
         "CREATE TEMP VIEW IF NOT EXISTS decisions AS SELECT *" NO_GROUP_IDS;
+    static const char format_19_views[] =
+        IMAGES_OF_FORMAT_18 ADD_ZERO("decisions", "tells_merges") ADD_ZERO("jobs", "is_known_only");
     enum ica_status status =
         ica_database_run(database, "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = OFF", err);
     status = status ? status : adapt_to_format_15(database, err);
@@ -675,7 +700,10 @@ static enum ica_status adapt(const struct ica_database *database, struct ica_err
     if (!status && !can_run(database, "SELECT is_view_only FROM main.grants LIMIT 0")) {
         status = ica_database_run(database, ADD_ZERO("grants", "is_view_only"), err);
     }
-    return status ? status : ica_database_run(database, format_18_views, err);
+    if (!status && !can_run(database, "SELECT group_ids FROM main.decisions LIMIT 0")) {
+        status = ica_database_run(database, format_18_views, err);
+    }
+    return status ? status : ica_database_run(database, format_19_views, err);
 }
 
 const struct ica_schema ica_collection_schema = {
@@ -685,7 +713,7 @@ const struct ica_schema ica_collection_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 18,
+    .version = 19,
     .adapt = adapt,
     .check_write = ica_job_lease_check,
 };

@@ -52,6 +52,11 @@ static const struct ica_upgrade upgrades[] = {
             "ALTER TABLE files ADD COLUMN latitude REAL;"
             "ALTER TABLE files ADD COLUMN longitude REAL;"
             "ALTER TABLE files ADD COLUMN facts_stamp INTEGER;"},
+
+    {.version = 5,
+     .sql = "ALTER TABLE files ADD COLUMN ctime_ns INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE files ADD COLUMN inode INTEGER NOT NULL DEFAULT 0;"
+            "ALTER TABLE files ADD COLUMN content_hash INTEGER NOT NULL DEFAULT 0;"},
 };
 
 static bool compiles(const struct ica_database *database, const char *sql)
@@ -60,20 +65,22 @@ static bool compiles(const struct ica_database *database, const char *sql)
 }
 
 #define VIEW(columns)                                                                              \
-    "CREATE TEMP VIEW files AS SELECT *, " columns "NULL AS taken_at, NULL AS date_kind,"          \
-    " NULL AS latitude, NULL AS longitude, NULL AS facts_stamp FROM main.files"
+    "CREATE TEMP VIEW files AS SELECT *, " columns                                                 \
+    "0 AS ctime_ns, 0 AS inode, 0 AS content_hash FROM main.files"
+#define NO_FACTS                                                                                   \
+    "NULL AS taken_at, NULL AS date_kind, NULL AS latitude, NULL AS longitude, NULL AS "           \
+    "facts_stamp, "
 
 /* Let the tables of an older version be read like those of this one: nothing is written. */
 static enum ica_status adapt(const struct ica_database *database, struct ica_error *err)
 {
+    const char *view = VIEW("1 AS reading, NULL AS notes, " NO_FACTS);
     if (compiles(database, "SELECT facts_stamp FROM files LIMIT 0")) {
-        return ICA_OK;
-    }
-    const char *view = VIEW("1 AS reading, NULL AS notes, ");
-    if (compiles(database, "SELECT notes FROM files LIMIT 0")) {
         view = VIEW("");
+    } else if (compiles(database, "SELECT notes FROM files LIMIT 0")) {
+        view = VIEW(NO_FACTS);
     } else if (compiles(database, "SELECT reading FROM files LIMIT 0")) {
-        view = VIEW("NULL AS notes, ");
+        view = VIEW("NULL AS notes, " NO_FACTS);
     }
     return ica_database_run(database, view, err);
 }
@@ -85,6 +92,6 @@ const struct ica_schema ica_index_schema = {
     .settings = settings,
     .upgrades = upgrades,
     .n_upgrades = ICA_ARRAY_LEN(upgrades),
-    .version = 4,
+    .version = 5,
     .adapt = adapt,
 };

@@ -178,8 +178,9 @@ struct file_room {
     struct ica_image_info info;
 };
 
-#define FILE_COLUMNS   "files.path, size, mtime_ns, reason, reading, notes"
-#define N_FILE_COLUMNS 6
+#define FILE_COLUMNS                                                                               \
+    "files.path, size, mtime_ns, reason, reading, notes, ctime_ns, inode, content_hash"
+#define N_FILE_COLUMNS 9
 
 /* Columns: vector, dim. */
 static bool read_vector(struct ica_statement *row, struct file_room *room,
@@ -221,6 +222,9 @@ static bool read_file(struct ica_statement *row, struct file_room *room,
         .reason = ica_column_string(row, 3),
         .reading = ica_column_int(row, 4),
         .notes = ica_column_string(row, 5),
+        .ctime_ns = ica_column_int64(row, 6),
+        .inode = (uint64_t)ica_column_int64(row, 7),
+        .content_hash = ica_column_int64(row, 8),
     };
     bool good = ica_column_text(row, 0, room->path, sizeof room->path);
     if (ica_column_count(row) == N_FILE_COLUMNS + 2) {
@@ -297,18 +301,20 @@ static enum ica_status put_facts(const struct ica_database *database, int64_t ge
 static enum ica_status put(const struct ica_database *database, int64_t generation,
                            const struct ica_index_file *file, size_t dim, struct ica_error *err)
 {
-    /* A file that keeps its vector only gets the new reading. Any other is replaced, which deletes
-     * its vector. */
-    const char *text = !file->vector && !file->reason
-                           ? "UPDATE files SET reading = ?3" OF_FILE
-                           : "INSERT OR REPLACE INTO files (generation, path, reading, size, "
-                             "mtime_ns, reason, notes)"
-                             " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+    /* A file that keeps its vector only gets the new reading and times. Any other is replaced,
+     * which deletes its vector. */
+    const char *text =
+        !file->vector && !file->reason
+            ? "UPDATE files SET reading = ?3, mtime_ns = ?5, ctime_ns = ?8, inode = ?9" OF_FILE
+            : "INSERT OR REPLACE INTO files (generation, path, reading, size, "
+              "mtime_ns, reason, notes, ctime_ns, inode, content_hash)"
+              " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
     const struct ica_sql row = {text,
                                 {ICA_AS_INT(generation), ICA_AS_BYTES(file->path),
                                  ICA_AS_INT(file->reading), ICA_AS_INT(file->size_bytes),
                                  ICA_AS_INT(file->mtime_ns), ICA_AS_TEXT(file->reason),
-                                 ICA_AS_TEXT(file->notes)}};
+                                 ICA_AS_TEXT(file->notes), ICA_AS_INT(file->ctime_ns),
+                                 ICA_AS_INT(file->inode), ICA_AS_INT(file->content_hash)}};
     const struct ica_sql vector = {
         "INSERT INTO vectors (file, vector) VALUES (last_insert_rowid(), ?1)",
         {ICA_AS_BLOB(file->vector, dim * sizeof(float))}};
