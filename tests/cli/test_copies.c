@@ -257,7 +257,7 @@ static void test_an_edit_shares_the_json_of_its_original(void **state)
     static const char *const paths[] = {"a/1.jpg", "a/1-edited.jpg", NULL};
     make_file(paths[0], "original");
     make_file(paths[1], "edit");
-    make_file("a/1.jpg.json", "{}");
+    make_file("a/1.jpg.json", "{\"title\": \"1.jpg\"}");
     assert_names(paths, "1.jpg 1.jpg.json, 1-edited.jpg 1-edited.json");
     for (size_t first = 0; first < 2; first++) {
         struct ica_companions companions = {0};

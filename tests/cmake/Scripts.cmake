@@ -40,8 +40,8 @@ set(core integration/cli integration/v1 python/package browser/first-run browser
 
 set(not_sanitized
   # about scripts, packages and the build's files
-  integration/deploy integration/install integration/layers integration/manifests integration/photo_sets
-  integration/shells
+  integration/deploy integration/generated_client integration/install integration/layers integration/manifests
+  integration/photo_sets integration/shells
   # about what OpenVINO computes, which no sanitizer sees into
   integration/default_onnx integration/embed integration/openai_llama
   # It compares the interfaces on 3,900 images. Other scripts take each interface through ASan.
@@ -190,6 +190,7 @@ endforeach()
 set(long LABELS long TIMEOUT 7200 ENVIRONMENT ICA_TEST_LONG=1)
 ica_script(long/kills integration/test_collection_faults.py ${long} ARGUMENTS Killed)
 ica_script(long/killed_backups integration/test_backup.py ${long} ARGUMENTS Killed)
+ica_script(long/changed_files integration/test_changed_files.py ${long})
 ica_script(long/collection_rules integration/test_collection_rules.py ${long})
 ica_script(long/collection_walk integration/test_collection_walk.py ${long})
 ica_script(long/privacy integration/test_privacy.py ${long} ARGUMENTS Walk)

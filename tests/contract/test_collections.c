@@ -113,8 +113,8 @@ static void write_photo(const struct fixture *f, const char *name, const char *c
 
 static void update(struct fixture *f, const char *id)
 {
-    enum ica_status status =
-        ica_collection_update(f->collections, NULL, NULL, id, false, NULL, &f->summary, &f->err);
+    enum ica_status status = ica_collection_update(f->collections, NULL, NULL, id, ICA_UPDATE_USUAL,
+                                                   NULL, &f->summary, &f->err);
     if (status) {
         fail_msg("%s", f->err.text);
     }

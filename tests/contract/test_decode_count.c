@@ -364,8 +364,8 @@ static void test_a_new_and_a_growing_collection(void **state)
     for (int n = N; n <= N + 1; n++) {
         struct ica_collection_summary summary;
         struct ica_queue_progress stored = {0};
-        assert_int_equal(ica_collection_update(collections, NULL, NULL, collection.id, false, NULL,
-                                               &summary, NULL),
+        assert_int_equal(ica_collection_update(collections, NULL, NULL, collection.id,
+                                               ICA_UPDATE_USUAL, NULL, &summary, NULL),
                          ICA_OK);
         assert_int_equal(n_decoded, n);
         assert_int_equal(n_embedded, n);

@@ -66,7 +66,7 @@ static const char *const lists[][2] = {
     {"{\"images\":[{\"id\":7,\"file_name\":\"a.jpg\"},{\"id\":8,\"file_name\":\"b.jpg\"}],"
      "\"annotations\":[{\"image_id\":7,\"category_id\":2},{\"image_id\":7,\"category_id\":1},"
      "{\"image_id\":9,\"category_id\":2}],\"categories\":[{\"id\":2,\"name\":\"dog\"}]}",
-     "a.jpg|2|dog;"},
+     "a.jpg|2|dog;||;||;"},
     {"{\"classes\":[\"cats\",\"dogs\"],\"labels\":{\"2019/a\":1,\"b\":\"birds\",\"c\":null}}",
      "2019/a|1|dogs;b|birds|birds;c||;"},
     /* As people save them */

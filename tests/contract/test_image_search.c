@@ -142,6 +142,9 @@ struct fixture {
 static bool step(void *context, const char *stage, size_t done, size_t total)
 {
     struct fixture *f = context;
+    if (strcmp(stage, ICA_STAGE_FINDING) == 0) { /* touched files are being hashed */
+        return true;
+    }
     assert_string_equal(stage, "embedding");
     assert_true(done <= total);
     f->last_done = done;

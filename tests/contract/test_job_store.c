@@ -71,7 +71,8 @@ static struct ica_job add(struct fixture *f, size_t collection)
 {
     struct ica_job job;
     assert_int_equal(
-        f->store->ops->add(f->store, id_of(collection), false, N_WAITING, &job, &f->err), ICA_OK);
+        f->store->ops->add(f->store, id_of(collection), ICA_UPDATE_USUAL, N_WAITING, &job, &f->err),
+        ICA_OK);
     return job;
 }
 
@@ -183,12 +184,15 @@ static void test_many(void **state)
     struct fixture *f = *state;
     struct ica_job job;
     fill_queue(f, N_WAITING + 2);
-    assert_int_equal(f->store->ops->add(f->store, id_of(1), false, N_WAITING, &job, &f->err),
-                     ICA_EBUSY);
-    assert_int_equal(f->store->ops->add(f->store, id_of(0), false, N_WAITING, &job, &f->err),
-                     ICA_ENOTFOUND);
-    assert_int_equal(f->store->ops->add(f->store, id_of(7), false, N_WAITING, &job, &f->err),
-                     ICA_OK); /* it waits already */
+    assert_int_equal(
+        f->store->ops->add(f->store, id_of(1), ICA_UPDATE_USUAL, N_WAITING, &job, &f->err),
+        ICA_EBUSY);
+    assert_int_equal(
+        f->store->ops->add(f->store, id_of(0), ICA_UPDATE_USUAL, N_WAITING, &job, &f->err),
+        ICA_ENOTFOUND);
+    assert_int_equal(
+        f->store->ops->add(f->store, id_of(7), ICA_UPDATE_USUAL, N_WAITING, &job, &f->err),
+        ICA_OK); /* it waits already */
     for (size_t i = 3; i < 10; i++) {
         job = take(f, "a", LEASE_MS);
         assert_string_equal(job.collection, id_of(i));

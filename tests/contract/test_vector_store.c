@@ -331,7 +331,7 @@ static void test_jobs_go_before_the_queue(void **state)
     struct fixture *f = *state;
     struct ica_job_store *jobs = test_job_store_open(f->path);
     struct ica_job job;
-    assert_int_equal(jobs->ops->add(jobs, ID, false, 1, &job, NULL), ICA_OK);
+    assert_int_equal(jobs->ops->add(jobs, ID, ICA_UPDATE_USUAL, 1, &job, NULL), ICA_OK);
     assert_taken(f, 9, 0, "");
     assert_int_equal(jobs->ops->cancel(jobs, job.id, NULL), ICA_OK);
     assert_taken(f, 9, 0, "321");

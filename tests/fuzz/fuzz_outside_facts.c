@@ -45,7 +45,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct ica_fact_files index = {0};
     struct ica_image_info info = {0};
     char *notes = NULL;
-    if (!ica_fact_files_index(&index, &files, NULL)) {
+    if (!ica_fact_files_index(&index, &folder.base, &files, readers.takeout, NULL)) {
         const struct ica_photo_files found = ica_fact_files_of(&index, name);
         ica_outside_facts_read(&readers, &folder.base, name, &found, &info, &notes);
     }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The feature cache: an image that one command has embedded is not embedded by the next."""
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -44,29 +45,39 @@ class Cache(unittest.TestCase):
         del answer["timings"]
         return answer
 
-    def spoil(self):
-        """Corrupt the photos undetectably, so that any correct result must come from the cache."""
-        for path in self.photos.iterdir():
-            facts = path.stat()
-            path.write_bytes(b"x" * facts.st_size)
-            os.utime(path, ns=(facts.st_atime_ns, facts.st_mtime_ns))
+    def cached_cluster(self):
+        """An image that has to be decoded would load the network."""
+        self.assertEqual(self.loads("cluster", "photos"), 0)
+        return self.cluster()
 
     def test_the_answer_is_the_same(self):
         first = self.cluster()
-        self.spoil()
-        self.assertEqual(self.cluster(), first)
-        os.utime(self.photos / SAMPLES[0].name)
+        self.assertEqual(self.cached_cluster(), first)
+        path = self.photos / SAMPLES[0].name
+        facts = path.stat()
+        path.write_bytes(b"x" * facts.st_size)
+        os.utime(path, ns=(facts.st_atime_ns, facts.st_mtime_ns))
         answer = self.cluster()
         self.assertEqual([error["file"] for error in answer["errors"]], [f"photos/{SAMPLES[0].name}"])
         self.assertEqual(len(answer["images"]), len(SAMPLES) - 1)
 
     def test_commands_share_it(self):
         self.run_program("index", "update", "photos", "--index", "index.db")
-        self.spoil()
-        self.assertEqual(len(self.cluster()["images"]), len(SAMPLES))
-        self.assertEqual(len(self.run_program("embed", "photos").splitlines()), len(SAMPLES))
+        self.assertEqual(len(self.cached_cluster()["images"]), len(SAMPLES))
+        self.assertEqual(self.loads("index", "update", "photos", "--index", "other.db"), 0)
         found = self.run_program("search", "--image", SAMPLES[0], "photos", "--index", "other.db", "--format", "paths")
         self.assertIn(SAMPLES[0].name, found.splitlines()[0])
+
+    def test_touched_files_are_only_hashed_again(self):
+        shutil.copy2(SAMPLES[0], self.photos / "copy.jpg")
+        first = self.cluster()
+        self.run_program("index", "update", "photos", "--index", "index.db")
+        n_embedded = self.count_embedded()
+        self.photos.rename(self.folder / "old")
+        shutil.copytree(self.folder / "old", self.photos, copy_function=shutil.copy)
+        self.assertEqual(self.cached_cluster(), first)
+        self.assertEqual(self.loads("index", "update", "photos", "--index", "index.db", "--no-cache"), 0)
+        self.assertEqual(self.count_embedded(), n_embedded)
 
     def test_facts_of_photos(self):
         """Embedded metadata is cached; sidecars are read each time."""
@@ -76,8 +87,7 @@ class Cache(unittest.TestCase):
         photo = next(image for image in first["images"] if image["id"] == "photos/photo.jpg")
         self.assertEqual((photo["camera"], photo["latitude"], photo["longitude"], photo["title"], photo["keywords"]),
                          ("Canon EOS 80D", 47.37, -8.54, "Two & two", ["colours", "Vierecke <4>"]))
-        self.spoil()
-        self.assertEqual(self.cluster(), first)
+        self.assertEqual(self.cached_cluster(), first)
         shutil.copy2(data / "xmp/camera-raw.xmp", self.photos / "photo.xmp")
         shutil.copy2(data / "xmp/exiftool.xmp", self.photos / "photo.jpg.xmp")
         photo = next(image for image in self.cluster()["images"] if image["id"] == "photos/photo.jpg")
@@ -117,7 +127,7 @@ class Cache(unittest.TestCase):
         self.assertEqual(self.loads("cluster", "photos", "--gallery", "page.html"), 0)
         self.assertEqual(self.loads("embed", "photos"), 0)
         self.assertEqual(self.loads("index", "update", "photos", "--index", "index.db"), 0)
-        os.utime(self.photos / SAMPLES[-1].name)
+        (self.photos / "new.png").write_bytes(encode(draw(1)))
         self.assertEqual(self.loads("cluster", "photos"), 1)
 
     def count_embedded(self):
@@ -192,6 +202,27 @@ class Cache(unittest.TestCase):
         self.assertEqual(answers, [answers[0]] * len(answers))
         self.assertEqual(answers[0][1], 0, answers[0])
 
+    def test_runs_that_create_it_together_all_fill_it(self):
+        for _ in range(3):
+            with concurrent.futures.ThreadPoolExecutor(4) as threads:
+                runs = list(threads.map(lambda pair: self.attempt("embed", "--quiet", *support.SMALL_MODEL[:4], *pair),
+                                        zip(SAMPLES[::2], SAMPLES[1::2], strict=True)))
+            self.assertEqual([(done.returncode, done.stderr) for done in runs], [(0, "")] * 4)
+            self.assertEqual(self.count_embedded(), len(SAMPLES))
+            for path in self.folder.glob("cache/images.db*"):
+                path.unlink()
+
+    def test_it_opens_while_another_process_writes(self):
+        self.cluster()
+        self.cluster()  # marks the entries as used today
+        with contextlib.closing(sqlite3.connect(self.database, isolation_level=None)) as database:
+            database.execute("BEGIN IMMEDIATE")
+            self.assertEqual(self.loads("cluster", "photos"), 0)
+
+    def test_a_run_without_it_says_so(self):
+        self.database.mkdir(parents=True)
+        self.assertIn("Running without the cache", self.attempt("embed", SAMPLES[0]).stderr)
+
     def test_damage(self):
         first = self.cluster()
         with sqlite3.connect(self.database) as database:
@@ -200,8 +231,7 @@ class Cache(unittest.TestCase):
         self.assertEqual(self.cluster(), first)
         self.database.write_bytes(b"no database" * 1000)
         self.assertEqual(self.cluster(), first)
-        self.spoil()
-        self.assertEqual(self.cluster(), first)
+        self.assertEqual(self.cached_cluster(), first)
 
 
 if __name__ == "__main__":

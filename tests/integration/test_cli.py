@@ -484,6 +484,10 @@ class CliTest(unittest.TestCase):
         self.assert_fails(INVALID, "--recursive", "cluster", "outer")
         self.assert_fails(INVALID, "1 to 1000000", "cluster", ".", "--max-images", "0")
         self.assert_fails(NO_IMAGE, "text.jpg: ", "cluster", "text.jpg")
+        (self.folder / "pointer.jpg").write_text("version https://git-lfs.github.com/spec/v1\nsize 12345\n")
+        self.assert_fails(NO_IMAGE, "git lfs pull", "cluster", "pointer.jpg")
+        for kind in "zip", "tar", "gztar":
+            self.assert_fails(NO_IMAGE, "unpack it first", "cluster", shutil.make_archive(self.folder / "set", kind, self.folder / "texts"))
         self.assert_fails(TOO_LARGE, "limit", "cluster", "photos", "--max-file-size", "1K")
         self.assert_fails(TOO_LARGE, "limit", "cluster", "photos", "--max-pixels", "1000")
         shutil.copy(IMAGES / "60000x60000.png", self.folder / "huge.png")

@@ -54,8 +54,8 @@ class CollectionCommands(CollectionTest):
         self.write([("blue/0 (1).png", photo("blue", 0))])
         self.command("update", "photos")
         lines = self.command("duplicates", "photos").splitlines()
-        self.assertEqual([line for line in lines if "(identical file)" in line], ["      blue/0 (1).png (identical file)"])
-        self.assertIn("keep  red/astray.png (in an album, or copied into one)", lines)
+        self.assertEqual([line for line in lines if "(identical file)" in line],
+                         ["      red/astray.png (identical file)", "      blue/0 (1).png (identical file)"])
 
     def test_groupings_by_name(self):
         done = self.run_command("regroup", "photos", "--name", "one", "--strategy", "kmeans", "--clusters", 1)

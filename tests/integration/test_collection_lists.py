@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Importing groups from lists and folders, and moving duplicates out."""
+import csv
 import json
 import subprocess
 
@@ -163,6 +164,26 @@ class CollectionLists(CollectionTest):
             self.assertFalse((self.photos / path).exists(), path)
         left = json.loads(self.command("show", "photos", "--format", "json"))["images"]
         self.assertEqual(len(left), 6 - len(rest))
+
+    def test_no_table_is_misread_in_silence(self):
+        def told(text, *flags):
+            return self.run_command("import", "photos", self.write_list("labels.csv", text), *flags).stderr
+
+        messages = told("image,label,noise\nred-0.png,1,0\nred-1.png,-1,0\nred-2.png,-1,0\nblue-0.png,1,1\nblue-1.png,,0\n,1,0\n,,\n", "--name", "given")
+        for words in ('from the column "label"', "2 rows with the label -1", "1 row marked as noise", "1 row with an empty label", "1 row naming no image"):
+            self.assertIn(words, messages)
+        self.assertIn("from the column 2", told("red-0.png,a\nred-1.png,b\n"))
+        own = "path,cluster,description,noise,label\nred-0.png,0,roses,0,7\nblue-0.png,1,sea,1,8\n"
+        self.assertIn('from the column "cluster", not from "label"', told(own, "--quiet"))
+        self.assertEqual(told(own, "--quiet", "--label-column", "label", "--name", "added").count("no label"), 0)
+        self.assertRegex(self.command("show", "photos", "--grouping", "added"), r" 1  7 +red/red-0.png\n.* 1  8 +blu/blue-0.png")
+
+    def test_no_guess_stands_among_the_labels(self):
+        self.model_flags = ()
+        self.command("add", support.SAMPLES, "--exclude", "*-[2-5].jpg")
+        self.command("import", "samples", self.write_list("labels.csv", "image,label\nmug-1.jpg,cup\n"))
+        rows = csv.DictReader(self.command("show", "samples", "--grouping", "labels", "-f", "csv").splitlines())
+        self.assertEqual({row["description"] for row in rows}, {"cup", ""})
 
 
 if __name__ == "__main__":

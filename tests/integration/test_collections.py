@@ -246,17 +246,17 @@ class Collections(CollectionTest):
             shop = server.create("Shop")
 
             def add(images):
-                """Returns the grouping's reason, which only regrouping rewrites."""
+                """Returns the grouping's reason, which tells growth from regrouping."""
                 server.send(shop, images)
                 server.wait()
                 return server.get(shop)["groupings"][0]["reason"]
 
-            first = add(early)
+            add(early)
             clocks, balloons, mushrooms = (server.group_of(shop, f"{kind}-1") for kind in ("clock", "balloon", "mushroom"))
             server.decide(shop, kind="name", group=mushrooms, text="Fungi")
             server.decide(shop, kind="gather", group=clocks, groups=[balloons])
-            self.assertEqual(add(late), first)
-            self.assertNotEqual(add(photos(("red", 24))), first)  # 36 images have come since
+            self.assertIn("now has 30 images", add(late))
+            self.assertNotIn("now has", add(photos(("red", 24))))  # 36 images have come since
             self.assertEqual({server.group_of(shop, f"{kind}-{n}") for kind in ("clock", "balloon") for n in range(1, 6)}, {clocks})
             self.assertEqual(server.group_of(shop, "mushroom-5"), mushrooms)
             self.assertEqual(server.get(f"{shop}/groups/{mushrooms}")["name"], "Fungi")

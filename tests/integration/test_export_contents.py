@@ -71,10 +71,29 @@ class ExportContents(CollectionTest):
                 self.assertIn("day/gone.jpg", told)
         (self.photos / "day/plate.jpg").write_bytes(b"damaged")
         self.assertEqual(self.export(EXPORTS[0])[0], [5])
-        shutil.rmtree(self.photos)
-        refused = self.run_command(*SHOW, "--format", "html")
-        self.assertEqual((bool(refused.returncode), refused.stdout), (True, ""))
-        self.assertIn("day/same.jpg", refused.stderr)
+
+    def test_previews_stand_in_for_an_absent_disk_and_no_export_removes_an_image(self):
+        self.write([("clock.jpg", marked("clock-1", 2)), ("candle.jpg", marked("candle-1", 3)), ("balloon.jpg", marked("balloon-1", 4))])
+        self.start({"mug.jpg": marked("mug-1", 1)})
+        galleries = [(*SHOW, "--format", "html"), (*SHOW, "--gallery", "out/page.html"), (*SHOW, "--gallery", "out/")]
+        self.photos.rename(self.folder / "disk")
+        for has_mount_point in False, True:
+            if has_mount_point:
+                self.photos.mkdir()
+            for arguments in galleries:
+                marks, told = self.export((*arguments, "--quiet"))
+                self.assertEqual((marks, "stored previews stand in" in told), ([1, 2, 3, 4], True), arguments)
+            self.assertEqual(self.run_command(*SHOW, "--copy-to", self.folder / "copies").returncode, 5)
+        (self.folder / "disk").replace(self.photos)
+        shutil.rmtree(self.photos / "day")
+        (self.photos / "clock.jpg").unlink()
+        self.write([("candle.jpg", marked("mushroom-1", 5))])
+        self.assertEqual(self.export(galleries[0])[0], [1, 4])
+        self.assertEqual(self.export((*ALBUM, "--gallery", "out/"))[0], [1])
+        self.assertEqual(self.export((*SHOW, "--copy-to", "out"))[0], [4])
+        with self.serve("--library-interval", "86400", "--no-jobs") as server:
+            self.assertEqual(server.get("/v1/collections")["collections"][0]["images"], 4)
+        self.assertEqual(self.command(*ALBUM), "day/mug.jpg\n")
 
     def test_its_update_adds_no_excluded_photo_and_drops_none(self):
         self.write((f"{name}.jpg", marked(f"{name}-1", mark)) for mark, name in enumerate(("mug", "clock", "candle", "balloon")))

@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import struct
 import subprocess
 
@@ -210,6 +211,35 @@ class LockedAndBinned(CollectionTest):
         self.assertRegex(self.run_command("show", "photos", "--copy-to", self.folder / "out").stderr,
                          f"(?s)hid {self.TOLD}.*skipped {self.TOLD}")
         self.assertEqual([path.name for path in (self.folder / "out").rglob("*.png")], ["kept.png"])
+
+    def test_they_stay_private_in_an_export_of_several_parts(self):
+        locked, public = json.dumps({"inLockedFolder": True}).encode(), takeout("")
+        shutil.rmtree(self.photos)
+        for first, second in ("takeout-001/Takeout", "takeout-002/Takeout"), ("Takeout", "Takeout 2"):
+            one, two = (f"{part}/Google Kuvat" for part in (first, second))
+            private = ["Lukittu/split.png", "Lukittu/no-json.png", "Trash/alone.png", "Album/IMG_1.png", "Album/IMG_1-muokattu.png"]
+            self.write((f"{one}/{name}", encode(draw(name))) for name in [*private, "Album/dated.png", "Album/plain.png"])
+            self.write([(f"{two}/Lukittu/split.png.json", locked), (f"{two}/Lukittu/metadata.json", b'{"title": "Lukittu"}'),
+                        (f"{two}/Album/IMG_1.png.supplemental-metadata.json", locked), (f"{two}/Album/dated.png.json", public)])
+            self.assertIn("hid 5 photos", self.run_command("add", self.photos).stderr)
+            reports = [self.command("show", "photos", "-f", "json")]
+            for folder in self.photos, self.photos / first:
+                done = subprocess.run([support.PROGRAM, "cluster", folder, "-r", "-f", "json", *support.SMALL_MODEL],
+                                      capture_output=True, text=True, check=True)
+                self.assertIn("skipped 5 photos", done.stderr)
+                reports.append(done.stdout)
+            for report in reports:
+                self.assertEqual({name: facts[1] for name, facts in facts_of(report).items()}, {"dated.png": 46.5, "plain.png": None})
+            found = subprocess.check_output([support.PROGRAM, "search", "--image", self.photos / one / "Album/dated.png", self.photos, "-r",
+                                             "-f", "paths", "--index", self.folder / "index.db", *support.SMALL_MODEL[:4]], text=True)
+            self.assertLessEqual({pathlib.Path(path).name for path in found.splitlines()}, {"dated.png", "plain.png"})
+            self.command("remove", "photos")
+            shutil.rmtree(self.photos)
+
+    def test_one_binned_photo_hides_no_folder_of_ones_own(self):
+        self.write([("2023/binned.png", encode(draw(1))), ("2023/binned.png.json", b'{"trashed": true}')])
+        self.command("add", self.photos)
+        self.assertEqual(len(self.shown()), len(self.FLAGS))
 
     def test_cluster_and_search_skip_them(self):
         self.add_flags()

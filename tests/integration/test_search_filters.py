@@ -210,7 +210,7 @@ class SearchFilters(CollectionTest):
     def test_stored_indexes_keep_their_vectors_and_keywords(self):
         self.model = support.ONNX_MODEL[:4]
         self.write_stored_photos()
-        for version, before_update in ((3, []), (4, ["home.jpg"])):
+        for version, before_update in ((3, []), (4, ["home.jpg"]), (5, ["home.jpg"])):
             self.index = self.folder / f"index-{version}.db"
             with contextlib.closing(sqlite3.connect(self.index)) as database, database:
                 database.executescript((INDEXES / f"index-{version}.sql").read_text())

@@ -169,7 +169,7 @@ class WithoutDownload(TextSearch):
         self.add_samples("mug")
         before = self.search("mug")
         database = sqlite3.connect(self.index)
-        for column in ("notes", "taken_at", "date_kind", "latitude", "longitude", "facts_stamp"):
+        for column in ("notes", "taken_at", "date_kind", "latitude", "longitude", "facts_stamp", "ctime_ns", "inode", "content_hash"):
             database.execute(f"ALTER TABLE files DROP COLUMN {column}")
         database.execute("PRAGMA user_version = 2")
         database.close()

@@ -153,13 +153,13 @@ static void plain(double x, double y, unsigned variant, double rgb[3])
     rgb[0] = rgb[1] = rgb[2] = variant ? 20 : 240;
 }
 
-/* Plain images, down to one pixel, have nothing to align. */
+/* Plain images may differ in what no miniature shows. */
 static void test_plain_pictures(void **state)
 {
     static const struct copy pixel = {.width = 1, .height = 1, .brightness = 1};
     (void)state;
     assert_true(is_same(plain, plain, 0, &original));
-    assert_true(is_same(plain, plain, 0, &pixel));
+    assert_false(is_same(plain, plain, 0, &pixel));
     assert_false(is_same(plain, plain, 1, &original));
     assert_false(is_same(plain, page, 0, &original));
 }

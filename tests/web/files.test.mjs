@@ -49,6 +49,16 @@ test("photos that Takeout marks as locked or binned are skipped", async () => {
   assert.equal(others.filter(({ why }) => why === "private").length, Object.keys(marked).length);
 });
 
+test("a photo stays private when Takeout puts its JSON file into another part, or leaves it out", async () => {
+  const kept = ["Takeout 2/Photos/2020/b.jpg", "Takeout 2/Photos/2020/c.jpg", "Takeout 2/Photos/2021/a.jpg", "Trash/e.jpg"];
+  const marked = ["Takeout 2/Photos/2020/a.jpg", "Takeout 3/Photos/2020/a-bearbeitet.jpg", "Takeout 2/Photos/Gesperrt/lost.jpg",
+    "Takeout/Photos/Locked Folder/d.jpg"];
+  const { images } = await sortOut([...[...kept, ...marked].map((path) => entry(path)),
+    entry("Takeout/Photos/2020/a.jpg.json", '{"inLockedFolder": true}'), entry("Takeout/Photos/2020/b.jpg.json", '{"photoTakenTime": {}}'),
+    entry("Takeout/Photos/Gesperrt/f.jpg.json", '{"inLockedFolder": true}')]);
+  assert.deepEqual(images.map(({ path }) => path), kept);
+});
+
 test("the server says which names images have", () => {
   assert.ok(!isImageName("a.NEF") && !isForeignName("a.NEF") && isForeignName("trip/a.HEIC"));
   setFileTypes([{ suffixes: ["nef", "cr3"], read: true, foreign: true }, { suffixes: ["mov"], read: false }]);

@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Answers count wherever the classes are used, and nothing else counts as an answer."""
+import contextlib
+import json
+import shutil
+import sqlite3
+import subprocess
+
+import server as support
+from collection_server import CollectionTest
+
+KINDS = ("clock", "mug", "mushroom")
+OTHER = "Other photos"
+
+
+def shots(kind):
+    return [f"{kind}-{n}.jpg" for n in range(1, 6)]
+
+
+class Answers(CollectionTest):
+    model_flags = ()
+
+    def setUp(self):
+        super().setUp()
+        for name in (name for kind in KINDS for name in shots(kind)):
+            shutil.copy(f"{support.SAMPLES}/{name}", self.photos)
+        self.command("add", self.photos)
+
+    def sql(self, statement):
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as store, store:
+            store.execute(statement)
+
+    def review(self):
+        return json.loads(self.command("review", "photos", "-f", "json"))
+
+    def like(self, examples, names):
+        result = json.loads(subprocess.check_output([support.PROGRAM, "cluster", *names, "--like", examples, "-f", "json",
+                                                     "--collections", self.store], cwd=self.photos))
+        return [result["clusters"][image["cluster"]]["description"] for image in result["images"]]
+
+    def outliers(self, *flags):
+        return json.loads(self.command("outliers", "photos", "-n", "100", "-f", "json", *flags))["images"]
+
+    def test_none_of_these_teaches_the_classifier_and_outlasts_a_second_set_up(self):
+        self.command("regroup", "photos", "--classes-from", "auto")
+        self.command("answer", "photos", "mushrooms", "mushroom-1.jpg")
+        self.command("answer", "photos", "", *shots("mushroom")[1:])
+        self.assertIn("keep their answers", self.run_command("regroup", "photos", "--classes-from", "auto").stderr)
+        self.assertEqual(self.review()["confirmed"], 5)
+        saved = self.folder / "classes.json"
+        saved.write_text(self.command("classifier", "photos", "--grouping", "classes"), encoding="utf-8-sig")
+        for examples in "photos", saved:
+            self.assertEqual(self.like(examples, ["clock-1.jpg", *shots("mushroom")]), ["clocks", "mushrooms", *[OTHER] * 4])
+        saved.write_text(saved.read_text(encoding="utf-8-sig").replace('"format": 1', '"format": 2'))
+        refused = subprocess.run([support.PROGRAM, "cluster", self.photos, "--like", saved], capture_output=True, text=True, check=False)
+        self.assertRegex(refused.stderr, "classes.json: This file was written by a newer version")
+
+    def test_one_rule_for_names(self):
+        self.command("regroup", "photos", "--classes-from", "auto")
+        self.command("answer", "photos", "clocks\r", "clock-1.jpg")
+        self.command("answer", "photos", "tea\tcups\r", *shots("mug"))
+        self.assertIn("1 to 255 bytes", self.run_command("answer", "photos", "ก" * 90, "mug-1.jpg").stderr)
+        self.assertEqual({one["name"] for one in self.review()["classes"] if one["size"]}, {"clocks", "tea cups", "mushrooms"})
+        self.sql(f"UPDATE groups SET name = iif(name IS NULL, 'clocks' || char(13), '{'ก' * 90}') WHERE grouping = 2")  # as 0.6.0 let them be
+        with self.serve("--no-jobs") as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            review = server.get(path + "/review")
+            self.assertEqual(review["grouping"], 2)
+            for refused in {"kind": "gather", "into": "new", "images": [1]}, {"kind": "name", "group": review["classes"][0]["id"]}:
+                self.assertEqual(server.decide(path, grouping=2, text="ก" * 90, **refused).status, 400)
+            result = server.send(path, [(name, (self.photos / name).read_bytes()) for name in ("clock-1.jpg", "mug-1.jpg")], "/classify").json
+            self.assertEqual({cluster["description"] for cluster in result["clusters"]}, {"clocks", "ก" * 85})
+
+    def test_a_merge_of_an_old_version_confirms_nothing(self):
+        with self.serve("--library-interval", "86400") as server:
+            path = "/v1/collections/" + server.get("/v1/collections")["collections"][0]["id"]
+            server.wait()
+            numbers = {name: number for number, name in server.names(path).items()}
+            clocks = server.group_of(path, "clock-1")
+            server.decide(path, "*", kind="gather", group=clocks, images=[numbers[name] for name in shots("mushroom")[:2]])
+            server.decide(path, "*", kind="gather", group=clocks, groups=[server.group_of(path, "mug-1")])
+        self.sql("UPDATE decisions SET group_ids = x''")  # as if its images had been moved one by one
+        self.command("regroup", "photos", "--classes-from", "auto", "--name", "made by 0.6.0")
+        self.assertEqual(self.review()["confirmed"], 7)
+        self.sql("UPDATE decisions SET tells_merges = 0")
+        self.assertEqual(self.review()["confirmed"], 2)
+        self.command("regroup", "photos", "--classes-from", "auto")
+        self.assertEqual(self.review()["confirmed"], 2)
+        self.assertEqual({row["path"] for row in self.outliers()}, {*shots("clock"), *shots("mug"), *shots("mushroom")[2:]})
+
+    def test_a_threshold_applies_to_either_score_of_an_outlier(self):
+        shown = {image["id"]: image["outlier_score"] for image in json.loads(self.command("show", "photos", "-f", "json"))["images"]}
+        every = self.outliers()
+        for row in every:
+            self.assertAlmostEqual(row["atypicality"], shown[row["path"]], places=4)
+        reaching = [row for row in every if max(row["outlier_score"], row["atypicality"]) >= 0.05]
+        self.assertTrue(any(row["outlier_score"] < 0.05 for row in reaching) and len(reaching) < len(every), every)
+        self.assertEqual(self.outliers("--threshold", "0.05"), reaching)
+
+
+if __name__ == "__main__":
+    support.main()
