@@ -70,9 +70,10 @@ class Client:
             fields = stat.read().rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / TICKS_PER_S
 
-    def memory(self) -> int:
+    def memory(self, field: str = "VmRSS") -> int:
+        """Resident bytes now, or with VmHWM at their peak."""
         with open(f"/proc/{self.pid}/status", encoding="ascii") as status:
-            return next(int(line.split()[1]) * 1024 for line in status if line.startswith("VmRSS"))
+            return next(int(line.split()[1]) * 1024 for line in status if line.startswith(field))
 
 
 def serve(program: str, folder: str, url: str | None = None) -> Server:

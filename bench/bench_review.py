@@ -4,12 +4,15 @@
 
     bench_review.py PROGRAM --store STORE [--wrong 0.05]
     bench_review.py PROGRAM --speed PHOTO
+    bench_review.py PROGRAM --crowd PHOTO
 
 STORE has a collection per set, whose subfolders are the true classes; add them with `--effort best`. The user first names
 each found group after its typical image, even where that takes more than the share, and then answers 1 % of the images at
 a time. Every image shown counts as an answer. With --speed, 20,000 generated vectors are sorted into 100 classes.
+With --crowd, eight users ask for the questions about 100,000 at once.
 """
 import argparse
+import concurrent.futures
 import json
 import os
 import random
@@ -26,6 +29,7 @@ from measure import MB, machine
 
 SHARES = (0.1, 0.2)
 N_IMAGES, N_CLASSES = 20_000, 100
+N_CROWD_IMAGES, N_REVIEWERS = 100_000, 8
 
 
 class Reviewer:
@@ -100,18 +104,35 @@ def measure_speed(program: str, folder: str, photo: str) -> None:
               f" new questions {statistics.median(asked):.2f} s; memory {user.client.memory() / MB:.0f} MB")
 
 
+def measure_crowd(program: str, folder: str, photo: str) -> None:
+    bench_collections.GROUP = N_CROWD_IMAGES // N_CLASSES
+    collection = bench_collections.make_store(program, folder, photo)
+    bench_collections.fill_store(folder, collection, N_CROWD_IMAGES, 0)
+    with bench_collections.serve(program, folder) as server:
+        grouping = Reviewer(server, collection).grouping
+    with bench_collections.serve(program, folder) as server, concurrent.futures.ThreadPoolExecutor(N_REVIEWERS) as threads:
+        path = f"/v1/collections/{collection}/review?grouping={grouping}"
+        reviews = [threads.submit(timed, lambda: Client(server).ask("GET", path)) for _ in range(N_REVIEWERS)]
+        reader, reads = Client(server), []
+        while concurrent.futures.wait(reviews, timeout=0.1).not_done:
+            reads.append(timed(lambda: reader.ask("GET", "/v1/collections")))
+        print(f"{machine()}\nthe last of {N_REVIEWERS} reviews {max(review.result() for review in reviews):.1f} s,"
+              f" the slowest other read {max(reads):.2f} s; peak memory {reader.memory('VmHWM') / MB:.0f} MB")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
     source = parser.add_mutually_exclusive_group(required=True)
     source.add_argument("--store")
     source.add_argument("--speed", metavar="PHOTO")
+    source.add_argument("--crowd", metavar="PHOTO")
     parser.add_argument("--models-dir", help="a folder with SigLIP")
     parser.add_argument("--wrong", type=float, default=0, help="the share of wrong answers")
     args = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        if args.speed:
-            measure_speed(args.program, folder, args.speed)
+        if args.speed or args.crowd:
+            (measure_speed if args.speed else measure_crowd)(args.program, folder, args.speed or args.crowd)
             return
         shutil.copytree(args.store, folder, dirs_exist_ok=True)
         with Server(args.program, folder, "--collections", folder, "--models-dir", args.models_dir or folder, "--default-text", "off") as server:
