@@ -44,6 +44,8 @@ set(not_sanitized
   integration/photo_sets integration/shells
   # about what OpenVINO computes, which no sanitizer sees into
   integration/default_onnx integration/embed integration/openai_llama
+  # Sanitizers keep freed memory.
+  integration/review_memory
   # It compares the interfaces on 3,900 images. Other scripts take each interface through ASan.
   python/interfaces)
 
