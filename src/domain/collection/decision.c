@@ -250,8 +250,8 @@ static bool was_answered(const struct ica_decisions *decisions, int64_t scope, i
 static void unconfirm_merged(const struct ica_decisions *decisions, const int64_t numbers[],
                              size_t n, struct ica_draft drafts[])
 {
-    for (const struct ica_decision *one = decisions->items; one < decisions->items + decisions->n;
-         one++) {
+    for (size_t d = 0; d < decisions->n; d++) {
+        const struct ica_decision *one = &decisions->items[d];
         for (size_t k = 0; one->is_old_merge && k < one->n_images; k++) {
             size_t i = ica_number_find(numbers, n, one->images[k]);
             if (i != SIZE_MAX && drafts[i].is_confirmed) {
