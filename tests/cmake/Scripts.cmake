@@ -101,6 +101,7 @@ ica_script(integration/openapi_generated integration/test_openapi.py IN asan ARG
 ica_script(integration/model_data_vectors integration/test_model_data.py IN release REAL_INFERENCE ARGUMENTS Vectors)
 
 # The tests of int8 again, with each instruction set below the processor's best: OpenVINO's kernels differ.
+# With oneDNN's limit alone, OpenVINO would still choose bfloat16 where the processor has it.
 set(flags avx2 avx_vnni avx512bw avx512_vnni amx_int8)
 set(sets AVX2 AVX2_VNNI AVX512_CORE AVX512_CORE_VNNI AVX512_CORE_AMX)
 foreach(flag isa IN ZIP_LISTS flags sets)
@@ -111,7 +112,8 @@ endforeach()
 list(POP_BACK lower_sets)
 foreach(isa IN LISTS lower_sets)
   ica_script(integration/int8/${isa} integration/test_checkpoints.py IN release
-    ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa} ARGUMENTS -k TokenMerging -k those_of_transformers)
+    ENVIRONMENT ONEDNN_MAX_CPU_ISA=${isa} OV_CPU_MAX_ISA=${isa}
+    ARGUMENTS -k TokenMerging -k those_of_transformers)
 endforeach()
 
 # Collection tests again: with two servers and a worker on one store (collection_server.py), and with

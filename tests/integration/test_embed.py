@@ -94,7 +94,7 @@ class Embed(unittest.TestCase):
         samples = sorted(pathlib.Path(support.SAMPLES).glob("*-1.jpg"))[:4]
         results = []
         for name in ("AVX2", *instruction_sets):
-            with mock.patch.dict(os.environ, ONEDNN_MAX_CPU_ISA=name):
+            with mock.patch.dict(os.environ, ONEDNN_MAX_CPU_ISA=name, OV_CPU_MAX_ISA=name):
                 results.append(embed("--no-cache", "--precision", "int8", *samples)[1])
         for lines in results[1:]:
             for _, one, other in zip(samples, results[0], lines, strict=True):
