@@ -13,7 +13,7 @@
 #include "adapters/system/threads/thread_executor.h"
 #include "application/collections/update/collection_update.h"
 #include "application/describing/describers.h"
-#include "application/runs/run_scores.h"
+#include "application/runs/embedded_images.h"
 #include "capi/capi.h"
 #include "support/http/served.h"
 #include "support/memory_decoder.h"
@@ -194,12 +194,10 @@ static void test_paths_and_bytes(void **state)
     assert_shared(add_bytes(open_run(NULL)));
 }
 
-static enum ica_status check_sample(void *context, struct ica_run_scores *scores,
-                                    struct ica_error *err)
+static void check_sample(struct ica_run_scores *scores)
 {
     const struct ica_result_image *images = scores->rows.images;
-    (void)context;
-    assert_int_equal(ica_run_scores_embed_doubtful(scores, err), ICA_OK);
+    assert_int_equal(ica_run_scores_embed_doubtful(scores, NULL), ICA_OK);
     for (size_t row = 0; row < scores->features->n; row++) {
         size_t rank = 0;
         for (size_t other = 0; other < scores->features->n; other++) {
@@ -208,7 +206,6 @@ static enum ica_status check_sample(void *context, struct ica_run_scores *scores
         assert_int_equal(scores->siglip[row] != NULL, rank < ICA_NORMAL_BUDGET);
         assert_true(!scores->siglip[row] || scores->siglip[row][row % 256] > 0);
     }
-    return ICA_OK;
 }
 
 static void test_a_long_stream_is_sampled_by_content(void **state)
@@ -226,8 +223,14 @@ static void test_a_long_stream_is_sampled_by_content(void **state)
         (void)snprintf(text, sizeof text, "rgb %d %d 0", i % 256, i / 256);
         assert_int_equal(icai_run_add_image(run, "a.jpg", text, strlen(text), NULL), 0);
     }
+    struct ica_embedded_images images = {0};
+    struct ica_result result = {0};
     assert_int_equal(
-        ica_run_score(run->run, &run->settings.base.grouping, check_sample, NULL, NULL), ICA_OK);
+        ica_run_embed_images(run->run, &run->settings.base.grouping, &images, &result, NULL),
+        ICA_OK);
+    check_sample(&images.scores);
+    ica_embedded_images_clear(&images);
+    ica_result_clear(&result);
     assert_int_equal(n_decoded, n);
     icai_run_close(run);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Looks up a run's files in the feature cache. */
-#include "application/runs/run_steps.h"
+#include "application/runs/run_state.h"
 
 #include <stdlib.h>
 #include <string.h>

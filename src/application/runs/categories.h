@@ -3,7 +3,7 @@
 #ifndef ICA_APPLICATION_RUNS_CATEGORIES_H
 #define ICA_APPLICATION_RUNS_CATEGORIES_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 #include "domain/themes/categories.h"
 
 #define ICA_MAX_CATEGORY_LEVELS 2

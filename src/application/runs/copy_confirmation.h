@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_RUNS_COPY_CONFIRMATION_H
 #define ICA_APPLICATION_RUNS_COPY_CONFIRMATION_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 
 /* A file whose thumbnail shows its main image. Has no padding, so that it can be stored. */
 struct ica_confirmed_copy {

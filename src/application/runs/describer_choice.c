@@ -2,7 +2,7 @@
 /* Chooses a run's describer: the method that names its groups. */
 #include <string.h>
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 
 static struct ica_describer *find_named(const struct ica_engine *engine, const char *name)
 {

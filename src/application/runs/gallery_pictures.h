@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_RUNS_GALLERY_PICTURES_H
 #define ICA_APPLICATION_RUNS_GALLERY_PICTURES_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 
 struct ica_gallery_pictures {
     const struct ica_engine *engine;

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "domain/clustering/index_sort.h"
@@ -183,9 +182,9 @@ static int compare_names(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-static enum ica_status learn(void *context, struct ica_run_scores *scores, struct ica_error *err)
+static enum ica_status learn(const struct lesson *lesson, struct ica_run_scores *scores,
+                             struct ica_error *err)
 {
-    const struct lesson *lesson = context;
     struct ica_learnt_classes *self = lesson->classes;
     struct ica_classifier_images images;
     enum ica_status status = embed(self, scores, &images, err);
@@ -220,34 +219,41 @@ enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct
 {
     struct ica_grouping_options options = ica_grouping_options_default();
     options.effort = self->n_models > 1 ? ICA_EFFORT_BEST : ICA_EFFORT_QUICK;
-    return ica_run_score(run, &options, learn, &(struct lesson){self, labels, warnings}, err);
+    struct ica_embedded_images examples = {0};
+    struct ica_result result = {0};
+    enum ica_status status = ica_run_embed_images(run, &options, &examples, &result, err);
+    status =
+        status ? status : learn(&(struct lesson){self, labels, warnings}, &examples.scores, err);
+    ica_embedded_images_clear(&examples);
+    ica_result_clear(&result);
+    return status;
 }
 
 /* ---- Sorting ---- */
 
-enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
-                                  const struct ica_learnt_classes *classes,
-                                  struct ica_result *result, struct ica_error *err)
+enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
+                                        struct ica_embedded_images *images,
+                                        struct ica_result *result, struct ica_error *err)
 {
-    struct ica_run_scores *scores = grouping->scores;
-    struct ica_classifier_images images;
-    size_t other = classes->classifier.n_classes;
+    struct ica_run_scores *scores = &images->scores;
+    struct ica_classifier_images input;
+    size_t other = self->classifier.n_classes;
     int32_t *labels = ica_scratch_array(&scores->scratch, result->n_images, sizeof *labels);
     float *chances = ica_scratch_array(&scores->scratch, result->n_images, sizeof *chances);
     result->descriptions = ica_array_new(other + 1, sizeof *result->descriptions);
-    enum ica_status status = chances && result->descriptions ? embed(classes, scores, &images, err)
+    enum ica_status status = chances && result->descriptions ? embed(self, scores, &input, err)
                                                              : ica_error_nomem(err, "the classes");
     status = status ? status
-                    : ica_classifier_apply(&classes->classifier, &images, scores->work, labels,
-                                           chances, err);
+                    : ica_classifier_apply(&self->classifier, &input, scores->work, labels, chances,
+                                           err);
     for (size_t row = 0; row < result->n_images && !status; row++) {
         bool is_other =
-            labels[row] == ICA_NONE_OF_THESE || ica_theme_is_other(classes->names[labels[row]]);
+            labels[row] == ICA_NONE_OF_THESE || ica_theme_is_other(self->names[labels[row]]);
         labels[row] = is_other ? (int32_t)other : labels[row];
     }
     result->has_classes = true;
     const struct ica_found_groups found = {labels, other + 1, NULL, NULL};
-    struct ica_clustering_options options = grouping->options->clustering;
+    struct ica_clustering_options options = images->options.clustering;
     options.hierarchy = false; /* finer or coarser groups would not be the classes */
     status = status ? status
                     : ica_clustering_of_found(scores->features, &found, &options, scores->work,
@@ -257,8 +263,8 @@ enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
         struct ica_description *out = &result->descriptions[c];
         size_t label = (size_t)labels[cluster->medoid];
         (void)snprintf(out->text, sizeof out->text, "%s",
-                       label == other ? ica_other_theme(grouping->options->language)
-                                      : classes->names[label]);
+                       label == other ? ica_other_theme(images->options.language)
+                                      : self->names[label]);
         for (size_t m = 0; m < cluster->n_members; m++) {
             double chance = (double)chances[cluster->members[m]];
             result->clustering.memberships[cluster->members[m]].probability = chance;

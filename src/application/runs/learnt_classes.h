@@ -3,7 +3,7 @@
 #ifndef ICA_APPLICATION_RUNS_LEARNT_CLASSES_H
 #define ICA_APPLICATION_RUNS_LEARNT_CLASSES_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/embedded_images.h"
 #include "base/writer.h"
 #include "domain/agreement/classifier.h"
 #include "domain/dataset/dataset.h"
@@ -39,12 +39,17 @@ enum ica_status ica_learnt_classes_name(struct ica_learnt_classes *self, const c
                                         size_t n, struct ica_error *err) ICA_MUST_CHECK;
 
 /* Learn the settled classes from `run`, instead of finishing it; each of its files has a label.
- * `warnings` gets a line for each unusable example. Fails as above, and like ica_run_score(). */
+ * `warnings` gets a line for each unusable example. Fails as above, and like
+ * ica_run_embed_images(). */
 enum ica_status ica_learnt_classes_learn(struct ica_learnt_classes *self, struct ica_run *run,
                                          const char *const labels[], struct ica_writer *warnings,
                                          struct ica_error *err) ICA_MUST_CHECK;
 
-/* Make ica_run_finish() sort into these classes, which are borrowed until the run is closed. */
-void ica_run_set_classes(struct ica_run *run, const struct ica_learnt_classes *classes);
+/* Fill the clustering and the descriptions of `result` with these classes. Fails with ICA_EMODEL,
+ * ICA_ECANCELLED or ICA_ENOMEM. */
+enum ica_status ica_learnt_classes_sort(const struct ica_learnt_classes *self,
+                                        struct ica_embedded_images *images,
+                                        struct ica_result *result,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 #endif

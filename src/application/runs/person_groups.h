@@ -4,7 +4,7 @@
 #ifndef ICA_APPLICATION_RUNS_PERSON_GROUPS_H
 #define ICA_APPLICATION_RUNS_PERSON_GROUPS_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 #include "domain/people/people.h"
 
 /* Replace the clusters with one per listed person, and an unclustered one for all other images.

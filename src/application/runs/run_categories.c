@@ -25,7 +25,7 @@ struct level {
 };
 
 struct job {
-    const struct ica_run_grouping *grouping;
+    struct ica_embedded_images *images;
     size_t n;
     struct level levels[ICA_MAX_CATEGORY_LEVELS];
     size_t n_levels;
@@ -36,7 +36,7 @@ struct job {
 
 static void add_level(struct job *job, const struct ica_categories *categories)
 {
-    struct ica_scratch *scratch = &job->grouping->scores->scratch;
+    struct ica_scratch *scratch = &job->images->scores.scratch;
     struct level *level = &job->levels[job->n_levels++];
     bool is_subject = categories->n == 1;
     level->categories = categories;
@@ -51,7 +51,7 @@ static void add_level(struct job *job, const struct ica_categories *categories)
 static enum ica_status classify_subjects(const struct job *job, const struct level *level,
                                          struct ica_error *err)
 {
-    const struct ica_run_scores *scores = job->grouping->scores;
+    const struct ica_run_scores *scores = &job->images->scores;
     const struct ica_label_assignment assignment = {
         .tree = scores->rows.tree, .scores = scores->scores, .n = job->n};
     enum ica_status status = ica_assign_labels(&assignment, level->theme_labels, err);
@@ -69,7 +69,7 @@ static enum ica_status classify_subjects(const struct job *job, const struct lev
 static enum ica_status classify_level(const struct job *job, const struct level *level,
                                       struct ica_error *err)
 {
-    struct ica_run_scores *scores = job->grouping->scores;
+    struct ica_run_scores *scores = &job->images->scores;
     if (level->theme_labels) {
         enum ica_status status = ica_run_scores_update(scores, err);
         return status ? status : classify_subjects(job, level, err);
@@ -103,7 +103,7 @@ static enum ica_status classify(const struct job *job, struct ica_error *err)
 
 static bool has_own_names(const struct job *job)
 {
-    return *job->grouping->options->into && !job->levels[0].theme_labels;
+    return *job->images->options.into && !job->levels[0].theme_labels;
 }
 
 /* Collect the user's names that this doubt applies to, and return how many there are. */
@@ -142,7 +142,7 @@ static bool is_mostly_guessed(const struct job *job)
  * work as typed are left alone, which also spares loading the text encoder. */
 static enum ica_status try_kinds(struct job *job, struct ica_error *err)
 {
-    struct ica_run_scores *scores = job->grouping->scores;
+    struct ica_run_scores *scores = &job->images->scores;
     const struct ica_categories *typed = job->levels[0].categories;
     const char *names[ICA_MAX_CATEGORIES];
     if (!has_own_names(job) || typed->aspect != ICA_ASPECT_SUBJECT ||
@@ -160,7 +160,7 @@ static enum ica_status try_kinds(struct job *job, struct ica_error *err)
     if (subject == ICA_NO_NAME) {
         return scores->scratch.failed ? ica_error_nomem(err, "the categories") : ICA_OK;
     }
-    status = ica_categories_read_kinds(&job->kinds, scores->engine, job->grouping->options,
+    status = ica_categories_read_kinds(&job->kinds, scores->engine, &job->images->options,
                                        images.tree->vocabulary->entries[subject].english,
                                        scores->work.monitor, err);
     if (status == ICA_ECANCELLED || status == ICA_ENOMEM) {
@@ -177,8 +177,8 @@ static enum ica_status try_kinds(struct job *job, struct ica_error *err)
 static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
                                    struct ica_error *err)
 {
-    struct ica_run_scores *scores = job->grouping->scores;
-    struct ica_clustering_options options = job->grouping->options->clustering;
+    struct ica_run_scores *scores = &job->images->scores;
+    struct ica_clustering_options options = job->images->options.clustering;
     bool embeds_all = job->n <= scores->budget;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
     size_t n_embedded = ica_run_scores_count_seen(scores);
@@ -209,7 +209,7 @@ static void write_name(const struct job *job, const struct level *level, size_t 
                        level->theme_labels[i].name == ICA_NO_NAME;
         }
         ica_theme_label_write(level->categories->tree, theme_label, is_alone,
-                              job->grouping->options->language, subject);
+                              job->images->options.language, subject);
     }
     const char *text =
         has_theme_label ? subject : level->categories->items[level->labels[row]].name;
@@ -232,7 +232,7 @@ static void describe(const struct job *job, const struct ica_cluster *cluster,
                    names[1]);
     if (job->n_levels > 1) {
         memcpy(out->theme, names[0], sizeof out->theme);
-        if (!*job->grouping->options->into) { /* the user's names stay as they were typed */
+        if (!*job->images->options.into) { /* the user's names stay as they were typed */
             ica_text_capitalise(out->theme);
         }
     }
@@ -240,7 +240,7 @@ static void describe(const struct job *job, const struct ica_cluster *cluster,
 
 static void report_doubts(const struct job *job, struct ica_result *result)
 {
-    const struct ica_grouping_options *options = job->grouping->options;
+    const struct ica_grouping_options *options = &job->images->options;
     const char *names[ICA_MAX_CATEGORIES];
     ica_reason_write(&options->clustering, &result->clustering, options->language, result->reason);
     size_t start = strlen(result->reason);
@@ -256,13 +256,13 @@ static void report_doubts(const struct job *job, struct ica_result *result)
     result->warning_start = result->reason[start] ? start + strlen(" ") : 0;
 }
 
-enum ica_status ica_run_classify(const struct ica_run_grouping *grouping, struct ica_result *result,
+enum ica_status ica_run_classify(struct ica_embedded_images *images, struct ica_result *result,
                                  struct ica_error *err)
 {
-    struct ica_run_scores *scores = grouping->scores;
+    struct ica_run_scores *scores = &images->scores;
     struct ica_category_levels levels = {0};
-    struct job job = {.grouping = grouping, .n = result->n_images, .n_groups = 1};
-    enum ica_status status = ica_category_levels_read(&levels, scores->engine, grouping->options,
+    struct job job = {.images = images, .n = result->n_images, .n_groups = 1};
+    enum ica_status status = ica_category_levels_read(&levels, scores->engine, &images->options,
                                                       scores->work.monitor, err);
     for (size_t i = 0; i < levels.n && !status; i++) {
         add_level(&job, &levels.items[i]);

@@ -1,22 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds a run's groups and themes (parent categories). */
+/* Step 2 of the main job. The strategy `auto` keeps the groups that the images form clearly
+ * (visual_groups.h), and sorts the other images by names (broad_groups.h). */
+#include <stdlib.h>
+
+#include "application/runs/copy_confirmation.h"
+#include "application/runs/learnt_classes.h"
+#include "application/runs/run_state.h"
 #include "application/runs/run_steps.h"
-
+#include "base/memory.h"
+#include "domain/album_folders.h"
+#include "domain/best_copy.h"
+#include "domain/stages.h"
 #include "domain/themes/broad_groups.h"
-#include "domain/themes/contents.h"
-#include "domain/themes/theme_branches.h"
-
-#define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
-
-bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping)
-{
-    return grouping->options->clustering.strategy == ICA_STRATEGY_AUTO &&
-           (grouping->scores->is_default_model || grouping->scores->is_siglip_model);
-}
 
 /* Sorting by the vocabulary's names would scatter what the user has taught a name for. */
-static void keep_own_concepts(const struct ica_run_grouping *grouping,
-                              struct ica_visual_groups *visual)
+static void keep_own_concepts(struct ica_embedded_images *images, struct ica_visual_groups *visual)
 {
     const struct ica_row_groups groups =
         ica_rows_divide(visual->all, visual->groups, visual->n_groups, &visual->memory);
@@ -24,7 +22,7 @@ static void keep_own_concepts(const struct ica_run_grouping *grouping,
         const struct ica_cluster cluster = {.members = groups.items[g].items,
                                             .n_members = groups.items[g].n};
         double share = 0;
-        size_t own = ica_own_concepts_match(grouping->own_concepts, grouping->scores->features,
+        size_t own = ica_own_concepts_match(&images->own_concepts, images->scores.features,
                                             &cluster, &share);
         for (size_t m = 0; m < cluster.n_members && own != ICA_NO_OWN_CONCEPT; m++) {
             visual->is_distinct[cluster.members[m]] = visual->is_taught[cluster.members[m]] = true;
@@ -56,11 +54,11 @@ static enum ica_status follow_cut(struct ica_run_scores *scores, struct ica_visu
     return ICA_OK;
 }
 
-static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
+static enum ica_status group_by_subject(struct ica_embedded_images *images,
                                         struct ica_clustering *out, struct ica_error *err)
 {
-    const struct ica_grouping_options *options = grouping->options;
-    struct ica_run_scores *scores = grouping->scores;
+    const struct ica_grouping_options *options = &images->options;
+    struct ica_run_scores *scores = &images->scores;
     const struct ica_features *features = NULL;
     struct ica_visual_groups visual = {0};
     struct ica_found_groups found = {0};
@@ -72,7 +70,7 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     status = status ? status : ica_run_scores_best_features(scores, &features, err);
     status = status ? status : ica_visual_groups_find(features, scores->work, &visual, err);
     if (!status && options->themes != ICA_THEMES_OFF) {
-        keep_own_concepts(grouping, &visual);
+        keep_own_concepts(images, &visual);
         scores->rows.theme_labels = labels;
         status = ica_run_scores_update(scores, err);
         status =
@@ -89,64 +87,89 @@ static enum ica_status group_by_subject(const struct ica_run_grouping *grouping,
     return status;
 }
 
-enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
-                                    struct ica_clustering *out, struct ica_error *err)
+static enum ica_status adopt_groups(struct ica_known_groups known,
+                                    const struct ica_clustering_options *options,
+                                    struct ica_work work, struct ica_run_features *features,
+                                    struct ica_result *result, struct ica_error *err)
 {
-    return ica_run_grouping_uses_names(grouping)
-               ? group_by_subject(grouping, out, err)
-               : ica_clustering_run(&grouping->features->view, &grouping->options->clustering,
-                                    grouping->scores->work, out, err);
+    int32_t *of_rows = ica_array_new(result->n_images, sizeof *of_rows);
+    if (!of_rows) {
+        return ica_error_nomem(err, "the groups");
+    }
+    for (size_t row = 0; row < result->n_images; row++) {
+        of_rows[row] = known.of[result->images[row].source];
+    }
+    features->view.duplicate_sets = known.duplicate_sets;
+    enum ica_status status = ica_clustering_of_groups(&features->view, of_rows, known.n, options,
+                                                      work, &result->clustering, err);
+    free(of_rows);
+    return status;
 }
 
-enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
-                                     const struct ica_clustering *clustering, struct ica_error *err)
+static enum ica_status find_groups(const struct ica_run *run, struct ica_embedded_images *images,
+                                   struct ica_known_groups known, struct ica_result *result,
+                                   struct ica_error *err)
 {
-    struct ica_run_scores *scores = grouping->scores;
-    int32_t *labels = ica_scratch_array(&scores->scratch, clustering->n, sizeof *labels);
-    if (!labels) {
-        return ica_error_nomem(err, "the embeddings");
+    const struct ica_clustering_options *options = &images->options.clustering;
+    const struct ica_run_scores *scores = &images->scores;
+    if (known.of) {
+        images->were_given_groups = true;
+        return adopt_groups(known, options, scores->work, &images->features, result, err);
     }
-    for (size_t row = 0; row < clustering->n; row++) {
-        labels[row] = clustering->memberships[row].cluster;
+    if (run->classes) {
+        return ica_learnt_classes_sort(run->classes, images, result, err);
     }
-    enum ica_status status =
-        grouping->options->effort == ICA_EFFORT_BEST
-            ? ica_run_scores_embed_all(scores, err)
-            : ica_run_scores_embed_spread(scores, labels, clustering->n_clusters, CHECKED_MEMBERS,
-                                          err);
-    return status ? status : ica_run_scores_update(scores, err);
+    if (ica_grouping_has_categories(&images->options)) {
+        return ica_run_classify(images, result, err);
+    }
+    if (options->strategy == ICA_STRATEGY_AUTO &&
+        (scores->is_default_model || scores->is_siglip_model)) {
+        images->were_sorted_by_names = true;
+        return group_by_subject(images, &result->clustering, err);
+    }
+    return ica_clustering_run(scores->features, options, scores->work, &result->clustering, err);
 }
 
-/* Themes shorten a long list. One of mixed photos is hard to read sooner than one of similar kinds.
- */
-static bool needs_themes(const struct ica_clustering *clustering,
-                         const struct ica_theme_label labels[])
+/* Collections confirm their copies themselves, and remember the outcome. */
+static enum ica_status compare_copies(const struct ica_run *run,
+                                      const struct ica_run_features *features,
+                                      struct ica_result *result, struct ica_error *err)
 {
-    size_t n_groups = 0;
-    size_t n_sorted = 0;
-    for (size_t c = 0; c < clustering->n_clusters; c++) {
-        const struct ica_cluster *cluster = &clustering->clusters[c];
-        n_groups += !cluster->unclustered;
-        n_sorted += labels && !labels[cluster->medoid].is_visual ? cluster->n_members : 0;
+    ica_copies_find_looks(result, features->view.miniatures);
+    enum ica_status status = ica_copies_find_unpicked(result, NULL, result->n_images, err);
+    if (status || run->has_known_images || run->context.options.exact_pixels ||
+        !features->view.miniatures) {
+        return status;
     }
-    return n_groups >
-           (2 * n_sorted > clustering->n ? ICA_MAX_LISTED_GROUPS / 2 : ICA_MAX_LISTED_GROUPS);
+    struct ica_confirmed_copies confirmed = {0};
+    status = ica_copies_confirm(result, &run->context.engine, run->context.options.files,
+                                &confirmed, run->monitor, err);
+    free(confirmed.items);
+    return status;
 }
 
-enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
-                                   struct ica_result *result, struct ica_error *err)
+enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
+                              struct ica_known_groups known, struct ica_result *result,
+                              struct ica_error *err)
 {
-    const struct ica_scored_rows *rows = &grouping->scores->rows;
-    const struct ica_clustering *clustering = &result->clustering;
-    const struct ica_theme_label *labels = rows->theme_labels;
-    enum ica_themes wanted = grouping->options->themes;
-    if (!rows->scores || wanted == ICA_THEMES_OFF || ica_clustering_has_events(clustering) ||
-        (wanted == ICA_THEMES_AUTO && !needs_themes(clustering, labels))) {
-        return ICA_OK;
+    const struct ica_grouping_options *options = &images->options;
+    if (!ica_monitor_step(run->monitor, ICA_STAGE_CLUSTERING, 0, result->n_images)) {
+        return ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
     }
-    const struct ica_run_scores *scores = grouping->scores;
-    const struct ica_theme_evidence evidence = {rows->tree, rows->scores, labels,
-                                                scores->joined.n > 0 ? &scores->joined
-                                                                     : scores->features};
-    return ica_themes_write(result, &evidence, scores->work.parallel, err);
+    enum ica_status status = find_groups(run, images, known, result, err);
+    if (!status && (!run->has_known_images || run->context.options.rescores_foreign)) {
+        status = ica_run_judge_quality(&images->features.view, images->scores.work, result, err);
+    }
+    status = status ? status : ica_run_apply_flags(result, err);
+    result->timings.cluster_s =
+        ica_clock_now_s(run->context.engine.clock) - run->started_s - result->timings.embed_s;
+    result->n_unused = ica_unused_options(&options->clustering, options->given, result->unused);
+    result->granularity = options->clustering.granularity;
+    result->duplicate_threshold = options->clustering.duplicate_threshold;
+    status = status ? status : compare_copies(run, &images->features, result, err);
+    if (!status && !*result->reason) {
+        ica_reason_write(&options->clustering, &result->clustering, options->language,
+                         result->reason);
+    }
+    return status;
 }

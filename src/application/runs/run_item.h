@@ -5,9 +5,9 @@
 
 #include <stdatomic.h>
 
-#include "application/runs/cluster_images.h"
 #include "application/runs/kept_pictures.h"
 #include "application/runs/miniature_file.h"
+#include "application/runs/run.h"
 
 #define ICA_SMALL_RUN 1000 /* images; larger runs spill rarely used data to disk */
 

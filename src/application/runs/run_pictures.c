@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The pictures port over the files of a run. */
-#include "application/runs/run_steps.h"
+#include "application/runs/run_pictures.h"
 
 #include "application/media/media_file.h"
 #include "base/buffer.h"

@@ -3,7 +3,7 @@
 #ifndef ICA_APPLICATION_RUNS_RUN_SCORES_H
 #define ICA_APPLICATION_RUNS_RUN_SCORES_H
 
-#include "application/runs/cluster_images.h"
+#include "application/runs/run.h"
 #include "application/runs/run_features.h"
 #include "domain/description/concept_text.h"
 

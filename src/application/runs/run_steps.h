@@ -1,69 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The steps of a run that cluster_images.c calls. */
+/* Steps 2 and 3 of the main job (cluster_images.c), and their parts. */
 #ifndef ICA_APPLICATION_RUNS_RUN_STEPS_H
 #define ICA_APPLICATION_RUNS_RUN_STEPS_H
 
-#include "application/runs/learnt_classes.h"
-#include "application/runs/run_features.h"
-#include "application/runs/run_item.h"
-#include "application/runs/run_scores.h"
-#include "domain/description/concept_text.h"
-#include "domain/result.h"
-#include "ports/decoder.h"
-#include "ports/pictures.h"
+#include "application/runs/embedded_images.h"
 
-/* ---- Feature cache (cache_lookup.c) ---- */
+/* ---- Step 2: group (run_groups.c) ---- */
 
-/* Whether the facts and the embedding of the file at `path` are cached. Pass `*out`, which starts
- * all zero, to ica_cache_lookup_apply() in any case: if the file was touched since, it has features
- * that count once the hash is found unchanged. `*key` is set if the run is to cache the facts. */
-bool ica_cache_lookup(const struct ica_run_context *context, const char *path,
-                      struct ica_feature_key *key, struct ica_image_features *out);
-
-/* Move the cached features, if any, into a new item. */
-void ica_cache_lookup_apply(struct ica_run_item *item, const struct ica_image_features *found);
-
-/* ---- Groups and themes (run_groups.c) ----
- * The strategy `auto` keeps the groups that look distinct (visual_groups.h), and sorts the other
- * images by names (broad_groups.h). */
-
-/* Everything is borrowed. */
-struct ica_run_grouping {
-    const struct ica_grouping_options *options;
-    struct ica_run_features *features;
-    struct ica_run_scores *scores;
-    const struct ica_own_concepts *own_concepts;
+/* Groups that are known already. They are to be found if `of` is NULL. */
+struct ica_known_groups {
+    const int32_t *of; /* per file */
+    size_t n;
+    const int32_t *duplicate_sets;
 };
 
-/* Whether names, and so SigLIP, have a say in which groups the run finds. */
-bool ica_run_grouping_uses_names(const struct ica_run_grouping *grouping);
+/* Fill the clustering of `result`, with what follows from it: flags, copies and the reason. This
+ * may use the images' scores of names, but never a describer. Fails like ica_clustering_run(). */
+enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
+                              struct ica_known_groups known, struct ica_result *result,
+                              struct ica_error *err) ICA_MUST_CHECK;
 
-/* Fill the all-zero `*out`. Fails like ica_clustering_run(). */
-enum ica_status ica_run_find_groups(const struct ica_run_grouping *grouping,
-                                    struct ica_clustering *out,
-                                    struct ica_error *err) ICA_MUST_CHECK;
+/* ---- Step 3: describe (run_descriptions.c) ---- */
 
-/* Embed as many members with SigLIP as the effort allows, to name groups that are already final. */
-enum ica_status ica_run_check_groups(const struct ica_run_grouping *grouping,
-                                     const struct ica_clustering *clustering,
-                                     struct ica_error *err) ICA_MUST_CHECK;
-
-/* Give the described clusters of `result` their themes, if it is to have any. ICA_ENOMEM. */
-enum ica_status ica_run_add_themes(const struct ica_run_grouping *grouping,
-                                   struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
+/* Give the groups of `result` their texts, themes and covers, and its images their tags. No image
+ * changes its group. Fails like ica_describe_result(), or like the run's preview. */
+enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_images *images,
+                                 struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Categories (run_categories.c) ----
  * Grouping a run's images by aspects, or into the user's own categories. */
 
 /* Fill the clustering and the descriptions of `result`. Fails like ica_category_levels_read() and
  * ica_clustering_run(). */
-enum ica_status ica_run_classify(const struct ica_run_grouping *grouping, struct ica_result *result,
+enum ica_status ica_run_classify(struct ica_embedded_images *images, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
-
-/* Likewise for classes that were learnt from examples (learnt_classes.c). */
-enum ica_status ica_run_sort_like(const struct ica_run_grouping *grouping,
-                                  const struct ica_learnt_classes *classes,
-                                  struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Quality (run_quality.c) ---- */
 
@@ -81,22 +51,5 @@ enum ica_status ica_run_apply_flags(struct ica_result *result,
  * comes after ica_run_apply_flags(), whose order it keeps otherwise. ICA_ENOMEM. */
 enum ica_status ica_run_choose_covers(const struct ica_scored_rows *rows, struct ica_result *result,
                                       struct ica_error *err) ICA_MUST_CHECK;
-
-/* ---- Pictures (run_pictures.c) ----
- * The pictures port over the files of a run: each picture is read and decoded again when it is
- * asked for, unless it was kept for SigLIP. */
-
-struct ica_run_pictures {
-    struct ica_pictures base;
-    const struct ica_engine *engine;
-    struct ica_file_source *files;
-    const struct ica_result *result;      /* maps rows to files */
-    const struct ica_kept_pictures *kept; /* may be NULL */
-};
-
-/* The arguments must outlive `pictures`, which needs no cleanup. */
-void ica_run_pictures_init(struct ica_run_pictures *pictures, const struct ica_engine *engine,
-                           struct ica_file_source *files, const struct ica_result *result,
-                           bool exact);
 
 #endif

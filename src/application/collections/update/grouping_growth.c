@@ -10,7 +10,7 @@
 #include "application/collections/grouping_import.h"
 #include "application/collections/grouping_settings.h"
 #include "application/collections/lookups.h"
-#include "application/runs/run_scores.h"
+#include "application/runs/embedded_images.h"
 #include "base/memory.h"
 #include "domain/clustering/growth/growth.h"
 #include "domain/reason.h"
@@ -363,9 +363,9 @@ static void write_themes(struct grower *self, const struct ica_scored_rows *scor
     }
 }
 
-static enum ica_status grow(void *context, struct ica_run_scores *scores, struct ica_error *err)
+static enum ica_status grow(struct grower *self, struct ica_run_scores *scores,
+                            struct ica_error *err)
 {
-    struct grower *self = context;
     const struct ica_features *features = NULL;
     struct ica_visual_groups found = {0};
     bool knows_names = scores->is_default_model || scores->is_siglip_model;
@@ -430,7 +430,12 @@ enum ica_status ica_grouping_grow(struct ica_collections *collections,
         status = status ? status : open_run(&self, work, err);
     }
     if (!status && self.run.n > 0) {
-        status = ica_run_score(self.run.run, &self.options, grow, &self, err);
+        struct ica_embedded_images images = {0};
+        struct ica_result result = {0};
+        status = ica_run_embed_images(self.run.run, &self.options, &images, &result, err);
+        status = status ? status : grow(&self, &images.scores, err);
+        ica_embedded_images_clear(&images);
+        ica_result_clear(&result);
     }
     status = self.memory.failed ? ica_error_nomem(err, "growing groups") : status;
     if (!status && self.out.n_assignments > self.old->n_assignments) {

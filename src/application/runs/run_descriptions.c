@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Step 3 of the main job: the texts, themes and covers of groups that are final. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "application/describing/describe_result.h"
+#include "application/runs/run_state.h"
+#include "application/runs/run_steps.h"
+#include "base/memory.h"
+#include "base/text.h"
+#include "domain/themes/contents.h"
+#include "domain/themes/theme_branches.h"
+
+#define CHECKED_MEMBERS 6 /* images embedded per group if SigLIP only names the groups */
+
+/* Let SigLIP embed as many members as the effort allows, to name groups that are already final. */
+static enum ica_status check_groups(struct ica_embedded_images *images,
+                                    const struct ica_clustering *clustering, struct ica_error *err)
+{
+    struct ica_run_scores *scores = &images->scores;
+    int32_t *labels = ica_scratch_array(&scores->scratch, clustering->n, sizeof *labels);
+    if (!labels) {
+        return ica_error_nomem(err, "the embeddings");
+    }
+    for (size_t row = 0; row < clustering->n; row++) {
+        labels[row] = clustering->memberships[row].cluster;
+    }
+    enum ica_status status =
+        images->options.effort == ICA_EFFORT_BEST
+            ? ica_run_scores_embed_all(scores, err)
+            : ica_run_scores_embed_spread(scores, labels, clustering->n_clusters, CHECKED_MEMBERS,
+                                          err);
+    return status ? status : ica_run_scores_update(scores, err);
+}
+
+/* Themes shorten a long list. One of mixed photos is hard to read sooner than one of similar kinds.
+ */
+static bool needs_themes(const struct ica_clustering *clustering,
+                         const struct ica_theme_label labels[])
+{
+    size_t n_groups = 0;
+    size_t n_sorted = 0;
+    for (size_t c = 0; c < clustering->n_clusters; c++) {
+        const struct ica_cluster *cluster = &clustering->clusters[c];
+        n_groups += !cluster->unclustered;
+        n_sorted += labels && !labels[cluster->medoid].is_visual ? cluster->n_members : 0;
+    }
+    return n_groups >
+           (2 * n_sorted > clustering->n ? ICA_MAX_LISTED_GROUPS / 2 : ICA_MAX_LISTED_GROUPS);
+}
+
+static enum ica_status add_themes(struct ica_embedded_images *images, struct ica_result *result,
+                                  struct ica_error *err)
+{
+    const struct ica_scored_rows *rows = &images->scores.rows;
+    const struct ica_clustering *clustering = &result->clustering;
+    const struct ica_theme_label *labels = rows->theme_labels;
+    enum ica_themes wanted = images->options.themes;
+    if (!rows->scores || wanted == ICA_THEMES_OFF || ica_clustering_has_events(clustering) ||
+        (wanted == ICA_THEMES_AUTO && !needs_themes(clustering, labels))) {
+        return ICA_OK;
+    }
+    const struct ica_run_scores *scores = &images->scores;
+    const struct ica_theme_evidence evidence = {rows->tree, rows->scores, labels,
+                                                scores->joined.n > 0 ? &scores->joined
+                                                                     : scores->features};
+    return ica_themes_write(result, &evidence, scores->work.parallel, err);
+}
+
+static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
+                                            struct ica_result *result, struct ica_error *err)
+{
+    for (size_t c = 0; scores->failure.status && c < result->clustering.n_clusters; c++) {
+        char *note = result->descriptions[c].note;
+        (void)snprintf(note, ICA_MAX_NOTE, "%.*s",
+                       (int)ica_text_cut(scores->failure.text, ICA_MAX_NOTE - 1),
+                       scores->failure.text);
+    }
+    return ica_run_choose_covers(&scores->rows, result, err);
+}
+
+static enum ica_status describe(const struct ica_run *run, struct ica_embedded_images *images,
+                                struct ica_describer *describer, struct ica_result *result,
+                                struct ica_error *err)
+{
+    const struct ica_engine *engine = &run->context.engine;
+    struct ica_run_scores *scores = &images->scores;
+    enum ica_status status = describer ? ica_run_scores_update(scores, err) : ICA_OK;
+    const struct ica_describe_means means = {
+        .model = &engine->embedder->model,
+        .own_concepts = &images->own_concepts,
+        .classifier = engine->classifier,
+        .cache = engine->descriptions,
+        .describer = describer,
+        .fallback = engine->describers[0],
+        .pictures = scores->pictures,
+        .scored = scores->rows,
+        .language = images->options.language,
+        .joined_captions = images->options.clustering.strategy == ICA_STRATEGY_POC,
+    };
+    status =
+        status ? status : ica_describe_result(&means, &images->features, run->monitor, result, err);
+    if (status || !describer) {
+        return status;
+    }
+    status = add_themes(images, result, err);
+    return status ? status : add_notes_and_covers(scores, result, err);
+}
+
+/* Where the model has classes, and the engine words for them. */
+static enum ica_status tag_images(const struct ica_engine *engine,
+                                  const struct ica_run_features *features,
+                                  struct ica_result *result, struct ica_error *err)
+{
+    struct ica_describer *describer = engine->describers[0];
+    if (features->view.n_classes == 0 || !describer || !describer->ops->tag) {
+        return ICA_OK;
+    }
+    result->tags = ica_array_new(result->n_images, sizeof *result->tags);
+    return result->tags ? describer->ops->tag(describer, &features->view, result->tags, err)
+                        : ica_error_nomem(err, "the tags");
+}
+
+static void note_describing_time(const struct ica_run *run, struct ica_timings *timings)
+{
+    timings->total_s = ica_clock_now_s(run->context.engine.clock) - run->started_s;
+    timings->describe_s = timings->total_s - timings->embed_s - timings->cluster_s;
+}
+
+/* Show the result with the quick describer's texts, and drop them again. */
+static enum ica_status preview(const struct ica_run *run, struct ica_embedded_images *images,
+                               struct ica_result *result, struct ica_error *err)
+{
+    enum ica_status status = describe(run, images, run->context.engine.describers[0], result, err);
+    note_describing_time(run, &result->timings);
+    status = status ? status : run->preview.show(run->preview.context, result, err);
+    free(result->descriptions);
+    free(result->node_descriptions);
+    result->descriptions = result->node_descriptions = NULL;
+    return status;
+}
+
+/* Name the settled groups. Once SigLIP has helped to find them, the cascade has nothing to add that
+ * a preview would be worth. */
+static enum ica_status name_groups(const struct ica_run *run, struct ica_embedded_images *images,
+
+                                   struct ica_result *result, struct ica_error *err)
+{
+    struct ica_describer *describer = images->describer;
+    bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
+    bool is_captioner = describer && describer->ops->looks_at_pictures && !is_cascade;
+    if (result->descriptions) { /* categories bring their names along */
+        (void)snprintf(result->describer, sizeof result->describer, "%s",
+                       is_cascade ? ICA_CASCADE_DESCRIBER : ICA_CONCEPTS_DESCRIBER);
+        result->language = images->options.language;
+        return add_notes_and_covers(&images->scores, result, err);
+    }
+    enum ica_status status = ICA_OK;
+    if (run->preview.show && (is_captioner || (is_cascade && !images->were_sorted_by_names))) {
+        status = preview(run, images, result, err);
+    }
+    if (!status && describer && !is_captioner && !images->were_sorted_by_names) {
+        status = check_groups(images, &result->clustering, err);
+    }
+    return status ? status : describe(run, images, describer, result, err);
+}
+
+/* How many more images SigLIP would have seen with the usual describer, and no client to time out.
+ */
+static size_t count_skipped(struct ica_engine engine, struct ica_grouping_options options,
+                            const struct ica_result *result)
+{
+    size_t budget = ica_run_scores_budget(&engine, options);
+    engine.may_time_out = false;
+    options.describer = ICA_AUTO_DESCRIBER;
+    size_t usual = ica_size_min(ica_run_scores_budget(&engine, options), result->n_images);
+    bool shapes_groups =
+        options.clustering.strategy == ICA_STRATEGY_AUTO || ica_grouping_has_categories(&options);
+    return shapes_groups && usual > budget ? usual - ica_size_min(usual, result->siglip.n_seen) : 0;
+}
+
+enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_images *images,
+                                 struct ica_result *result, struct ica_error *err)
+{
+    const struct ica_engine *engine = &run->context.engine;
+    enum ica_status status = tag_images(engine, &images->features, result, err);
+    status = status ? status : name_groups(run, images, result, err);
+    note_describing_time(run, &result->timings);
+    result->siglip = ica_run_scores_coverage(&images->scores);
+    if (!images->were_given_groups) {
+        result->siglip.n_skipped = count_skipped(*engine, *images->requested, result);
+    }
+    return status;
+}
