@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Groupings by an aspect or into the user's own categories, in a collection."""
+import contextlib
 import json
+import sqlite3
 from typing import Any
 
 import server as support
-from collection_server import CollectionTest, Keeper
+from collection_server import CollectionTest, Keeper, local_store_only
 
 NAMES = ["Clocks", "mugs"]
 OTHER = "Other photos"
@@ -96,6 +98,24 @@ class Categories(CollectionTest):
         self.assertEqual(groups.keys(), {"Clocks", "hot-air balloons", OTHER})
         self.assertEqual((groups["hot-air balloons"], self.ids(self.own)["Clocks"]), (shots("balloon"), clocks))
         self.assertIn("mushroom-1.jpg", groups["Clocks"])
+
+    @local_store_only
+    def test_colours_of_subjects_that_were_stored_with_other_names_grow_and_keep_their_ids(self) -> None:
+        nested = self.add(by="subject,colour")
+        ids = self.ids(nested)
+        name = next(name for name in ids if name.endswith(" mugs"))
+        self.change("decisions", {"kind": "name", "grouping": nested, "group": ids[name], "text": "Ours"})
+        ours = self.groups(nested)["Ours"]
+        self.server.stop()  # it would remember the texts
+        with contextlib.closing(sqlite3.connect(self.store / "collections.db")) as database, database:
+            renamed = database.execute("UPDATE group_texts SET text = 'as in 0.6.0, ' || text WHERE grouping = ?", (nested,))
+            self.assertEqual(renamed.rowcount, len(ids))
+        with Keeper("--collections", str(self.store)) as self.server:
+            self.send({"clock-5.jpg"})
+            groups = self.groups(nested)
+            self.assertEqual((groups["Ours"], self.ids(nested)["Ours"]), (ours, ids[name]))
+            self.assertEqual([name for name in groups if "0.6.0" in name], [])
+            self.assertIn("clock-5.jpg", set().union(*groups.values()))
 
     def test_a_merge_stays_in_its_grouping(self) -> None:
         groupings = {1, self.own, self.add(by="colour"), self.add(by="subject,colour"), self.add(into="mushrooms")}

@@ -126,6 +126,23 @@ class GroupBy(unittest.TestCase):
         for colour, images in colours.items():
             self.assertEqual(groups_of(nested).get(f"mugs, {colour}", set()), images & shots("mug"))
 
+    def test_an_aspect_divides_the_groups_of_the_default(self):
+        default = self.groups()
+        for aspects in "subject,colour", "colour,subject", "subject,style":
+            for name, images in self.groups("--by", aspects).items():
+                self.assertTrue(name.endswith(OTHER) or any(images <= whole for whole in default.values()), name)
+        self.assertEqual(self.groups("--by", "subject,style")["mushrooms, photos"], default["mushrooms"])
+
+    def test_a_colour_agrees_with_its_noun(self):
+        red = self.groups("--by", "colour")["red"] & shots("mushroom", "candle")
+        self.assertTrue(red)
+        for language, names in (("en", ("red mushrooms", "red candles")), ("pt", ("cogumelos vermelhos", "velas vermelhas")),
+                                ("es", ("hongos rojos", "velas rojas"))):
+            groups = self.groups("--by", "subject,colour", "--language", language)
+            self.assertEqual(set().union(*(groups.get(name, ()) for name in names)), red, groups)
+        for aspects, theme in ("subject,colour", "Mushrooms"), ("colour,subject", "Red"):
+            self.assertIn(theme, [one["description"] for one in self.result("--by", aspects)["themes"]])
+
     def test_errors_name_their_cause(self):
         for flags, message in ((["--into", "mugs, recepts"], 'Unknown word "recepts"; did you mean "receipts"'),
                                (["--into", ",,"], "at least one name"),

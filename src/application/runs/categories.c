@@ -65,6 +65,18 @@ static enum ica_status reject_word(const struct reader *reader, const struct ica
                          near[2]->phrase, ICA_SIGLIP_MODEL);
 }
 
+static enum ica_status embed_text(const struct reader *reader, const char *text, float embedding[],
+                                  struct ica_error *err)
+{
+    enum ica_status status = ICA_OK;
+    if (!ica_cached_text_find(reader->encoder, reader->cache, text, embedding)) {
+        status = ica_cached_text_embed(reader->encoder, reader->cache, text, embedding, err);
+        ica_feature_cache_flush(reader->cache);
+    }
+    (void)ica_unit_length(embedding, reader->tree->vocabulary->dim, embedding);
+    return status;
+}
+
 static enum ica_status encode(const struct reader *reader, struct ica_categories *categories,
                               size_t index, const struct ica_parsed_query *terms,
                               struct ica_error *err)
@@ -89,13 +101,8 @@ static enum ica_status encode(const struct reader *reader, struct ica_categories
     for (size_t i = 0; i < prompt.size; i++) { /* datasets call their classes "sea_lion" */
         prompt.data[i] = prompt.data[i] == '_' ? ' ' : prompt.data[i];
     }
-    const char *text = ica_buffer_text(&prompt);
-    if (!status && !ica_cached_text_find(reader->encoder, reader->cache, text, embedding)) {
-        status = ica_cached_text_embed(reader->encoder, reader->cache, text, embedding, err);
-        ica_feature_cache_flush(reader->cache);
-    }
+    status = status ? status : embed_text(reader, ica_buffer_text(&prompt), embedding, err);
     if (!status) {
-        (void)ica_unit_length(embedding, vocabulary->dim, embedding);
         ica_category_set_phrase(categories, index, embedding);
     }
     ica_buffer_clear(&prompt);
@@ -266,7 +273,7 @@ static enum ica_status open_tables(struct reader *reader, const struct ica_engin
         reader->encoder = ica_model_set_text(
             engine->models, is_siglip ? model : ica_second_embedder_model(engine->siglip));
     }
-    return *reader->options->into
+    return reader->options && *reader->options->into
                ? ica_vocabulary_get_search_tables(engine->vocabulary, &reader->tables, err)
                : ICA_OK;
 }
@@ -325,6 +332,29 @@ enum ica_status ica_categories_read_kinds(struct ica_categories *out,
     }
     *out = levels.items[0];
     return status;
+}
+
+enum ica_status ica_coloured_noun_embed(const struct ica_categories *colours,
+                                        const struct ica_engine *engine, uint16_t noun,
+                                        const struct ica_monitor *monitor,
+                                        struct ica_scratch *memory, float **out,
+                                        struct ica_error *err)
+{
+    struct reader reader = {0};
+    size_t dim = colours->tree->vocabulary->dim;
+    float *rows = ica_scratch_array(memory, colours->n, dim * sizeof *rows);
+    enum ica_status status =
+        rows ? open_tables(&reader, engine, err) : ica_error_nomem(err, "the colours");
+    for (size_t c = 1; c < colours->n && reader.encoder && !status; c++) {
+        char text[ICA_MAX_DESCRIPTION];
+        (void)snprintf(text, sizeof text, "a photo of %s %s", colours->items[c].english,
+                       reader.tree->names[noun].nouns[ICA_LANGUAGE_EN].plural);
+        status = ica_monitor_step(monitor, ICA_STAGE_CLUSTERING, c, colours->n)
+                     ? embed_text(&reader, text, rows + c * dim, err)
+                     : ica_error_set(err, ICA_ECANCELLED, "The operation was cancelled.");
+    }
+    *out = reader.encoder && !status ? rows : NULL;
+    return status == ICA_ECANCELLED || status == ICA_ENOMEM ? status : ICA_OK;
 }
 
 void ica_category_levels_clear(struct ica_category_levels *levels)

@@ -13,7 +13,7 @@
 #define ICA_BY_PERSON "person"
 
 /* Starts all zero. The second level is nested in the first. A level with nothing but "Other photos"
- * is the aspect `subject`, whose categories depend on the images. */
+ * is the aspect `subject`, which stands for the default's groups. */
 struct ica_category_levels {
     struct ica_categories items[ICA_MAX_CATEGORY_LEVELS];
     size_t n;
@@ -36,6 +36,15 @@ enum ica_status ica_categories_read_kinds(struct ica_categories *out,
                                           const struct ica_grouping_options *options,
                                           const char *subject, const struct ica_monitor *monitor,
                                           struct ica_error *err) ICA_MUST_CHECK;
+
+/* Embed a noun of the vocabulary with each of the colours: "black shoes", "red shoes". `*out` has a
+ * row per category and lives in `memory`. It is NULL if SigLIP's text encoder is missing or fails.
+ * ICA_ECANCELLED, ICA_ENOMEM. */
+enum ica_status ica_coloured_noun_embed(const struct ica_categories *colours,
+                                        const struct ica_engine *engine, uint16_t noun,
+                                        const struct ica_monitor *monitor,
+                                        struct ica_scratch *memory, float **out,
+                                        struct ica_error *err) ICA_MUST_CHECK;
 
 void ica_category_levels_clear(struct ica_category_levels *levels);
 

@@ -10,9 +10,11 @@ static enum ica_status cluster_images(struct ica_run *run,
                                       struct ica_error *err)
 {
     struct ica_embedded_images images = {0};
+    struct ica_group_origin origin = {0};
     enum ica_status status = ica_run_embed_images(run, options, &images, result, err);
-    status = status ? status : ica_run_group(run, &images, known, result, err);
-    status = status ? status : ica_run_describe(run, &images, result, err);
+    status = status ? status : ica_run_group(run, &images, known, &origin, result, err);
+    status = status ? status : ica_run_describe(run, &images, &origin, result, err);
+    ica_clustering_clear(&origin.subjects);
     ica_embedded_images_clear(&images);
     if (status) {
         ica_result_clear(result);

@@ -18,8 +18,6 @@ struct ica_embedded_images {
     struct ica_run_pictures pictures;
     struct ica_phrases vocabulary; /* the user's preferred names */
     struct ica_own_concepts own_concepts;
-    bool were_given_groups;    /* set by step 2, like the next */
-    bool were_sorted_by_names; /* so SigLIP has seen all that the effort allows */
 };
 
 /* Wait for all files. The readable ones become the rows of `*out` and the images of the all-zero

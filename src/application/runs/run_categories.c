@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Groups a run's images by an aspect, such as subject or colour, or into the user's own
- * categories. */
+/* Groups a run's images by an aspect, such as colour, or into the user's own categories. The aspect
+ * `subject` stands for the default's groups. */
 #include <assert.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,16 +9,16 @@
 #include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/clustering/auto/visual_groups.h"
+#include "domain/description/division.h"
 #include "domain/themes/classification.h"
-
-#define SEPARATOR ", " /* joins the names of two levels: "dresses, red" */
+#include "domain/themes/subjects.h"
 
 #define GUESS_CONFIDENCE 0.8 /* a category whose members have less, on average, is a guess */
 
 /* The images' categories at one level. The arrays have an entry per row. */
 struct level {
     const struct ica_categories *categories;
-    struct ica_theme_label *theme_labels; /* only for the aspect `subject` */
     int32_t *labels;
     float *confidences;
     size_t n_labels;
@@ -31,53 +31,118 @@ struct job {
     size_t n_levels;
     int32_t *groups; /* per row, the labels of all levels as one number */
     size_t n_groups;
-    struct ica_categories kinds; /* a second reading of the user's names; see try_kinds() */
+    struct ica_clustering subjects; /* the default's groups, if they are needed */
+    const float **coloured_nouns;   /* as in struct ica_classification */
+    struct ica_categories kinds;    /* a second reading of the user's names; see try_kinds() */
 };
+
+static bool is_subject(const struct level *level)
+{
+    return level->categories->n == 1;
+}
+
+static bool has_subjects(const struct job *job)
+{
+    return is_subject(&job->levels[0]) || is_subject(&job->levels[job->n_levels - 1]);
+}
 
 static void add_level(struct job *job, const struct ica_categories *categories)
 {
     struct ica_scratch *scratch = &job->images->scores.scratch;
-    struct level *level = &job->levels[job->n_levels++];
-    bool is_subject = categories->n == 1;
-    level->categories = categories;
-    level->theme_labels =
-        is_subject ? ica_scratch_array(scratch, job->n, sizeof *level->theme_labels) : NULL;
-    level->labels = ica_scratch_array(scratch, job->n, sizeof *level->labels);
-    level->confidences = ica_scratch_array(scratch, job->n, sizeof *level->confidences);
-    level->n_labels = is_subject ? 1 + ica_theme_label_count(categories->tree) : categories->n;
-    job->n_groups *= level->n_labels;
+    job->levels[job->n_levels++] =
+        (struct level){categories, ica_scratch_array(scratch, job->n, sizeof(int32_t)),
+                       ica_scratch_array(scratch, job->n, sizeof(float)), categories->n};
 }
 
-static enum ica_status classify_subjects(const struct job *job, const struct level *level,
-                                         struct ica_error *err)
+/* ---- The default's groups ---- */
+
+/* The noun that a group's colours are judged with, or ICA_NO_NAME. A small group is not worth the
+ * time of the text encoder. */
+static uint16_t find_noun(struct ica_subjects *subjects, const struct ica_cluster *group,
+                          size_t n_images)
 {
-    const struct ica_run_scores *scores = &job->images->scores;
-    const struct ica_label_assignment assignment = {
-        .tree = scores->rows.tree, .scores = scores->scores, .n = job->n};
-    enum ica_status status = ica_assign_labels(&assignment, level->theme_labels, err);
-    for (size_t row = 0; row < job->n && !status; row++) {
-        struct ica_theme_label theme_label = level->theme_labels[row];
-        bool is_other = theme_label.theme == ICA_NO_THEME && theme_label.name == ICA_NO_NAME;
-        level->labels[row] =
-            is_other ? ICA_OTHER_CATEGORY
-                     : 1 + (int32_t)ica_theme_label_number(assignment.tree, theme_label);
-        level->confidences[row] = 1;
+    if (group->unclustered || group->n_members < ica_min_group_size(n_images)) {
+        return ICA_NO_NAME;
+    }
+    (void)ica_subjects_weigh(subjects, (struct ica_rows){group->members, group->n_members});
+    uint16_t best = ica_subjects_best(subjects);
+    return best < subjects->tree->vocabulary->n_names && subjects->tree->names[best].has_colour
+               ? best
+               : ICA_NO_NAME;
+}
+
+static enum ica_status embed_coloured_nouns(struct job *job, const struct ica_categories *colours,
+                                            struct ica_error *err)
+{
+    struct ica_run_scores *scores = &job->images->scores;
+    const struct ica_name_tree *tree = scores->rows.tree;
+    struct ica_subjects subjects = ica_subjects_new(tree, scores->scores, job->n, &scores->scratch);
+    float **embedded = ica_scratch_array(&scores->scratch, tree->n_names, sizeof *embedded);
+    job->coloured_nouns = ica_scratch_array(&scores->scratch, job->n, sizeof *job->coloured_nouns);
+    enum ica_status status = scores->scratch.failed ? ica_error_nomem(err, "the colours")
+                                                    : ica_run_scores_update(scores, err);
+    for (size_t c = 0; c < job->subjects.n_clusters && !status; c++) {
+        const struct ica_cluster *group = &job->subjects.clusters[c];
+        uint16_t noun = find_noun(&subjects, group, job->n);
+        if (noun != ICA_NO_NAME && !embedded[noun]) {
+            status = ica_coloured_noun_embed(colours, scores->engine, noun, scores->work.monitor,
+                                             &scores->scratch, &embedded[noun], err);
+        }
+        for (size_t m = 0; m < group->n_members && noun != ICA_NO_NAME; m++) {
+            job->coloured_nouns[group->members[m]] = embedded[noun];
+        }
     }
     return status;
 }
+
+static void take_subjects(const struct job *job, struct level *level)
+{
+    level->n_labels = 1 + job->subjects.n_clusters;
+    for (size_t row = 0; row < job->n; row++) {
+        int32_t group = job->subjects.memberships[row].cluster;
+        level->labels[row] =
+            job->subjects.clusters[group].unclustered ? ICA_OTHER_CATEGORY : 1 + group;
+        level->confidences[row] = 1;
+    }
+}
+
+/* They are a level of their own, and give colours their nouns once SigLIP has seen the images. */
+static enum ica_status find_subjects(struct job *job, struct ica_error *err)
+{
+    struct level *subjects = NULL;
+    const struct ica_categories *colours = NULL;
+    bool has_siglip = job->images->scores.can_embed || job->images->scores.is_siglip_model;
+    for (struct level *level = job->levels; level < job->levels + job->n_levels; level++) {
+        subjects = is_subject(level) ? level : subjects;
+        colours = level->categories->aspect == ICA_ASPECT_COLOUR && has_siglip ? level->categories
+                                                                               : colours;
+    }
+    struct ica_clustering_options options = job->images->options.clustering;
+    options.hierarchy = false;
+    options.duplicate_threshold = 0;
+    enum ica_status status =
+        subjects || colours
+            ? ica_run_find_default_groups(job->images, &options, &job->subjects, err)
+            : ICA_OK;
+    if (!status && subjects) {
+        take_subjects(job, subjects);
+    }
+    return status || !colours ? status : embed_coloured_nouns(job, colours, err);
+}
+
+/* ---- Categories ---- */
 
 static enum ica_status classify_level(const struct job *job, const struct level *level,
                                       struct ica_error *err)
 {
     struct ica_run_scores *scores = &job->images->scores;
-    if (level->theme_labels) {
-        enum ica_status status = ica_run_scores_update(scores, err);
-        return status ? status : classify_subjects(job, level, err);
-    }
+    bool is_colour = level->categories->aspect == ICA_ASPECT_COLOUR;
     const struct ica_classification input = {.categories = level->categories,
                                              .images = ica_run_scores_images(scores),
                                              .scores = scores->scores,
-                                             .stale_scores = ica_run_scores_take_stale(scores)};
+                                             .stale_scores = ica_run_scores_take_stale(scores),
+                                             .coloured_nouns =
+                                                 is_colour ? job->coloured_nouns : NULL};
     return ica_classify(&input, scores->work, level->labels, level->confidences, err);
 }
 
@@ -92,7 +157,7 @@ static enum ica_status classify(const struct job *job, struct ica_error *err)
     assert(job->n_levels > 0);
     enum ica_status status = ICA_OK;
     for (size_t i = 0; i < job->n_levels && !status; i++) {
-        status = classify_level(job, &job->levels[i], err);
+        status = is_subject(&job->levels[i]) ? ICA_OK : classify_level(job, &job->levels[i], err);
     }
     for (size_t row = 0; row < job->n && !status; row++) {
         int32_t inner = depth_of(job, row) > 1 ? job->levels[1].labels[row] : 0;
@@ -103,7 +168,7 @@ static enum ica_status classify(const struct job *job, struct ica_error *err)
 
 static bool has_own_names(const struct job *job)
 {
-    return *job->images->options.into && !job->levels[0].theme_labels;
+    return *job->images->options.into && !is_subject(&job->levels[0]);
 }
 
 /* Collect the user's names that this doubt applies to, and return how many there are. */
@@ -181,6 +246,8 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
     struct ica_clustering_options options = job->images->options.clustering;
     bool embeds_all = job->n <= scores->budget;
     enum ica_status status = embeds_all ? ica_run_scores_embed_all(scores, err) : ICA_OK;
+    status = status ? status : find_subjects(job, err);
+    job->n_groups = job->levels[0].n_labels * (job->n_levels > 1 ? job->levels[1].n_labels : 1);
     size_t n_embedded = ica_run_scores_count_seen(scores);
     status = status ? status : classify(job, err);
     status = status ? status
@@ -196,42 +263,27 @@ static enum ica_status find_groups(struct job *job, struct ica_clustering *out,
                                             err);
 }
 
-static void write_name(const struct job *job, const struct level *level, size_t row,
-                       char name[ICA_MAX_THEME])
-{
-    char subject[ICA_MAX_DESCRIPTION];
-    bool has_theme_label = level->theme_labels && level->labels[row] != ICA_OTHER_CATEGORY;
-    if (has_theme_label) {
-        struct ica_theme_label theme_label = level->theme_labels[row];
-        bool is_alone = theme_label.name == ICA_NO_NAME;
-        for (size_t i = 0; i < job->n && is_alone; i++) {
-            is_alone = level->theme_labels[i].theme != theme_label.theme ||
-                       level->theme_labels[i].name == ICA_NO_NAME;
-        }
-        ica_theme_label_write(level->categories->tree, theme_label, is_alone,
-                              job->images->options.language, subject);
-    }
-    const char *text =
-        has_theme_label ? subject : level->categories->items[level->labels[row]].name;
-    (void)snprintf(name, ICA_MAX_THEME, "%.*s", (int)ica_text_cut(text, ICA_MAX_THEME - 1), text);
-}
-
+/* A subject is left out of the text, since the default's groups are named in the next step. */
 static void describe(const struct job *job, const struct ica_cluster *cluster,
                      struct ica_description *out)
 {
-    char names[ICA_MAX_CATEGORY_LEVELS][ICA_MAX_THEME] = {{0}};
+    const char *names[ICA_MAX_CATEGORY_LEVELS] = {"", ""};
+    size_t n_names = 0;
     size_t depth = depth_of(job, cluster->medoid);
-    for (size_t i = 0; i < depth; i++) {
-        write_name(job, &job->levels[i], cluster->medoid, names[i]);
+    for (const struct level *level = job->levels; level < job->levels + depth; level++) {
+        int32_t label = level->labels[cluster->medoid];
+        if (!is_subject(level) && (label != ICA_OTHER_CATEGORY || !has_subjects(job))) {
+            names[n_names++] = level->categories->items[label].name;
+        }
         for (size_t m = 0; m < cluster->n_members; m++) {
-            out->score += (double)job->levels[i].confidences[cluster->members[m]];
+            out->score += (double)level->confidences[cluster->members[m]];
         }
     }
     out->score /= (double)(depth * cluster->n_members);
-    (void)snprintf(out->text, sizeof out->text, "%s%s%s", names[0], depth > 1 ? SEPARATOR : "",
-                   names[1]);
+    (void)snprintf(out->text, sizeof out->text, "%s%s%s", names[0],
+                   n_names > 1 ? ICA_LEVEL_SEPARATOR : "", names[1]);
     if (job->n_levels > 1) {
-        memcpy(out->theme, names[0], sizeof out->theme);
+        (void)snprintf(out->theme, sizeof out->theme, "%s", names[0]);
         if (!*job->images->options.into) { /* the user's names stay as they were typed */
             ica_text_capitalise(out->theme);
         }
@@ -256,12 +308,13 @@ static void report_doubts(const struct job *job, struct ica_result *result)
     result->warning_start = result->reason[start] ? start + strlen(" ") : 0;
 }
 
-enum ica_status ica_run_classify(struct ica_embedded_images *images, struct ica_result *result,
+enum ica_status ica_run_classify(struct ica_embedded_images *images,
+                                 struct ica_group_origin *origin, struct ica_result *result,
                                  struct ica_error *err)
 {
     struct ica_run_scores *scores = &images->scores;
     struct ica_category_levels levels = {0};
-    struct job job = {.images = images, .n = result->n_images, .n_groups = 1};
+    struct job job = {.images = images, .n = result->n_images};
     enum ica_status status = ica_category_levels_read(&levels, scores->engine, &images->options,
                                                       scores->work.monitor, err);
     for (size_t i = 0; i < levels.n && !status; i++) {
@@ -282,6 +335,13 @@ enum ica_status ica_run_classify(struct ica_embedded_images *images, struct ica_
     }
     if (!status && has_own_names(&job)) {
         report_doubts(&job, result);
+    }
+    if (!status && has_subjects(&job)) {
+        origin->is_aspect_outer = !is_subject(&job.levels[0]);
+        origin->aspect = levels.items[origin->is_aspect_outer ? 0 : 1].aspect;
+        origin->subjects = job.subjects;
+    } else {
+        ica_clustering_clear(&job.subjects);
     }
     ica_scratch_clear(&job.kinds.memory);
     ica_category_levels_clear(&levels);

@@ -9,6 +9,8 @@
 #include "application/runs/run_steps.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "domain/description/distinct_texts.h"
+#include "domain/description/division.h"
 #include "domain/themes/contents.h"
 #include "domain/themes/theme_branches.h"
 
@@ -80,12 +82,12 @@ static enum ica_status add_notes_and_covers(const struct ica_run_scores *scores,
     return ica_run_choose_covers(&scores->rows, result, err);
 }
 
-static enum ica_status describe(const struct ica_run *run, struct ica_embedded_images *images,
-                                struct ica_describer *describer, struct ica_result *result,
-                                struct ica_error *err)
+static enum ica_status write_texts(struct ica_embedded_images *images,
+                                   struct ica_describer *describer, struct ica_result *result,
+                                   struct ica_error *err)
 {
-    const struct ica_engine *engine = &run->context.engine;
     struct ica_run_scores *scores = &images->scores;
+    const struct ica_engine *engine = scores->engine;
     enum ica_status status = describer ? ica_run_scores_update(scores, err) : ICA_OK;
     const struct ica_describe_means means = {
         .model = &engine->embedder->model,
@@ -99,13 +101,43 @@ static enum ica_status describe(const struct ica_run *run, struct ica_embedded_i
         .language = images->options.language,
         .joined_captions = images->options.clustering.strategy == ICA_STRATEGY_POC,
     };
-    status =
-        status ? status : ica_describe_result(&means, &images->features, run->monitor, result, err);
+    return status
+               ? status
+               : ica_describe_result(&means, &images->features, scores->work.monitor, result, err);
+}
+
+static enum ica_status describe(struct ica_embedded_images *images, struct ica_describer *describer,
+                                struct ica_result *result, struct ica_error *err)
+{
+    enum ica_status status = write_texts(images, describer, result, err);
     if (status || !describer) {
         return status;
     }
     status = add_themes(images, result, err);
-    return status ? status : add_notes_and_covers(scores, result, err);
+    return status ? status : add_notes_and_covers(&images->scores, result, err);
+}
+
+/* Name the default's groups, and add each name to the aspect's values that divide it. */
+static enum ica_status add_subjects(struct ica_embedded_images *images,
+                                    const struct ica_group_origin *origin,
+                                    struct ica_result *result, struct ica_error *err)
+{
+    const struct ica_run_scores *scores = &images->scores;
+    const struct ica_division division = {scores->rows.tree, images->options.language,
+                                          origin->aspect, origin->is_aspect_outer};
+    struct ica_result named = {.n_images = result->n_images, .clustering = origin->subjects};
+    enum ica_status status = write_texts(images, scores->engine->describers[0], &named, err);
+    for (size_t c = 0; c < result->clustering.n_clusters && !status; c++) {
+        int32_t subject =
+            origin->subjects.memberships[result->clustering.clusters[c].medoid].cluster;
+        bool is_grouped = !origin->subjects.clusters[subject].unclustered;
+        ica_division_write(&division, is_grouped ? &named.descriptions[subject] : NULL,
+                           &result->descriptions[c]);
+    }
+    free(named.descriptions);
+    free(named.node_descriptions);
+    return status ? status
+                  : ica_texts_number(result->descriptions, result->clustering.n_clusters, err);
 }
 
 /* Where the model has classes, and the engine words for them. */
@@ -132,7 +164,7 @@ static void note_describing_time(const struct ica_run *run, struct ica_timings *
 static enum ica_status preview(const struct ica_run *run, struct ica_embedded_images *images,
                                struct ica_result *result, struct ica_error *err)
 {
-    enum ica_status status = describe(run, images, run->context.engine.describers[0], result, err);
+    enum ica_status status = describe(images, run->context.engine.describers[0], result, err);
     note_describing_time(run, &result->timings);
     status = status ? status : run->preview.show(run->preview.context, result, err);
     free(result->descriptions);
@@ -144,26 +176,28 @@ static enum ica_status preview(const struct ica_run *run, struct ica_embedded_im
 /* Name the settled groups. Once SigLIP has helped to find them, the cascade has nothing to add that
  * a preview would be worth. */
 static enum ica_status name_groups(const struct ica_run *run, struct ica_embedded_images *images,
+                                   const struct ica_group_origin *origin,
 
                                    struct ica_result *result, struct ica_error *err)
 {
     struct ica_describer *describer = images->describer;
     bool is_cascade = describer && strcmp(describer->ops->name, ICA_CASCADE_DESCRIBER) == 0;
     bool is_captioner = describer && describer->ops->looks_at_pictures && !is_cascade;
+    enum ica_status status = ICA_OK;
     if (result->descriptions) { /* categories bring their names along */
         (void)snprintf(result->describer, sizeof result->describer, "%s",
                        is_cascade ? ICA_CASCADE_DESCRIBER : ICA_CONCEPTS_DESCRIBER);
         result->language = images->options.language;
-        return add_notes_and_covers(&images->scores, result, err);
+        status = origin->subjects.n > 0 ? add_subjects(images, origin, result, err) : ICA_OK;
+        return status ? status : add_notes_and_covers(&images->scores, result, err);
     }
-    enum ica_status status = ICA_OK;
-    if (run->preview.show && (is_captioner || (is_cascade && !images->were_sorted_by_names))) {
+    if (run->preview.show && (is_captioner || (is_cascade && !origin->is_default))) {
         status = preview(run, images, result, err);
     }
-    if (!status && describer && !is_captioner && !images->were_sorted_by_names) {
+    if (!status && describer && !is_captioner && !origin->is_default) {
         status = check_groups(images, &result->clustering, err);
     }
-    return status ? status : describe(run, images, describer, result, err);
+    return status ? status : describe(images, describer, result, err);
 }
 
 /* How many more images SigLIP would have seen with the usual describer, and no client to time out.
@@ -181,14 +215,15 @@ static size_t count_skipped(struct ica_engine engine, struct ica_grouping_option
 }
 
 enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_images *images,
-                                 struct ica_result *result, struct ica_error *err)
+                                 const struct ica_group_origin *origin, struct ica_result *result,
+                                 struct ica_error *err)
 {
     const struct ica_engine *engine = &run->context.engine;
     enum ica_status status = tag_images(engine, &images->features, result, err);
-    status = status ? status : name_groups(run, images, result, err);
+    status = status ? status : name_groups(run, images, origin, result, err);
     note_describing_time(run, &result->timings);
     result->siglip = ica_run_scores_coverage(&images->scores);
-    if (!images->were_given_groups) {
+    if (!origin->is_given) {
         result->siglip.n_skipped = count_skipped(*engine, *images->requested, result);
     }
     return status;

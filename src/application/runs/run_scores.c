@@ -86,9 +86,8 @@ static enum ica_status detect_capabilities(struct ica_run_scores *self,
     self->can_embed = effort != ICA_EFFORT_QUICK && self->pictures && !self->is_siglip_model &&
                       ica_engine_has_siglip(engine);
     bool can_score = self->is_default_model || self->is_siglip_model || self->can_embed;
-    /* Categories are made of everyday names alone. */
-    bool is_specific =
-        (self->is_siglip_model || self->can_embed) && !ica_grouping_has_categories(options);
+    /* The user's categories are made of everyday names alone. */
+    bool is_specific = (self->is_siglip_model || self->can_embed) && !*options->into;
     return can_score ? engine->vocabulary->ops->get_name_tree(engine->vocabulary, is_specific,
                                                               &self->rows.tree, err)
                      : ICA_OK;

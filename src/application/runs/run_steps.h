@@ -14,25 +14,43 @@ struct ica_known_groups {
     const int32_t *duplicate_sets;
 };
 
-/* Fill the clustering of `result`, with what follows from it: flags, copies and the reason. This
- * may use the images' scores of names, but never a describer. Fails like ica_clustering_run(). */
+/* How the groups of a result came about. Starts all zero; clear `subjects` afterwards. */
+struct ica_group_origin {
+    bool is_given;
+    bool is_default; /* so SigLIP has seen all that the effort allows */
+    /* If an aspect divides the default's groups, these groups; else empty. The result's
+     * descriptions then hold only the aspect's value, or "" where it does not apply. */
+    struct ica_clustering subjects;
+    enum ica_aspect aspect;
+    bool is_aspect_outer; /* its values are the themes */
+};
+
+/* Fill the clustering of `result`, with what follows from it: flags, copies and the reason. Classes
+ * and categories also bring their names. This may use the images' scores of names, but never a
+ * describer. Fails like ica_clustering_run(). */
 enum ica_status ica_run_group(const struct ica_run *run, struct ica_embedded_images *images,
-                              struct ica_known_groups known, struct ica_result *result,
-                              struct ica_error *err) ICA_MUST_CHECK;
+                              struct ica_known_groups known, struct ica_group_origin *origin,
+                              struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
+
+/* The default's groups (default_groups.c), in the all-zero `*out`. The run's model must be the
+ * default one or SigLIP. Fails likewise. To be called once. */
+enum ica_status ica_run_find_default_groups(struct ica_embedded_images *images,
+                                            const struct ica_clustering_options *options,
+                                            struct ica_clustering *out,
+                                            struct ica_error *err) ICA_MUST_CHECK;
+
+/* The groups of the options `by` and `into` (run_categories.c). Also fails like
+ * ica_category_levels_read(). */
+enum ica_status ica_run_classify(struct ica_embedded_images *images,
+                                 struct ica_group_origin *origin, struct ica_result *result,
+                                 struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Step 3: describe (run_descriptions.c) ---- */
 
 /* Give the groups of `result` their texts, themes and covers, and its images their tags. No image
  * changes its group. Fails like ica_describe_result(), or like the run's preview. */
 enum ica_status ica_run_describe(const struct ica_run *run, struct ica_embedded_images *images,
-                                 struct ica_result *result, struct ica_error *err) ICA_MUST_CHECK;
-
-/* ---- Categories (run_categories.c) ----
- * Grouping a run's images by aspects, or into the user's own categories. */
-
-/* Fill the clustering and the descriptions of `result`. Fails like ica_category_levels_read() and
- * ica_clustering_run(). */
-enum ica_status ica_run_classify(struct ica_embedded_images *images, struct ica_result *result,
+                                 const struct ica_group_origin *origin, struct ica_result *result,
                                  struct ica_error *err) ICA_MUST_CHECK;
 
 /* ---- Quality (run_quality.c) ---- */

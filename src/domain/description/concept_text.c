@@ -219,6 +219,8 @@ static void take_label(struct namer *self, struct ica_theme_label label,
     out->score = (double)n_fitting / (double)members->n;
     ica_theme_label_write(self->tree, label, true, self->input->language, out->text);
     out->is_broad = label.name == ICA_NO_NAME;
+    out->has_noun = !out->is_broad;
+    out->noun = label.name;
     self->is_taken[label.name] = true;
 }
 

@@ -46,6 +46,7 @@ static void set_value(struct ica_categories *self, size_t index,
     if (!category) {
         return;
     }
+    category->english = value->names[ICA_LANGUAGE_EN];
     category->floor = value->floor;
     category->colour = colour_from_name(value->names[ICA_LANGUAGE_EN]);
     for (size_t i = value->first_prompt; i < value->first_prompt + value->n_prompts; i++) {

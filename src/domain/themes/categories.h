@@ -16,6 +16,7 @@
 
 struct ica_category {
     char name[ICA_MAX_THEME]; /* "" for a rival, whose images go to "Other photos" */
+    const char *english;      /* the name of an aspect's value; else NULL */
     size_t n_prompts;
     const float **prompts;
     double *offsets;             /* per prompt, added to its logit */

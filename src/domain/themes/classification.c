@@ -38,7 +38,7 @@
 #define FEW_OTHERS  0.05
 #define MANY_OTHERS 0.5
 /* The weight of a colour's pixels. Estimated embeddings hardly know colours. */
-#define PIXEL_WEIGHT          4.0
+#define PIXEL_WEIGHT          1.0
 #define ESTIMATE_PIXEL_WEIGHT 12.0
 #define NEUTRAL_SHARE         0.15 /* a colour with this share of the pixels neither gains nor loses */
 #define GARMENT_SHARE         0.3F /* few ordinary photos of people have this much evidence of clothing */
@@ -67,7 +67,6 @@ struct job {
     const struct ica_classification *input;
     struct rule rule;
     bool has_own_names;
-    bool is_catalogue;
     size_t n, n_categories, dim;
     size_t *order;     /* rows sorted by content; all sums use this order */
     float **vectors;   /* per row its embedding; later centred and of length 1 */
@@ -95,12 +94,17 @@ static double *multiply(const struct job *job, size_t first, size_t n, const flo
 
 /* ---- Comparing images with prompts ---- */
 
-static double logit_of(const struct job *job, size_t row, const struct ica_category *category,
-                       const double cosines[])
+static double logit_of(const struct job *job, size_t row, size_t index, const double cosines[])
 {
+    const struct ica_category *category = &job->input->categories->items[index];
+    const float *nouns = job->input->coloured_nouns ? job->input->coloured_nouns[row] : NULL;
     double logit = category->floor;
     for (size_t i = 0; i < category->n_prompts; i++) {
         logit = fmax(logit, ICA_LOGIT_PER_COSINE * cosines[i] + category->offsets[i]);
+    }
+    if (nouns && category->n_prompts > 0) { /* "a red object" and "red shoes" count equally */
+        double cosine = ica_dot(job->vectors[row], nouns + index * job->dim, job->dim);
+        logit += (ICA_LOGIT_PER_COSINE * cosine + category->offsets[0] - logit) / 2;
     }
     if (category->colour == ICA_COLOUR_COUNT) {
         return logit;
@@ -148,8 +152,7 @@ static void score_block(void *context, size_t first, size_t n, const float embed
             multiply(job, first, n, category->prompts, category->n_prompts, scratch);
         for (size_t i = 0; i < n && cosines; i++) {
             job->logits[(first + i) * job->n_categories + c] =
-                (float)(lifts[i] +
-                        logit_of(job, first + i, category, cosines + i * category->n_prompts));
+                (float)(lifts[i] + logit_of(job, first + i, c, cosines + i * category->n_prompts));
         }
     }
 }
@@ -266,6 +269,7 @@ static void weigh(const struct job *job, size_t row, double values[])
     }
 }
 
+/* In a catalogue of garments, a person is there to show one. */
 static bool is_catalogue(const struct job *job)
 {
     size_t n_garments = 0;
@@ -275,18 +279,11 @@ static bool is_catalogue(const struct job *job)
     return 2 * n_garments > job->n;
 }
 
-/* In a catalogue of garments, a person is there to show one. */
-static bool is_of_person(const struct job *job, size_t row)
-{
-    const struct ica_name_scores *scores = &job->input->scores[row];
-    return scores->shows_person && !(job->is_catalogue && scores->clothing >= GARMENT_SHARE);
-}
-
 static bool applies(const struct job *job, size_t row)
 {
     return !ica_features_is_blank(job->input->images.features, row) &&
            (job->rule.applies_to == ANY_PHOTOS ||
-            is_of_person(job, row) == (job->rule.applies_to == ONLY_PEOPLE));
+            job->input->scores[row].shows_person == (job->rule.applies_to == ONLY_PEOPLE));
 }
 
 static void assign(const struct job *job, size_t row, const double values[])
@@ -333,7 +330,9 @@ static enum ica_status refine(struct job *job, struct ica_work work, double sum[
                                         .context = job,
                                         .n_steps = job->n,
                                         .total_steps = job->n};
-    job->is_catalogue = job->rule.applies_to == NO_PEOPLE && is_catalogue(job);
+    if (job->rule.applies_to == NO_PEOPLE && is_catalogue(job)) {
+        job->rule.applies_to = ANY_PHOTOS;
+    }
     centre_vectors(job, sum);
     shift_bars(job, 0);
     for (int round = 0;; round++) {

@@ -13,6 +13,8 @@ struct ica_classification {
     struct ica_scoring images;
     const struct ica_name_scores *scores;
     struct ica_name_scores *stale_scores; /* `scores` if they are to be computed too; else NULL */
+    /* For colours: the embeddings of an image's noun with each category, or NULL. May be NULL. */
+    const float *const *coloured_nouns;
 };
 
 /* Set labels[i] to the index of each image's category, and confidences[i] to its share of the

@@ -28,6 +28,10 @@ static const struct place {
               {"word", "unnamed group", ROW_WORD, true, INTO(unnamed)},
               {"adjective", "blank", ROW_FORMS, false, INTO(blank)},
               {"name", "picture", ROW_NOUN, false, INTO(picture)},
+              {"modifier", "beige", ROW_FORMS, true, INTO(colours[ICA_COLOUR_COUNT])},
+              {"modifier", "gold", ROW_FORMS, true, INTO(colours[ICA_COLOUR_COUNT + 1])},
+              {"modifier", "silver", ROW_FORMS, true, INTO(colours[ICA_COLOUR_COUNT + 2])},
+              {"modifier", "colourful", ROW_FORMS, true, INTO(colours[ICA_COLOUR_COUNT + 3])},
 #define ICA_COLOUR_PLACE(name, text)                                                               \
     {"colour", text, ROW_FORMS, false, INTO(colours[ICA_COLOUR_##name])},
               ICA_COLOUR_MAP(ICA_COLOUR_PLACE)

@@ -215,19 +215,37 @@ static void convert_result(struct update *update, const struct ica_collection_ru
     out->assignments = update->assignments;
 }
 
-/* A category keeps the id that its text has had, whichever images it has now. */
+/* Whether one of the levels is the default's groups, whose names change as the collection does. */
+static bool divides_subjects(const struct ica_category_levels *levels)
+{
+    return levels->n > 1 && (levels->items[0].n == 1 || levels->items[1].n == 1);
+}
+
+/* A category keeps the id that its text has had, whichever images it has now. A part of a subject
+ * that has a new text keeps the id that its members lead to, which `update->ids` has. */
 static enum ica_status identify_categories(struct update *update, const struct ica_result *result,
                                            struct ica_error *err)
 {
     const struct ica_grouping *old = &update->snapshot->groupings->items[update->grouping];
-    update->ids = ica_array_new(result->clustering.n_clusters, sizeof *update->ids);
-    if (!update->ids) {
+    int64_t first_new = update->next_group = update->snapshot->collection.next_group;
+    bool follows_members = update->is_growth && divides_subjects(&update->categories);
+    bool *is_taken = ica_array_new((size_t)first_new + 1, sizeof *is_taken);
+    if (!is_taken) {
         return ica_error_nomem(err, "a grouping");
     }
     for (size_t c = 0; c < result->clustering.n_clusters; c++) {
         int64_t id = ica_category_find(old, result->descriptions[c].text);
-        update->ids[c] = id == ICA_NO_CLUSTER ? update->next_group++ : id;
+        is_taken[id == ICA_NO_CLUSTER ? first_new : id] = true;
     }
+    for (size_t c = 0; c < result->clustering.n_clusters; c++) {
+        int64_t id = ica_category_find(old, result->descriptions[c].text);
+        if (id != ICA_NO_CLUSTER) {
+            update->ids[c] = id;
+        } else if (!follows_members || update->ids[c] >= first_new || is_taken[update->ids[c]]) {
+            update->ids[c] = update->next_group++;
+        }
+    }
+    free(is_taken);
     return ICA_OK;
 }
 
@@ -255,14 +273,10 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
         int32_t cluster = result->clustering.memberships[i].cluster;
         labels[i] = result->clustering.clusters[cluster].unclustered ? ICA_NOISE : cluster;
     }
-    if (!status && update->is_by_category) {
-        free(old_ids);
-        return identify_categories(update, result, err);
-    }
     if (!status) {
         find_old_groups(update, run, old_ids);
     }
-    if (!status && update->edited.n > 0) {
+    if (!status && update->edited.n > 0 && !update->is_by_category) {
         status = ica_edited_groups_keep(&update->edited, run, old_ids, labels, n_clusters, err);
     }
     if (!status) {
@@ -271,7 +285,9 @@ static enum ica_status assign_group_ids(struct update *update, const struct ica_
                                                           &update->next_group, update->ids, err)
                              : ica_error_nomem(err, "a grouping");
     }
-    if (!status && update->edited.n > 0) {
+    if (!status && update->is_by_category) {
+        status = identify_categories(update, result, err);
+    } else if (!status && update->edited.n > 0) {
         close_id_gaps(update, &result->clustering);
     }
     free(old_ids);

@@ -32,6 +32,17 @@ const char *ica_forms_text(const struct ica_forms *forms, const struct ica_noun 
     return feminine ? forms->feminine : forms->masculine;
 }
 
+const char *ica_wording_colour(const struct ica_wording *wording, const char *colour,
+                               const struct ica_noun *noun)
+{
+    for (size_t i = 0; i < ICA_COLOUR_COUNT + ICA_MORE_COLOURS; i++) {
+        if (strcmp(wording->colours[i].masculine, colour) == 0) {
+            return ica_forms_text(&wording->colours[i], noun, false);
+        }
+    }
+    return colour;
+}
+
 /* As in "e iguanas", "e higos", but not "y hienas", where another sound is heard. */
 static bool begins_with_i(const char *word)
 {

@@ -11,6 +11,7 @@
 
 #define ICA_MAX_CONCEPT_NAME 40 /* bytes with the final 0 */
 #define ICA_MAX_WORD         32
+#define ICA_MORE_COLOURS     4 /* beige, gold, silver and multicoloured, which only `--by` has */
 
 enum ica_gender {
     ICA_GENDER_NONE, /* as masculine, where a language has genders */
@@ -40,7 +41,7 @@ struct ica_wording {
     char other[ICA_MAX_WORD];   /* "other photos" */
     char unnamed[ICA_MAX_WORD]; /* "unnamed group" */
     struct ica_forms blank;
-    struct ica_forms colours[ICA_COLOUR_COUNT];
+    struct ica_forms colours[ICA_COLOUR_COUNT + ICA_MORE_COLOURS];
     struct ica_noun picture;
 };
 
@@ -49,6 +50,10 @@ const char *ica_noun_text(const struct ica_noun *noun, bool single);
 
 /* The form of an adjective that agrees with the noun in gender and number. */
 const char *ica_forms_text(const struct ica_forms *forms, const struct ica_noun *noun, bool single);
+
+/* The plural of a colour that is given in its masculine singular, or else that word itself. */
+const char *ica_wording_colour(const struct ica_wording *wording, const char *colour,
+                               const struct ica_noun *noun);
 
 /* The "and" before the word `next`. */
 const char *ica_wording_and(const struct ica_wording *wording, const char *next);
